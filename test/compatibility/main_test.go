@@ -33,7 +33,7 @@ func TestReleasedSurfaceIsKept(t *testing.T) {
 		"crds":           describeCRDs(t, readFile(t, root+"/dist/crds.yaml")),
 		"chart-schema":   describeChartSchema(t, readFile(t, root+"/dist/chart/values.schema.json")),
 		"chart-values":   describeChartValues(t, readFile(t, root+"/dist/chart/values.yaml")),
-		"make-targets":   describeMakefile(t, readFile(t, root+"/Makefile")),
+		"make-targets":   describeMakefile(t, run(t, exec.Command("make", "-C", root, "--print-data-base", "--dry-run", "help"))),
 		"manager-flags":  describeFlags(t, run(t, exec.Command("go", "run", root+"/cmd/manager", "-h"))),
 		"metrics":        describeMetrics(t, listCollectors(t)...),
 		"plugin":         describeCommands(cli.New(genericiooptions.NewTestIOStreamsDiscard())),

@@ -53,7 +53,7 @@ func (o *objectOutput) printer(f *factory, operation string) (func(runtime.Objec
 		return o.table.printer(f, format == "wide"), nil
 	}
 	o.flags.NamePrintFlags.Operation = operation
-	p, err := printerOf(o.flags)
+	p, err := o.flags.ToPrinter()
 	if genericclioptions.IsNoCompatiblePrinterError(err) {
 		return nil, usagef("there is no output format %q: write one of %s", format, strings.Join(o.formats, ", "))
 	}

@@ -37,7 +37,6 @@ import (
 	"github.com/go-logr/logr"
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
-	"go.opentelemetry.io/otel/exporters/otlp/otlptrace"
 	"go.opentelemetry.io/otel/sdk/resource"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/trace"
@@ -65,7 +64,7 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	if on, err := wanted(); !on || err != nil {
 		return func() {}, err
 	}
-	sender, err := newClient()
+	endpoint, err := parseEndpoint()
 	if err != nil {
 		return func() {}, err
 	}
@@ -78,15 +77,15 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	if err != nil {
 		return func() {}, fmt.Errorf("reading OTEL_RESOURCE_ATTRIBUTES: %w", err)
 	}
-	exporter, err := otlptrace.New(ctx, sender)
+	exporter, err := newExporter(ctx, endpoint)
 	if err != nil {
-		return func() {}, fmt.Errorf("starting the exporter of traces: %w", err)
+		return func() {}, err
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Traces are not complete", "cause", err.Error()) }))
 	// The SDK reads OTEL_TRACES_SAMPLER, OTEL_BSP_* and the limits by itself.
 	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(source), sdktrace.WithIDGenerator(ids{}))
 	tracer = provider.Tracer("github.com/workitem-operator/workitem-operator")
-	p.Log.Info("Sending traces", "endpoint", sender.shown())
+	p.Log.Info("Sending traces", "endpoint", endpoint.Scheme+"://"+endpoint.Host)
 	return func() {
 		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), flushTimeout)
 		defer cancel()

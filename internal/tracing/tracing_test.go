@@ -4,17 +4,9 @@
 package tracing
 
 import (
-	"compress/gzip"
-	"io"
-	"net/http"
-	"net/http/httptest"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
-
-	tracepb "go.opentelemetry.io/proto/otlp/trace/v1"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/outcome"
@@ -65,48 +57,11 @@ func TestTheURLOfTheCollector(t *testing.T) {
 			for key, value := range tc.env {
 				t.Setenv(key, value)
 			}
-			got, err := endpoint()
+			got, err := parseEndpoint()
 			if (err != nil) != (tc.want == "") || err == nil && got.String() != tc.want {
 				t.Errorf("got %v, %v", got, err)
 			}
 		})
-	}
-}
-
-func TestWhatTheCollectorGets(t *testing.T) {
-	var calls atomic.Int32
-	got := make(chan *tracepb.TracesData, 1)
-	collector := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-		if calls.Add(1) == 1 {
-			w.WriteHeader(http.StatusServiceUnavailable)
-			return
-		}
-		unpacked, err := gzip.NewReader(req.Body)
-		if err != nil {
-			t.Error(err)
-			return
-		}
-		body, err := io.ReadAll(unpacked)
-		traces := &tracepb.TracesData{}
-		if err != nil || proto.Unmarshal(body, traces) != nil || req.Header.Get("X-Tenant") != "team a" {
-			t.Errorf("got %q with %v, %v", body, req.Header, err)
-		}
-		got <- traces
-	}))
-	defer collector.Close()
-	t.Setenv("OTEL_EXPORTER_OTLP_ENDPOINT", collector.URL)
-	t.Setenv("OTEL_EXPORTER_OTLP_HEADERS", "x-tenant=team%20a,")
-	t.Setenv("OTEL_EXPORTER_OTLP_COMPRESSION", "gzip")
-	c, err := newClient()
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := &tracepb.TracesData{ResourceSpans: []*tracepb.ResourceSpans{{SchemaUrl: "one"}}}
-	if err := c.UploadTraces(t.Context(), want.GetResourceSpans()); err != nil {
-		t.Fatal(err)
-	}
-	if traces := <-got; !proto.Equal(traces, want) {
-		t.Errorf("got %v", traces)
 	}
 }
 
@@ -120,7 +75,8 @@ func TestWrongVariablesAreNamedAndNotShown(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv(name, value)
-			if _, err := newClient(); err == nil || !strings.Contains(err.Error(), name) || strings.Contains(err.Error(), "hunter2") {
+			t.Setenv("OTEL_TRACES_EXPORTER", "otlp")
+			if _, err := Start(t.Context(), Process{}); err == nil || !strings.Contains(err.Error(), name) || strings.Contains(err.Error(), "hunter2") {
 				t.Errorf("got %v", err)
 			}
 		})

@@ -5,9 +5,8 @@ package email
 
 import (
 	"fmt"
+	"html/template"
 	"strings"
-
-	template "github.com/DataDog/datadog-agent/pkg/template/html"
 
 	"github.com/workitem-operator/workitem-operator/internal/message"
 )

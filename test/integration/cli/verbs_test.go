@@ -62,6 +62,10 @@ func TestCreate(t *testing.T) {
 		term.shows("kubectl workitem create rotate-database-password --due 2030-03-01 --dry-run=client -o " + format)
 	}
 	term.keep("formats/create")
+	const template = `'go-template={{.kind}} {{exists . "spec" "dueTime"}} {{base64decode "b2s="}}'`
+	if shown, _ := term.types("kubectl workitem create audit --due 30d --dry-run=client -o " + template); !strings.Contains(shown, "WorkItem true ok") {
+		t.Errorf("the template with kubectl's functions printed:\n%s", shown)
+	}
 }
 
 func TestAck(t *testing.T) {

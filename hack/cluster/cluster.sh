@@ -79,7 +79,9 @@ obtain_binaries() {
   control_plane=$(go run ./cmd/devplane assets)
   node=$(go run ./cmd/devplane node-assets)
   mkdir -p "$directory/bin"
-  ln -sf "$control_plane"/* "$node"/* "$directory/bin"
+  ln -sf "$node"/* "$directory/bin"
+  # Node binaries that came with the API server take precedence, because they have its version.
+  ln -sf "$control_plane"/* "$directory/bin"
 }
 
 # pause_image writes the image that every pod starts with, in the format of docker save.

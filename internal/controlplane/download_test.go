@@ -7,17 +7,19 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"crypto/sha512"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path/filepath"
 	"runtime"
 	"testing"
 	"time"
+
+	"sigs.k8s.io/controller-runtime/tools/setup-envtest/remote"
 )
 
 const testVersion = "v1.30.1"
@@ -45,7 +47,7 @@ func pack(t *testing.T, names ...string) []byte {
 }
 
 // publisher serves an index that lists one archive, and the archive.
-func publisher(t *testing.T, version string, content []byte, digest string) downloader {
+func publisher(t *testing.T, version, digest string, archive http.HandlerFunc) downloader {
 	t.Helper()
 	mux := http.NewServeMux()
 	server := httptest.NewServer(mux)
@@ -54,12 +56,8 @@ func publisher(t *testing.T, version string, content []byte, digest string) down
 		fmt.Fprintf(w, "releases:\n  %s:\n    envtest-%s-%s-%s.tar.gz:\n      hash: %s\n      selfLink: %s/archive\n",
 			version, version, runtime.GOOS, runtime.GOARCH, digest, server.URL)
 	})
-	mux.HandleFunc("/archive", func(w http.ResponseWriter, _ *http.Request) {
-		if _, err := w.Write(content); err != nil {
-			t.Error(err)
-		}
-	})
-	return downloader{indexURL: server.URL + "/index", indexTimeout: time.Minute, stallTimeout: time.Minute, logf: t.Logf}
+	mux.Handle("/archive", archive)
+	return downloader{client: remote.HTTPClient{IndexURL: server.URL + "/index"}, indexTimeout: time.Minute, archiveTimeout: time.Minute}
 }
 
 func digestOf(content []byte) string {
@@ -85,7 +83,8 @@ func TestDownload(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			root := t.TempDir()
 			dir := filepath.Join(root, "dir")
-			err := publisher(t, tc.version, tc.content, tc.digest).fetch(t.Context(), testVersion, dir)
+			archive := func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(tc.content) }
+			err := publisher(t, tc.version, tc.digest, archive).fetch(t.Context(), testVersion, dir)
 			t.Log(err)
 			if (err == nil) != tc.want || (len(missingBinaries(dir)) == 0) != tc.want {
 				t.Errorf("got %v and %v missing, want success: %t", err, missingBinaries(dir), tc.want)
@@ -103,31 +102,22 @@ func assertNoStaging(t *testing.T, root string) {
 	}
 }
 
-func TestAServerThatDoesNotAnswerIsGivenUpSoon(t *testing.T) {
-	release := make(chan struct{})
-	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-release }))
+func TestUnresponsiveIndexTimesOut(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) { <-req.Context().Done() }))
 	t.Cleanup(server.Close)
-	t.Cleanup(func() { close(release) })
-	d := downloader{indexURL: server.URL, indexTimeout: 50 * time.Millisecond, stallTimeout: time.Minute, logf: t.Logf}
-	if err := d.fetch(t.Context(), testVersion, t.TempDir()); !os.IsTimeout(errors.Unwrap(err)) {
+	d := downloader{client: remote.HTTPClient{IndexURL: server.URL}, indexTimeout: 50 * time.Millisecond}
+	if err := d.fetch(t.Context(), testVersion, t.TempDir()); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("got %v, want a timeout", err)
 	}
 }
 
-func TestAnArchiveThatStopsComingIsGivenUp(t *testing.T) {
-	release := make(chan struct{})
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		w.WriteHeader(http.StatusOK)
-		if err := http.NewResponseController(w).Flush(); err != nil {
-			t.Error(err)
-		}
-		<-release
-	}))
-	t.Cleanup(server.Close)
-	t.Cleanup(func() { close(release) })
-	d := downloader{stallTimeout: 50 * time.Millisecond, logf: t.Logf}
-	err := d.save(t.Context(), archive{URL: server.URL}, filepath.Join(t.TempDir(), "archive"))
-	if !errors.Is(err, errStalled) {
-		t.Errorf("got %v, want errStalled", err)
+func TestStalledArchiveTimesOut(t *testing.T) {
+	d := publisher(t, testVersion, digestOf(nil), func(w http.ResponseWriter, req *http.Request) {
+		_ = http.NewResponseController(w).Flush()
+		<-req.Context().Done()
+	})
+	d.archiveTimeout = 50 * time.Millisecond
+	if err := d.fetch(t.Context(), testVersion, t.TempDir()); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("got %v, want a timeout", err)
 	}
 }

@@ -6,7 +6,6 @@ package controlplane
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -20,20 +19,27 @@ const (
 	containerdTags = "no_btrfs,no_devmapper,no_zfs,urfave_cli_no_docs"
 )
 
-// NodeAssets returns a directory with what a cluster runs beside the binaries of [Assets]: the controller
-// manager, the scheduler, kubelet, kube-proxy, containerd and CoreDNS, all built from the sources that
-// hack/tools pins. Calls in several processes share one build, and an interrupted build continues.
+var kubernetesNodeBinaries = []string{"kubelet", "kube-proxy", "kube-scheduler", controllerManager}
+
+// NodeAssets returns a directory with the cluster binaries that the directory of [Assets] lacks: containerd,
+// CoreDNS and, unless they came from conda-forge, the controller manager, the scheduler, kubelet and kube-proxy.
+// They are built from the sources pinned in hack/tools. Concurrent processes share one build, and an interrupted
+// build continues.
 func NodeAssets(ctx context.Context, logf Logf) (string, error) {
-	return buildNodeAssets(ctx, logf, func(target) bool { return false })
+	assets, err := Assets(ctx, logf)
+	if err != nil {
+		return "", err
+	}
+	return buildNodeAssets(ctx, logf, func(t target) bool { return isBinary(assets, t.binary) })
 }
 
-// ControllerManager returns the path of kube-controller-manager: the one in KUBEBUILDER_ASSETS if there
-// is one, or else that of [NodeAssets], without building the other binaries.
+// ControllerManager returns the path of kube-controller-manager. It builds that binary if the directory of
+// [Assets] lacks it.
 func ControllerManager(ctx context.Context, logf Logf) (string, error) {
-	if dir := os.Getenv(AssetsVariable); dir != "" && isBinary(dir, controllerManager) {
-		return filepath.Join(dir, controllerManager), nil
+	dir, err := Assets(ctx, logf)
+	if err == nil && !isBinary(dir, controllerManager) {
+		dir, err = buildNodeAssets(ctx, logf, func(t target) bool { return t.binary != controllerManager })
 	}
-	dir, err := buildNodeAssets(ctx, logf, func(t target) bool { return t.binary != controllerManager })
 	return filepath.Join(dir, controllerManager), err
 }
 
@@ -65,7 +71,7 @@ func buildNodeAssets(ctx context.Context, logf Logf, shouldSkip func(target) boo
 
 func nodeTargets(pinned pins, containerdVersion string) []target {
 	var targets []target
-	for _, name := range []string{"kubelet", "kube-proxy", "kube-scheduler", controllerManager} {
+	for _, name := range kubernetesNodeBinaries {
 		targets = append(targets, target{
 			binary: name, module: "kubernetes", pkg: kubernetesModule + "/cmd/" + name, linkFlags: pinned.kubernetesLinkFlags(),
 		})

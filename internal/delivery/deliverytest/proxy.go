@@ -18,8 +18,9 @@ import (
 // Proxy is an HTTP proxy for tests. It connects to the Servers that it was told of and to
 // nothing else, whatever it is asked for. All its methods are safe for concurrent use.
 type Proxy struct {
-	server *http.Server
-	base   string
+	server  *http.Server
+	serving sync.WaitGroup
+	base    string
 
 	mu      sync.Mutex
 	routes  map[string]string
@@ -45,12 +46,16 @@ func NewProxy() (*Proxy, error) {
 	}
 	p := &Proxy{base: "http://" + listener.Addr().String(), routes: map[string]string{}}
 	p.server = &http.Server{Handler: p, ReadHeaderTimeout: time.Minute}
-	go func() { _ = p.server.Serve(listener) }()
+	p.serving.Go(func() { _ = p.server.Serve(listener) })
 	return p, nil
 }
 
 // Close stops the Proxy. Tunnels end with their ends.
-func (p *Proxy) Close() { _ = p.server.Close() }
+func (p *Proxy) Close() {
+	_ = p.server.Close()
+	// If Serve has not started yet, the listener stays open until it does.
+	p.serving.Wait()
+}
 
 // URL is where the Proxy listens.
 func (p *Proxy) URL() string { return p.base }

@@ -51,6 +51,7 @@ type Server struct {
 	server   *http.Server
 	done     chan struct{}
 	closing  sync.Once
+	serving  sync.WaitGroup
 
 	mu          sync.Mutex
 	endpoints   map[string]*Endpoint
@@ -114,11 +115,11 @@ func (o ServerOptions) tlsConfig(cert tls.Certificate) *tls.Config {
 func (s *Server) serve(listener net.Listener) {
 	if s.server.TLSConfig == nil {
 		s.base = "http://" + listener.Addr().String()
-		go func() { _ = s.server.Serve(listener) }()
+		s.serving.Go(func() { _ = s.server.Serve(listener) })
 		return
 	}
 	s.base = "https://" + listener.Addr().String()
-	go func() { _ = s.server.ServeTLS(listener, "", "") }()
+	s.serving.Go(func() { _ = s.server.ServeTLS(listener, "", "") })
 }
 
 // Close stops the Server at once. Calls that are held end without an answer and
@@ -127,6 +128,8 @@ func (s *Server) Close() {
 	s.closing.Do(func() {
 		close(s.done)
 		_ = s.server.Close()
+		// If Serve has not started yet, the listener stays open until it does.
+		s.serving.Wait()
 	})
 }
 

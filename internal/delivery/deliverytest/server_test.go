@@ -7,9 +7,12 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
 	"io"
+	"net"
 	"net/http"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -265,6 +268,33 @@ func TestClose(t *testing.T) {
 	}
 	if n := held.Effects(); n != 0 {
 		t.Errorf("%d effects", n)
+	}
+}
+
+// The test is not parallel, so that no other server takes the port.
+func TestConnectionsAreRefusedOnceCloseReturns(t *testing.T) {
+	for range 20 {
+		server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+		server.Close()
+		expectRefused(t, server.URL())
+
+		proxy, err := deliverytest.NewProxy()
+		if err != nil {
+			t.Fatal(err)
+		}
+		proxy.Close()
+		expectRefused(t, proxy.URL())
+	}
+}
+
+func expectRefused(t *testing.T, url string) {
+	t.Helper()
+	conn, err := new(net.Dialer).DialContext(t.Context(), "tcp", strings.TrimPrefix(url, "http://"))
+	if err == nil {
+		_ = conn.Close()
+	}
+	if !errors.Is(err, syscall.ECONNREFUSED) {
+		t.Fatalf("connecting to %s: got %v, want connection refused", url, err)
 	}
 }
 

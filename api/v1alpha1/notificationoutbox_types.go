@@ -384,6 +384,7 @@ type NotificationOutboxStatus struct {
 	// did not take over.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=2147483647
 	EarlierRejections int32 `json:"earlierRejections,omitempty"`
 
 	// recipients has the state of each recipient. It is present only after an attempt that the

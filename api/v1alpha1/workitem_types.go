@@ -313,7 +313,7 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="title must not contain control characters other than tab, newline and carriage return; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd')`,message="title must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="title must not have damaged characters (U+FFFD): save the file as UTF-8"
 	Title string `json:"title,omitempty"`
 
 	// description has the details; at most 4096 characters. It is part of every notification,
@@ -322,7 +322,7 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=4096
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="description must not contain control characters other than tab, newline and carriage return; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd')`,message="description must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="description must not have damaged characters (U+FFFD): save the file as UTF-8"
 	Description string `json:"description,omitempty"`
 
 	// links lists pages that help with the item, such as a runbook; at most 8. They are part of
@@ -348,7 +348,7 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="assignee must not contain control characters; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd')`,message="assignee must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="assignee must not have damaged characters (U+FFFD): save the file as UTF-8"
 	Assignee string `json:"assignee,omitempty"`
 
 	// priority is Low, Normal, High or Critical. Defaults to Normal. Of the notifications that

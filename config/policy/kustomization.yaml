@@ -8,3 +8,5 @@ resources:
 - records.yaml
 - decisions.yaml
 - answers.yaml
+configurations:
+- kustomizeconfig.yaml

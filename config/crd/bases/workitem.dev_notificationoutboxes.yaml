@@ -377,6 +377,7 @@ spec:
                   earlierRejections counts the attempts before those of history that the provider certainly
                   did not take over.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               excusedSeconds:

@@ -175,7 +175,9 @@ spec:
                   rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                 - message: 'assignee must not have damaged characters (U+FFFD): save
                     the file as UTF-8'
-                  rule: '!self.contains(''\ufffd'')'
+                  optionalOldSelf: true
+                  rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)'
               completion:
                 description: |-
                   completion says who completed the item and when. It goes with the state Completed. Leave
@@ -242,7 +244,9 @@ spec:
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                 - message: 'description must not have damaged characters (U+FFFD):
                     save the file as UTF-8'
-                  rule: '!self.contains(''\ufffd'')'
+                  optionalOldSelf: true
+                  rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)'
               dueTime:
                 description: |-
                   dueTime is when the item becomes overdue, in RFC 3339 with whole seconds, for example
@@ -558,7 +562,9 @@ spec:
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                 - message: 'title must not have damaged characters (U+FFFD): save
                     the file as UTF-8'
-                  rule: '!self.contains(''\ufffd'')'
+                  optionalOldSelf: true
+                  rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)'
             required:
             - title
             type: object

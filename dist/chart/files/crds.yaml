@@ -376,6 +376,7 @@ spec:
                   earlierRejections counts the attempts before those of history that the provider certainly
                   did not take over.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               excusedSeconds:
@@ -2610,7 +2611,9 @@ spec:
                   rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                 - message: 'assignee must not have damaged characters (U+FFFD): save
                     the file as UTF-8'
-                  rule: '!self.contains(''\ufffd'')'
+                  optionalOldSelf: true
+                  rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)'
               completion:
                 description: |-
                   completion says who completed the item and when. It goes with the state Completed. Leave
@@ -2677,7 +2680,9 @@ spec:
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                 - message: 'description must not have damaged characters (U+FFFD):
                     save the file as UTF-8'
-                  rule: '!self.contains(''\ufffd'')'
+                  optionalOldSelf: true
+                  rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)'
               dueTime:
                 description: |-
                   dueTime is when the item becomes overdue, in RFC 3339 with whole seconds, for example
@@ -2993,7 +2998,9 @@ spec:
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                 - message: 'title must not have damaged characters (U+FFFD): save
                     the file as UTF-8'
-                  rule: '!self.contains(''\ufffd'')'
+                  optionalOldSelf: true
+                  rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
+                    == self)'
             required:
             - title
             type: object

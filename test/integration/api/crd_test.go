@@ -240,6 +240,18 @@ func TestEveryTextIsBounded(t *testing.T) {
 	}
 }
 
+// Older API servers do not enforce the format int32. They would store a number that breaks every watch of its kind.
+func TestEveryInt32IsBounded(t *testing.T) {
+	for plural, crd := range readCRDs(t) {
+		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+			isBounded := schema.Minimum != nil && schema.Maximum != nil
+			if schema.Format == "int32" && !isBounded {
+				t.Errorf("%s needs a minimum and a maximum", path)
+			}
+		})
+	}
+}
+
 func TestExplainTextOnEveryField(t *testing.T) {
 	fields := 0
 	for plural, crd := range readCRDs(t) {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/framework"
 )
 
 // newObject makes the Go type of each kind.
@@ -196,6 +198,10 @@ func meaning(value any) any {
 func TestEveryStatusAcceptedDecodes(t *testing.T) {
 	const condition = `{"conditions":[{"type":"Ready","status":"True","reason":"A","message":"","lastTransitionTime":%s,"observedGeneration":%s}]}`
 	times, numbers := quoted(edgeTimes(0)), edgeNumbers
+	if framework.IsKubernetesBefore(t, serverConfig, "1.31") {
+		// These API servers accept the offset. The admission policies let only the operator write a status.
+		times = slices.DeleteFunc(times, func(value string) bool { return strings.Contains(value, "+99:99") })
+	}
 	for _, edge := range []struct {
 		kind   kind
 		format string

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/workitem-operator/workitem-operator/test/framework"
 )
 
 // shell runs kubectl as somebody does who works in one namespace.
@@ -117,6 +119,9 @@ func (s shell) firstWatched(t *testing.T) string {
 // TestUser20_OutboxesAreFoundByPhase asks the API server for dead letters alone.
 func TestUser20_OutboxesAreFoundByPhase(t *testing.T) {
 	t.Parallel()
+	if framework.IsKubernetesBefore(t, serverConfig, "1.31") {
+		t.Skip("field selectors for custom resources need Kubernetes 1.31")
+	}
 	s := newShell(t, "phases")
 	for selector, want := range map[string]string{
 		"status.phase=DeadLettered":     oneOutbox,

@@ -34,6 +34,9 @@ const (
 // apiServer talks to the API server that TestMain started.
 var apiServer *rest.RESTClient
 
+// serverConfig is its client configuration.
+var serverConfig *rest.Config
+
 // kubeconfig is for programs that talk to it.
 var kubeconfig []byte
 
@@ -76,7 +79,7 @@ func runWithAPIServer(m *testing.M) (code int, err error) {
 	if got, want := len(env.CRDs), 5; got != want {
 		return 0, fmt.Errorf("got %d CRDs from %s, want %d", got, crdDir, want)
 	}
-	kubeconfig = env.KubeConfig
+	serverConfig, kubeconfig = config, env.KubeConfig
 	apiServer, err = newAPIServer(config)
 	if err != nil {
 		return 0, err

@@ -79,7 +79,7 @@ func TestEveryRuleOfASpecIsBroken(t *testing.T) {
 		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			for _, rule := range schema.XValidations {
 				// A create cannot break a rule about a change.
-				ofChange := strings.Contains(rule.Rule, "oldSelf")
+				ofChange := strings.Contains(rule.Rule, "oldSelf") && rule.OptionalOldSelf == nil
 				if !strings.HasPrefix(path, plural+".status") && !ofChange && !isBroken(plural, rule.Message) {
 					t.Errorf("%s: no bad manifest breaks the rule that says %q", path, rule.Message)
 				}
@@ -108,8 +108,10 @@ func checkRefused(t *testing.T, k kind, want refusal) {
 	if !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
 		t.Errorf("got reason %q, want Invalid or BadRequest: %v", apierrors.ReasonForError(err), err)
 	}
+	// Older API servers word the length limit differently.
+	message := strings.ReplaceAll(err.Error(), "may not be longer than", "may not be more than")
 	for _, part := range []string{want.field, want.says} {
-		if part == "" || !strings.Contains(err.Error(), part) {
+		if part == "" || !strings.Contains(message, part) {
 			t.Errorf("got message\n%s\nwant it to contain %q", err, part)
 		}
 	}

@@ -110,6 +110,8 @@ var changing = []struct {
 	{regexp.MustCompile(`Webhook-Timestamp: \d+`), "Webhook-Timestamp: SECONDS"},
 	{regexp.MustCompile(`workitem-operator/\S+`), "workitem-operator/VERSION"},
 	{regexp.MustCompile(`127\.0\.0\.1:\d+`), "ADDRESS"},
+	// For a failed CEL rule, older API servers show the field's type instead of its value.
+	{regexp.MustCompile(`(repeatEvery: Invalid value: )"\w+"`), "${1}VALUE"},
 	{regexp.MustCompile(`\b(\d+(d|h|m|s|ms))+\b`), "SPAN"},
 }
 

@@ -4,6 +4,7 @@
 package dates
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -11,6 +12,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -87,11 +90,23 @@ func newLicenseSource(env *framework.Env, version string) *v1alpha1.WorkItemSour
 	})
 }
 
+func awaitFailingConversion(env *framework.Env) {
+	env.T.Helper()
+	licenses := &unstructured.UnstructuredList{}
+	licenses.SetGroupVersionKind(schema.GroupVersionKind{Group: env.Namespace + ".test", Version: "v2", Kind: "LicenseList"})
+	env.Eventually("the conversion fails", framework.Soon, func() error {
+		if env.Client.List(env.T.Context(), licenses) == nil {
+			return errors.New("the list succeeded")
+		}
+		return nil
+	})
+}
+
 func TestFailingConversionWebhookIsReported(t *testing.T) {
 	env := framework.New(t)
 	crd := installLicenses(env)
 	createLicense(env, "first")
-	startSources(env)
+	m := startSources(env)
 	src := newLicenseSource(env, "v2")
 	awaitSource(env, src.Name, "is ready", ready)
 
@@ -99,6 +114,12 @@ func TestFailingConversionWebhookIsReported(t *testing.T) {
 	url := strings.Replace(env.Gateway.URL("/convert"), "http:", "https:", 1)
 	const setConversion = `{"op":"replace","path":"/spec/conversion","value":`
 	patchCRD(env, crd, setConversion+`{"strategy":"Webhook","webhook":{"conversionReviewVersions":["v1"],"clientConfig":{"url":"`+url+`"}}}}`)
+	if framework.IsKubernetesBefore(t, framework.Config(), "1.31") {
+		// These API servers keep serving an open watch with the previous conversion.
+		m.Stop()
+		awaitFailingConversion(env)
+		startSources(env)
+	}
 	createLicense(env, "second")
 	awaitSource(env, src.Name, "reports the error", func(s *v1alpha1.WorkItemSource) bool {
 		c := condition(s, v1alpha1.ConditionReady)

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/dispatcher"
 	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
@@ -61,7 +63,8 @@ func TestFault38_ADeadLetterIsCountedAndReplayed(t *testing.T) {
 	env := framework.New(t)
 	provider, ob := deadLettered(env)
 	dead := metrics.Depth{Namespace: env.Namespace, Provider: "ops", Phase: string(v1alpha1.OutboxDeadLettered)}
-	if n := dispatcher.Outboxes(env.Client).Count()[dead]; n != 1 {
+	// Listing the outboxes of all tests can take longer than the gauge waits.
+	if n := dispatcher.Outboxes(client.NewNamespacedClient(env.Client, env.Namespace)).Count()[dead]; n != 1 {
 		t.Errorf("the gauge counts %d dead letters, want 1", n)
 	}
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the endpoint is repaired", "jo")

@@ -66,6 +66,10 @@ func build(t *testing.T, dir string) string {
 func apply(env *framework.Env, manifests string) {
 	env.T.Helper()
 	args := []string{"apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"}
+	if framework.IsKubernetesBefore(env.T, framework.Config(), "1.31") {
+		// These API servers drop selectableFields, so the CRDs differ from those that the test framework created.
+		args = append(args, "--force-conflicts")
+	}
 	if out, err := env.Kubectl(manifests, args...); err != nil {
 		env.T.Fatalf("kubectl %s: %v\n%s", strings.Join(args, " "), err, out)
 	}

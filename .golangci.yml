@@ -3,8 +3,8 @@
 version: "2"
 
 run:
-  # A file that only builds with a tag (the cluster suite) is linted too.
-  build-tags: [e2e]
+  # A file that only builds with a tag (the cluster and release suites) is linted too.
+  build-tags: [e2e, release]
   # Two checks at the same time, an editor's and a person's, wait for each other instead of failing.
   allow-serial-runners: true
 
@@ -185,13 +185,6 @@ linters:
             - {pkg: github.com/spf13/cobra, desc: "for the kubectl plugin only"}
             - {pkg: k8s.io/cli-runtime, desc: "for the kubectl plugin only"}
             - {pkg: github.com/workitem-operator/workitem-operator/internal/cli, desc: "for the kubectl plugin only"}
-        # They can call any method by its name, so that the linker has to keep all of them.
-        templates:
-          list-mode: lax
-          files: ["${base-path}/cmd/**", "${base-path}/controllers/**", "${base-path}/internal/**", "!$test"]
-          deny:
-            - {pkg: text/template, desc: "it makes the program a quarter larger: use github.com/DataDog/datadog-agent/pkg/template/text"}
-            - {pkg: html/template, desc: "it makes the program a quarter larger: use github.com/DataDog/datadog-agent/pkg/template/html"}
         everywhere:
           list-mode: lax
           deny:

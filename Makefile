@@ -275,7 +275,7 @@ install: ## Install the custom resource definitions in the cluster of the curren
 uninstall: ## Remove the custom resource definitions, and with them every object, from that cluster.
 	$(KUSTOMIZE) build config/crd | $(KUBECTL) delete --ignore-not-found -f -
 
-include hack/release.mk
+include hack/release/release.mk
 
 $(addprefix bin/,$(shell awk '/^[a-z]/ { print $$1 }' $(TOOLS)/versions.txt)): $(TOOLS)/versions.txt
 	@hack/install-tool.sh $(@F)

@@ -19,6 +19,7 @@ trap 'rm -rf "$staging"' EXIT
 
 install_from_conda() {
   local conda
+  [[ $conda_package != - ]] || return
   conda=$(type -P micromamba || type -P mamba || type -P conda) || return
   # These are self-contained Go programs. Some packages depend on a Go toolchain, which is already installed.
   "$conda" create --yes --quiet --no-deps --override-channels --channel conda-forge \
@@ -27,10 +28,10 @@ install_from_conda() {
 }
 
 if install_from_conda; then
-  origin=conda-forge
+  origin='conda-forge'
 else
   origin=source
-  echo "Compiling $name $version, which can take several minutes. With micromamba on PATH it is downloaded instead." >&2
+  echo "Compiling $name $version, which can take several minutes." >&2
   GOBIN=$staging CGO_ENABLED=0 GOOS='' GOARCH='' go install "$go_package@v$version"
 fi
 mv "$staging/$name" "bin/$name"

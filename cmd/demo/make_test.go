@@ -27,6 +27,10 @@ func TestUser34_LongCommandsSayFirstHowLongTheyTake(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(bin, "go"), []byte(compiler), 0o755); err != nil {
 		t.Fatal(err)
 	}
+	// Missing tools must not be downloaded.
+	if err := os.WriteFile(filepath.Join(bin, "micromamba"), []byte("#!/bin/sh\nexit 1\n"), 0o755); err != nil {
+		t.Fatal(err)
+	}
 	duration := regexp.MustCompile(`\b(seconds|minutes?)\b`)
 	for _, target := range []string{"test", "run", "demo", "image", "image-load"} {
 		typed := exec.CommandContext(t.Context(), "make", "--no-print-directory", "-C", root, target)

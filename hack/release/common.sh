@@ -1,0 +1,82 @@
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Sourced by the release scripts. release.mk installs their tools and sets VERSION, COMMIT and SOURCE_DATE_EPOCH.
+# shellcheck shell=bash
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+root=$PWD
+PATH=$root/bin:$PATH
+
+# Nothing in the caller's environment may change the bytes of an artifact.
+umask 022
+export TZ=UTC LC_ALL=C CGO_ENABLED=0 GOFLAGS=-buildvcs=false GOEXPERIMENT='' GOFIPS140=off GOAMD64=v1 GOARM64=v8.0 GOWORK=off
+export MODULE=github.com/workitem-operator/workitem-operator
+
+# GoReleaser archives only files inside the checkout.
+mkdir -p bin
+work=$(mktemp -d "$root/bin/.release.XXXXXX")
+registry_pid=
+trap '[[ -z $registry_pid ]] || kill "$registry_pid"; rm -rf "$work"' EXIT
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+# quietly COMMAND... shows the output of a command only if it fails.
+quietly() {
+  "$@" &>"$work/command.log" || fail "$1 failed: $(cat "$work/command.log")"
+}
+
+# format_build_time prints SOURCE_DATE_EPOCH as RFC 3339, with GNU or BSD date.
+format_build_time() {
+  date -d "@$SOURCE_DATE_EPOCH" +%FT%TZ 2>/dev/null || date -r "$SOURCE_DATE_EPOCH" +%FT%TZ
+}
+
+# normalize_files DIRECTORY gives all files the same mode and time, whenever and however they were checked out.
+normalize_files() {
+  chmod -R u=rwX,go=rX "$1"
+  find "$1" -exec touch -h -d "$(format_build_time)" {} +
+}
+
+# start_registry sets $registry to a temporary registry on the loopback interface. ko, crane and Helm read and
+# write OCI artifacts only through a registry.
+start_registry() {
+  local port=
+  : >"$work/registry.log"
+  crane registry serve --address 127.0.0.1:0 &>"$work/registry.log" &
+  registry_pid=$!
+  until [[ -n $port ]]; do
+    kill -0 "$registry_pid" 2>/dev/null || fail "The temporary registry did not start: $(cat "$work/registry.log")"
+    sleep 0.1
+    port=$(sed -n 's/.*serving on port //p' "$work/registry.log")
+  done
+  # shellcheck disable=SC2034 # The caller reads it.
+  registry=127.0.0.1:$port
+}
+
+# save_layout REFERENCE DIRECTORY TAG [NAME] saves an artifact as an OCI layout. crane can record only the temporary
+# reference as its name.
+save_layout() {
+  local annotations="\"org.opencontainers.image.ref.name\": \"$3\"${4:+, \"io.containerd.image.name\": \"$4\"}"
+  quietly crane pull --format oci "$1" "$2"
+  sed "s|\"digest\":|\"annotations\": {$annotations}, &|" "$2/index.json" >"$work/index.json"
+  mv "$work/index.json" "$2/index.json"
+}
+
+# print_licenses PACKAGE OS... prints the license texts of everything that is linked into a command.
+print_licenses() {
+  local package=$1 os file
+  shift
+  mkdir -p "$work/licenses/stdlib"
+  for os; do
+    GOOS=$os GOARCH=amd64 GOROOT=$(go env GOROOT) quietly go-licenses save "$package" --ignore "$MODULE" --force --save_path "$work/saved"
+    cp -Rf "$work/saved/." "$work/licenses"
+  done
+  # Some distributions omit Go's license from GOROOT. The golang.org/x modules have the same one.
+  cp "$(go list -m -f '{{.Dir}}' golang.org/x/sys)/LICENSE" "$work/licenses/stdlib"
+  (cd "$work/licenses" && find . -type f | sort | while read -r file; do
+    printf '===== %s =====\n\n%s\n\n' "${file#./}" "$(cat "$file")"
+  done)
+}

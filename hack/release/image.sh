@@ -1,0 +1,102 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Builds a container image with ko, without a container engine, and prints its digest. It replaces the output
+# directory with:
+#
+#   oci/                     the image for all platforms, as an OCI layout
+#   image-OS-ARCH.tar        the image for one platform, in the format of docker save
+#   sbom-OS-ARCH.cdx.json    its CycloneDX SBOM
+#
+# Flags, each followed by a value:
+#
+#   -name        the image's name and tag
+#   -out         the output directory
+#   -platforms   a comma-separated list such as linux/amd64,linux/arm64
+#   -package     the command to build, by default ./cmd/manager
+#   -source      another checkout to build it from
+#   -sbom        false omits the SBOMs
+#   -version, -commit, -time    replace VERSION, COMMIT and SOURCE_DATE_EPOCH
+# shellcheck source=hack/release/common.sh
+source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+
+name='' out=bin/image platforms=linux/amd64,linux/arm64 package=./cmd/manager checkout=$root sbom=true
+while (($# > 0)); do
+  [[ $1 != *=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
+  (($# > 1)) || fail "$1 needs a value. hack/release/image.sh lists the flags."
+  case ${1/#--/-} in
+    -name) name=$2 ;;
+    -out) out=$2 ;;
+    -platforms) platforms=$2 ;;
+    -package) package=$2 ;;
+    -source) checkout=$2 ;;
+    -sbom) sbom=$2 ;;
+    -version) VERSION=$2 ;;
+    -commit) COMMIT=$2 ;;
+    -time) SOURCE_DATE_EPOCH=$2 ;;
+    *) fail "Unknown flag $1. hack/release/image.sh lists the flags." ;;
+  esac
+  shift 2
+done
+[[ ${name##*/} == *:* ]] || name+=:latest
+[[ $name =~ ^[A-Za-z0-9._:/-]+$ ]] || fail "The image name \"$name\" must have the form REPOSITORY:TAG."
+export VERSION COMMIT SOURCE_DATE_EPOCH
+command=${package##*/}
+
+# push_base pushes the base image. ko cannot build from scratch, and puts the binary in /ko-app, while the manifests
+# run /manager.
+push_base() {
+  mkdir -p "$work/base/licenses"
+  ln -s "ko-app/$command" "$work/base/$command"
+  cp "$root/LICENSE" "$work/base/licenses"
+  print_licenses "$package" linux >"$work/base/licenses/THIRD_PARTY_LICENSES"
+  normalize_files "$work/base"
+  tar -c -f "$work/base.tar" -C "$work/base" --format=ustar --owner=0 --group=0 --numeric-owner --no-recursion \
+    "$command" licenses licenses/LICENSE licenses/THIRD_PARTY_LICENSES
+  quietly crane append --oci-empty-base --new_layer "$work/base.tar" --new_tag "$registry/base"
+}
+
+# build_image PLATFORM SLUG pushes $registry/image:SLUG and writes its archive.
+build_image() {
+  echo "Building $package for $1." >&2
+  quietly crane mutate "$registry/base" --set-platform "$1" --tag "$registry/base:$2"
+  KO_CONFIG_PATH=$root/hack/release/ko.yaml KO_DEFAULTBASEIMAGE=$registry/base:$2 KO_DOCKER_REPO=$registry/image \
+    quietly ko build "$package" --bare --platform "$1" --tags "$2" --sbom none
+  # ko annotates the image with the name of its base, whose random port would change the digest.
+  # The user is numeric so that runAsNonRoot can verify it.
+  quietly crane mutate "$registry/image:$2" --annotation org.opencontainers.image.base.name=scratch \
+    --entrypoint "/$command" --user 65532:65532 --workdir / \
+    --label org.opencontainers.image.title=workitem-operator \
+    --label org.opencontainers.image.licenses=Apache-2.0 \
+    --label "org.opencontainers.image.source=https://$MODULE" \
+    --label "org.opencontainers.image.version=$VERSION" \
+    --label "org.opencontainers.image.revision=$COMMIT"
+  quietly crane mutate "$registry/image:$2" --tag "$name" --output "$out/image-$2.tar"
+}
+
+# write_sbom SLUG runs Syft, because ko writes only SPDX. Syft has no option for a reproducible serial number and time.
+write_sbom() {
+  SYFT_CHECK_FOR_APP_UPDATE=false SYFT_FORMAT_PRETTY=true SYFT_GOLANG_MAIN_MODULE_VERSION_FROM_CONTENTS=false \
+    quietly syft scan "docker-archive:$out/image-$1.tar" --source-name "${name%:*}" --source-version "$VERSION" \
+    --output "cyclonedx-json=$work/sbom.json"
+  sed -e '/^  "serialNumber":/d' -e "s/^\(    \"timestamp\": \)\"[^\"]*\"/\1\"$(format_build_time)\"/" \
+    "$work/sbom.json" >"$out/sbom-$1.cdx.json"
+}
+
+[[ $out == /* ]] || out=$root/$out
+rm -rf "$out"
+mkdir -p "$out"
+cd "$checkout" || exit
+start_registry
+push_base
+manifests=()
+for platform in ${platforms//,/ }; do
+  slug=${platform//\//-}
+  build_image "$platform" "$slug"
+  [[ $sbom == false ]] || write_sbom "$slug"
+  manifests+=(--manifest "$registry/image:$slug")
+done
+quietly crane index append "${manifests[@]}" --tag "$registry/image:all"
+save_layout "$registry/image:all" "$out/oci" "${name##*:}" "$name"
+crane digest "$registry/image:all"

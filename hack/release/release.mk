@@ -1,0 +1,76 @@
+##@ Image, chart and release
+
+# The image's name and tag.
+IMG ?= ghcr.io/workitem-operator/manager:dev
+# The version that the manager and the plugin report.
+VERSION ?= $$(git describe --tags --always --abbrev=12 --dirty)
+# More flags for hack/release/image.sh, which lists them.
+IMAGE_FLAGS ?=
+# The command that image-load passes the archive to.
+IMAGE_LOAD ?= kind load image-archive
+# The node architecture for image-load.
+IMAGE_ARCH ?= $$(go env GOARCH)
+# A release's image is REGISTRY/manager, and its chart REGISTRY/charts/workitem-operator.
+REGISTRY ?= ghcr.io/workitem-operator
+# The directory of a release, and the platforms of its image and its kubectl plugin.
+RELEASE ?= bin/release
+PLATFORMS ?= linux/amd64,linux/arm64
+PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
+# More flags for cosign, such as --key. Without them it signs with the workflow's identity.
+COSIGN_FLAGS ?=
+
+IMAGE_TOOLS := bin/crane bin/go-licenses bin/ko
+RELEASE_TOOLS := $(IMAGE_TOOLS) bin/goreleaser bin/helm bin/syft
+BUILD_ENV = VERSION="$(VERSION)" COMMIT=$$(git describe --always --abbrev=40 --exclude='*' --dirty) \
+	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct)
+
+require_version = $(if $(filter file,$(origin VERSION)),$(error Set the version: make $@ VERSION=v1.2.3))
+build_image = echo "Building the image: seconds, or several minutes the first time." >&2; \
+	$(BUILD_ENV) hack/release/image.sh -name $(IMG) $(1) $(IMAGE_FLAGS)
+
+.PHONY: chart
+chart: bin/helm ## Package the Helm chart in bin.
+	bin/helm package $(CHART) --destination bin
+
+.PHONY: image
+image: $(IMAGE_TOOLS) bin/syft ## Build the amd64 and arm64 image and its SBOMs in bin/image, and print its digest.
+	@$(call build_image)
+
+.PHONY: image-load
+image-load: $(IMAGE_TOOLS) ## Build the image for IMAGE_ARCH and load it into a cluster with IMAGE_LOAD.
+	@$(call build_image,-sbom false -platforms linux/$(IMAGE_ARCH))
+	$(IMAGE_LOAD) bin/image/image-linux-$(IMAGE_ARCH).tar
+
+.PHONY: image-push
+image-push: image ## Push the image to IMG, with the credentials of docker login.
+	bin/crane push bin/image/oci $(IMG)
+
+.PHONY: release
+release: $(RELEASE_TOOLS) ## Build all files of the release VERSION, such as v1.2.3, in bin/release.
+	@$(require_version)$(BUILD_ENV) hack/release/release.sh $(abspath $(RELEASE)) $(REGISTRY)/manager $(PLATFORMS) $(PLUGIN_PLATFORMS)
+
+.PHONY: release-push
+release-push: bin/crane ## Push the image and the chart in bin/release to REGISTRY, with the credentials of docker login.
+	$(require_version)bin/crane push $(RELEASE)/oci $(REGISTRY)/manager:$(VERSION)
+	bin/crane push $(RELEASE)/oci-chart $(REGISTRY)/charts/workitem-operator:$(VERSION:v%=%)
+
+.PHONY: release-sign
+release-sign: bin/cosign bin/crane ## Sign the pushed image, SBOMs and chart, and the checksums in bin/release.
+	hack/release/sign.sh $(RELEASE) $(REGISTRY) $(COSIGN_FLAGS)
+
+.PHONY: release-page
+release-page: ## Publish the files in bin/release as the GitHub release VERSION, with gh.
+	$(require_version)cd $(RELEASE) && gh release create $(VERSION) $(if $(findstring -,$(VERSION)),--prerelease) --repo $(MODULE:github.com/%=%) --verify-tag --notes-file notes.md -- *.*
+
+.PHONY: verify-release
+verify-release: $(RELEASE_TOOLS) ## Build a release twice, compare the files and inspect them; COLD=1 compiles everything twice.
+	@go -C test/release test -tags release -count=1 -timeout 60m -v $(if $(COLD),-cold)
+
+# Existing scripts call these two targets.
+.PHONY: verify-image
+verify-image: verify-release
+
+.PHONY: plugin-archives
+plugin-archives: bin/go-licenses bin/goreleaser
+	@$(BUILD_ENV) hack/release/plugin.sh bin/plugin $(PLUGIN_PLATFORMS) tar.gz
+	@cd bin/plugin && sha256sum *.tar.gz

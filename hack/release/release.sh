@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Builds a release and prints the image's digest. It replaces the output directory with the files of image.sh and:
+#
+#   install.yaml, crds.yaml            the manifests, which name the image by its digest
+#   prometheus.yaml, grafana.yaml      the alerts and the dashboard
+#   workitem-operator-VERSION.tgz      the Helm chart
+#   oci-chart/                         the chart as an OCI layout
+#   kubectl-workitem_OS_ARCH.tar.gz    the kubectl plugin (.zip for Windows)
+#   krew.yaml                          the plugin's krew manifest
+#   notes.md                           the version's section of the changelog
+#   checksums.txt                      the SHA-256 of each file
+#
+# Usage: release.sh DIRECTORY IMAGE_REPOSITORY PLATFORMS PLUGIN_PLATFORMS
+# shellcheck source=hack/release/common.sh
+source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+out=$1 repository=$2 platforms=$3 plugin_platforms=$4
+
+[[ $VERSION =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || fail "VERSION is \"$VERSION\", but must have the form v1.2.3."
+
+# replace PATTERN REPLACEMENT FILE prints a file with a replacement, and fails if the pattern does not occur.
+replace() {
+  grep -q "$1" "$3" || fail "$3 does not contain \"$1\"."
+  sed "s|$1|$2|" "$3"
+}
+
+package_chart() {
+  local version=${VERSION#v}
+  local archive=$out/workitem-operator-$version.tgz
+  cp -R dist/chart "$work/chart"
+  replace '^annotations:$' "&\\"$'\n'"  workitem.dev/image-digest: $digest" dist/chart/Chart.yaml >"$work/chart/Chart.yaml"
+  normalize_files "$work/chart"
+  quietly helm package "$work/chart" --version "$version" --app-version "$VERSION" --destination "$out"
+  # helm push records the file's time.
+  normalize_files "$archive"
+  start_registry
+  quietly helm push --plain-http "$archive" "oci://$registry"
+  save_layout "$registry/workitem-operator:$version" "$out/oci-chart" "$version"
+}
+
+notes=$(hack/release/notes.sh "$VERSION" CHANGELOG.md)
+digest=$(hack/release/image.sh -out "$out" -name "$repository:$VERSION" -platforms "$platforms")
+hack/release/plugin.sh "$out" "$plugin_platforms" zip
+package_chart
+replace ghcr.io/workitem-operator/manager:dev "$repository@$digest" dist/install.yaml >"$out/install.yaml"
+cp dist/crds.yaml dist/chart/files/{prometheus,grafana}.yaml "$out"
+printf '%s\n\n%s\n' "$notes" "The image is \`$repository@$digest\`." >"$out/notes.md"
+(cd "$out" && sha256sum -- *.*) >"$work/checksums.txt"
+mv "$work/checksums.txt" "$out"
+echo "$digest"

@@ -1,0 +1,167 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build release
+
+// Package release tests the artifacts that hack/release builds. Run it with make verify-release.
+package release
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const (
+	root       = "../.."
+	module     = "github.com/workitem-operator/workitem-operator"
+	repository = "example.com/manager"
+	version    = "v1.2.3-test"
+	commit     = "0123456789abcdef"
+	host       = runtime.GOOS + "/" + runtime.GOARCH
+)
+
+var (
+	commitTime = time.Unix(1700000000, 0).UTC()
+	platforms  = []string{"linux/amd64", "linux/arm64"}
+	cold       = flag.Bool("cold", false, "use an empty build cache for the second build, and add the Windows plugin")
+)
+
+// artifacts is the result of one build.
+type artifacts struct {
+	dir    string
+	digest string
+}
+
+func TestRelease(t *testing.T) {
+	first := buildRelease(t, 0o022)
+	if *cold {
+		t.Setenv("GOCACHE", t.TempDir())
+	}
+	second := buildRelease(t, 0o077)
+	if diff := cmp.Diff(hashFiles(t, first.dir), hashFiles(t, second.dir)); diff != "" || first.digest != second.digest {
+		t.Errorf("two builds differ, with the digests %s and %s:\n%s", first.digest, second.digest, diff)
+	}
+	t.Run("checksums", first.checkChecksums)
+	t.Run("manifests and notes", first.checkImageReferences)
+	t.Run("plugin", first.checkPlugin)
+	t.Run("layout", first.checkLayoutName)
+
+	registry := startRegistry(t) + "/operator"
+	run(t, root, "make", "release-push", "REGISTRY="+registry, "RELEASE="+first.dir, "VERSION="+version)
+	t.Run("chart", func(t *testing.T) { first.checkChart(t, registry) })
+	image := registry + "/manager:" + version
+	if got := strings.TrimSpace(run(t, root, "bin/crane", "digest", image)); got != first.digest {
+		t.Errorf("the registry has the image %s, want %s", got, first.digest)
+	}
+	t.Run("index", func(t *testing.T) { checkIndex(t, image) })
+	for _, platform := range platforms {
+		t.Run(platform, func(t *testing.T) { first.checkImage(t, image, platform) })
+	}
+}
+
+func TestInvalidVersionKeepsTheOutputDirectory(t *testing.T) {
+	out := t.TempDir()
+	script := exec.CommandContext(t.Context(), root+"/hack/release/release.sh", out, repository, host, host)
+	script.Env = append(os.Environ(), "VERSION=1.2")
+	if output, err := script.CombinedOutput(); err == nil || !strings.Contains(string(output), "v1.2.3") {
+		t.Errorf("got %v and %q, want an error that shows the form of a version", err, output)
+	}
+	if _, err := os.Stat(out); err != nil {
+		t.Error(err)
+	}
+}
+
+// buildRelease builds from a new copy of the working tree, whose path, file times and file modes must not matter.
+func buildRelease(t *testing.T, umask fs.FileMode) artifacts {
+	t.Helper()
+	// Each additional platform of the plugin takes minutes to compile.
+	plugins := host
+	if *cold {
+		plugins += ",windows/amd64"
+	}
+	source, out := copyWorkingTree(t, umask), filepath.Join(t.TempDir(), "release")
+	digest := run(t, source, "env", "VERSION="+version, "COMMIT="+commit, "SOURCE_DATE_EPOCH="+strconv.FormatInt(commitTime.Unix(), 10),
+		"hack/release/release.sh", out, repository, strings.Join(platforms, ","), plugins)
+	return artifacts{dir: out, digest: strings.TrimSpace(digest)}
+}
+
+func copyWorkingTree(t *testing.T, umask fs.FileMode) string {
+	t.Helper()
+	dir := t.TempDir()
+	files := run(t, root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+	for path := range strings.SplitSeq(strings.TrimSuffix(files, "\x00"), "\x00") {
+		info, err := os.Stat(filepath.Join(root, path))
+		if errors.Is(err, fs.ErrNotExist) {
+			continue // The deletion is not committed yet.
+		}
+		mustSucceed(t, err)
+		mustSucceed(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(path)), 0o755&^umask))
+		mustSucceed(t, os.WriteFile(filepath.Join(dir, path), []byte(readFile(t, root, path)), info.Mode()&^umask))
+	}
+	tools, err := filepath.Abs(root + "/bin")
+	mustSucceed(t, err)
+	mustSucceed(t, os.Symlink(tools, filepath.Join(dir, "bin")))
+	return dir
+}
+
+func hashFiles(t *testing.T, dir string) map[string]string {
+	t.Helper()
+	hashes := map[string]string{}
+	mustSucceed(t, fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			hashes[path] = fmt.Sprintf("%x", sha256.Sum256([]byte(readFile(t, dir, path))))
+		}
+		return err
+	}))
+	return hashes
+}
+
+// run returns the standard output of a command that must succeed.
+func run(t *testing.T, dir, name string, args ...string) string {
+	t.Helper()
+	var stderr bytes.Buffer
+	cmd := exec.CommandContext(t.Context(), name, args...)
+	cmd.Dir, cmd.Stderr = dir, &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
+	}
+	return string(out)
+}
+
+func readFile(t *testing.T, dir, name string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(dir, name))
+	mustSucceed(t, err)
+	return string(content)
+}
+
+func mustSucceed(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func expectContains(t *testing.T, what, text string, wanted ...string) {
+	t.Helper()
+	for _, want := range wanted {
+		if !strings.Contains(text, want) {
+			t.Errorf("%s lacks %q:\n%.500s", what, want, text)
+		}
+	}
+}

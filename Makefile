@@ -1,5 +1,4 @@
-# Every tool is pinned: in a module of its own below hack/tools, or, for the linter, in the module that
-# compiles it. Nothing is installed outside of this directory and of Go's caches.
+# Every tool is pinned below hack/tools: in versions.txt, or in a Go module of its own.
 
 SHELL := /usr/bin/env bash
 .SHELLFLAGS := -euo pipefail -c
@@ -17,10 +16,22 @@ LINT_SOURCES := $(addprefix $(TOOLS)/golangci-lint/,go.mod go.sum main.go)
 LINT_ID = $(shell { cat $(LINT_SOURCES); go env GOVERSION; } | cksum | cut -d' ' -f1)
 GOLANGCI_LINT = bin/golangci-lint-$(LINT_ID)
 
-# The control plane's binaries are looked up when a recipe needs them, and built the first time.
+# The Kubernetes version of the local control plane, for example 1.30. See docs/testing.md for the default.
+export ENVTEST_K8S_VERSION ?=
+# The control plane's binaries are looked up when a recipe needs them, and installed the first time.
 ASSETS = $$(go run ./cmd/devplane assets)
 
-GO_TEST := go test -race -shuffle=on
+# RACE=1 turns on the race detector, which needs a C compiler.
+RACE ?=
+# How many packages are tested at once. Integration tests mostly wait, so this can exceed the number of CPUs.
+TEST_JOBS ?= 5
+# The linker and the API servers use much less CPU if they collect garbage less often.
+GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(if $(filter-out 0 false,$(RACE)),-race) -shuffle=on -p $(TEST_JOBS)
+# go test starts packages in argument order. These wait longest, so the others run in the meantime.
+SLOW_PACKAGES := $(addprefix ./test/integration/,delivery dates install rights) ./test/upgrade
+# The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.
+PYTHON ?= $(shell python3 -c 'import flask' 2>/dev/null && echo python3 || echo /usr/bin/python3)
+RECEIVER_ENV = PYTHON="$(PYTHON)" NODE_PATH="$(CURDIR)/bin/node_modules$(if $(NODE_PATH),:$(NODE_PATH))"
 # The longest that the tests of one package may take, on a slow machine.
 TEST_TIMEOUT ?= 20m
 # More flags for go test, for example TEST_FLAGS=-v.
@@ -37,7 +48,7 @@ PKG ?= ./...
 help: ## List the targets.
 	@awk 'BEGIN { FS = ":.*## " } \
 	  /^##@ / { printf "\n%s\n", substr($$0, 5) } \
-	  /^[a-z][a-z-]*:.*## / { printf "  %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	  /^[a-z][a-z0-9-]*:.*## / { printf "  %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ##@ Development
 
@@ -82,12 +93,21 @@ fmt: $(GOLANGCI_LINT) ## Format the Go files.
 	$(GOLANGCI_LINT) fmt
 
 .PHONY: lint
-lint: lint-workflows $(GOLANGCI_LINT) ## Run the linters. The first run builds them, which takes some minutes.
+lint: lint-workflows lint-shell $(GOLANGCI_LINT) ## Run the linters. The first run builds them, which takes some minutes.
 	$(GOLANGCI_LINT) run
 
 .PHONY: lint-workflows
-lint-workflows: ## Check the workflows of GitHub.
-	go tool -modfile=$(TOOLS)/actionlint/go.mod actionlint
+lint-workflows: bin/actionlint ## Lint the GitHub workflows.
+	bin/actionlint
+
+.PHONY: lint-shell
+lint-shell: ## Lint the shell scripts, if ShellCheck is installed.
+	@if command -v shellcheck >/dev/null; then git ls-files -z '*.sh' .ci/run | xargs -0 shellcheck --external-sources --severity=warning; \
+	else echo 'Skipped the shell linter: ShellCheck is missing. Run make test-tools.'; fi
+
+.PHONY: vulncheck
+vulncheck: bin/govulncheck ## Report known vulnerabilities that the manager or the plugin can reach. It needs internet access.
+	bin/govulncheck ./cmd/manager ./cmd/kubectl-workitem
 
 .PHONY: lint-fix
 lint-fix: $(GOLANGCI_LINT) ## Run the linters and apply the fixes they suggest.
@@ -110,17 +130,24 @@ verify-compatibility: bin/apidiff ## Check that no released Go API, CRD field, f
 ##@ Tests
 
 .PHONY: test
-test: ## Run all tests, with a real API server. The first run downloads or builds it.
-	@echo "Running all tests: about 15 minutes on 2 cores, longer the first time. Each package has a line when it ends." >&2
-	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./...
+test: bin/mailpit ## Run all unit and integration tests; RACE=1 turns on the race detector.
+	@echo "Running all tests. The slowest packages start first, so the first result takes a few minutes." >&2
+	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) $(SLOW_PACKAGES) ./test/... ./...
+	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-unit
-test-unit: ## Run the tests that need no API server.
+test-unit: bin/mailpit ## Run the tests that need no API server.
 	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/...
+	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-integration
-test-integration: ## Run the tests against a real API server only.
-	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./test/...
+test-integration: ## Run the tests that need an API server; ENVTEST_K8S_VERSION=1.30 selects its version.
+	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) $(SLOW_PACKAGES) ./test/...
+	@$(RECEIVER_ENV) hack/test-tools.sh
+
+.PHONY: test-tools
+test-tools: bin/mailpit ## Install Chromium, Flask, Express and ShellCheck, without which some checks are skipped.
+	@$(RECEIVER_ENV) hack/test-tools.sh install
 
 .PHONY: test-fuzz
 test-fuzz: ## Run each fuzz target for FUZZTIME.
@@ -218,12 +245,12 @@ plugin: ## Build the kubectl plugin as bin/kubectl-workitem, with the script tha
 .PHONY: run
 run: ## Run the manager against a local control plane until interrupted.
 	@echo "Building what runs here: seconds, or 2 minutes the first time." >&2
-	@go build -o bin/demo ./cmd/demo && exec bin/demo run
+	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo run
 
 .PHONY: demo
 demo: ## Show work items becoming overdue, and their notifications arriving by webhook, chat and e-mail.
 	@echo "The demo takes about a minute, and 2 more the first time, when it has to be built." >&2
-	@go build -o bin/demo ./cmd/demo && exec bin/demo
+	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo
 
 .PHONY: pictures
 pictures: ## Draw the README's pictures: the page for answers, and an e-mail and a chat from what the last demo sent. It needs chromium.

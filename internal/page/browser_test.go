@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/page"
 	"github.com/workitem-operator/workitem-operator/test/browser"
+	"github.com/workitem-operator/workitem-operator/test/prerequisite"
 )
 
 // faults is a script that gives what somebody cannot read, reach or understand on a page.
@@ -31,7 +32,7 @@ func open(t *testing.T) *browser.Browser {
 	t.Helper()
 	path, ok := browser.Find()
 	if !ok {
-		t.Skip("chromium is not installed: nobody can look at the pages")
+		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
 	}
 	window, err := browser.Start(t.Context(), path, t.TempDir())
 	if err != nil {

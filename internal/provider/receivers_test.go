@@ -4,6 +4,7 @@
 package provider_test
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"net/netip"
@@ -21,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/provider"
 	"github.com/workitem-operator/workitem-operator/test/launch"
+	"github.com/workitem-operator/workitem-operator/test/prerequisite"
 	"github.com/workitem-operator/workitem-operator/test/wrappers"
 )
 
@@ -41,7 +43,7 @@ type receiver struct {
 func (r receiver) start(t *testing.T) (url, tickets string) {
 	t.Helper()
 	if out, err := exec.CommandContext(t.Context(), r.program, r.run, r.needs).CombinedOutput(); err != nil {
-		t.Skipf("left out, because %s cannot do %q: %v\n%.300s", r.program, r.needs, err, out)
+		prerequisite.SkipOrFailf(t, "%s cannot run %q (run make test-tools): %v\n%.300s", r.program, r.needs, err, out)
 	}
 	address, err := launch.FreeAddress(t.Context())
 	if err != nil {
@@ -78,7 +80,7 @@ func (r receiver) start(t *testing.T) (url, tickets string) {
 func TestReceiversTakeEachNotificationOnce(t *testing.T) {
 	t.Parallel()
 	for name, r := range map[string]receiver{
-		"Flask":   {file: "receiver.py", program: "python3", run: "-c", needs: "import flask"},
+		"Flask":   {file: "receiver.py", program: cmp.Or(os.Getenv("PYTHON"), "python3"), run: "-c", needs: "import flask"},
 		"Express": {file: "receiver.js", program: "node", run: "-e", needs: "require('express')"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/prerequisite"
 )
 
 // CheckOut copies the files of a commit into a directory of the test's own. Where the
@@ -22,7 +23,7 @@ func CheckOut(t *testing.T, commit string) string {
 		t.Fatal(err)
 	}
 	if err := exec.Command("git", "-C", root, "cat-file", "-e", commit+"^{commit}").Run(); err != nil {
-		t.Skipf("the history does not have commit %s: git fetch --unshallow brings it", commit)
+		prerequisite.SkipOrFailf(t, "the history lacks commit %s: run git fetch --unshallow", commit)
 	}
 	archive, dir := filepath.Join(t.TempDir(), "source.zip"), t.TempDir()
 	if out, err := exec.Command("git", "-C", root, "archive", "--format=zip", "--output="+archive, commit).CombinedOutput(); err != nil {

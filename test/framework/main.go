@@ -29,7 +29,7 @@ const (
 	// startWithin is how long the API server may take to start on a busy machine.
 	startWithin = 15 * time.Minute
 	// parallelTests is how many tests run at once: they wait most of the time.
-	parallelTests = "6"
+	parallelTests = "8"
 )
 
 // suite is what the tests of a package share.
@@ -66,7 +66,7 @@ func run(m *testing.M) (code int, err error) {
 	s := &suite{common: NewJournal()}
 	s.build = sync.OnceValues(func() (string, error) {
 		binary := filepath.Join(s.dir, "manager")
-		return binary, launch.Build(context.Background(), s.root, binary)
+		return binary, launch.BuildCached(context.Background(), s.root, "manager", binary)
 	})
 	logger := logr.New(logSink{journal: s.common, name: "shared"})
 	ctrl.SetLogger(logger)

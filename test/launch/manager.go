@@ -57,18 +57,6 @@ type Manager struct {
 	err     error
 }
 
-// Build builds the manager of a checkout as the file binary. More flags for go build may
-// follow.
-func Build(ctx context.Context, source, binary string, flags ...string) error {
-	args := append(append([]string{"build", "-o", binary}, flags...), "./cmd/manager")
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = source
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building the manager: %w\n%s", err, out)
-	}
-	return nil
-}
-
 // Start starts a manager that may call receivers on this machine, and waits for nothing. On
 // Linux it is killed when this process ends, however that comes about.
 func Start(o Options) (*Manager, error) {

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,30 +15,28 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/launch"
 )
 
-// managers has the binaries that were built, by commit.
-var managers = struct {
-	sync.Mutex
-	paths map[string]string
-}{paths: map[string]string{}}
+var buildMutex sync.Mutex
 
-// buildManager returns the path of a commit's manager, which is built once for all tests.
+// buildManager returns the path of a commit's manager. A commit never changes, so the binary is kept in bin/test.
 func buildManager(t *testing.T, commit string) string {
 	t.Helper()
-	managers.Lock()
-	defer managers.Unlock()
-	if binary, ok := managers.paths[commit]; ok {
-		return binary
-	}
-	dir, err := os.MkdirTemp("", "workitem-release-*") //nolint:usetesting // It outlives this test.
+	buildMutex.Lock()
+	defer buildMutex.Unlock()
+	binary, err := filepath.Abs("../../bin/test/manager-" + commit)
 	if err != nil {
 		t.Fatal(err)
 	}
-	framework.AtEnd(func() { _ = os.RemoveAll(dir) })
-	binary := filepath.Join(dir, "manager")
-	if err := launch.Build(t.Context(), framework.CheckOut(t, commit), binary); err != nil {
+	if _, err := os.Stat(binary); err == nil {
+		return binary
+	}
+	// An interrupted build must not leave a file with the final name.
+	unfinished := fmt.Sprintf("%s.%d", binary, os.Getpid())
+	if err := launch.Build(t.Context(), framework.CheckOut(t, commit), unfinished); err != nil {
 		t.Fatal(err)
 	}
-	managers.paths[commit] = binary
+	if err := os.Rename(unfinished, binary); err != nil {
+		t.Fatal(err)
+	}
 	return binary
 }
 

@@ -6,7 +6,6 @@ package email_test
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"io"
 	"net"
 	"net/http"
@@ -22,19 +21,16 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/test/prerequisite"
 )
 
 // mailpit starts Mailpit, a mail server with an API that tells what a reader sees. It listens on
-// sockets, so that it needs no free port. The first run builds it, which takes some minutes.
+// sockets, so that it needs no free port.
 func mailpit(t *testing.T) (smtp string, api *http.Client) {
 	t.Helper()
-	module := filepath.Join("..", "..", "..", "hack", "tools", "mailpit", "go.mod")
-	built, err := exec.CommandContext(t.Context(), "go", "tool", "-modfile="+module, "-n", "mailpit").Output()
-	if err != nil {
-		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
-			err = errors.New(string(exit.Stderr))
-		}
-		t.Skipf("Mailpit cannot be built: %v", err)
+	const binary = "../../../bin/mailpit"
+	if _, err := os.Stat(binary); err != nil {
+		prerequisite.SkipOrFailf(t, "Mailpit is not installed: run make bin/mailpit")
 	}
 	dir, err := os.MkdirTemp("", "m") //nolint:usetesting // The path of a socket must be short.
 	if err != nil {
@@ -42,7 +38,7 @@ func mailpit(t *testing.T) (smtp string, api *http.Client) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	smtp, web := filepath.Join(dir, "smtp"), filepath.Join(dir, "web")
-	cmd := exec.CommandContext(t.Context(), strings.TrimSpace(string(built)),
+	cmd := exec.CommandContext(t.Context(), binary,
 		"--smtp", "unix:"+smtp+":0600", "--listen", "unix:"+web+":0600", "--database", filepath.Join(dir, "db"),
 		"--smtp-disable-rdns", "--disable-version-check", "--smtp-strict-rfc-headers")
 	cmd.Env, cmd.Stdout, cmd.Stderr = []string{"HOME=" + dir}, t.Output(), t.Output()

@@ -27,6 +27,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/browser"
 	"github.com/workitem-operator/workitem-operator/test/channels"
 	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/prerequisite"
 	"github.com/workitem-operator/workitem-operator/test/wrappers"
 )
 
@@ -106,7 +107,7 @@ func TestTheLinkInAMessageLeadsToAnAnswer(t *testing.T) {
 	t.Parallel()
 	path, ok := browser.Find()
 	if !ok {
-		t.Skip("chromium is not installed: nobody can follow the links")
+		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
 	}
 	env := framework.New(t)
 	page := env.NewAnswerPage()

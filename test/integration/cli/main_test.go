@@ -7,16 +7,17 @@
 package cli
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"sync"
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/launch"
 )
 
 var write = flag.Bool("write", false, "write what terminals show into testdata and docs/cli.md instead of comparing it")
@@ -56,10 +57,5 @@ var install = sync.OnceValue(func() error {
 	if err := os.Symlink(filepath.Join(root, "cmd", "kubectl-workitem", completion), filepath.Join(bin, completion)); err != nil {
 		return err
 	}
-	build := exec.Command("go", "build", "-o", bin, "./cmd/kubectl-workitem")
-	build.Dir = root
-	if out, err := build.CombinedOutput(); err != nil {
-		return fmt.Errorf("building the plugin: %w\n%s", err, out)
-	}
-	return nil
+	return launch.BuildCached(context.Background(), root, "kubectl-workitem", filepath.Join(bin, "kubectl-workitem"))
 })

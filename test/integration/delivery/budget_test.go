@@ -102,6 +102,7 @@ func TestBudget_EndsThatAreCloseAreReportedTogether(t *testing.T) {
 }
 
 func TestFault33_SettledItemsCostNothing(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.MaxInFlight(50))
 	m := env.StartManager()

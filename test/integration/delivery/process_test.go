@@ -24,6 +24,7 @@ import (
 // are about what only a process can do.
 
 func TestFault03_TwoProcessesShareTwoHundredItems(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	const items = 200
 	// A call takes a moment, so that one process alone cannot have them all.
@@ -83,6 +84,7 @@ func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Pro
 }
 
 func TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	p, provider, gate, ob := inFlight(t, env, "--grace-period=1s")
 	p.Signal(syscall.SIGTERM)
@@ -115,6 +117,7 @@ func TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
 }
 
 func TestW5_SIGTERMLetsACallEndWithinTheGracePeriod(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	p, provider, gate, ob := inFlight(t, env, "--grace-period=1m")
 	p.Signal(syscall.SIGTERM)
@@ -141,6 +144,7 @@ func TestW5_SIGTERMLetsACallEndWithinTheGracePeriod(t *testing.T) {
 }
 
 func TestFault28_ARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	killed, provider, gate, ob := inFlight(t, env)
 	killed.Kill()
@@ -165,6 +169,7 @@ func TestFault28_ARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
 }
 
 func TestFault26_AStoppedProcessGoesOnTooLate(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	stopped, provider, gate, ob := inFlight(t, env)
 	stopped.Signal(syscall.SIGSTOP)

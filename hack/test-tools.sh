@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Reports the tests that are skipped because a tool is missing. With the argument "install", it installs those
+# tools instead, using apt-get and npm. The Makefile sets PYTHON and NODE_PATH.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+has_chromium() { command -v chromium >/dev/null; }
+has_flask() { "$PYTHON" -c 'import flask' 2>/dev/null; }
+has_express() { node -e 'require("express")' 2>/dev/null; }
+
+if [[ ${1:-} != install ]]; then
+  has_chromium || echo 'Skipped the browser tests: chromium is missing. Run make test-tools.'
+  has_flask || echo 'Skipped the Python receiver test: Flask is missing. Run make test-tools.'
+  has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
+  exit
+fi
+
+packages=()
+has_chromium || packages+=(chromium)
+has_flask || packages+=(python3-flask)
+command -v shellcheck >/dev/null || packages+=(shellcheck)
+has_express || command -v npm >/dev/null || packages+=(npm)
+if ((${#packages[@]} > 0)); then
+  if ((EUID != 0)) || ! command -v apt-get >/dev/null; then
+    echo "Install these Debian packages or their equivalents, then run make test-tools again: ${packages[*]}" >&2
+    exit 1
+  fi
+  apt-get update -qq
+  DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${packages[@]}" >/dev/null
+fi
+has_express || npm install --prefix bin --no-save --no-audit --no-fund --ignore-scripts express@5.1.0

@@ -6,12 +6,13 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
@@ -26,4 +27,24 @@ jobs:
       with:
         fetch-depth: 0 # Upgrades are tested from earlier commits.
         persist-credentials: false
-    - run: .ci/run
+    # The e2e cluster needs root.
+    - run: sudo env PATH="$PATH" GOTOOLCHAIN="$GOTOOLCHAIN" REQUIRE_E2E=1 .ci/run
+
+  integration:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        kubernetes: ["1.30", "1.37"] # The oldest supported version and the newest pinned one.
+    env:
+      ENVTEST_K8S_VERSION: ${{ matrix.kubernetes }}
+      WORKITEM_TEST_REQUIRE_TOOLS: "1"
+    steps:
+    - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      with:
+        fetch-depth: 0
+        persist-credentials: false
+    # The sandbox of the runner's Chromium needs user namespaces.
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: make test-integration

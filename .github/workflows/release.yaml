@@ -9,15 +9,28 @@ on:
 permissions: {}
 
 env:
-  # The bytes of a release depend on it.
+  # The release's checksums depend on the Go version.
   GOTOOLCHAIN: go1.26.8
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yaml
+    permissions:
+      contents: read
+
+  vulnerabilities:
+    uses: ./.github/workflows/vulnerabilities.yaml
+    permissions:
+      contents: read
+
   release:
+    needs: [ci, vulnerabilities]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
-      contents: write # for the release's page
+      attestations: write # for the provenance
+      contents: write # for the GitHub release
+      id-token: write # for keyless signing
       packages: write # for the image and the chart
     env:
       VERSION: ${{ github.ref_name }}
@@ -25,11 +38,19 @@ jobs:
     - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       with:
         persist-credentials: false
-    - run: make release VERSION="$VERSION"
+    - id: build
+      run: |
+        digest=$(make --no-print-directory release VERSION="$VERSION")
+        echo "digest=$digest" >>"$GITHUB_OUTPUT"
     - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GITHUB_TOKEN"
       env:
         GITHUB_TOKEN: ${{ github.token }}
-    - run: make release-push VERSION="$VERSION"
+    - run: make release-push release-sign VERSION="$VERSION"
+    - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+      with:
+        subject-name: ghcr.io/workitem-operator/manager
+        subject-digest: ${{ steps.build.outputs.digest }}
+        push-to-registry: true
     - run: make release-page VERSION="$VERSION"
       env:
         GH_TOKEN: ${{ github.token }}

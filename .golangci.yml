@@ -342,6 +342,10 @@ linters:
       - path: ^(cmd|internal/controlplane|test)/|_test\.go$
         text: take the time from the injected clock
         linters: [forbidigo]
+      # The developer who runs the control plane selects its directories and its version.
+      - path: ^internal/controlplane/
+        text: G703
+        linters: [gosec]
       - path: ^(cmd|hack/pictures)/
         text: only main ends the process|write to the writer that was passed in
         linters: [forbidigo]

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
 // AssetsVariable names the environment variable that points to a directory with the binaries, as envtest
@@ -47,7 +48,7 @@ func Assets(ctx context.Context, logf Logf) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if requested != "" && !isVersionMatch(installed.kubernetes, requested) {
+	if !isVersionMatch(installed.kubernetes, requested) {
 		return "", fmt.Errorf("%s is %s, but %s has Kubernetes %s: unset %[1]s or %[5]s",
 			VersionVariable, requested, dir, installed.kubernetes, AssetsVariable)
 	}
@@ -70,8 +71,12 @@ func assetsFromEnvironment(logf Logf) string {
 		return ""
 	}
 	if missing := missingBinaries(dir); len(missing) > 0 {
-		logf("%s=%s is not used: it has no %s.", AssetsVariable, dir, missing[0])
+		logf("%s=%s is not used: it does not exist or lacks %s.", AssetsVariable, dir, strings.Join(missing, ", "))
 		return ""
+	}
+	// Each test package runs in its own directory.
+	if absolute, err := filepath.Abs(dir); err == nil {
+		return absolute
 	}
 	return dir
 }
@@ -88,6 +93,6 @@ func missingBinaries(dir string) []string {
 }
 
 func isBinary(dir, name string) bool {
-	info, err := os.Stat(filepath.Join(dir, name)) //nolint:gosec // A caller's directory is the input.
+	info, err := os.Stat(filepath.Join(dir, name))
 	return err == nil && info.Mode().IsRegular() && info.Mode().Perm()&0o100 != 0
 }

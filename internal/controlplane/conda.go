@@ -28,7 +28,7 @@ func installFromConda(ctx context.Context, kubernetesVersion, dir string) error 
 	defer func() { _ = os.RemoveAll(staging) }()
 
 	prefix, version := filepath.Join(staging, "env"), strings.TrimPrefix(kubernetesVersion, "v")
-	cmd := exec.CommandContext(ctx, conda, "create", "--yes", "--quiet", //nolint:gosec // The version is validated.
+	cmd := exec.CommandContext(ctx, conda, "create", "--yes", //nolint:gosec // The version is validated.
 		"--override-channels", "--channel", "conda-forge", "--prefix", prefix,
 		"kubernetes-server=="+version, "kubernetes-client=="+version, "etcd=="+strings.TrimPrefix(condaEtcd, "v"))
 	cmd.WaitDelay = stopGrace

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+
+	"golang.org/x/mod/semver"
 )
 
 const (
@@ -30,7 +32,7 @@ func NodeAssets(ctx context.Context, logf Logf) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return buildNodeAssets(ctx, logf, func(t target) bool { return isBinary(assets, t.binary) })
+	return buildNodeAssets(ctx, logf, assets, func(t target) bool { return isBinary(assets, t.binary) })
 }
 
 // ControllerManager returns the path of kube-controller-manager. It builds that binary if the directory of
@@ -38,18 +40,21 @@ func NodeAssets(ctx context.Context, logf Logf) (string, error) {
 func ControllerManager(ctx context.Context, logf Logf) (string, error) {
 	dir, err := Assets(ctx, logf)
 	if err == nil && !isBinary(dir, controllerManager) {
-		dir, err = buildNodeAssets(ctx, logf, func(t target) bool { return t.binary != controllerManager })
+		dir, err = buildNodeAssets(ctx, logf, dir, func(t target) bool { return t.binary != controllerManager })
 	}
 	return filepath.Join(dir, controllerManager), err
 }
 
-func buildNodeAssets(ctx context.Context, logf Logf, shouldSkip func(target) bool) (string, error) {
+func buildNodeAssets(ctx context.Context, logf Logf, assets string, shouldSkip func(target) bool) (string, error) {
 	root, err := ModuleRoot()
 	if err != nil {
 		return "", err
 	}
 	pinned, err := readPins(root)
 	if err != nil {
+		return "", err
+	}
+	if err := checkNodeVersion(ctx, assets, pinned); err != nil {
 		return "", err
 	}
 	containerd, err := requiredVersion(toolModule(root, "containerd"), containerdModule)
@@ -67,6 +72,19 @@ func buildNodeAssets(ctx context.Context, logf Logf, shouldSkip func(target) boo
 	dir := filepath.Join(cache, fmt.Sprintf("node-%s-%s-%s-%s-%s",
 		pinned.kubernetes, containerd, coredns, runtime.GOOS, runtime.GOARCH))
 	return dir, newBuilder(root, pinned, logf).buildNode(ctx, dir, slices.DeleteFunc(nodeTargets(pinned, containerd), shouldSkip))
+}
+
+// checkNodeVersion fails if Kubernetes components have to be built for an API server of another minor version.
+func checkNodeVersion(ctx context.Context, assets string, pinned pins) error {
+	if isBinary(assets, controllerManager) {
+		return nil
+	}
+	installed, err := readInstalledVersions(ctx, assets)
+	if minor := semver.MajorMinor(pinned.kubernetes); err == nil && !isVersionMatch(installed.kubernetes, minor) {
+		return fmt.Errorf("%s has Kubernetes %s without %s, which can be built only for %s: set %s=%[4]s",
+			assets, installed.kubernetes, controllerManager, minor, VersionVariable)
+	}
+	return err
 }
 
 func nodeTargets(pinned pins, containerdVersion string) []target {

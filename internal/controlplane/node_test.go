@@ -40,3 +40,13 @@ func TestNodeBinariesAreBuiltOnce(t *testing.T) {
 	}
 	assertNoStaging(t, root)
 }
+
+func TestNodeIsNotBuiltForAnotherMinorVersion(t *testing.T) {
+	assets := t.TempDir()
+	fill(t, assets, binaries[:]...)
+	for version, isAllowed := range map[string]bool{"v1.30.4": true, "v1.37.2": false} {
+		if err := checkNodeVersion(t.Context(), assets, pins{kubernetes: version}); (err == nil) != isAllowed {
+			t.Errorf("building %s: got %v, want it allowed: %t", version, err, isAllowed)
+		}
+	}
+}

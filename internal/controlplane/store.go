@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 
 	"golang.org/x/mod/semver"
 )
@@ -44,20 +45,17 @@ func newStore(requestedVersion string, logf Logf) (store, error) {
 	if err != nil {
 		return store{}, fmt.Errorf("%w (%s can name a directory instead)", err, AssetsVariable)
 	}
-	version, condaVersion := pinned.kubernetes, condaKubernetes
-	if requestedVersion != "" {
-		if version, err = resolveVersion(requestedVersion, pinned); err != nil {
-			return store{}, err
-		}
-		condaVersion = version
-	}
-	sources := []source{
-		{"the envtest release", version, "prebuilt", newDownloader().fetch},
-		{"conda-forge", condaVersion, "conda-" + condaEtcd, installFromConda},
-	}
-	if version == pinned.kubernetes {
+	sources := slices.DeleteFunc([]source{
+		{"the envtest release", selectPrebuiltVersion(requestedVersion, envtestVersions), "prebuilt", newDownloader().fetch},
+		{"conda-forge", selectPrebuiltVersion(requestedVersion, condaVersions), "conda-" + condaEtcd, installFromConda},
+	}, func(s source) bool { return s.kubernetes == "" })
+	if isVersionMatch(pinned.kubernetes, requestedVersion) {
 		build := func(ctx context.Context, _, dir string) error { return newBuilder(root, pinned, logf).build(ctx, dir) }
-		sources = append(sources, source{"source", version, pinned.etcd, build})
+		sources = append(sources, source{"source", pinned.kubernetes, pinned.etcd, build})
+	}
+	if len(sources) == 0 {
+		return store{}, fmt.Errorf("%s is %q: use the minor version of %s, or a full version such as 1.32.3",
+			VersionVariable, requestedVersion, strings.Join(envtestVersions, ", "))
 	}
 	return store{dir: dir, sources: sources, logf: logf}, nil
 }

@@ -74,9 +74,11 @@ func TestSelectedVersionIsNeverSubstituted(t *testing.T) {
 	defaults, _ := newFakeStore(t)
 	newest := defaults.sources[fromBuild].kubernetes
 	for requested, want := range map[string][]string{
-		"":       {newest, condaKubernetes, newest},
+		"":       {envtestVersions[0], condaVersions[0], newest},
 		newest:   {newest, newest, newest},
-		"1.30":   {oldestKubernetes, oldestKubernetes},
+		"1.37":   {"v1.37.0", newest},
+		"1.34":   {"v1.34.1", "v1.34.3"},
+		"1.30":   {"v1.30.3", "v1.30.3"},
 		"1.32.3": {"v1.32.3", "v1.32.3"},
 		"1.3":    nil,
 		"1.30.x": nil,

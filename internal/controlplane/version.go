@@ -18,33 +18,34 @@ import (
 // such as 1.30, or any full version. If it is empty, each source provides its newest pinned version.
 const VersionVariable = "ENVTEST_K8S_VERSION"
 
-// The newest pinned versions are in hack/tools, because they can also be built from source.
-const (
-	oldestKubernetes = "v1.30.3"
-	condaKubernetes  = "v1.34.3"
-	condaEtcd        = "v3.4.16"
+// The pinned Kubernetes versions of the prebuilt sources, newest first. Each publishes only some patch releases.
+// hack/tools pins the version that is built from source.
+var (
+	envtestVersions = []string{"v1.37.0", "v1.34.1", "v1.30.3"}
+	condaVersions   = []string{"v1.34.3", "v1.30.3"}
 )
+
+const condaEtcd = "v3.4.16"
 
 var fullVersion = regexp.MustCompile(`\d+\.\d+\.\d+`)
 
-// resolveVersion returns the full version for a value of VersionVariable.
-func resolveVersion(requested string, pinned pins) (string, error) {
-	var minors []string
-	for _, version := range []string{oldestKubernetes, condaKubernetes, pinned.kubernetes} {
-		if isVersionMatch(version, requested) {
-			return version, nil
-		}
-		minors = append(minors, strings.TrimPrefix(semver.MajorMinor(version), "v"))
-	}
+// selectPrebuiltVersion returns the version that a prebuilt source provides for a value of VersionVariable, or "".
+func selectPrebuiltVersion(requested string, pinned []string) string {
 	if version := "v" + strings.TrimPrefix(requested, "v"); semver.Canonical(version) == version {
-		return version, nil
+		return version
 	}
-	return "", fmt.Errorf("%s is %q: use %s or a full version such as 1.32.3", VersionVariable, requested, strings.Join(minors, ", "))
+	for _, version := range pinned {
+		if isVersionMatch(version, requested) {
+			return version
+		}
+	}
+	return ""
 }
 
+// isVersionMatch reports whether a version satisfies a value of VersionVariable.
 func isVersionMatch(version, requested string) bool {
-	requested = "v" + strings.TrimPrefix(requested, "v")
-	return requested == version || requested == semver.MajorMinor(version)
+	prefixed := "v" + strings.TrimPrefix(requested, "v")
+	return requested == "" || prefixed == version || prefixed == semver.MajorMinor(version)
 }
 
 // readInstalledVersions runs the binaries in dir, so it also finds those that cannot run on this machine.
@@ -60,7 +61,7 @@ func readInstalledVersions(ctx context.Context, dir string) (pins, error) {
 func readBinaryVersion(ctx context.Context, binary string) (string, error) {
 	out, err := exec.CommandContext(ctx, binary, "--version").CombinedOutput() //nolint:gosec // The user selects the binaries.
 	if err != nil {
-		return "", fmt.Errorf("running %s --version (delete a cached file to reinstall it): %w\n%s", binary, err, out)
+		return "", fmt.Errorf("running %s --version (if it is in the cache, delete it to reinstall it): %w\n%s", binary, err, out)
 	}
 	return "v" + string(fullVersion.Find(out)), nil
 }

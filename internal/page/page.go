@@ -73,6 +73,7 @@ func element(t time.Time, class, text string) template.HTML {
 	if class != "" {
 		class = ` class="` + class + `"`
 	}
+	//nolint:gosec // The text is escaped, and the class is a constant.
 	return template.HTML(`<time datetime="` + t.UTC().Format(time.RFC3339) + `"` + class + `>` + template.HTMLEscapeString(text) + `</time>`)
 }
 
@@ -89,7 +90,7 @@ func dated(sentence string) template.HTML {
 			rest = at[1]
 		}
 	}
-	return template.HTML(b.String() + template.HTMLEscapeString(sentence[rest:]))
+	return template.HTML(b.String() + template.HTMLEscapeString(sentence[rest:])) //nolint:gosec // All text is escaped.
 }
 
 // Sentence is a sentence that may have a time in it.

@@ -44,6 +44,8 @@ func newExporter(ctx context.Context, endpoint *url.URL) (*otlptrace.Exporter, e
 		otlptracehttp.WithHTTPClient(&http.Client{Transport: endpointTransport{endpoint, transport}, Timeout: time.Duration(timeout) * time.Millisecond}),
 		// The transport has the certificates. otlptracehttp would reject them for an http:// endpoint.
 		otlptracehttp.WithTLSClientConfig(nil),
+		// The transport has the path, which may contain a token. otlptracehttp would log it in errors.
+		otlptracehttp.WithURLPath("/"),
 		// The default first retry, after 5 s, would miss the flush at shutdown.
 		otlptracehttp.WithRetry(otlptracehttp.RetryConfig{Enabled: true, InitialInterval: time.Second, MaxInterval: 10 * time.Second, MaxElapsedTime: 30 * time.Second}),
 	)
@@ -69,8 +71,18 @@ func (t endpointTransport) RoundTrip(req *http.Request) (*http.Response, error) 
 			req.SetBasicAuth(user.Username(), password)
 		}
 	}
-	return t.next.RoundTrip(req)
+	resp, err := t.next.RoundTrip(req)
+	if err != nil {
+		return nil, temporaryError{err}
+	}
+	return resp, nil
 }
+
+// temporaryError makes otlptracehttp retry a refused or lost connection, for example while the collector restarts.
+type temporaryError struct{ error }
+
+// Temporary is the method that otlptracehttp checks.
+func (temporaryError) Temporary() bool { return true }
 
 // parseEndpoint returns the URL for traces. The variable for traces has the whole URL, the one for all signals its base.
 func parseEndpoint() (*url.URL, error) {

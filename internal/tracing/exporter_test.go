@@ -65,6 +65,19 @@ func TestExportUsesTheEnvironmentAndRetries(t *testing.T) {
 	}
 }
 
+func TestLostConnectionIsRetried(t *testing.T) {
+	var requests atomic.Int32
+	collector := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		if requests.Add(1) == 1 {
+			panic(http.ErrAbortHandler)
+		}
+	}))
+	defer collector.Close()
+	if err := exportSpan(t, collector.URL); err != nil || requests.Load() != 2 {
+		t.Errorf("got %v after %d requests, want success after 2", err, requests.Load())
+	}
+}
+
 func TestCollectorResponses(t *testing.T) {
 	partial, err := proto.Marshal(&collectorpb.ExportTraceServiceResponse{
 		PartialSuccess: &collectorpb.ExportTracePartialSuccess{RejectedSpans: 1, ErrorMessage: "span too old"},
@@ -92,7 +105,7 @@ func TestCollectorResponses(t *testing.T) {
 				_, _ = w.Write(tc.body)
 			}))
 			defer collector.Close()
-			err := exportSpan(t, "http://ada:hunter2@"+collector.Listener.Addr().String()+"?key=hunter2")
+			err := exportSpan(t, "http://ada:hunter2@"+collector.Listener.Addr().String()+"/hunter2?key=hunter2")
 			if (err == nil) != (tc.wantErr == "") || requests.Load() != 1 {
 				t.Fatalf("got %v after %d requests", err, requests.Load())
 			}

@@ -17,7 +17,7 @@ export MODULE=github.com/workitem-operator/workitem-operator
 mkdir -p bin
 work=$(mktemp -d "$root/bin/.release.XXXXXX")
 registry_pid=
-trap '[[ -z $registry_pid ]] || kill "$registry_pid"; rm -rf "$work"' EXIT
+trap '[[ -z $registry_pid ]] || kill "$registry_pid" 2>/dev/null || true; rm -rf "$work"' EXIT
 
 fail() {
   echo "$*" >&2
@@ -56,13 +56,19 @@ start_registry() {
   registry=127.0.0.1:$port
 }
 
-# save_layout REFERENCE DIRECTORY TAG [NAME] saves an artifact as an OCI layout. crane can record only the temporary
-# reference as its name.
+# save_layout REFERENCE KIND DIRECTORY TAG [NAME] saves an OCI "index" or "manifest" as a layout. It writes the layout's
+# index itself, because crane can record only the temporary reference as the name.
 save_layout() {
-  local annotations="\"org.opencontainers.image.ref.name\": \"$3\"${4:+, \"io.containerd.image.name\": \"$4\"}"
-  quietly crane pull --format oci "$1" "$2"
-  sed "s|\"digest\":|\"annotations\": {$annotations}, &|" "$2/index.json" >"$work/index.json"
-  mv "$work/index.json" "$2/index.json"
+  local digest size name=${5:+, \"io.containerd.image.name\": \"$5\"}
+  quietly crane pull --format oci "$1" "$3"
+  digest=$(crane digest "$1")
+  size=$(wc -c <"$3/blobs/${digest/://}")
+  cat >"$3/index.json" <<JSON
+{"schemaVersion": 2, "mediaType": "application/vnd.oci.image.index.v1+json", "manifests": [{
+  "mediaType": "application/vnd.oci.image.$2.v1+json", "digest": "$digest", "size": $((size)),
+  "annotations": {"org.opencontainers.image.ref.name": "$4"$name}
+}]}
+JSON
 }
 
 # print_licenses PACKAGE OS... prints the license texts of everything that is linked into a command.

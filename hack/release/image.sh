@@ -40,9 +40,16 @@ while (($# > 0)); do
   shift 2
 done
 [[ ${name##*/} == *:* ]] || name+=:latest
-[[ $name =~ ^[A-Za-z0-9._:/-]+$ ]] || fail "The image name \"$name\" must have the form REPOSITORY:TAG."
+[[ $name =~ ^[a-z0-9._:/-]+:[A-Za-z0-9._-]+$ ]] || fail "The image name \"$name\" must have the form repository:tag, with a lowercase repository."
 export VERSION COMMIT SOURCE_DATE_EPOCH
 command=${package##*/}
+metadata=(
+  org.opencontainers.image.title=workitem-operator
+  org.opencontainers.image.licenses=Apache-2.0
+  "org.opencontainers.image.source=https://$MODULE"
+  "org.opencontainers.image.version=$VERSION"
+  "org.opencontainers.image.revision=$COMMIT"
+)
 
 # push_base pushes the base image. ko cannot build from scratch, and puts the binary in /ko-app, while the manifests
 # run /manager.
@@ -52,7 +59,9 @@ push_base() {
   cp "$root/LICENSE" "$work/base/licenses"
   print_licenses "$package" linux >"$work/base/licenses/THIRD_PARTY_LICENSES"
   normalize_files "$work/base"
-  tar -c -f "$work/base.tar" -C "$work/base" --format=ustar --owner=0 --group=0 --numeric-owner --no-recursion \
+  local owner=(--owner=0 --group=0)
+  [[ $(tar --version) != bsdtar* ]] || owner=(--uid=0 --gid=0)
+  tar -c -f "$work/base.tar" -C "$work/base" --format=ustar "${owner[@]}" --numeric-owner --no-recursion \
     "$command" licenses licenses/LICENSE licenses/THIRD_PARTY_LICENSES
   quietly crane append --oci-empty-base --new_layer "$work/base.tar" --new_tag "$registry/base"
 }
@@ -66,12 +75,7 @@ build_image() {
   # ko annotates the image with the name of its base, whose random port would change the digest.
   # The user is numeric so that runAsNonRoot can verify it.
   quietly crane mutate "$registry/image:$2" --annotation org.opencontainers.image.base.name=scratch \
-    --entrypoint "/$command" --user 65532:65532 --workdir / \
-    --label org.opencontainers.image.title=workitem-operator \
-    --label org.opencontainers.image.licenses=Apache-2.0 \
-    --label "org.opencontainers.image.source=https://$MODULE" \
-    --label "org.opencontainers.image.version=$VERSION" \
-    --label "org.opencontainers.image.revision=$COMMIT"
+    --entrypoint "/$command" --user 65532:65532 --workdir / "${metadata[@]/#/--label=}"
   quietly crane mutate "$registry/image:$2" --tag "$name" --output "$out/image-$2.tar"
 }
 
@@ -85,8 +89,11 @@ write_sbom() {
 }
 
 [[ $out == /* ]] || out=$root/$out
+if [[ -n $(ls -A "$out" 2>/dev/null) && ! -d $out/oci ]]; then
+  fail "$out would be replaced, but it is neither empty nor an earlier build. Choose another directory."
+fi
 rm -rf "$out"
-mkdir -p "$out"
+mkdir -p "$out/oci"
 cd "$checkout" || exit
 start_registry
 push_base
@@ -98,5 +105,9 @@ for platform in ${platforms//,/ }; do
   manifests+=(--manifest "$registry/image:$slug")
 done
 quietly crane index append "${manifests[@]}" --tag "$registry/image:all"
-save_layout "$registry/image:all" "$out/oci" "${name##*:}" "$name"
+# Registries show the index's annotations, which crane has no flag for.
+index=$(crane manifest "$registry/image:all")
+annotations=$(printf '"%s",' "${metadata[@]/=/\":\"}")
+quietly crane edit manifest "$registry/image:all" <<<"${index%\}},\"annotations\":{${annotations%,}}}"
+save_layout "$registry/image:all" index "$out/oci" "${name##*:}" "$name"
 crane digest "$registry/image:all"

@@ -6,7 +6,7 @@
 # Usage: plugin.sh DIRECTORY PLATFORMS WINDOWS_FORMAT
 # shellcheck source=hack/release/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-out=$1 platforms=$2 windows_format=$3
+out=$1 platforms=${2// /,} windows_format=$3
 
 echo "Building the kubectl plugin for $platforms." >&2
 BUILD_TIME=$(format_build_time)
@@ -16,7 +16,7 @@ print_licenses ./cmd/kubectl-workitem $(tr , '\n' <<<"$platforms" | cut -d/ -f1 
 sed -e "s|@DIST@|$work/dist|" -e "s|\"@TARGETS@\"|${platforms//\//_}|" -e "s|@WINDOWS_FORMAT@|$windows_format|" \
   hack/release/goreleaser.yaml >"$work/goreleaser.yaml"
 # A snapshot needs no git tag and publishes nothing.
-quietly goreleaser release --snapshot --timeout 2h --config "$work/goreleaser.yaml"
+goreleaser release --snapshot --timeout 2h --config "$work/goreleaser.yaml" >&2
 
 mkdir -p "$out"
 find "$work/dist" -maxdepth 1 -type f -name 'kubectl-workitem_*' -exec cp {} "$out" \;

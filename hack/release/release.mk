@@ -6,6 +6,8 @@ IMG ?= ghcr.io/workitem-operator/manager:dev
 VERSION ?= $$(git describe --tags --always --abbrev=12 --dirty)
 # More flags for hack/release/image.sh, which lists them.
 IMAGE_FLAGS ?=
+# SBOM=false builds the image without SBOMs, and so without installing Syft.
+SBOM ?= true
 # The command that image-load passes the archive to.
 IMAGE_LOAD ?= kind load image-archive
 # The node architecture for image-load.
@@ -25,20 +27,21 @@ BUILD_ENV = VERSION="$(VERSION)" COMMIT=$$(git describe --always --abbrev=40 --e
 	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct)
 
 require_version = $(if $(filter file,$(origin VERSION)),$(error Set the version: make $@ VERSION=v1.2.3))
-build_image = echo "Building the image: seconds, or several minutes the first time." >&2; \
-	$(BUILD_ENV) hack/release/image.sh -name $(IMG) $(1) $(IMAGE_FLAGS)
+# release.sh writes checksums.txt last.
+require_release = [[ -f "$(RELEASE)/checksums.txt" ]] && grep -qF '"$(VERSION)"' "$(RELEASE)/oci/index.json" || \
+	{ echo "$(RELEASE) has no complete build of $(VERSION). Run make release VERSION=$(VERSION) first." >&2; exit 1; }
 
 .PHONY: chart
 chart: bin/helm ## Package the Helm chart in bin.
 	bin/helm package $(CHART) --destination bin
 
 .PHONY: image
-image: $(IMAGE_TOOLS) bin/syft ## Build the amd64 and arm64 image and its SBOMs in bin/image, and print its digest.
-	@$(call build_image)
+image: $(IMAGE_TOOLS) $(if $(filter false,$(SBOM)),,bin/syft) ## Build the amd64 and arm64 image and its SBOMs in bin/image, and print its digest.
+	@echo "Building the image: about a minute, or several minutes the first time." >&2
+	@$(BUILD_ENV) hack/release/image.sh -name "$(IMG)" -sbom $(SBOM) $(IMAGE_FLAGS)
 
 .PHONY: image-load
-image-load: $(IMAGE_TOOLS) ## Build the image for IMAGE_ARCH and load it into a cluster with IMAGE_LOAD.
-	@$(call build_image,-sbom false -platforms linux/$(IMAGE_ARCH))
+image-load: image ## Build the image and load it into a cluster with IMAGE_LOAD.
 	$(IMAGE_LOAD) bin/image/image-linux-$(IMAGE_ARCH).tar
 
 .PHONY: image-push
@@ -47,20 +50,22 @@ image-push: image ## Push the image to IMG, with the credentials of docker login
 
 .PHONY: release
 release: $(RELEASE_TOOLS) ## Build all files of the release VERSION, such as v1.2.3, in bin/release.
-	@$(require_version)$(BUILD_ENV) hack/release/release.sh $(abspath $(RELEASE)) $(REGISTRY)/manager $(PLATFORMS) $(PLUGIN_PLATFORMS)
+	@$(require_version)$(BUILD_ENV) hack/release/release.sh "$(RELEASE)" "$(REGISTRY)/manager" "$(PLATFORMS)" "$(PLUGIN_PLATFORMS)"
 
 .PHONY: release-push
 release-push: bin/crane ## Push the image and the chart in bin/release to REGISTRY, with the credentials of docker login.
-	$(require_version)bin/crane push $(RELEASE)/oci $(REGISTRY)/manager:$(VERSION)
-	bin/crane push $(RELEASE)/oci-chart $(REGISTRY)/charts/workitem-operator:$(VERSION:v%=%)
+	@$(require_version)$(require_release)
+	bin/crane push "$(RELEASE)/oci" $(REGISTRY)/manager:$(VERSION)
+	bin/crane push "$(RELEASE)/oci-chart" $(REGISTRY)/charts/workitem-operator:$(VERSION:v%=%)
 
 .PHONY: release-sign
 release-sign: bin/cosign bin/crane ## Sign the pushed image, SBOMs and chart, and the checksums in bin/release.
-	hack/release/sign.sh $(RELEASE) $(REGISTRY) $(COSIGN_FLAGS)
+	hack/release/sign.sh "$(RELEASE)" $(REGISTRY) $(COSIGN_FLAGS)
 
 .PHONY: release-page
 release-page: ## Publish the files in bin/release as the GitHub release VERSION, with gh.
-	$(require_version)cd $(RELEASE) && gh release create $(VERSION) $(if $(findstring -,$(VERSION)),--prerelease) --repo $(MODULE:github.com/%=%) --verify-tag --notes-file notes.md -- *.*
+	@$(require_version)$(require_release)
+	cd "$(RELEASE)" && gh release create $(VERSION) $(if $(findstring -,$(VERSION)),--prerelease) --repo $(MODULE:github.com/%=%) --verify-tag --notes-file notes.md -- *.*
 
 .PHONY: verify-release
 verify-release: $(RELEASE_TOOLS) ## Build a release twice, compare the files and inspect them; COLD=1 compiles everything twice.
@@ -72,5 +77,5 @@ verify-image: verify-release
 
 .PHONY: plugin-archives
 plugin-archives: bin/go-licenses bin/goreleaser
-	@$(BUILD_ENV) hack/release/plugin.sh bin/plugin $(PLUGIN_PLATFORMS) tar.gz
+	@$(BUILD_ENV) hack/release/plugin.sh bin/plugin "$(PLUGIN_PLATFORMS)" tar.gz
 	@cd bin/plugin && sha256sum *.tar.gz

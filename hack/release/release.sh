@@ -17,6 +17,7 @@
 # shellcheck source=hack/release/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 out=$1 repository=$2 platforms=$3 plugin_platforms=$4
+default_repository=ghcr.io/workitem-operator/manager
 
 [[ $VERSION =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || fail "VERSION is \"$VERSION\", but must have the form v1.2.3."
 
@@ -31,20 +32,21 @@ package_chart() {
   local archive=$out/workitem-operator-$version.tgz
   cp -R dist/chart "$work/chart"
   replace '^annotations:$' "&\\"$'\n'"  workitem.dev/image-digest: $digest" dist/chart/Chart.yaml >"$work/chart/Chart.yaml"
+  replace "$default_repository" "$repository" dist/chart/values.yaml >"$work/chart/values.yaml"
   normalize_files "$work/chart"
   quietly helm package "$work/chart" --version "$version" --app-version "$VERSION" --destination "$out"
   # helm push records the file's time.
   normalize_files "$archive"
   start_registry
   quietly helm push --plain-http "$archive" "oci://$registry"
-  save_layout "$registry/workitem-operator:$version" "$out/oci-chart" "$version"
+  save_layout "$registry/workitem-operator:$version" manifest "$out/oci-chart" "$version"
 }
 
 notes=$(hack/release/notes.sh "$VERSION" CHANGELOG.md)
 digest=$(hack/release/image.sh -out "$out" -name "$repository:$VERSION" -platforms "$platforms")
 hack/release/plugin.sh "$out" "$plugin_platforms" zip
 package_chart
-replace ghcr.io/workitem-operator/manager:dev "$repository@$digest" dist/install.yaml >"$out/install.yaml"
+replace "$default_repository:dev" "$repository@$digest" dist/install.yaml >"$out/install.yaml"
 cp dist/crds.yaml dist/chart/files/{prometheus,grafana}.yaml "$out"
 printf '%s\n\n%s\n' "$notes" "The image is \`$repository@$digest\`." >"$out/notes.md"
 (cd "$out" && sha256sum -- *.*) >"$work/checksums.txt"

@@ -24,7 +24,7 @@ go build -o "$PLUGIN" ./cmd/kubectl-workitem
 architecture=$("$KUBECTL" get nodes -o 'jsonpath={.items[0].status.nodeInfo.architecture}')
 # image DIRECTORY FLAGS... builds an image and loads it.
 image() {
-  make --no-print-directory image IMAGE_FLAGS="-sbom false -platforms linux/$architecture -out $PWD/bin/$1 ${*:2}"
+  make --no-print-directory image SBOM=false IMAGE_FLAGS="-platforms linux/$architecture -out $PWD/bin/$1 ${*:2}"
   $load "bin/$1/image-linux-$architecture.tar"
 }
 

@@ -60,6 +60,7 @@ func (a artifacts) checkPlugin(t *testing.T) {
 }
 
 func (a artifacts) checkChart(t *testing.T, registry string) {
+	t.Helper()
 	for _, name := range []string{"HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"} {
 		t.Setenv(name, t.TempDir())
 	}
@@ -68,7 +69,7 @@ func (a artifacts) checkChart(t *testing.T, registry string) {
 		return run(t, root, "bin/helm", append([]string{"template", "workitem", "--kube-version", "1.37.0"}, args...)...)
 	}
 	pulled := render("oci://"+registry+"/charts/workitem-operator", "--version", strings.TrimPrefix(version, "v"), "--plain-http")
-	expectContains(t, "the chart", pulled, "manager@"+a.digest)
+	expectContains(t, "the chart", pulled, repository+"@"+a.digest)
 	file := filepath.Join(a.dir, chartArchive)
 	// For a pulled chart, Helm prints the reference and the digest first.
 	if !strings.HasSuffix(pulled, render(file)) {

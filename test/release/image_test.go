@@ -57,8 +57,12 @@ func checkIndex(t *testing.T, image string) {
 		Manifests []struct {
 			Platform struct{ OS, Architecture string }
 		}
+		Annotations map[string]string
 	}
 	mustSucceed(t, json.Unmarshal([]byte(run(t, root, "bin/crane", "manifest", image)), &index))
+	if index.Annotations["org.opencontainers.image.source"] != "https://"+module {
+		t.Errorf("the index has the annotations %v", index.Annotations)
+	}
 	var got []string
 	for _, manifest := range index.Manifests {
 		got = append(got, manifest.Platform.OS+"/"+manifest.Platform.Architecture)
@@ -69,6 +73,7 @@ func checkIndex(t *testing.T, image string) {
 }
 
 func (a artifacts) checkImage(t *testing.T, image, platform string) {
+	t.Helper()
 	slug := strings.ReplaceAll(platform, "/", "-")
 	checkConfig(t, run(t, root, "bin/crane", "config", "--platform", platform, image))
 	expectContains(t, "the archive's manifest", run(t, a.dir, "tar", "-xOf", "image-"+slug+".tar", "manifest.json"), `"`+repository+":"+version+`"`)

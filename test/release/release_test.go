@@ -61,6 +61,10 @@ func TestRelease(t *testing.T) {
 	t.Run("layout", first.checkLayoutName)
 
 	registry := startRegistry(t) + "/operator"
+	wrongVersion := exec.CommandContext(t.Context(), "make", "-C", root, "release-push", "REGISTRY="+registry, "RELEASE="+first.dir, "VERSION=v1.2.4")
+	if output, err := wrongVersion.CombinedOutput(); err == nil || !strings.Contains(string(output), "no complete build of v1.2.4") {
+		t.Errorf("pushing under another version: got %v and %q, want an error", err, output)
+	}
 	run(t, root, "make", "release-push", "REGISTRY="+registry, "RELEASE="+first.dir, "VERSION="+version)
 	t.Run("chart", func(t *testing.T) { first.checkChart(t, registry) })
 	image := registry + "/manager:" + version
@@ -83,6 +87,17 @@ func TestInvalidVersionKeepsTheOutputDirectory(t *testing.T) {
 	if _, err := os.Stat(out); err != nil {
 		t.Error(err)
 	}
+}
+
+func TestOutputDirectoryWithOtherFilesIsNotReplaced(t *testing.T) {
+	out := t.TempDir()
+	mustSucceed(t, os.WriteFile(filepath.Join(out, "notes.txt"), []byte("mine"), 0o600))
+	script := exec.CommandContext(t.Context(), root+"/hack/release/image.sh",
+		"-name", repository, "-version", version, "-commit", commit, "-out", out)
+	if output, err := script.CombinedOutput(); err == nil || !strings.Contains(string(output), "Choose another directory") {
+		t.Errorf("got %v and %q, want an error that asks for another directory", err, output)
+	}
+	expectContains(t, "the file", readFile(t, out, "notes.txt"), "mine")
 }
 
 // buildRelease builds from a new copy of the working tree, whose path, file times and file modes must not matter.

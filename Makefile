@@ -130,13 +130,15 @@ verify-compatibility: bin/apidiff ## Check that no released Go API, CRD field, f
 ##@ Tests
 
 .PHONY: test
-test: bin/mailpit ## Run all unit and integration tests; RACE=1 turns on the race detector.
+test: ## Run all unit and integration tests; RACE=1 turns on the race detector.
 	@echo "Running all tests. The slowest packages start first, so the first result takes a few minutes." >&2
+	-@$(MAKE) --silent bin/mailpit
 	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) $(SLOW_PACKAGES) ./test/... ./...
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-unit
-test-unit: bin/mailpit ## Run the tests that need no API server.
+test-unit: ## Run the tests that need no API server.
+	-@$(MAKE) --silent bin/mailpit
 	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/...
 	@$(RECEIVER_ENV) hack/test-tools.sh
 

@@ -15,6 +15,9 @@ if [[ ${1:-} != install ]]; then
   has_chromium || echo 'Skipped the browser tests: chromium is missing. Run make test-tools.'
   has_flask || echo 'Skipped the Python receiver test: Flask is missing. Run make test-tools.'
   has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
+  [[ -x bin/mailpit ]] || echo 'Skipped the Mailpit test: bin/mailpit is missing. Run make test-tools.'
+  [[ $(git rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
+    echo 'Skipped the tests that build an earlier commit: the git history is incomplete. Run git fetch --unshallow.'
   exit
 fi
 

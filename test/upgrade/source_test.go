@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
@@ -22,7 +23,9 @@ func buildManager(t *testing.T, commit string) string {
 	t.Helper()
 	buildMutex.Lock()
 	defer buildMutex.Unlock()
-	binary, err := filepath.Abs("../../bin/test/manager-" + commit)
+	// The commit may be given by a name that moves, such as HEAD. If the history lacks it, CheckOut reports that.
+	hash, _ := exec.Command("git", "rev-parse", "--quiet", "--verify", commit+"^{commit}").Output()
+	binary, err := filepath.Abs("../../bin/test/manager-" + strings.TrimSpace(string(hash)))
 	if err != nil {
 		t.Fatal(err)
 	}

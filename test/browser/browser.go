@@ -14,6 +14,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"time"
 )
 
 // Find is the path of chromium; ok is false if it is not installed.
@@ -56,6 +57,8 @@ func Start(ctx context.Context, path, dir string) (*Browser, error) {
 	}
 	b := &Browser{cmd: exec.CommandContext(ctx, path, args...), in: in, out: bufio.NewReader(out)}
 	b.cmd.ExtraFiles = []*os.File{theirIn, theirOut} // Chromium expects them as 3 and 4.
+	// Chromium's child processes outlive it briefly and write to the profile. They inherit this pipe, so Wait waits for them.
+	b.cmd.Stderr, b.cmd.WaitDelay = io.Discard, time.Minute
 	err = b.cmd.Start()
 	if err = errors.Join(err, theirIn.Close(), theirOut.Close()); err != nil {
 		return nil, fmt.Errorf("starting chromium: %w", err)

@@ -9,13 +9,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/wire"
 )
 
 // skewed is the clock of a machine that is ahead of the others.
@@ -39,25 +39,27 @@ func (c *skewed) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.
 // Since implements clock.Clock.
 func (c *skewed) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
-// awaitCollected waits until an outbox is deleted whose time to live is over. The clock
-// of its dispatcher leaps over the time for which the end has to be reported before, and
-// a label has the dispatcher look.
-func awaitCollected(env *framework.Env, clk *skewed, name string) {
+// awaitCollected waits until a manager deletes an outbox whose TTL has expired. It advances the manager's clock past
+// the delay that follows the WorkItem's report, and changes a label to trigger a reconcile.
+func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewed, name string) {
 	env.T.Helper()
-	looks := 0
+	attempts := 0
 	env.Eventually("the outbox "+name+" is collected", framework.Soon, func() error {
-		looks++
+		attempts++
 		ob := &v1alpha1.NotificationOutbox{}
 		ob.Name, ob.Namespace = name, env.Namespace
-		touch := fmt.Appendf(nil, `{"metadata":{"labels":{"example.com/looks":"%d"}}}`, looks)
-		err := env.Client.Patch(env.T.Context(), ob, client.RawPatch(types.MergePatchType, touch))
-		if apierrors.IsNotFound(err) {
-			return nil
+		var err error
+		if isDeleting := len(m.Wire.Requests(wire.Is("delete", "notificationoutboxes").And(wire.Named(name)))) > 0; isDeleting {
+			// On a busy API server, further changes could fail every delete's precondition.
+			err = env.Client.Get(env.T.Context(), client.ObjectKeyFromObject(ob), ob)
+		} else {
+			patch := fmt.Appendf(nil, `{"metadata":{"labels":{"example.com/attempt":"%d"}}}`, attempts)
+			err = env.Client.Patch(env.T.Context(), ob, client.RawPatch(types.MergePatchType, patch))
+			clk.leap(10 * time.Second)
 		}
-		if err != nil {
-			return err
+		if err == nil {
+			return errors.New("it is still there")
 		}
-		clk.leap(10 * time.Second)
-		return errors.New("it is still there")
+		return client.IgnoreNotFound(err)
 	})
 }

@@ -295,8 +295,8 @@ func TestFault52_WhatEndedBeforeARestartIsCollected(t *testing.T) {
 		t.Fatal(err)
 	}
 	clk := newSkewed(0)
-	env.StartManager(framework.WithClock(clk))
-	awaitCollected(env, clk, old)
+	second := env.StartManager(framework.WithClock(clk))
+	awaitCollected(env, second, clk, old)
 	env.GetOutbox(young)
 	// The item is looked at again, and must not make its outbox once more.
 	env.ChangeItem("old", func(it *v1alpha1.WorkItem) { it.Spec.Title = "Another title" })

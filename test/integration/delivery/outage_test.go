@@ -166,7 +166,7 @@ func TestI10_WhatIsNotReportedIsNotCollected(t *testing.T) {
 	})
 	away.Remove()
 	env.Reported("report", v1alpha1.NotificationSent, 1)
-	awaitCollected(env, clk, ob.Name)
+	awaitCollected(env, sends, clk, ob.Name)
 	wantCalls(t, provider, 1, 1)
 	if n := len(commits.Wire.Requests(succeeded(createOutbox))); n != 1 {
 		t.Errorf("the outbox was made %d times", n)

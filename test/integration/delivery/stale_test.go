@@ -216,7 +216,7 @@ func TestI10_AnItemOlderThanItsReportMakesNoOutboxAgain(t *testing.T) {
 		p.Spec.TTLAfterFinished.Duration = 10 * time.Minute
 	})
 	clk := newSkewed(0)
-	env.StartManager(framework.WithClock(clk))
+	m := env.StartManager(framework.WithClock(clk))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
 	stale := env.StartManager(framework.Run(options.WorkItem))
@@ -229,7 +229,7 @@ func TestI10_AnItemOlderThanItsReportMakesNoOutboxAgain(t *testing.T) {
 	framework.ChangeStatus(env, &v1alpha1.NotificationOutbox{}, ob.Name, func(ob *v1alpha1.NotificationOutbox) {
 		ob.Status.FinishedTime.Time = time.Now().Add(-time.Hour)
 	})
-	awaitCollected(env, clk, ob.Name)
+	awaitCollected(env, m, clk, ob.Name)
 
 	// The stale one still believes that it is to be sent.
 	env.Await("a look at the item", stale.Wire.WaitFor(env.Within(framework.Soon), 1, wire.Is("get", "workitems")))

@@ -344,7 +344,7 @@ linters:
         linters: [forbidigo]
       # The developer who runs the control plane selects its directories and its version.
       - path: ^internal/controlplane/
-        text: G703
+        text: G70[23]
         linters: [gosec]
       - path: ^(cmd|hack/pictures)/
         text: only main ends the process|write to the writer that was passed in

@@ -23,10 +23,12 @@ ASSETS = $$(go run ./cmd/devplane assets)
 
 # RACE=1 turns on the race detector, which needs a C compiler.
 RACE ?=
-# How many packages are tested at once. Integration tests mostly wait, so this can exceed the number of CPUs.
-TEST_JOBS ?= 5
-# The linker and the API servers use much less CPU if they collect garbage less often.
-GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(if $(filter-out 0 false,$(RACE)),-race) -shuffle=on -p $(TEST_JOBS)
+RACE_FLAG = $(if $(filter-out 0 false,$(RACE)),-race)
+# How many packages are tested at once. Integration tests mostly wait, so this can exceed the number of CPUs,
+# but less so with the race detector's overhead.
+TEST_JOBS ?= $(if $(RACE_FLAG),3,5)
+# GOGC trades memory for CPU in the compiler, the API servers and the tests.
+GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -shuffle=on -p $(TEST_JOBS)
 # go test starts packages in argument order. These wait longest, so the others run in the meantime.
 SLOW_PACKAGES := $(addprefix ./test/integration/,delivery dates install rights) ./test/upgrade
 # The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.

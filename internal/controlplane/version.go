@@ -59,7 +59,7 @@ func readInstalledVersions(ctx context.Context, dir string) (pins, error) {
 }
 
 func readBinaryVersion(ctx context.Context, binary string) (string, error) {
-	out, err := exec.CommandContext(ctx, binary, "--version").CombinedOutput() //nolint:gosec // The user selects the binaries.
+	out, err := exec.CommandContext(ctx, binary, "--version").CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("running %s --version (if it is in the cache, delete it to reinstall it): %w\n%s", binary, err, out)
 	}

@@ -24,9 +24,8 @@ ASSETS = $$(go run ./cmd/devplane assets)
 # RACE=1 turns on the race detector, which needs a C compiler.
 RACE ?=
 RACE_FLAG = $(if $(filter-out 0 false,$(RACE)),-race)
-# How many packages are tested at once. Integration tests mostly wait, so this can exceed the number of CPUs,
-# but less so with the race detector's overhead.
-TEST_JOBS ?= $(if $(RACE_FLAG),3,5)
+# How many packages are tested at once. On 2 cores, more are no faster and delay API requests by seconds.
+TEST_JOBS ?= $(if $(RACE_FLAG),2,3)
 # GOGC trades memory for CPU in the compiler, the API servers and the tests.
 GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -shuffle=on -p $(TEST_JOBS)
 # go test starts packages in argument order. These wait longest, so the others run in the meantime.

@@ -29,7 +29,7 @@ const (
 	// startWithin is how long the API server may take to start on a busy machine.
 	startWithin = 15 * time.Minute
 	// parallelTests is how many tests run at once: they wait most of the time.
-	parallelTests = "8"
+	parallelTests = "6"
 )
 
 // suite is what the tests of a package share.

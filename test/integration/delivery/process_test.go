@@ -23,8 +23,8 @@ import (
 // The tests of this file run managers as processes, one test after the other: they
 // are about what only a process can do.
 
+// The test is not parallel, because its burst would delay the requests of other tests past their Leases.
 func TestFault03_TwoProcessesShareTwoHundredItems(t *testing.T) {
-	t.Parallel()
 	env := framework.New(t)
 	const items = 200
 	// A call takes a moment, so that one process alone cannot have them all.

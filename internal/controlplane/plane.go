@@ -104,10 +104,9 @@ func environment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.Envi
 		DataDir: opts.DataDir,
 		Err:     etcdOutput,
 	}
-	if opts.DataDir != "" {
-		// envtest switches fsync off, which is right only for data that nobody wants back.
-		env.ControlPlane.Etcd.Configure().Set("unsafe-no-fsync", "false")
-	}
+	// Only data that is kept needs fsync. envtest does not detect this flag in etcd 3.4, whose writes would then
+	// wait for the disk.
+	env.ControlPlane.Etcd.Configure().Set("unsafe-no-fsync", strconv.FormatBool(opts.DataDir == ""))
 	server := env.ControlPlane.GetAPIServer()
 	server.Path = filepath.Join(opts.AssetsDir, "kube-apiserver")
 	server.Err = serverOutput

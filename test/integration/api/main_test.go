@@ -67,6 +67,9 @@ func runWithAPIServer(m *testing.M) (code int, err error) {
 		ControlPlaneStopTimeout:  controlPlaneTimeout,
 		CRDInstallOptions:        envtest.CRDInstallOptions{MaxTime: controlPlaneTimeout},
 	}
+	// envtest does not detect this flag in etcd 3.4.
+	env.ControlPlane.Etcd = &envtest.Etcd{}
+	env.ControlPlane.Etcd.Configure().Set("unsafe-no-fsync", "true")
 	config, err := env.Start()
 	if err != nil {
 		return 0, errors.Join(fmt.Errorf("start the API server with the CRDs of %s: %w", crdDir, err), env.Stop())

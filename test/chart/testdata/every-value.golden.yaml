@@ -21,7 +21,6 @@ metadata:
     app.kubernetes.io/component: workitem
   annotations:
     example.com/role: manager
-
 ---
 # Source: workitem-operator/templates/manager.yaml
 apiVersion: v1
@@ -34,7 +33,6 @@ metadata:
     app.kubernetes.io/component: dispatcher
   annotations:
     example.com/role: manager
-
 ---
 # Source: workitem-operator/templates/manager.yaml
 apiVersion: v1
@@ -47,7 +45,6 @@ metadata:
     app.kubernetes.io/component: answers
   annotations:
     example.com/role: manager
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -78,8 +75,6 @@ rules:
   verbs:
   - list
   - watch
-
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -102,7 +97,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-answers"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -127,8 +121,6 @@ rules:
   - events
   verbs:
   - create
-
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -175,8 +167,6 @@ rules:
   - workitems/status
   verbs:
   - update
-
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -242,8 +232,6 @@ rules:
   - get
   - list
   - watch
-
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -261,8 +249,6 @@ rules:
   verbs:
   - get
   - patch
-
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -309,8 +295,6 @@ rules:
   - workitems/status
   verbs:
   - update
-
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -376,8 +360,6 @@ rules:
   - get
   - list
   - watch
-
-
 ---
 # Source: workitem-operator/templates/roles.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -414,7 +396,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-answers"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -432,7 +413,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-answers"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -450,7 +430,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-dispatcher"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -468,7 +447,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-dispatcher"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -486,7 +464,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-workitem"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -504,7 +481,6 @@ subjects:
 - kind: ServiceAccount
   name: "overdue-workitem"
   namespace: "workitem-system"
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -541,7 +517,6 @@ spec:
   - name: https
     port: 443
     targetPort: trigger
-
 ---
 # Source: workitem-operator/templates/manager.yaml
 apiVersion: v1
@@ -713,7 +688,6 @@ spec:
       - configMap:
           name: authorities
         name: authorities
-
 ---
 # Source: workitem-operator/templates/manager.yaml
 apiVersion: apps/v1
@@ -857,7 +831,6 @@ spec:
       - configMap:
           name: authorities
         name: authorities
-
 ---
 # Source: workitem-operator/templates/manager.yaml
 apiVersion: apps/v1

@@ -29,6 +29,17 @@ quietly() {
   "$@" &>"$work/command.log" || fail "$1 failed: $(cat "$work/command.log")"
 }
 
+# check_platforms LIST rejects a mistyped platform before a long build starts and replaces the previous output.
+# A variant, as in linux/arm/v7, is left to the build tool.
+check_platforms() {
+  local platform supported
+  supported=$(go tool dist list)
+  for platform in ${1//,/ }; do
+    grep -qxF -- "$(cut -d/ -f1,2 <<<"$platform")" <<<"$supported" ||
+      fail "Unknown platform \"$platform\". Run \"go tool dist list\" for the supported ones."
+  done
+}
+
 # format_build_time prints SOURCE_DATE_EPOCH as RFC 3339, with GNU or BSD date.
 format_build_time() {
   date -d "@$SOURCE_DATE_EPOCH" +%FT%TZ 2>/dev/null || date -r "$SOURCE_DATE_EPOCH" +%FT%TZ

@@ -41,6 +41,7 @@ while (($# > 0)); do
 done
 [[ ${name##*/} == *:* ]] || name+=:latest
 [[ $name =~ ^[a-z0-9._:/-]+:[A-Za-z0-9._-]+$ ]] || fail "The image name \"$name\" must have the form repository:tag, with a lowercase repository."
+check_platforms "$platforms"
 export VERSION COMMIT SOURCE_DATE_EPOCH
 command=${package##*/}
 metadata=(

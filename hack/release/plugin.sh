@@ -7,6 +7,7 @@
 # shellcheck source=hack/release/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 out=$1 platforms=${2// /,} windows_format=$3
+check_platforms "$platforms"
 
 echo "Building the kubectl plugin for $platforms." >&2
 BUILD_TIME=$(format_build_time)

@@ -20,6 +20,7 @@ out=$1 repository=$2 platforms=$3 plugin_platforms=$4
 default_repository=ghcr.io/workitem-operator/manager
 
 [[ $VERSION =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || fail "VERSION is \"$VERSION\", but must have the form v1.2.3."
+check_platforms "$plugin_platforms"
 
 # replace PATTERN REPLACEMENT FILE prints a file with a replacement, and fails if the pattern does not occur.
 replace() {

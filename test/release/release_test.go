@@ -89,6 +89,25 @@ func TestInvalidVersionKeepsTheOutputDirectory(t *testing.T) {
 	}
 }
 
+func TestUnknownPlatformKeepsThePreviousBuild(t *testing.T) {
+	for name, lists := range map[string][]string{
+		"image":  {"linux/amd64,linux/arm46", host},
+		"plugin": {host, "darwin/arm64 linux/arm46"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			out := t.TempDir()
+			mustSucceed(t, os.Mkdir(filepath.Join(out, "oci"), 0o700))
+			mustSucceed(t, os.WriteFile(filepath.Join(out, "checksums.txt"), []byte("previous"), 0o600))
+			script := exec.CommandContext(t.Context(), root+"/hack/release/release.sh", out, repository, lists[0], lists[1])
+			script.Env = append(os.Environ(), "VERSION="+version, "COMMIT="+commit, "SOURCE_DATE_EPOCH=0")
+			if output, err := script.CombinedOutput(); err == nil || !strings.Contains(string(output), `Unknown platform "linux/arm46"`) {
+				t.Errorf("got %v and %q, want an error that names the platform", err, output)
+			}
+			expectContains(t, "the previous build", readFile(t, out, "checksums.txt"), "previous")
+		})
+	}
+}
+
 func TestOutputDirectoryWithOtherFilesIsNotReplaced(t *testing.T) {
 	out := t.TempDir()
 	mustSucceed(t, os.WriteFile(filepath.Join(out, "notes.txt"), []byte("mine"), 0o600))

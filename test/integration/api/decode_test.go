@@ -198,7 +198,7 @@ func meaning(value any) any {
 func TestEveryStatusAcceptedDecodes(t *testing.T) {
 	const condition = `{"conditions":[{"type":"Ready","status":"True","reason":"A","message":"","lastTransitionTime":%s,"observedGeneration":%s}]}`
 	times, numbers := quoted(edgeTimes(0)), edgeNumbers
-	if framework.IsKubernetesBefore(t, serverConfig, "1.31") {
+	if framework.IsKubernetesBefore(t, plane.Config(), "1.31") {
 		// These API servers accept the offset. The admission policies let only the operator write a status.
 		times = slices.DeleteFunc(times, func(value string) bool { return strings.Contains(value, "+99:99") })
 	}

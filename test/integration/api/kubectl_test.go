@@ -7,11 +7,11 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/test/framework"
 )
@@ -26,7 +26,7 @@ type shell struct {
 func newShell(t *testing.T, namespace string) shell {
 	t.Helper()
 	s := shell{namespace: namespace, kubeconfig: filepath.Join(t.TempDir(), "kubeconfig")}
-	if err := os.WriteFile(s.kubeconfig, kubeconfig, 0o600); err != nil {
+	if err := plane.WriteKubeconfig(s.kubeconfig); err != nil {
 		t.Fatal(err)
 	}
 	s.run(t, "", "create", "namespace", namespace)
@@ -40,7 +40,7 @@ func newShell(t *testing.T, namespace string) shell {
 
 func (s shell) command(ctx context.Context, args ...string) *exec.Cmd {
 	args = append([]string{"--kubeconfig", s.kubeconfig, "--namespace", s.namespace}, args...)
-	return exec.CommandContext(ctx, filepath.Join(os.Getenv("KUBEBUILDER_ASSETS"), "kubectl"), args...)
+	return exec.CommandContext(ctx, plane.KubectlPath(), args...)
 }
 
 // run returns what kubectl prints, and fails the test if it ends with an error.
@@ -93,7 +93,7 @@ func TestUser19_ThePluralMeansItemsOnly(t *testing.T) {
 // firstWatched is the first line below the header that kubectl get -w prints.
 func (s shell) firstWatched(t *testing.T) string {
 	t.Helper()
-	ctx, stop := context.WithTimeout(t.Context(), controlPlaneTimeout)
+	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer stop()
 	cmd := s.command(ctx, "get", "workitems", "--watch")
 	out, err := cmd.StdoutPipe()
@@ -119,7 +119,7 @@ func (s shell) firstWatched(t *testing.T) string {
 // TestUser20_OutboxesAreFoundByPhase asks the API server for dead letters alone.
 func TestUser20_OutboxesAreFoundByPhase(t *testing.T) {
 	t.Parallel()
-	if framework.IsKubernetesBefore(t, serverConfig, "1.31") {
+	if framework.IsKubernetesBefore(t, plane.Config(), "1.31") {
 		t.Skip("field selectors for custom resources need Kubernetes 1.31")
 	}
 	s := newShell(t, "phases")

@@ -7,38 +7,33 @@
 package api
 
 import (
+	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"testing"
-	"time"
 
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/controlplane"
 )
 
 const (
 	crdDir     = "../../../config/crd/bases"
 	samplesDir = "../../../config/samples"
 	namespace  = "default"
-
-	// A busy machine may take this long to start or stop an API server.
-	controlPlaneTimeout = 3 * time.Minute
 )
 
 // apiServer talks to the API server that TestMain started.
 var apiServer *rest.RESTClient
 
-// serverConfig is its client configuration.
-var serverConfig *rest.Config
-
-// kubeconfig is for programs that talk to it.
-var kubeconfig []byte
+// plane is the control plane that it belongs to.
+var plane *controlplane.Plane
 
 func TestMain(m *testing.M) {
 	code, err := runWithAPIServer(m)
@@ -50,42 +45,26 @@ func TestMain(m *testing.M) {
 }
 
 func runWithAPIServer(m *testing.M) (code int, err error) {
-	assets := os.Getenv("KUBEBUILDER_ASSETS")
-	if assets == "" {
-		return 0, errors.New("KUBEBUILDER_ASSETS is not set: it must name the directory of kube-apiserver, etcd and kubectl; `make test` sets it")
-	}
-	for _, binary := range []string{"kube-apiserver", "etcd"} {
-		if _, err := os.Stat(filepath.Join(assets, binary)); err != nil {
-			return 0, fmt.Errorf("KUBEBUILDER_ASSETS=%s does not hold what the tests need (`make test` builds it): %w", assets, err)
-		}
-	}
-	env := &envtest.Environment{
-		BinaryAssetsDirectory:    assets,
-		CRDDirectoryPaths:        []string{crdDir},
-		ErrorIfCRDPathMissing:    true,
-		ControlPlaneStartTimeout: controlPlaneTimeout,
-		ControlPlaneStopTimeout:  controlPlaneTimeout,
-		CRDInstallOptions:        envtest.CRDInstallOptions{MaxTime: controlPlaneTimeout},
-	}
-	// envtest does not detect this flag in etcd 3.4.
-	env.ControlPlane.Etcd = &envtest.Etcd{}
-	env.ControlPlane.Etcd.Configure().Set("unsafe-no-fsync", "true")
-	config, err := env.Start()
-	if err != nil {
-		return 0, errors.Join(fmt.Errorf("start the API server with the CRDs of %s: %w", crdDir, err), env.Stop())
-	}
-	defer func() {
-		if stopErr := env.Stop(); stopErr != nil {
-			err = errors.Join(err, fmt.Errorf("stop the API server: %w", stopErr))
-		}
-	}()
-	if got, want := len(env.CRDs), 5; got != want {
-		return 0, fmt.Errorf("got %d CRDs from %s, want %d", got, crdDir, want)
-	}
-	serverConfig, kubeconfig = config, env.KubeConfig
-	apiServer, err = newAPIServer(config)
+	ctx := context.Background()
+	plane, err = controlplane.Start(ctx, controlplane.Options{
+		CRDDirs: []string{crdDir},
+		Logf:    func(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) },
+	})
 	if err != nil {
 		return 0, err
+	}
+	defer func() { err = errors.Join(err, plane.Stop()) }()
+	apiServer, err = newAPIServer(plane.Config())
+	if err != nil {
+		return 0, err
+	}
+	var crds apiextensionsv1.CustomResourceDefinitionList
+	body, err := apiServer.Get().AbsPath("/apis/apiextensions.k8s.io/v1/customresourcedefinitions").DoRaw(ctx)
+	if err = errors.Join(err, json.Unmarshal(body, &crds)); err != nil {
+		return 0, fmt.Errorf("listing the CRDs: %w", err)
+	}
+	if got, want := len(crds.Items), 5; got != want {
+		return 0, fmt.Errorf("got %d CRDs from %s, want %d", got, crdDir, want)
 	}
 	return m.Run(), nil
 }
@@ -93,10 +72,8 @@ func runWithAPIServer(m *testing.M) (code int, err error) {
 // newAPIServer returns a client for raw bodies: no Go type and no client-side
 // conversion may hide what a manifest says.
 func newAPIServer(config *rest.Config) (*rest.RESTClient, error) {
-	config = rest.CopyConfig(config)
 	config.GroupVersion = &schema.GroupVersion{}
 	config.NegotiatedSerializer = scheme.Codecs.WithoutConversion()
-	config.QPS = -1
 	if err := v1alpha1.AddToScheme(scheme.Scheme); err != nil {
 		return nil, fmt.Errorf("register the types: %w", err)
 	}

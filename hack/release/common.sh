@@ -70,14 +70,15 @@ start_registry() {
 # save_layout REFERENCE KIND DIRECTORY TAG [NAME] saves an OCI "index" or "manifest" as a layout. It writes the layout's
 # index itself, because crane can record only the temporary reference as the name.
 save_layout() {
-  local digest size name=${5:+, \"io.containerd.image.name\": \"$5\"}
-  quietly crane pull --format oci "$1" "$3"
-  digest=$(crane digest "$1")
-  size=$(wc -c <"$3/blobs/${digest/://}")
-  cat >"$3/index.json" <<JSON
+  local reference=$1 kind=$2 directory=$3 tag=$4 digest size
+  local name_annotation=${5:+, \"io.containerd.image.name\": \"$5\"}
+  quietly crane pull --format oci "$reference" "$directory"
+  digest=$(crane digest "$reference")
+  size=$(wc -c <"$directory/blobs/${digest/://}")
+  cat >"$directory/index.json" <<JSON
 {"schemaVersion": 2, "mediaType": "application/vnd.oci.image.index.v1+json", "manifests": [{
-  "mediaType": "application/vnd.oci.image.$2.v1+json", "digest": "$digest", "size": $((size)),
-  "annotations": {"org.opencontainers.image.ref.name": "$4"$name}
+  "mediaType": "application/vnd.oci.image.$kind.v1+json", "digest": "$digest", "size": $((size)),
+  "annotations": {"org.opencontainers.image.ref.name": "$tag"$name_annotation}
 }]}
 JSON
 }

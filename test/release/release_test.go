@@ -61,10 +61,7 @@ func TestRelease(t *testing.T) {
 	t.Run("layout", first.checkLayoutName)
 
 	registry := startRegistry(t) + "/operator"
-	wrongVersion := exec.CommandContext(t.Context(), "make", "-C", root, "release-push", "REGISTRY="+registry, "RELEASE="+first.dir, "VERSION=v1.2.4")
-	if output, err := wrongVersion.CombinedOutput(); err == nil || !strings.Contains(string(output), "no complete build of v1.2.4") {
-		t.Errorf("pushing under another version: got %v and %q, want an error", err, output)
-	}
+	expectFailure(t, "no complete build of v1.2.4", "make", "release-push", "REGISTRY="+registry, "RELEASE="+first.dir, "VERSION=v1.2.4")
 	run(t, root, "make", "release-push", "REGISTRY="+registry, "RELEASE="+first.dir, "VERSION="+version)
 	t.Run("chart", func(t *testing.T) { first.checkChart(t, registry) })
 	image := registry + "/manager:" + version
@@ -79,11 +76,7 @@ func TestRelease(t *testing.T) {
 
 func TestInvalidVersionKeepsTheOutputDirectory(t *testing.T) {
 	out := t.TempDir()
-	script := exec.CommandContext(t.Context(), root+"/hack/release/release.sh", out, repository, host, host)
-	script.Env = append(os.Environ(), "VERSION=1.2")
-	if output, err := script.CombinedOutput(); err == nil || !strings.Contains(string(output), "v1.2.3") {
-		t.Errorf("got %v and %q, want an error that shows the form of a version", err, output)
-	}
+	expectFailure(t, "v1.2.3", "env", "VERSION=1.2", "hack/release/release.sh", out, repository, host, host)
 	if _, err := os.Stat(out); err != nil {
 		t.Error(err)
 	}
@@ -98,11 +91,8 @@ func TestUnknownPlatformKeepsThePreviousBuild(t *testing.T) {
 			out := t.TempDir()
 			mustSucceed(t, os.Mkdir(filepath.Join(out, "oci"), 0o700))
 			mustSucceed(t, os.WriteFile(filepath.Join(out, "checksums.txt"), []byte("previous"), 0o600))
-			script := exec.CommandContext(t.Context(), root+"/hack/release/release.sh", out, repository, lists[0], lists[1])
-			script.Env = append(os.Environ(), "VERSION="+version, "COMMIT="+commit, "SOURCE_DATE_EPOCH=0")
-			if output, err := script.CombinedOutput(); err == nil || !strings.Contains(string(output), `Unknown platform "linux/arm46"`) {
-				t.Errorf("got %v and %q, want an error that names the platform", err, output)
-			}
+			expectFailure(t, `Unknown platform "linux/arm46"`, "env", "VERSION="+version, "COMMIT="+commit, "SOURCE_DATE_EPOCH=0",
+				"hack/release/release.sh", out, repository, lists[0], lists[1])
 			expectContains(t, "the previous build", readFile(t, out, "checksums.txt"), "previous")
 		})
 	}
@@ -111,11 +101,7 @@ func TestUnknownPlatformKeepsThePreviousBuild(t *testing.T) {
 func TestOutputDirectoryWithOtherFilesIsNotReplaced(t *testing.T) {
 	out := t.TempDir()
 	mustSucceed(t, os.WriteFile(filepath.Join(out, "notes.txt"), []byte("mine"), 0o600))
-	script := exec.CommandContext(t.Context(), root+"/hack/release/image.sh",
-		"-name", repository, "-version", version, "-commit", commit, "-out", out)
-	if output, err := script.CombinedOutput(); err == nil || !strings.Contains(string(output), "Choose another directory") {
-		t.Errorf("got %v and %q, want an error that asks for another directory", err, output)
-	}
+	expectFailure(t, "Choose another directory", "hack/release/image.sh", "-name", repository, "-version", version, "-commit", commit, "-out", out)
 	expectContains(t, "the file", readFile(t, out, "notes.txt"), "mine")
 }
 
@@ -175,6 +161,16 @@ func run(t *testing.T, dir, name string, args ...string) string {
 		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
 	}
 	return string(out)
+}
+
+// expectFailure runs a command in the repository's root, and expects it to fail with a message.
+func expectFailure(t *testing.T, message, name string, args ...string) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), name, args...)
+	cmd.Dir = root
+	if output, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(output), message) {
+		t.Errorf("%s: got %v and %q, want a failure with %q", cmd, err, output, message)
+	}
 }
 
 func readFile(t *testing.T, dir, name string) string {

@@ -24,7 +24,7 @@ ASSETS = $$(go run ./cmd/devplane assets)
 # RACE=1 turns on the race detector, which needs a C compiler.
 RACE ?=
 RACE_FLAG = $(if $(filter-out 0 false,$(RACE)),-race)
-# How many packages are tested at once. On 2 busy cores, 5 delayed API requests past the 5 s Leases of tests.
+# How many packages are tested at once. With more on 2 busy cores, API requests outlast the tests' 5 s Leases.
 TEST_JOBS ?= $(if $(RACE_FLAG),2,3)
 # GOGC trades memory for CPU in the compiler, the API servers and the tests.
 GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -shuffle=on -p $(TEST_JOBS)

@@ -54,7 +54,7 @@ func newStore(requestedVersion string, logf Logf) (store, error) {
 		sources = append(sources, source{"source", pinned.kubernetes, pinned.etcd, build})
 	}
 	if len(sources) == 0 {
-		return store{}, fmt.Errorf("%s is %q: use the minor version of %s, or a full version such as 1.32.3",
+		return store{}, fmt.Errorf("%s is %q: use a full version such as 1.32.3, or the minor version of a pinned release (%s)",
 			VersionVariable, requestedVersion, strings.Join(envtestVersions, ", "))
 	}
 	return store{dir: dir, sources: sources, logf: logf}, nil

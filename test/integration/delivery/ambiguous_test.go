@@ -33,7 +33,7 @@ func TestW4_AnAcceptanceWhoseAnswerIsLostIsRepeatedWithTheSameKey(t *testing.T) 
 			env := framework.New(t)
 			env.Create(env.NewProvider("ops", how...))
 			provider := env.Endpoint("ops", dialect, deliverytest.Sequence(deliverytest.Answer{Effect: true, Drop: true}, deliverytest.Answer{}))
-			env.StartManager()
+			manager := env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			item := env.Reported("report", v1alpha1.NotificationSent, 1)
 
@@ -44,9 +44,7 @@ func TestW4_AnAcceptanceWhoseAnswerIsLostIsRepeatedWithTheSameKey(t *testing.T) 
 			wantCalls(t, provider, 2, effects)
 			calls := provider.Calls()
 			sameRequest(t, calls)
-			if pause := calls[1].Time.Sub(calls[0].Time); pause < framework.MinLease {
-				t.Errorf("the second call came after %s, want not before the claim of %s ran out", pause, framework.MinLease)
-			}
+			expectAfterFirstClaim(t, calls[1], manager)
 			ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 			if ob.Status.Guarantee != guarantee {
 				t.Errorf("the guarantee is %s, want %s", ob.Status.Guarantee, guarantee)

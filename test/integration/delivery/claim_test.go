@@ -148,9 +148,8 @@ func TestFault30_ACallEndsBeforeAClaimThatCannotBeRenewed(t *testing.T) {
 			ob = env.EventuallyOutbox(ob.Name, "the attempt is Ambiguous", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 				return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeAmbiguous
 			})
-			call := provider.Calls()[0]
-			if !call.ClientGone || !call.EndTime.Before(acquired.Add(framework.MinLease)) {
-				t.Errorf("the call ended at %s (client gone: %t), want before the claim of %s ran out", call.EndTime, call.ClientGone, acquired)
+			if call := awaitDisconnect(env, provider); !call.EndTime.Before(acquired.Add(framework.MinLease)) {
+				t.Errorf("the request ended at %s, want before the claim of %s expired", call.EndTime, acquired)
 			}
 			if ob.Status.Attempts != 1 || ob.Status.LastAttempt.Holder != first.Identity {
 				t.Errorf("the attempt is recorded as %+v", ob.Status.LastAttempt)

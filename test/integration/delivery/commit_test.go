@@ -4,6 +4,7 @@
 package delivery
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -70,6 +71,13 @@ func TestI1_OneTransitionHoweverManyEntrantsRace(t *testing.T) {
 
 	a, b := race(t, env)
 
+	// The winner can finish the delivery before the loser has its response.
+	env.Eventually("the conflict is counted", framework.Soon, func() error {
+		if counter(t, "workitem_transition_conflicts_total", conflicts) == lost {
+			return errors.New("workitem_transition_conflicts_total has not grown")
+		}
+		return nil
+	})
 	won := len(a.Wire.Requests(succeeded(transition.And(wire.BodyHas(`"phase":"Recorded"`))))) +
 		len(b.Wire.Requests(succeeded(transition.And(wire.BodyHas(`"phase":"Recorded"`)))))
 	if won != 1 {
@@ -77,9 +85,6 @@ func TestI1_OneTransitionHoweverManyEntrantsRace(t *testing.T) {
 	}
 	if refused := len(a.Wire.Requests(conflicted(transition))) + len(b.Wire.Requests(conflicted(transition))); refused == 0 {
 		t.Error("nobody's commit conflicted")
-	}
-	if n := counter(t, "workitem_transition_conflicts_total", conflicts) - lost; n < 1 {
-		t.Errorf("workitem_transition_conflicts_total grew by %v, want at least 1", n)
 	}
 	if n := counter(t, "controller_runtime_reconcile_errors_total", failures) - failed; n != 0 {
 		t.Errorf("%v reconciles ended with an error, want none", n)
@@ -98,6 +103,7 @@ func TestFault07_AConflictIsNoFailure(t *testing.T) {
 	env := framework.New(t)
 	env.Provider("ops", ok)
 	a, b := race(t, env)
+	env.EventuallyEvent(v1alpha1.KindWorkItem, "report", "Overdue")
 	wantNoComplaint(t, env, a, b)
 	if n := len(eventsOn(env, v1alpha1.KindWorkItem, "report", "Overdue")); n != 1 {
 		t.Errorf("the transition was told by %d Events, want 1", n)

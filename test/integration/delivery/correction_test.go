@@ -98,18 +98,14 @@ func TestUser07_ACorrectionWaitsForTheClaimOfAnUnclearCall(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(500), slowly)
-	env.StartManager()
-	env.StartManager()
+	first, second := env.StartManager(), env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	unclear := env.AwaitCalls(provider, 1)[0]
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "unclear", framework.Soon, tried)
 	provider.SetScript(ok)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.MaxInFlight++ })
 	env.Reported("report", v1alpha1.NotificationSent, 1)
-	if waited := provider.Calls()[1].Time.Sub(unclear.Time); waited < framework.MinLease {
-		t.Errorf("it was sent again after %s, within the claim of the call before", waited)
-	}
+	expectAfterFirstClaim(t, provider.Calls()[1], first, second)
 	wantCalls(t, provider, 2, 1)
 }
 

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -83,6 +84,35 @@ func wantCalls(t *testing.T, endpoint *deliverytest.Endpoint, calls, effects int
 	if perKey, _ := endpoint.Peak(); perKey > 1 {
 		t.Errorf("%d calls with one key were under way at once", perKey)
 	}
+}
+
+// expectAfterFirstClaim fails the test if a request arrived before the first claim had expired. The claim
+// starts when its Lease is created, which can be long before the first request arrives.
+func expectAfterFirstClaim(t *testing.T, request deliverytest.Call, managers ...*framework.Manager) {
+	t.Helper()
+	var creations []wire.Request
+	for _, m := range managers {
+		creations = append(creations, m.Wire.Requests(succeeded(createLease))...)
+	}
+	if len(creations) != 1 {
+		t.Fatalf("%d Leases were created, want 1", len(creations))
+	}
+	var lease coordinationv1.Lease
+	if err := creations[0].Decode(&lease); err != nil {
+		t.Fatal(err)
+	}
+	if age := request.Time.Sub(lease.Spec.AcquireTime.Time); age < framework.MinLease {
+		t.Errorf("request %d arrived %s after the claim, want at least %s", request.Nth, age, framework.MinLease)
+	}
+}
+
+// awaitDisconnect returns the first request once the receiver has noticed that its client is gone.
+func awaitDisconnect(env *framework.Env, receiver *deliverytest.Endpoint) deliverytest.Call {
+	env.T.Helper()
+	env.Await("the first request is cancelled", receiver.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
+		return len(calls) > 0 && calls[0].ClientGone
+	}))
+	return receiver.Calls()[0]
 }
 
 func describe(endpoint *deliverytest.Endpoint) string {

@@ -71,18 +71,19 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 	// Its clock is ten minutes behind, but it renews: each time the watching begins anew.
 	tick := time.NewTicker(framework.MinLease / 2)
 	defer tick.Stop()
+	var renewed time.Time
 	for range 5 {
 		<-tick.C
 		framework.Change(env, &coordinationv1.Lease{}, ob.Name, func(l *coordinationv1.Lease) {
+			renewed = time.Now()
 			l.Spec.RenewTime = &metav1.MicroTime{Time: l.Spec.RenewTime.Add(time.Second)}
 		})
 		if n := len(provider.Calls()); n != 0 {
 			t.Fatalf("a live claim was taken over: %d calls", n)
 		}
 	}
-	renewed := time.Now()
 	env.Reported("report", v1alpha1.NotificationSent, 1)
-	if waited := provider.Calls()[0].Time.Sub(renewed); waited < framework.MinLease-500*time.Millisecond {
+	if waited := provider.Calls()[0].Time.Sub(renewed); waited < framework.MinLease {
 		t.Errorf("the claim was taken over %s after its last renewal", waited)
 	}
 	wantCalls(t, provider, 1, 1)

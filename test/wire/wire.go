@@ -10,8 +10,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
+	"slices"
 	"sync"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -19,6 +22,9 @@ import (
 // ErrCut is why a request failed that a fault kept from the API server, or whose
 // answer a fault lost.
 var ErrCut = errors.New("the connection to the API server is cut")
+
+// responseTimeout bounds the wait for the response to a write, so that an unresponsive API server cannot block a test.
+const responseTimeout = 10 * time.Second
 
 // Wire is what a manager's requests to the API server go through. It records every
 // one of them and lets a test interfere.
@@ -33,13 +39,18 @@ type Wire struct {
 	parted   *Gate
 	dead     *Gate
 	changed  chan struct{}
+	// writing has a gate for each write that was sent to the API server. It opens when the write ends.
+	writing map[*Request]*Gate
 	// events are the events that have passed, by resource; nil unless KeepEvents wants them.
 	events map[string][]byte
 }
 
 // New returns a wire for the manager of this name. log is told of every request and every fault.
 func New(name string, log func(format string, args ...any)) *Wire {
-	return &Wire{name: name, log: log, frozen: map[string]*Gate{}, dead: NewGate(), changed: make(chan struct{})}
+	return &Wire{
+		name: name, log: log, frozen: map[string]*Gate{}, dead: NewGate(), changed: make(chan struct{}),
+		writing: map[*Request]*Gate{},
+	}
 }
 
 // Mark is a point in the record: Since returns what came after it.
@@ -49,8 +60,28 @@ func (w *Wire) Mark() int {
 	return len(w.requests)
 }
 
-// Since returns copies of the requests after a mark that match.
+// Since returns copies of the requests after a mark that match. It first waits for the responses to the writes
+// in progress: a test can observe the effect of a write before its response arrives.
 func (w *Wire) Since(mark int, match Match) []Request {
+	w.awaitWrites()
+	return w.recorded(mark, match)
+}
+
+func (w *Wire) awaitWrites() {
+	w.mu.Lock()
+	writes := slices.Collect(maps.Values(w.writing))
+	w.mu.Unlock()
+	timeout := time.After(responseTimeout)
+	for _, ended := range writes {
+		select {
+		case <-ended.Opened():
+		case <-timeout:
+			return
+		}
+	}
+}
+
+func (w *Wire) recorded(mark int, match Match) []Request {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var out []Request
@@ -72,7 +103,7 @@ func (w *Wire) WaitFor(ctx context.Context, n int, match Match) error {
 		changed := w.changed
 		w.mu.Unlock()
 		answered := func(r *Request) bool { return r.Code != 0 && match(r) }
-		got := len(w.Requests(answered))
+		got := len(w.recorded(0, answered))
 		if got >= n {
 			return nil
 		}
@@ -209,6 +240,28 @@ type RoundTripper func(*http.Request) (*http.Response, error)
 // RoundTrip implements http.RoundTripper.
 func (f RoundTripper) RoundTrip(req *http.Request) (*http.Response, error) { return f(req) }
 
+// forward sends a request to the API server and records the status of the response.
+func (w *Wire) forward(req *http.Request, r *Request, next http.RoundTripper) (*http.Response, error) {
+	if req.Method != http.MethodGet {
+		ended := NewGate()
+		w.mu.Lock()
+		w.writing[r] = ended
+		w.mu.Unlock()
+		defer func() {
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			delete(w.writing, r)
+			ended.Open()
+		}()
+	}
+	resp, err := next.RoundTrip(req)
+	if err != nil {
+		return nil, err
+	}
+	w.answered(r, resp.StatusCode)
+	return resp, nil
+}
+
 func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) (*http.Response, error) {
 	ctx := req.Context()
 	if err := w.pass(ctx, r.Resource, false); err != nil {
@@ -226,11 +279,10 @@ func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) 
 		w.log("%s %s answered %d instead of the API server", w.name, r, hit.fault.Status)
 		return Refusal(req, hit.fault.Status), nil
 	}
-	resp, err := next.RoundTrip(req)
+	resp, err := w.forward(req, r, next)
 	if err != nil {
 		return nil, err
 	}
-	w.answered(r, resp.StatusCode)
 	resp, err = hit.after(w, r, req, resp)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,8 @@ import (
 	uberzap "go.uber.org/zap"
 	"go.uber.org/zap/zapcore"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
+
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 // newLogger makes the logger of the manager.
@@ -17,7 +19,7 @@ func newLogger(o *zap.Options) logr.Logger {
 	logger := zap.New(zap.UseFlagOptions(o), zap.RawZapOpts(uberzap.WrapCore(func(core zapcore.Core) zapcore.Core {
 		return lazyCore{Core: core}
 	})))
-	return logger.WithSink(endings{logger.GetSink()})
+	return kube.DemoteExpectedErrors(logger)
 }
 
 // lazyCore encodes the values of a logger only when it writes a line. Each reconciliation has a

@@ -24,6 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/wire"
@@ -206,7 +207,8 @@ func (m *Manager) options(c managerConfig) ctrl.Options {
 	o := controllers.ManagerOptions(c.options)
 	yes := true
 	o.Controller.SkipNameValidation = &yes
-	o.Logger = logr.New(teeSink{logSink{journal: m.env.Journal, name: m.Name}, logSink{journal: m.journal, name: m.Name}})
+	sink := teeSink{logSink{journal: m.env.Journal, name: m.Name}, logSink{journal: m.journal, name: m.Name}}
+	o.Logger = kube.DemoteExpectedErrors(logr.New(sink))
 	if c.setup != nil {
 		// Other reconcilers know no other election than that of their manager.
 		o.LeaderElection, o.LeaderElectionResourceLockInterface = c.lock != nil, c.lock

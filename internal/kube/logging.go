@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package kube
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+)
+
+// DemoteExpectedErrors returns a logger that logs at debug level the errors of normal operation: a request was
+// cancelled, as in a graceful shutdown, or its namespace is being deleted. controller-runtime and client-go log
+// these as errors, each with a stack trace.
+func DemoteExpectedErrors(logger logr.Logger) logr.Logger {
+	return logger.WithSink(demotingSink{logger.GetSink()})
+}
+
+type demotingSink struct{ logr.LogSink }
+
+// Error implements logr.LogSink.
+func (s demotingSink) Error(err error, msg string, keysAndValues ...any) {
+	const debugLevel = 1
+	isExpected := errors.Is(err, context.Canceled) || apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)
+	if !isExpected {
+		s.LogSink.Error(err, msg, keysAndValues...)
+	} else if s.Enabled(debugLevel) {
+		s.Info(debugLevel, msg, append(slices.Clip(keysAndValues), "cause", err.Error())...)
+	}
+}
+
+// WithValues implements logr.LogSink.
+func (s demotingSink) WithValues(keysAndValues ...any) logr.LogSink {
+	return demotingSink{s.LogSink.WithValues(keysAndValues...)}
+}
+
+// WithName implements logr.LogSink.
+func (s demotingSink) WithName(name string) logr.LogSink {
+	return demotingSink{s.LogSink.WithName(name)}
+}

@@ -40,8 +40,12 @@ while (($# > 0)); do
   shift 2
 done
 [[ ${name##*/} == *:* ]] || name+=:latest
-[[ $name =~ ^[a-z0-9._:/-]+:[A-Za-z0-9._-]+$ ]] || fail "The image name \"$name\" must have the form repository:tag, with a lowercase repository."
+# The first component is a registry host if it contains a dot or a colon. It can be an IPv6 address in brackets.
+host_pattern='[][A-Za-z0-9_-]*[.:][][A-Za-z0-9._:-]*/'
+[[ $name =~ ^($host_pattern)?[a-z0-9._/-]+:[A-Za-z0-9._-]+$ ]] ||
+  fail "The image name \"$name\" must have the form repository:tag, with a lowercase repository path."
 check_platforms "$platforms"
+[[ ${SOURCE_DATE_EPOCH:-} =~ ^[0-9]+$ ]] || fail "Set -time or SOURCE_DATE_EPOCH to the commit's time, in seconds since 1970."
 export VERSION COMMIT SOURCE_DATE_EPOCH
 command=${package##*/}
 metadata=(

@@ -101,8 +101,29 @@ func TestUnknownPlatformKeepsThePreviousBuild(t *testing.T) {
 func TestOutputDirectoryWithOtherFilesIsNotReplaced(t *testing.T) {
 	out := t.TempDir()
 	mustSucceed(t, os.WriteFile(filepath.Join(out, "notes.txt"), []byte("mine"), 0o600))
-	expectFailure(t, "Choose another directory", "hack/release/image.sh", "-name", repository, "-version", version, "-commit", commit, "-out", out)
+	expectFailure(t, "Choose another directory", "hack/release/image.sh", "-name", repository, "-version", version, "-commit", commit, "-time", "0", "-out", out)
 	expectContains(t, "the file", readFile(t, out, "notes.txt"), "mine")
+}
+
+func TestRegistryHostMayHaveCapitals(t *testing.T) {
+	const name = "MyRegistry.example.com:5000/manager:RC1"
+	out := t.TempDir()
+	run(t, root, "hack/release/image.sh", "-name", name, "-version", version, "-commit", commit, "-time", "0",
+		"-out", out, "-platforms", host, "-sbom", "false")
+	archive := "image-" + strings.ReplaceAll(host, "/", "-") + ".tar"
+	expectContains(t, "the archive's manifest", run(t, out, "tar", "-xOf", archive, "manifest.json"), name)
+	expectContains(t, "the layout's index", readFile(t, out, "oci/index.json"), name)
+}
+
+func TestInvalidImageNameIsRejected(t *testing.T) {
+	for _, name := range []string{"example.com/Manager:v1", "Team/manager:v1", "Example.com:v1", `example".com/manager:v1`, "example.com/manager:", ""} {
+		expectFailure(t, "must have the form repository:tag", "hack/release/image.sh", "-name", name, "-out", t.TempDir())
+	}
+}
+
+func TestMissingCommitTimeIsRejected(t *testing.T) {
+	expectFailure(t, "Set -time or SOURCE_DATE_EPOCH", "env", "-u", "SOURCE_DATE_EPOCH", "hack/release/image.sh",
+		"-name", repository, "-version", version, "-commit", commit, "-out", t.TempDir())
 }
 
 // buildRelease builds from a new copy of the working tree, whose path, file times and file modes must not matter.

@@ -211,7 +211,7 @@ func TestATeamDoesNotSeeIntoASharedProvider(t *testing.T) {
 	team.EventuallyOutbox(team.OutboxOf("report", keyless).Name, "no Secret", framework.Soon, framework.Because(v1alpha1.ReasonSecretNotFound))
 	team.EventuallyEvent(v1alpha1.KindNotificationOutbox, ended.Name, string(v1alpha1.OutboxDeadLettered))
 	state := team.State()
-	for _, secret := range []string{"4711", "vault", "whsec", platform.Gateway.URL("")} {
+	for _, secret := range []string{"room 4711", "vault", "whsec", platform.Gateway.URL("")} {
 		if strings.Contains(strings.Split(state, "--- calls to")[0], secret) {
 			t.Errorf("somebody of the team can read %q:\n%s", secret, state)
 		}

@@ -38,7 +38,7 @@ func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Man
 		a := d.start(env, framework.Grace(0))
 		env.AwaitCalls(provider, 1)
 		m := end(env, d, a)
-		awaitGone(env, provider)
+		env.AwaitDisconnect(provider)
 		first.Open()
 		env.AwaitCalls(provider, 2)
 		out := cell{Phase: phaseOf(env.GetOutbox(ob.Name)), Claim: claimAfter(env, provider, a, m)}

@@ -15,7 +15,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/sharing"
 	"github.com/workitem-operator/workitem-operator/test/framework"
@@ -90,14 +89,6 @@ func awaitAnswered(env *framework.Env, match wire.Match, n int, managers ...*fra
 	for _, m := range managers {
 		env.Await("the answers to "+m.Name, m.Wire.WaitFor(env.Within(framework.Soon), n, match))
 	}
-}
-
-// awaitGone waits until the client of the first call has left.
-func awaitGone(env *framework.Env, provider *deliverytest.Endpoint) {
-	env.T.Helper()
-	env.Await("the end of the first call", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
-		return len(calls) > 0 && calls[0].ClientGone
-	}))
 }
 
 // anyCertificate is a client that takes a trigger's certificate, which nobody has signed.

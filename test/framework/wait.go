@@ -95,6 +95,15 @@ func (e *Env) Await(what string, err error) {
 	}
 }
 
+// AwaitDisconnect waits until the client of the receiver's first request has disconnected, and returns that request.
+func (e *Env) AwaitDisconnect(receiver *deliverytest.Endpoint) deliverytest.Call {
+	e.T.Helper()
+	e.Await("the first request is cancelled", receiver.WaitFor(e.Within(Soon), func(calls []deliverytest.Call) bool {
+		return len(calls) > 0 && calls[0].ClientGone
+	}))
+	return receiver.Calls()[0]
+}
+
 // AwaitCalls waits until an endpoint was called n times.
 func (e *Env) AwaitCalls(endpoint *deliverytest.Endpoint, n int) []deliverytest.Call {
 	e.T.Helper()

@@ -148,7 +148,7 @@ func TestFault30_ACallEndsBeforeAClaimThatCannotBeRenewed(t *testing.T) {
 			ob = env.EventuallyOutbox(ob.Name, "the attempt is Ambiguous", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 				return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeAmbiguous
 			})
-			if call := awaitDisconnect(env, provider); !call.EndTime.Before(acquired.Add(framework.MinLease)) {
+			if call := env.AwaitDisconnect(provider); !call.EndTime.Before(acquired.Add(framework.MinLease)) {
 				t.Errorf("the request ended at %s, want before the claim of %s expired", call.EndTime, acquired)
 			}
 			if ob.Status.Attempts != 1 || ob.Status.LastAttempt.Holder != first.Identity {

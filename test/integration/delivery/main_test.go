@@ -106,15 +106,6 @@ func expectAfterFirstClaim(t *testing.T, request deliverytest.Call, managers ...
 	}
 }
 
-// awaitDisconnect returns the first request once the receiver has noticed that its client is gone.
-func awaitDisconnect(env *framework.Env, receiver *deliverytest.Endpoint) deliverytest.Call {
-	env.T.Helper()
-	env.Await("the first request is cancelled", receiver.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
-		return len(calls) > 0 && calls[0].ClientGone
-	}))
-	return receiver.Calls()[0]
-}
-
 func describe(endpoint *deliverytest.Endpoint) string {
 	var out strings.Builder
 	for _, c := range endpoint.Calls() {

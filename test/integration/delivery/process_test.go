@@ -99,7 +99,7 @@ func TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
 	if *lease.Spec.HolderIdentity != p.Identity() || *lease.Spec.LeaseDurationSeconds != int32(framework.MinLease/time.Second) {
 		t.Errorf("the claim was given up: %+v", lease.Spec)
 	}
-	awaitDisconnect(env, provider)
+	env.AwaitDisconnect(provider)
 	gate.Open()
 	env.StartManager()
 	env.Reported("report", v1alpha1.NotificationSent, 1)

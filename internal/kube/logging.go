@@ -13,9 +13,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// DemoteExpectedErrors returns a logger that logs at debug level the errors of normal operation: a request was
-// cancelled, as in a graceful shutdown, or its namespace is being deleted. controller-runtime and client-go log
-// these as errors, each with a stack trace.
+// DemoteExpectedErrors returns a logger that logs two expected errors at debug level: a cancelled request, as in a
+// graceful shutdown, and a create in a namespace that is being deleted. controller-runtime and client-go would log
+// both as errors with a stack trace.
 func DemoteExpectedErrors(logger logr.Logger) logr.Logger {
 	return logger.WithSink(demotingSink{logger.GetSink()})
 }

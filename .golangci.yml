@@ -70,36 +70,18 @@ linters:
         rules-allow:
           list-mode: strict
           files: &rule-packages
-            - ${base-path}/internal/overdue/**
-            - ${base-path}/internal/message/**
-            - ${base-path}/internal/outbox/**
-            - ${base-path}/internal/claim/**
-            - ${base-path}/internal/outcome/**
-            - ${base-path}/internal/period/**
-            - ${base-path}/internal/quiet/**
-            - ${base-path}/internal/ratelimit/**
-            - ${base-path}/internal/recurrence/**
-            - ${base-path}/internal/dates/**
-            - ${base-path}/internal/datetime/**
-            - ${base-path}/internal/cli/dossier/**
+            - ${base-path}/internal/rules/**
+            - ${base-path}/internal/cli/snapshot/**
             - ${base-path}/internal/cli/timeline/**
             - ${base-path}/internal/cli/explain/**
             - "!$test"
           allow:
             - $gostd
             - github.com/workitem-operator/workitem-operator/api/
-            - github.com/workitem-operator/workitem-operator/internal/message$
-            - github.com/workitem-operator/workitem-operator/internal/outcome$
-            - github.com/workitem-operator/workitem-operator/internal/outbox$
-            - github.com/workitem-operator/workitem-operator/internal/overdue$
-            - github.com/workitem-operator/workitem-operator/internal/claim$
-            - github.com/workitem-operator/workitem-operator/internal/period$
-            - github.com/workitem-operator/workitem-operator/internal/quiet$
-            - github.com/workitem-operator/workitem-operator/internal/datetime$
-            - github.com/workitem-operator/workitem-operator/internal/cli/dossier$
+            - github.com/workitem-operator/workitem-operator/internal/rules/
+            - github.com/workitem-operator/workitem-operator/internal/cli/snapshot$
             - github.com/robfig/cron/v3$
-            # Expressions in CEL know neither time nor chance.
-            - github.com/workitem-operator/workitem-operator/internal/expression$
+            # CEL expressions have no access to the clock or to random numbers.
             - cel.dev/cel-go/
             - k8s.io/apimachinery/pkg/labels$
             - k8s.io/apimachinery/pkg/api/equality$
@@ -135,15 +117,15 @@ linters:
           list-mode: lax
           files: ["${base-path}/controllers/**", "!$test"]
           deny:
-            - {pkg: net/http$, desc: "only internal/provider talks to receivers"}
+            - {pkg: net/http$, desc: "only internal/notify/provider talks to receivers"}
         # A sender knows a message and an address. That it runs in Kubernetes is not its business: in the folder
         # of a type of provider, only type.go reads the provider.
         delivery:
           list-mode: lax
           files:
-            - ${base-path}/internal/delivery/**
-            - ${base-path}/internal/provider/*/*.go
-            - "!${base-path}/internal/provider/*/type.go"
+            - ${base-path}/internal/notify/delivery/**
+            - ${base-path}/internal/notify/provider/*/*.go
+            - "!${base-path}/internal/notify/provider/*/type.go"
             - "!$test"
           deny:
             - {pkg: k8s.io/, desc: "a sender never sees Kubernetes types; translate them in type.go"}
@@ -152,35 +134,33 @@ linters:
         # Whoever handles providers handles those of any type.
         types:
           list-mode: lax
-          files: [$all, "!$test", "!${base-path}/internal/provider/**"]
+          files: [$all, "!$test", "!${base-path}/internal/notify/provider/**"]
           deny:
-            - {pkg: github.com/workitem-operator/workitem-operator/internal/provider/webhook, desc: "ask internal/provider, which knows all types"}
-            - {pkg: github.com/workitem-operator/workitem-operator/internal/provider/slack, desc: "ask internal/provider, which knows all types"}
-            - {pkg: github.com/workitem-operator/workitem-operator/internal/provider/teams, desc: "ask internal/provider, which knows all types"}
-            - {pkg: github.com/workitem-operator/workitem-operator/internal/provider/pagerduty, desc: "ask internal/provider, which knows all types"}
-            - {pkg: github.com/workitem-operator/workitem-operator/internal/provider/email, desc: "ask internal/provider, which knows all types"}
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook, desc: "ask internal/notify/provider, which knows all types"}
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/slack, desc: "ask internal/notify/provider, which knows all types"}
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/teams, desc: "ask internal/notify/provider, which knows all types"}
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty, desc: "ask internal/notify/provider, which knows all types"}
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/email, desc: "ask internal/notify/provider, which knows all types"}
         envtest:
           list-mode: lax
-          files: ["$all", "!$test", "!${base-path}/internal/controlplane/**", "!${base-path}/test/**"]
+          files: ["$all", "!$test", "!${base-path}/test/**"]
           deny:
-            - {pkg: sigs.k8s.io/controller-runtime/pkg/envtest, desc: "use internal/controlplane"}
+            - {pkg: sigs.k8s.io/controller-runtime/pkg/envtest, desc: "use test/controlplane"}
         control-plane:
           list-mode: lax
           files:
             - $all
             - "!$test"
-            - "!${base-path}/internal/controlplane/**"
             - "!${base-path}/cmd/devplane/**"
             - "!${base-path}/cmd/demo/**"
             - "!${base-path}/hack/pictures/**"
             - "!${base-path}/test/**"
           deny:
-            - {pkg: github.com/workitem-operator/workitem-operator/internal/controlplane, desc: "not for production code"}
             - {pkg: github.com/workitem-operator/workitem-operator/test, desc: "not for production code"}
         # What only a person's tool needs stays out of the manager.
         plugin:
           list-mode: lax
-          files: [$all, "!$test", "!${base-path}/internal/cli/**", "!${base-path}/cmd/kubectl-workitem/**", "!${base-path}/test/stage/**"]
+          files: [$all, "!$test", "!${base-path}/internal/cli/**", "!${base-path}/cmd/kubectl-workitem/**", "!${base-path}/test/util/stage/**"]
           deny:
             - {pkg: github.com/spf13/cobra, desc: "for the kubectl plugin only"}
             - {pkg: k8s.io/cli-runtime, desc: "for the kubectl plugin only"}
@@ -339,13 +319,9 @@ linters:
       # --- Where a rule does not apply.
       - path-except: ^api/
         linters: [kubeapilinter]
-      - path: ^(cmd|internal/controlplane|test)/|_test\.go$
+      - path: ^(cmd|test)/|_test\.go$
         text: take the time from the injected clock
         linters: [forbidigo]
-      # The developer who runs the control plane selects its directories and its version.
-      - path: ^internal/controlplane/
-        text: G70[23]
-        linters: [gosec]
       - path: ^(cmd|hack/pictures)/
         text: only main ends the process|write to the writer that was passed in
         linters: [forbidigo]
@@ -358,7 +334,7 @@ linters:
       - path: _test\.go$|^test/
         linters: [gosec]
       # The cases of the conformance suite are tests, only not in a file that is named so.
-      - path: ^internal/provider/providertest/
+      - path: ^internal/notify/provider/providertest/
         text: should start from t.Helper
         linters: [thelper]
       # A test's client for its own httptest server needs no context of its own.

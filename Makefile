@@ -60,7 +60,7 @@ generate: ## Write the DeepCopy methods of the API types.
 # role writes the ClusterRole of a part from the markers in its packages.
 # The manager has a copy, and asks the API server whether it has these rights.
 role = $(CONTROLLER_GEN) rbac:roleName=workitem-operator-$(1) $(2) output:rbac:artifacts:config=config/rbac/$(1) \
-  && cp config/rbac/$(1)/role.yaml internal/access/roles/$(1).yaml
+  && cp config/rbac/$(1)/role.yaml internal/kube/auth/roles/$(1).yaml
 
 .PHONY: manifests
 manifests: ## Write the custom resource definitions and one role for each part of the manager.
@@ -68,9 +68,9 @@ manifests: ## Write the custom resource definitions and one role for each part o
 	$(call role,workitem,paths=./controllers/workitem)
 	$(call role,dispatcher,paths=./controllers/dispatcher paths=./controllers/provider)
 	$(call role,planner,paths=./controllers/schedule paths=./controllers/source)
-	$(call role,answers,paths=./internal/answers)
+	$(call role,answers,paths=./internal/server/answers)
 	$(call role,callers,paths=./controllers)
-	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-sharing paths=./internal/sharing output:rbac:artifacts:config=config/rbac/sharing
+	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-sharing paths=./internal/notify/sharing output:rbac:artifacts:config=config/rbac/sharing
 
 .PHONY: dist
 dist: manifests ## Write dist/install.yaml, the whole installation in one file, dist/crds.yaml, and what the chart takes from config.
@@ -140,7 +140,7 @@ test: ## Run all unit and integration tests; RACE=1 turns on the race detector.
 .PHONY: test-unit
 test-unit: ## Run the tests that need no API server.
 	-@$(MAKE) --silent bin/mailpit
-	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/...
+	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/... ./test/controlplane
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-integration

@@ -9,9 +9,9 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/workitem-operator/workitem-operator/internal/answers"
-	"github.com/workitem-operator/workitem-operator/internal/link"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // addAnswers adds the page on which people answer messages, if the options name it. It reads items from
@@ -31,9 +31,9 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 }
 
 // linkKeys reads the keys that sign links, each time anew.
-func linkKeys(o options.Options) func() (link.Keys, error) {
-	return func() (link.Keys, error) {
-		keys, err := link.ReadKeys(os.DirFS(o.AnswerKeyDir))
+func linkKeys(o options.Options) func() (signedlink.Keys, error) {
+	return func() (signedlink.Keys, error) {
+		keys, err := signedlink.ReadKeys(os.DirFS(o.AnswerKeyDir))
 		if err != nil {
 			err = fmt.Errorf("%s: %w", o.AnswerKeyDir, err)
 		}

@@ -17,13 +17,13 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	crleaderelection "sigs.k8s.io/controller-runtime/pkg/leaderelection"
 
-	"github.com/workitem-operator/workitem-operator/internal/leadership"
+	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
 // addElection adds the election of the replica that commits transitions. It returns nil if the
 // options turn the election off: then every replica commits.
-func addElection(mgr ctrl.Manager, s Settings) (*leadership.Election, error) {
+func addElection(mgr ctrl.Manager, s Settings) (*leaderelection.Election, error) {
 	if !s.Options.LeaderElect {
 		return nil, nil
 	}
@@ -34,7 +34,7 @@ func addElection(mgr ctrl.Manager, s Settings) (*leadership.Election, error) {
 			return nil, err
 		}
 	}
-	election, err := leadership.New(electionID(s.Options), lock, mgr.GetLogger().WithName("leaderelection"))
+	election, err := leaderelection.New(electionID(s.Options), lock, mgr.GetLogger().WithName("leaderelection"))
 	if err != nil {
 		return nil, fmt.Errorf("setting up the election: %w", err)
 	}
@@ -49,7 +49,7 @@ func addElection(mgr ctrl.Manager, s Settings) (*leadership.Election, error) {
 func newLock(mgr ctrl.Manager, o options.Options) (resourcelock.Interface, error) {
 	lock, err := crleaderelection.NewResourceLock(rest.CopyConfig(mgr.GetConfig()), mgr, crleaderelection.Options{
 		LeaderElection: true, LeaderElectionID: electionID(o), LeaderElectionNamespace: electionNamespace(o),
-		RenewDeadline: leadership.RenewDeadline,
+		RenewDeadline: leaderelection.RenewDeadline,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("making the lock of the election, whose namespace is set with --leader-election-namespace: %w", err)

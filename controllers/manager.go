@@ -18,10 +18,10 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/access"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/internal/provider"
 )
 
 // NewScheme returns a scheme with every kind that the operator reads or writes.
@@ -79,7 +79,7 @@ func ManagerOptions(o options.Options) ctrl.Options {
 func metricsOptions(o options.Options) metricsserver.Options {
 	served := metricsserver.Options{BindAddress: o.MetricsAddress}
 	if o.MetricsSecure {
-		served.SecureServing, served.CertDir, served.FilterProvider = true, o.MetricsCertDir, access.Metrics
+		served.SecureServing, served.CertDir, served.FilterProvider = true, o.MetricsCertDir, auth.Metrics
 		served.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
 			// A scrape does not need HTTP/2, whose streams are cheap for a client to open and
 			// expensive to serve.

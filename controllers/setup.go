@@ -28,11 +28,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers/schedule"
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
-	"github.com/workitem-operator/workitem-operator/internal/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 )
 
 // These rights serve to find out who asks for metrics or for a pass, and whether they may. The

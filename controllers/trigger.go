@@ -13,8 +13,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
-	"github.com/workitem-operator/workitem-operator/internal/access"
-	"github.com/workitem-operator/workitem-operator/internal/trigger"
+	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
 // addTrigger adds the HTTP trigger to a manager, if the options turn it on.
@@ -22,7 +22,7 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	if !s.Options.Triggers() {
 		return nil
 	}
-	reviewer, err := access.NewForConfig(mgr.GetConfig(), mgr.GetHTTPClient())
+	reviewer, err := auth.NewForConfig(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return fmt.Errorf("setting up the trigger: %w", err)
 	}

@@ -6,7 +6,7 @@
 // is one notification on its way.
 //
 // The package has types, accessors, and the names that users and other programs rely on. The
-// rules are in internal/overdue, internal/outbox and internal/claim.
+// rules are in internal/rules/lifecycle, internal/rules/outbox and internal/rules/claim.
 //
 // +kubebuilder:object:generate=true
 // +groupName=workitem.dev

@@ -9,7 +9,7 @@ package v1alpha1
 const ConditionDelivered = "Delivered"
 
 // The reasons of the condition Delivered. While a notification is retried, the reason is that
-// of its last attempt; see internal/outcome.
+// of its last attempt; see internal/rules/outcome.
 const (
 	// ReasonSent means that the provider accepted the notification.
 	ReasonSent = "Sent"

@@ -12,8 +12,8 @@ import (
 	"net/mail"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/test/channels"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 // arrival is a notification as the one who is told gets it.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 // The go command may compile for minutes without a word, so each target speaks before it.

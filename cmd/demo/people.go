@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 //go:embed people.yaml

@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/test/channels"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 const (
@@ -118,14 +118,14 @@ func progress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 		for _, step := range item.Spec.Escalations {
 			wanted += len(step.Notify)
 		}
-		if !overdue.Active(item) {
+		if !lifecycle.Active(item) {
 			done = done && string(item.Status.Phase) == string(item.Spec.State)
 			wanted = len(item.Status.Notifications)
 		}
 		notifications += wanted
 		ended := 0
 		for _, in := range item.Status.Notifications {
-			if !overdue.Open(in.Phase) {
+			if !lifecycle.Open(in.Phase) {
 				ended++
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 // namespace is where the demo plays.

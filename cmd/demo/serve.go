@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
 // serve runs everything until it is interrupted.

@@ -19,7 +19,7 @@ import (
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 const usage = `Usage:

@@ -14,7 +14,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 
-	"github.com/workitem-operator/workitem-operator/internal/access"
+	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
@@ -33,18 +33,18 @@ func addChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
 		return fmt.Errorf("adding the readiness check of the caches: %w", err)
 	}
 	var parts []string
-	for controller, part := range map[string]string{options.WorkItem: access.PartWorkItem, options.Dispatcher: access.PartDispatcher, options.Schedule: access.PartPlanner, options.Source: access.PartPlanner, options.Answers: access.PartAnswers} {
+	for controller, part := range map[string]string{options.WorkItem: auth.PartWorkItem, options.Dispatcher: auth.PartDispatcher, options.Schedule: auth.PartPlanner, options.Source: auth.PartPlanner, options.Answers: auth.PartAnswers} {
 		if o.Runs(controller) && !slices.Contains(parts, part) {
 			parts = append(parts, part)
 		}
 	}
-	rights, err := access.Rights(parts...)
+	rights, err := auth.Rights(parts...)
 	if err != nil {
 		return fmt.Errorf("reading which rights are needed: %w", err)
 	}
-	var everywhere []access.Right
+	var everywhere []auth.Right
 	if o.Triggers() || o.MetricsSecure {
-		if everywhere, err = access.Rights(access.PartCallers); err != nil {
+		if everywhere, err = auth.Rights(auth.PartCallers); err != nil {
 			return fmt.Errorf("reading which rights are needed: %w", err)
 		}
 	}
@@ -52,7 +52,7 @@ func addChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
 	if err != nil {
 		return fmt.Errorf("making a client for access reviews: %w", err)
 	}
-	own := access.NewOwn(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, rights, everywhere)
+	own := auth.NewOwn(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, rights, everywhere)
 	// This does not wait for the caches: a missing right may be the reason why they do not
 	// sync.
 	go own.Watch(ctx)

@@ -23,8 +23,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/internal/tracing"
-	"github.com/workitem-operator/workitem-operator/internal/version"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
 func main() {

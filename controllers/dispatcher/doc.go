@@ -8,7 +8,7 @@
 // These are the steps of one delivery. What a process leaves behind if it dies
 // after a step is the reason for their order:
 //
-//  1. Decide, by the rules of internal/outbox. Nothing is left behind.
+//  1. Decide, by the rules of internal/rules/outbox. Nothing is left behind.
 //  2. Read the provider's Secrets and take a slot at the provider. What ends here
 //     is no attempt (I8).
 //  3. Claim: create the outbox's Lease, or take it over once it was watched

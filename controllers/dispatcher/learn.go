@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // learn takes in what the answer to a call says about the provider. It returns the result to

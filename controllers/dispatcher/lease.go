@@ -20,10 +20,10 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -34,7 +34,7 @@ const (
 	handOverGrace = 2 * time.Second
 )
 
-// claims carries out the decisions of internal/claim on the API server.
+// claims carries out the decisions of internal/rules/claim on the API server.
 type claims struct {
 	client client.Client
 	api    client.Reader

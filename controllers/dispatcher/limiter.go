@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/ratelimit"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // watchTimeout is how long a replica waits to see its own reservation in the Lease watch. After that it

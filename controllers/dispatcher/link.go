@@ -8,15 +8,15 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/link"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // signed is the frozen body of an outbox, with the signature of the link by which people answer. Every attempt gives
 // the same bytes. People have to be told, so a message without a key is sent all the same.
 func (r *Reconciler) signed(ob *v1alpha1.NotificationOutbox) []byte {
 	body := []byte(ob.Spec.Payload.Body)
-	g, ok := link.OfOutbox(ob)
+	g, ok := signedlink.OfOutbox(ob)
 	if !ok || r.LinkKeys == nil {
 		return body
 	}
@@ -33,7 +33,7 @@ func (r *Reconciler) signed(ob *v1alpha1.NotificationOutbox) []byte {
 // unsigned is a result without the signature, which a receiver may have sent back: whoever may read the outbox could
 // answer with it.
 func unsigned(ob *v1alpha1.NotificationOutbox, res outcome.Result) outcome.Result {
-	if g, ok := link.OfOutbox(ob); ok {
+	if g, ok := signedlink.OfOutbox(ob); ok {
 		res.Message = g.Hide(res.Message)
 		for i := range res.Recipients {
 			res.Recipients[i].Message = g.Hide(res.Recipients[i].Message)

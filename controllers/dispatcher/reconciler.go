@@ -16,12 +16,12 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/link"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch
@@ -66,7 +66,7 @@ type Options struct {
 	// Grace is how long calls in flight may go on after an orderly stop has begun.
 	Grace time.Duration
 	// LinkKeys reads the keys that sign links in messages; nil if these have none.
-	LinkKeys func() (link.Keys, error)
+	LinkKeys func() (signedlink.Keys, error)
 }
 
 // Reconciler reconciles NotificationOutboxes.

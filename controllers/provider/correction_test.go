@@ -11,9 +11,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/provider"
-	"github.com/workitem-operator/workitem-operator/internal/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // What somebody changes is a correction. A start, an upgrade, and what nobody changed are none.

@@ -26,12 +26,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	providers "github.com/workitem-operator/workitem-operator/internal/provider"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	providers "github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders,verbs=list;watch

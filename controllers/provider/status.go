@@ -10,9 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/quiet"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
 // Facts is everything that the status of a provider depends on.
@@ -130,7 +130,7 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 // quietCondition returns the condition QuietHoursInvalid; invalid tells whether the provider has it.
 func quietCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
-	hours, err := quiet.Read(f.Provider.Spec.Quiet)
+	hours, err := quiethours.Read(f.Provider.Spec.Quiet)
 	if until, isQuiet := hours.At(f.Now); isQuiet && until.IsZero() {
 		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless, "spec.quiet never ends, so nothing is sent: leave some time, or set spec.suspend instead"
 		return c, true

@@ -5,7 +5,7 @@
 //
 // One pass has these steps, in this order:
 //
-//  1. Decide which due times need their items, with the rules of internal/recurrence. If there are any,
+//  1. Decide which due times need their items, with the rules of internal/rules/recurrence. If there are any,
 //     read the schedule from the API server and decide again: in an old one from the cache, a due time
 //     would be open whose item somebody has deleted since.
 //  2. Create the items. Their names follow from the due time, so an item that another replica has made, or

@@ -16,8 +16,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=get;list;watch

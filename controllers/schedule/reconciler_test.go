@@ -23,7 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/schedule"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // noon is when each test begins. Its schedules are due at 09:00.

@@ -19,8 +19,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/leadership"
-	"github.com/workitem-operator/workitem-operator/internal/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 const (
@@ -33,7 +33,7 @@ const (
 
 // SetupWithManager adds the reconciler and its watches to a manager. With an election, the reconciler works
 // only while this replica leads. election is nil if there is none.
-func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, election *leadership.Election) error {
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
 		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).

@@ -16,8 +16,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // maxStarted is how many startedDueTimes a status may have.
@@ -69,7 +69,7 @@ func (p *pass) status() v1alpha1.WorkItemScheduleStatus {
 	}
 	st.OpenItems, st.UpcomingDueTime = 0, st.NextDueTime
 	for _, item := range p.items {
-		if !overdue.Active(item) {
+		if !lifecycle.Active(item) {
 			continue
 		}
 		st.OpenItems++

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // createItem creates the item, unless the API server already has one that is not in the cache.
@@ -144,7 +144,7 @@ func (s *objectSync) reserve(ctx context.Context, item *v1alpha1.WorkItem) (bool
 		room := int(s.work.source.Spec.LimitPerNamespace)
 		for i := range items {
 			delete(s.work.unseen, client.ObjectKeyFromObject(&items[i]))
-			if overdue.Active(&items[i]) {
+			if lifecycle.Active(&items[i]) {
 				room--
 			}
 		}

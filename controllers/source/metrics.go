@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // NewCollector returns the metrics of the sources and items in a cache.
@@ -27,7 +27,7 @@ func NewCollector(reader client.Reader) metrics.Sources {
 		// Every open item counts as orphaned until the loop below finds its source.
 		problems := map[string]metrics.SourceProblems{}
 		for i := range items.Items {
-			if source := items.Items[i].Labels[v1alpha1.LabelSource]; overdue.Active(&items.Items[i]) {
+			if source := items.Items[i].Labels[v1alpha1.LabelSource]; lifecycle.Active(&items.Items[i]) {
 				problems[source] = metrics.SourceProblems{OrphanedItems: problems[source].OrphanedItems + 1}
 			}
 		}

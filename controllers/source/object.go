@@ -17,10 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/dates"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 var (
@@ -35,7 +35,7 @@ var (
 // or has an error; an object whose title cannot be evaluated has both an item and an error.
 type objectResult struct {
 	isSelected, hasItem, isOutdated bool
-	// noDate wraps dates.ErrNoDate if the object has no date.
+	// noDate wraps datesource.ErrNoDate if the object has no date.
 	noDate error
 	err    error
 }
@@ -46,8 +46,8 @@ type objectSync struct {
 	work *work
 	// namespace is that of the items.
 	namespace string
-	object    *dates.Object
-	task      *dates.Task
+	object    *datesource.Object
+	task      *datesource.Task
 	items     []*v1alpha1.WorkItem
 
 	result       objectResult
@@ -56,7 +56,7 @@ type objectSync struct {
 
 // reconcileObject creates, updates and deletes the items of an object, and records the result for the status.
 func (r *Reconciler) reconcileObject(ctx context.Context, w *work, req ctrl.Request, name string) (ctrl.Result, error) {
-	s := &objectSync{Reconciler: r, work: w, namespace: req.Namespace, object: &dates.Object{Name: name}}
+	s := &objectSync{Reconciler: r, work: w, namespace: req.Namespace, object: &datesource.Object{Name: name}}
 	object := w.find(req.Namespace, name)
 	if object != nil {
 		s.object = w.describe(object)
@@ -103,7 +103,7 @@ func (s *objectSync) evaluateObject() (shouldSync bool) {
 	if s.result.isSelected = s.work.rules.Selects(s.object); s.result.isSelected {
 		var err error
 		switch s.task, err = s.work.rules.TaskOf(s.object); {
-		case errors.Is(err, dates.ErrNoDate):
+		case errors.Is(err, datesource.ErrNoDate):
 			s.result.noDate = err
 		case s.namespace == "":
 			s.result.err = errNoNamespace
@@ -126,7 +126,7 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			return s.classifyError(change.From, err)
 		}
 		s.known.Wrote(change.To, s.clock.Now())
-		if overdue.Active(change.From) && s.task == nil {
+		if lifecycle.Active(change.From) && s.task == nil {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or has no date", s.object.Name)
 		}
@@ -154,7 +154,7 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 		if s.known.Behind(item, s.clock.Now()) {
 			return errStaleCache
 		}
-		if s.task == nil || !dates.NeedsManagedFields(item) {
+		if s.task == nil || !datesource.NeedsManagedFields(item) {
 			continue
 		}
 		s.items[i] = &v1alpha1.WorkItem{}

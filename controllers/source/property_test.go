@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 var sequences = flag.Int("sequences", 15, "number of random sequences; each is seeded with its index")
@@ -211,7 +211,7 @@ func (s *simulation) settleAndCheck() {
 	advanceTime(3 * time.Minute)
 	for name := range s.models {
 		if item := s.getItem(name); item != nil {
-			item.Status = overdue.Next(overdue.Facts{Item: item, Now: time.Now()}, overdue.Evaluate(item, time.Now())).Status
+			item.Status = lifecycle.Next(lifecycle.Facts{Item: item, Now: time.Now()}, lifecycle.Evaluate(item, time.Now())).Status
 			s.must(s.client.Status().Update(s.t.Context(), item))
 		}
 	}

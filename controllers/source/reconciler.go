@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/dates"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
 // The rights to read other kinds come from ClusterRoles with the label
@@ -131,7 +131,7 @@ func (r *Reconciler) open(src *v1alpha1.WorkItemSource) *work {
 		source: src, results: map[types.NamespacedName]objectResult{}, unseen: map[types.NamespacedName]string{},
 		places: map[string]*place{},
 	}
-	if w.rules, w.mistake = dates.Compile(src); w.mistake != nil || src.Spec.Suspend {
+	if w.rules, w.mistake = datesource.Compile(src); w.mistake != nil || src.Spec.Suspend {
 		return w
 	}
 	kind := schema.GroupVersionResource(src.Spec.Resource)
@@ -168,7 +168,7 @@ func (r *Reconciler) beginWork(ctx context.Context, w *work) error {
 	if err != nil {
 		return err
 	}
-	w.editError = w.rules.CheckEdit(items, func(item *v1alpha1.WorkItem) *dates.Object {
+	w.editError = w.rules.CheckEdit(items, func(item *v1alpha1.WorkItem) *datesource.Object {
 		if object := w.find(item.Namespace, item.Annotations[v1alpha1.AnnotationObject]); object != nil {
 			return w.describe(object)
 		}

@@ -26,7 +26,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/leadership"
+	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 )
 
 const (
@@ -39,7 +39,7 @@ const (
 
 // SetupWithManager adds the reconciler, its index and its watches to a manager. With an election, the
 // reconciler works only while this replica leads. election is nil if there is none.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leadership.Election) error {
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	httpClient := kube.WithoutRetries(mgr.GetHTTPClient())
 	objects, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {

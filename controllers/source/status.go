@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 const (

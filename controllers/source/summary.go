@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/dates"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // maxNamed is how many objects or namespaces a condition names.
@@ -48,7 +48,7 @@ func (w *work) summarizeResults(items []v1alpha1.WorkItem) summary {
 
 	used := map[string]int32{}
 	for i := range items {
-		if overdue.Active(&items[i]) {
+		if lifecycle.Active(&items[i]) {
 			s.openItems++
 			used[items[i].Namespace]++
 		}
@@ -69,7 +69,7 @@ func (s *summary) addResult(request types.NamespacedName, result objectResult) {
 	if result.noDate != nil {
 		s.undated++
 	}
-	if errors.Is(result.noDate, dates.ErrMissingField) {
+	if errors.Is(result.noDate, datesource.ErrMissingField) {
 		s.missingField = max(s.missingField, result.noDate.Error())
 	}
 	if result.isOutdated {

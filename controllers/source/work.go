@@ -15,13 +15,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/dates"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
 // work is one generation of a source at work.
 type work struct {
 	source *v1alpha1.WorkItemSource
-	rules  *dates.Source
+	rules  *datesource.Source
 	// mistake is why the rules cannot be read.
 	mistake error
 	// objects and namespaces are the feeds that the source reads; nil while it is suspended, or if there
@@ -30,7 +30,7 @@ type work struct {
 
 	// Only reconciles of the source itself use the next three fields, and those never overlap.
 
-	// editError is the result of dates.Source.CheckEdit. While it is set, no object is reconciled.
+	// editError is the result of datesource.Source.CheckEdit. While it is set, no object is reconciled.
 	editError error
 	// isInitialized is set once the Ready condition was something other than ReadingObjects.
 	isInitialized bool
@@ -157,8 +157,8 @@ func (w *work) find(namespace, name string) *unstructured.Unstructured {
 }
 
 // describe returns an object as the rules see it.
-func (w *work) describe(object *unstructured.Unstructured) *dates.Object {
-	out := &dates.Object{
+func (w *work) describe(object *unstructured.Unstructured) *datesource.Object {
+	out := &datesource.Object{
 		Content: object.Object, Name: object.GetName(), UID: string(object.GetUID()), Labels: object.GetLabels(),
 		Namespace: map[string]any{},
 	}

@@ -18,19 +18,19 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/link"
-	"github.com/workitem-operator/workitem-operator/internal/message"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
-	"github.com/workitem-operator/workitem-operator/internal/tracing"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
 
 // commit writes a status and announces what it committed. The write carries the resourceVersion
 // that was read (I1).
-func (p *pass) commit(ctx context.Context, plan overdue.Plan) error {
+func (p *pass) commit(ctx context.Context, plan lifecycle.Plan) error {
 	before := p.item
 	item := before.DeepCopy()
 	item.Status = plan.Status
@@ -74,7 +74,7 @@ func (r *Reconciler) lost(ctx context.Context, item *v1alpha1.WorkItem, err erro
 func (p *pass) materialise(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if !overdue.Open(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.Taken[in.OutboxName] ||
+		if !lifecycle.Open(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.Taken[in.OutboxName] ||
 			p.facts.Missing[in.ProviderName] || !p.wanted(in) {
 			continue
 		}
@@ -87,11 +87,11 @@ func (p *pass) materialise(ctx context.Context) error {
 
 // wanted tells whether an open intent is to get its outbox now.
 func (p *pass) wanted(in *v1alpha1.Intent) bool {
-	if outbox.Refers(in.Transition) && !overdue.Speakable(p.facts, in) {
+	if outbox.Refers(in.Transition) && !lifecycle.Speakable(p.facts, in) {
 		return false
 	}
 	return in.Transition == v1alpha1.TransitionCleared ||
-		overdue.Active(p.item) && !outbox.Overtaken(p.item, in.Occurrence) && outbox.Withheld(p.item, in) == ""
+		lifecycle.Active(p.item) && !outbox.Overtaken(p.item, in.Occurrence) && outbox.Withheld(p.item, in) == ""
 }
 
 // create makes the outbox of an intent, unless it exists.
@@ -159,7 +159,7 @@ func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
 func (p *pass) tell(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, told v1alpha1.Recipient) {
 	event = message.Of(item, in)
 	if !outbox.Refers(in.Transition) {
-		if grant, ok := link.OfIntent(item, in); ok && p.answerURL != "" {
+		if grant, ok := signedlink.OfIntent(item, in); ok && p.answerURL != "" {
 			event.Data.AnswerURL = grant.Frozen(p.answerURL)
 		}
 		return event, "", ""
@@ -196,10 +196,10 @@ func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkIt
 	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.item), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if live.UID != p.item.UID || live.DeletionTimestamp != nil || in.Transition != v1alpha1.TransitionCleared && !overdue.Active(live) {
+	if live.UID != p.item.UID || live.DeletionTimestamp != nil || in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(live) {
 		return nil, nil
 	}
-	if now := live.Status.Notification(in.OutboxName); now == nil || !overdue.Open(now.Phase) || outbox.Withheld(live, now) != "" {
+	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.Open(now.Phase) || outbox.Withheld(live, now) != "" {
 		return nil, nil
 	}
 	return live, nil
@@ -207,7 +207,7 @@ func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkIt
 
 // announce tells of a committed write. There is one log line for a transition, and an Event for
 // each thing that people want to know.
-func (p *pass) announce(ctx context.Context, before *v1alpha1.WorkItem, d overdue.Decision) {
+func (p *pass) announce(ctx context.Context, before *v1alpha1.WorkItem, d lifecycle.Decision) {
 	log := logf.FromContext(ctx)
 	after := p.item
 	if before.Status.Phase != after.Status.Phase && before.Status.Phase != "" || len(d.Fired) > 0 {

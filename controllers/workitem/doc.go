@@ -6,7 +6,7 @@
 //
 // One pass has these steps, in this order:
 //
-//  1. Decide what to do, with the rules of internal/overdue.
+//  1. Decide what to do, with the rules of internal/rules/lifecycle.
 //  2. Commit the transition and its intents in one status write. The write carries the
 //     resourceVersion that was read. So of several writers one succeeds (I1), and there is no
 //     transition without its intents (I2).

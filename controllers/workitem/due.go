@@ -17,7 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // triesToCommit is how often a triggered pass tries to commit the transition of one item. It
@@ -109,7 +109,7 @@ func (r *Reconciler) due(ctx context.Context, namespace string) ([]types.Namespa
 	var due []*v1alpha1.WorkItem
 	for i := range list.Items {
 		item := &list.Items[i]
-		if item.DeletionTimestamp == nil && len(overdue.Evaluate(item, now).Fired) > 0 {
+		if item.DeletionTimestamp == nil && len(lifecycle.Evaluate(item, now).Fired) > 0 {
 			due = append(due, item)
 		}
 	}
@@ -142,7 +142,7 @@ func (r *Reconciler) processDue(ctx context.Context, key types.NamespacedName) (
 	}
 	for try := 1; ; try++ {
 		now := r.clock.Now()
-		if item.DeletionTimestamp != nil || len(overdue.Evaluate(item, now).Fired) == 0 {
+		if item.DeletionTimestamp != nil || len(lifecycle.Evaluate(item, now).Fired) == 0 {
 			return nil, nil
 		}
 		p := &pass{Reconciler: r, item: item, now: now}
@@ -229,7 +229,7 @@ func (r *Reconciler) ended(ctx context.Context, c Committed) (ended, sent bool) 
 	sent = true
 	for _, name := range c.Outboxes {
 		phase := r.phase(ctx, item, name)
-		if overdue.Open(phase) {
+		if lifecycle.Open(phase) {
 			return false, false
 		}
 		sent = sent && phase == v1alpha1.NotificationSent
@@ -248,5 +248,5 @@ func (r *Reconciler) phase(ctx context.Context, item *v1alpha1.WorkItem, name st
 	if err := r.client.Get(ctx, types.NamespacedName{Namespace: item.Namespace, Name: name}, ob); err != nil {
 		return in.Phase
 	}
-	return overdue.PhaseOf(in, ob)
+	return lifecycle.PhaseOf(in, ob)
 }

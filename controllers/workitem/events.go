@@ -15,9 +15,9 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // The actions that the Events of this package name.
@@ -36,7 +36,7 @@ const (
 // eventsFired tells of the transitions that this pass has committed. All escalation steps are
 // in one Event: of several Events with the same reason about one version of an item, only the
 // first is kept.
-func (p *pass) eventsFired(item *v1alpha1.WorkItem, fired []overdue.Firing) {
+func (p *pass) eventsFired(item *v1alpha1.WorkItem, fired []lifecycle.Firing) {
 	var steps []string
 	toNotify := 0
 	for _, f := range fired {
@@ -60,7 +60,7 @@ func (p *pass) eventsFired(item *v1alpha1.WorkItem, fired []overdue.Firing) {
 }
 
 // eventSaidAgain tells of a reminder or a repetition.
-func (p *pass) eventSaidAgain(item *v1alpha1.WorkItem, f overdue.Firing) {
+func (p *pass) eventSaidAgain(item *v1alpha1.WorkItem, f lifecycle.Firing) {
 	words, due := "Is due at", item.Spec.DueTime
 	if f.Transition == v1alpha1.TransitionRepeated {
 		words, due = "Is still overdue, due at", item.Status.OverdueTime
@@ -77,7 +77,7 @@ func (p *pass) eventTaken(before, after *v1alpha1.WorkItem) {
 		metrics.Transition(string(v1alpha1.TransitionAcknowledged))
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
-	case was && !now && overdue.Active(after):
+	case was && !now && lifecycle.Active(after):
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition, "The acknowledgement does not hold any more")
 	}
 }
@@ -108,7 +108,7 @@ func (p *pass) eventMissing(ctx context.Context, before, after *v1alpha1.WorkIte
 }
 
 // eventAdded tells which providers are notified because they were added to an overdue item.
-func (p *pass) eventAdded(item *v1alpha1.WorkItem, added []overdue.Firing) {
+func (p *pass) eventAdded(item *v1alpha1.WorkItem, added []lifecycle.Firing) {
 	var names []string
 	for _, f := range added {
 		for _, target := range f.Notify {

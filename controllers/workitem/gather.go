@@ -12,21 +12,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // gather reads everything that the decision depends on. Nearly all of it comes from the cache.
 // It asks the API server only about outboxes that are no longer needed, and about outboxes that
 // contradict an end that was reported.
 func (p *pass) gather(ctx context.Context) error {
-	p.facts = overdue.Facts{
+	p.facts = lifecycle.Facts{
 		Item: p.item, Now: p.now,
 		Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		Absent:   map[string]bool{}, Missing: map[string]bool{},
 		Taken: map[string]bool{}, Refused: map[string]string{},
-		Hears: map[string]overdue.Hearing{},
+		Hears: map[string]lifecycle.Hearing{},
 	}
 	for i := range p.item.Status.Notifications {
 		if err := p.observeIntent(ctx, &p.item.Status.Notifications[i]); err != nil {
@@ -40,7 +40,7 @@ func (p *pass) gather(ctx context.Context) error {
 		return err
 	}
 	p.complain()
-	for _, in := range overdue.Unneeded(p.item, p.decision) {
+	for _, in := range lifecycle.Unneeded(p.item, p.decision) {
 		if p.facts.Outboxes[in.OutboxName] != nil {
 			continue
 		}
@@ -61,7 +61,7 @@ func (p *pass) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {
 	if err := p.observe(ctx, p.client, in); err != nil {
 		return err
 	}
-	if !overdue.Reopens(in, p.facts.Outboxes[in.OutboxName]) {
+	if !lifecycle.Reopens(in, p.facts.Outboxes[in.OutboxName]) {
 		return nil
 	}
 	delete(p.facts.Outboxes, in.OutboxName)
@@ -91,7 +91,7 @@ func (p *pass) admit(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
 		p.facts.Outboxes[in.OutboxName] = ob
 		return
 	}
-	p.facts.Taken[in.OutboxName] = overdue.Open(in.Phase)
+	p.facts.Taken[in.OutboxName] = lifecycle.Open(in.Phase)
 }
 
 // lookForProviders finds out which providers do not exist. It looks for those that the item
@@ -100,7 +100,7 @@ func (p *pass) lookForProviders(ctx context.Context) error {
 	wanted := map[string]bool{}
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if overdue.Open(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && outbox.Withheld(p.item, in) == "" {
+		if lifecycle.Open(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && outbox.Withheld(p.item, in) == "" {
 			wanted[in.ProviderName] = true
 		}
 	}

@@ -8,15 +8,15 @@ import (
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // decide evaluates the item. What follows may depend on how providers hear of later changes.
 func (p *pass) decide(ctx context.Context) error {
-	d := overdue.Evaluate(p.item, p.now)
+	d := lifecycle.Evaluate(p.item, p.now)
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
 		if d.Taken || !outbox.HoldsIn(p.item, d.Phase, d.Occurrence, in) {
@@ -73,14 +73,14 @@ func (p *pass) lent(ctx context.Context, name string) (*v1alpha1.NotificationPro
 	return nil, nil
 }
 
-func hearingOf(to *v1alpha1.NotificationProvider) overdue.Hearing {
+func hearingOf(to *v1alpha1.NotificationProvider) lifecycle.Hearing {
 	switch {
 	case provider.OpensIncidents(to) && to.Spec.OnEnd == v1alpha1.EndTell:
-		return overdue.HearsEach
+		return lifecycle.HearsEach
 	case provider.OpensIncidents(to):
-		return overdue.HearsAnswers
+		return lifecycle.HearsAnswers
 	case to.Spec.OnEnd == v1alpha1.EndTell:
-		return overdue.HearsOnce
+		return lifecycle.HearsOnce
 	}
-	return overdue.HearsNothing
+	return lifecycle.HearsNothing
 }

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // missingFor is how long a provider may be missing before the operator complains. An item and
@@ -66,7 +66,7 @@ func (a *absences) forget(item types.NamespacedName) { a.look(item, nil, false, 
 
 // named returns the providers that an active item names, in notify, reminders and escalations.
 func named(item *v1alpha1.WorkItem) []string {
-	if !overdue.Active(item) {
+	if !lifecycle.Active(item) {
 		return nil
 	}
 	var names []string

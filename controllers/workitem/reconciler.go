@@ -15,8 +15,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch
@@ -109,8 +109,8 @@ type pass struct {
 	// committed a transition, which may have no intents.
 	fired        []v1alpha1.Intent
 	transitioned bool
-	facts        overdue.Facts
-	decision     overdue.Decision
+	facts        lifecycle.Facts
+	decision     lifecycle.Decision
 	// at is when the item has to be processed again; zero means never.
 	at time.Time
 }
@@ -128,7 +128,7 @@ func (p *pass) run(ctx context.Context) (ctrl.Result, error) {
 		return ctrl.Result{}, err
 	}
 	if p.decision.Pressing(p.item) {
-		if plan := overdue.Next(p.facts, p.decision); plan.Write {
+		if plan := lifecycle.Next(p.facts, p.decision); plan.Write {
 			if err := p.commit(ctx, plan); err != nil {
 				return ctrl.Result{}, err
 			}
@@ -137,7 +137,7 @@ func (p *pass) run(ctx context.Context) (ctrl.Result, error) {
 	if err := p.materialise(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	plan := overdue.Next(p.facts, p.decision)
+	plan := lifecycle.Next(p.facts, p.decision)
 	if plan.Write {
 		if err := p.write(ctx, plan); err != nil {
 			return ctrl.Result{}, err
@@ -147,7 +147,7 @@ func (p *pass) run(ctx context.Context) (ctrl.Result, error) {
 }
 
 // write commits a plan. If that only reports ends, it may have to wait for its turn.
-func (p *pass) write(ctx context.Context, plan overdue.Plan) error {
+func (p *pass) write(ctx context.Context, plan lifecycle.Plan) error {
 	if plan.Report {
 		if wait := p.reports.begin(p.now); wait > 0 {
 			p.sooner(p.now.Add(wait))
@@ -159,7 +159,7 @@ func (p *pass) write(ctx context.Context, plan overdue.Plan) error {
 }
 
 // wake returns when the item has to be processed again: never, if it waits for nothing.
-func (p *pass) wake(plan overdue.Plan) ctrl.Result {
+func (p *pass) wake(plan lifecycle.Plan) ctrl.Result {
 	var result ctrl.Result
 	if next := p.decision.NextCheck; !next.IsZero() {
 		p.sooner(next)

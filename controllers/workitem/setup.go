@@ -20,11 +20,11 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/leadership"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider"
-	"github.com/workitem-operator/workitem-operator/internal/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -40,7 +40,7 @@ const (
 // SetupWithManager adds the reconciler, its indexes and its watches to a manager. With an
 // election, the reconciler works only while this replica leads. election is nil if there is
 // none.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leadership.Election) error {
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	fields := mgr.GetFieldIndexer()
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexOutboxName, outboxNames); err != nil {
 		return fmt.Errorf("indexing WorkItems by outbox: %w", err)
@@ -129,7 +129,7 @@ func waitsFor(obj client.Object) []string {
 	}
 	names := named(item)
 	for _, in := range item.Status.Notifications {
-		if overdue.Open(in.Phase) && !slices.Contains(names, in.ProviderName) {
+		if lifecycle.Open(in.Phase) && !slices.Contains(names, in.ProviderName) {
 			names = append(names, in.ProviderName)
 		}
 	}

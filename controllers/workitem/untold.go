@@ -14,9 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // Untold finds out who was not notified, and since when notifications wait. It looks at the cache, in every
@@ -38,7 +38,7 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			if c != nil && c.Reason == v1alpha1.ReasonNotTold {
 				out.MissingProvider[item.Namespace]++
 			}
-			silence := overdue.Listen(item, around.of(ctx, item), now)
+			silence := lifecycle.Listen(item, around.of(ctx, item), now)
 			if silence.Untold != "" {
 				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(silence.Untold)}]++
 			}
@@ -64,8 +64,8 @@ type surroundings struct {
 }
 
 // of returns what is around an item. Whether a provider of another namespace is shared with its own, the item says.
-func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) overdue.Surroundings {
-	return overdue.Surroundings{
+func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) lifecycle.Surroundings {
+	return lifecycle.Surroundings{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {
 			s.list(ctx)
 			return s.outboxes[types.NamespacedName{Namespace: item.Namespace, Name: name}]

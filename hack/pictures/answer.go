@@ -27,9 +27,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/answers"
-	"github.com/workitem-operator/workitem-operator/internal/link"
-	"github.com/workitem-operator/workitem-operator/test/browser"
+	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/browser"
 )
 
 const (
@@ -84,13 +84,13 @@ func release(due time.Time) *v1alpha1.WorkItem {
 func drawAnswers(ctx context.Context, chromium string) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
 	item := release(due)
-	keys := link.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
+	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 	server := answers.Server{Options: answers.Options{
-		Keys: func() (link.Keys, error) { return keys, nil }, Reader: only{item}, Clock: clockAt{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
+		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: only{item}, Clock: clockAt{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
 	}}
 	served := httptest.NewServer(server.Handler())
 	defer served.Close()
-	grant := link.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "mail", Since: due}
+	grant := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "mail", Since: due}
 
 	dir, err := os.MkdirTemp("", "pictures")
 	if err != nil {

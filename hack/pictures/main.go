@@ -23,7 +23,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/workitem-operator/workitem-operator/test/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 const (

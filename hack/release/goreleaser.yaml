@@ -16,8 +16,8 @@ builds:
   flags: [-trimpath]
   ldflags:
   - -s -w -buildid=
-  - -X {{ .Env.MODULE }}/internal/version.version={{ .Env.VERSION }}
-  - -X {{ .Env.MODULE }}/internal/version.commit={{ .Env.COMMIT }}
+  - -X {{ .Env.MODULE }}/internal/telemetry/version.version={{ .Env.VERSION }}
+  - -X {{ .Env.MODULE }}/internal/telemetry/version.commit={{ .Env.COMMIT }}
 
 archives:
 - name_template: "{{ .ProjectName }}_{{ .Os }}_{{ .Arch }}"

@@ -4,5 +4,5 @@
 # image.sh runs ko with this configuration.
 defaultLdflags:
 - -s -w -buildid=
-- -X {{ .Env.MODULE }}/internal/version.version={{ .Env.VERSION }}
-- -X {{ .Env.MODULE }}/internal/version.commit={{ .Env.COMMIT }}
+- -X {{ .Env.MODULE }}/internal/telemetry/version.version={{ .Env.VERSION }}
+- -X {{ .Env.MODULE }}/internal/telemetry/version.commit={{ .Env.COMMIT }}

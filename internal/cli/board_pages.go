@@ -20,9 +20,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/drawing"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/page"
+	"github.com/workitem-operator/workitem-operator/internal/cli/diagram"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // board serves the pages.
@@ -40,7 +40,7 @@ type board struct {
 	mu    sync.Mutex
 	files map[client.ObjectKey]*file
 	// list is the page of all items, as it was at a time.
-	list   page.Board
+	list   ui.Board
 	listed time.Time
 }
 
@@ -52,7 +52,7 @@ type file struct {
 	err         error
 	// version is that of the item when it was read.
 	version string
-	page    page.Delivery
+	page    ui.Delivery
 	// open tells that a notification has not ended.
 	open bool
 }
@@ -74,7 +74,7 @@ const toBoard = "../../"
 func (b *board) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header := w.Header()
 	header.Set("Content-Type", "text/html; charset=utf-8")
-	header.Set("Content-Security-Policy", page.LivePolicy)
+	header.Set("Content-Security-Policy", ui.LivePolicy)
 	header.Set("Cross-Origin-Resource-Policy", "same-origin")
 	header.Set("Referrer-Policy", "no-referrer") // The address is a secret.
 	header.Set("Cache-Control", "no-store")
@@ -94,15 +94,15 @@ type sheet interface{ Write(w io.Writer) error }
 
 func (b *board) reply(req *http.Request) (int, sheet) {
 	if !toHere(req.Host) {
-		return http.StatusMisdirectedRequest, page.Notice{Title: "This does not work", Says: page.Sentence{Before: "The board answers to 127.0.0.1 and localhost only."}}
+		return http.StatusMisdirectedRequest, ui.Notice{Title: "This does not work", Says: ui.Sentence{Before: "The board answers to 127.0.0.1 and localhost only."}}
 	}
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
-		return http.StatusMethodNotAllowed, page.Notice{Title: "This does not work", Says: page.Sentence{Before: "The board can only be read."}}
+		return http.StatusMethodNotAllowed, ui.Notice{Title: "This does not work", Says: ui.Sentence{Before: "The board can only be read."}}
 	}
 	token, path, _ := strings.Cut(strings.TrimPrefix(req.URL.Path, "/"), "/")
 	if subtle.ConstantTimeCompare([]byte(token), []byte(b.token)) != 1 {
-		return http.StatusNotFound, page.Notice{
-			Title: "There is no page here", Says: page.Sentence{Before: "Each board has an address of its own."},
+		return http.StatusNotFound, ui.Notice{
+			Title: "There is no page here", Says: ui.Sentence{Before: "Each board has an address of its own."},
 			Do: `Use the whole address that "kubectl workitem board" has printed last.`,
 		}
 	}
@@ -112,7 +112,7 @@ func (b *board) reply(req *http.Request) (int, sheet) {
 	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
 		return b.item(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})
 	}
-	return http.StatusNotFound, page.Notice{Title: "There is no page here", Says: page.Sentence{Before: "The board has no such page."}}
+	return http.StatusNotFound, ui.Notice{Title: "There is no page here", Says: ui.Sentence{Before: "The board has no such page."}}
 }
 
 // toHere tells whether a request was made to this machine by a name that nobody else can give it. A page of another
@@ -161,10 +161,10 @@ func (b *board) answer(f *file, key client.ObjectKey) (int, sheet) {
 	case f.err == nil:
 		return http.StatusOK, f.page
 	case apierrors.IsNotFound(f.err):
-		return http.StatusNotFound, page.LiveNotice{Title: "There is no such item", Says: page.Sentence{Before: key.String() + " does not exist, or not any more."}, Board: toBoard}
+		return http.StatusNotFound, ui.LiveNotice{Title: "There is no such item", Says: ui.Sentence{Before: key.String() + " does not exist, or not any more."}, Board: toBoard}
 	case f.read.IsZero():
 		message, _ := judge(f.err, b.server())
-		return http.StatusBadGateway, page.LiveNotice{Title: "This item cannot be read", Says: page.Sentence{Before: capital(message) + "."}, Board: toBoard}
+		return http.StatusBadGateway, ui.LiveNotice{Title: "This item cannot be read", Says: ui.Sentence{Before: capital(message) + "."}, Board: toBoard}
 	}
 	old := f.page
 	old.Old = b.outdated(f.read, f.err)
@@ -193,11 +193,11 @@ func (b *board) draw(ctx context.Context, f *file, key client.ObjectKey) error {
 		return err
 	}
 	f.read, f.version = b.clock.Now(), item.ResourceVersion
-	f.open = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return overdue.Open(in.Phase) })
+	f.open = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.Open(in.Phase) })
 	explained := k.explain(ctx)
-	p := page.Delivery{
+	p := ui.Delivery{
 		Board: toBoard, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), Late: item.Status.Phase == v1alpha1.PhaseOverdue,
-		Title: item.Spec.Title, Place: key.String(), Facts: b.facts(item), Advice: *drawing.Advice(&explained.Answers[0]),
+		Title: item.Spec.Title, Place: key.String(), Facts: b.facts(item), Advice: *diagram.Advice(&explained.Answers[0]),
 	}
 	if at := item.Spec.DueAt(); !at.IsZero() {
 		p.Due, p.Since = at.Local(), b.relative(at)
@@ -206,7 +206,7 @@ func (b *board) draw(ctx context.Context, f *file, key client.ObjectKey) error {
 		p.Unread = append(p.Unread, "Not shown: "+unread.Kind+" objects. "+capital(unread.Cause)+".")
 	}
 	var more int
-	if p.Steps, p.Processes, more = drawing.Of(k.dossier, &explained); more > 0 {
+	if p.Steps, p.Processes, more = diagram.Of(k.dossier, &explained); more > 0 {
 		p.More = count(more, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
 	}
 	f.page = p

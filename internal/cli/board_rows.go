@@ -15,15 +15,15 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/page"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // maxRows is how many items of a part are listed.
 const maxRows = 100
 
 // overview is the page of all items.
-func (b *board) overview() page.Board {
+func (b *board) overview() ui.Board {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if now := b.clock.Now(); b.listed.IsZero() || now.Sub(b.listed) >= fresh {
@@ -33,13 +33,13 @@ func (b *board) overview() page.Board {
 }
 
 // survey finds out how all items stand.
-func (b *board) survey() page.Board {
+func (b *board) survey() ui.Board {
 	var late, ahead []*v1alpha1.WorkItem
 	nobody, undated, ended := 0, 0, 0
 	for _, obj := range b.items.informer.GetStore().List() {
 		switch item, ok := obj.(*v1alpha1.WorkItem); {
 		case !ok:
-		case !overdue.Active(item) || rank(item.Status.Phase) > rank(v1alpha1.PhaseOpen):
+		case !lifecycle.Active(item) || rank(item.Status.Phase) > rank(v1alpha1.PhaseOpen):
 			ended++
 		case item.Status.Phase == v1alpha1.PhaseOverdue:
 			late = append(late, item)
@@ -52,7 +52,7 @@ func (b *board) survey() page.Board {
 			ahead = append(ahead, item)
 		}
 	}
-	out := page.Board{Place: b.place, Sum: "Nothing is overdue", Parts: []page.Part{
+	out := ui.Board{Place: b.place, Sum: "Nothing is overdue", Parts: []ui.Part{
 		b.part("Overdue", "Nothing is overdue.", late), b.part("Next", "Nothing else has a due time.", ahead),
 	}}
 	if len(late)+len(ahead)+undated+ended == 0 {
@@ -89,7 +89,7 @@ func (b *board) survey() page.Board {
 	return out
 }
 
-func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) page.Part {
+func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) ui.Part {
 	taken := map[*v1alpha1.WorkItem]int{} // What nobody has comes first, or it could be left out.
 	for _, item := range items {
 		if b.hasIt(item) != none {
@@ -97,7 +97,7 @@ func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) page.Part
 		}
 	}
 	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int { return cmp.Or(taken[x]-taken[y], compareItems(*x, *y)) })
-	out := page.Part{Name: name, Count: len(items), None: nothing}
+	out := ui.Part{Name: name, Count: len(items), None: nothing}
 	for _, item := range items[:min(len(items), maxRows)] {
 		out.Rows = append(out.Rows, b.row(item))
 	}
@@ -112,9 +112,9 @@ var troubles = []explain.Notice{
 	explain.NoticeDeadLettered, explain.NoticeHeld, explain.NoticeSuspended, explain.NoticeWaiting, explain.NoticeRetrying,
 }
 
-func (b *board) row(item *v1alpha1.WorkItem) page.Row {
+func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
 	at := item.Spec.DueAt()
-	out := page.Row{
+	out := ui.Row{
 		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Place: item.Name, Assignee: item.Spec.Assignee,
 		Due: b.due(item), At: at.Local(), Late: !at.After(b.clock.Now()),
 	}
@@ -146,11 +146,11 @@ func (b *board) row(item *v1alpha1.WorkItem) page.Row {
 }
 
 // facts are what the page of an item says in a few words.
-func (b *board) facts(item *v1alpha1.WorkItem) []page.Fact {
-	var out []page.Fact
+func (b *board) facts(item *v1alpha1.WorkItem) []ui.Fact {
+	var out []ui.Fact
 	add := func(name, value string) {
 		if value != none && value != "" {
-			out = append(out, page.Fact{Name: name, Value: value})
+			out = append(out, ui.Fact{Name: name, Value: value})
 		}
 	}
 	add("Has it", b.hasIt(item))

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 func newCancelCommand(f *factory) *cobra.Command {

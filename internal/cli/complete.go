@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 func newCompleteCommand(f *factory) *cobra.Command {
@@ -59,7 +59,7 @@ type completion struct {
 // complete completes an item. If it is done already, what was said first stands, unless its author corrects
 // the note.
 func (d *completion) complete(item *v1alpha1.WorkItem) (deed, error) {
-	first, done := item.Spec.Completion, !overdue.Active(item) && item.Spec.State == v1alpha1.StateCompleted
+	first, done := item.Spec.Completion, !lifecycle.Active(item) && item.Spec.State == v1alpha1.StateCompleted
 	said := done && first != nil
 	switch {
 	case done && d.note == "" && (first == nil || first.By == d.by), said && first.By == d.by && first.Note == d.note:

@@ -21,8 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/period"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 // draft is a work item as the flags of "create" say it.
@@ -264,7 +264,7 @@ func (f *factory) warnOfNames(ctx context.Context, c client.Client, item *v1alph
 		}
 		told[name] = true
 		hint := "kubectl workitem provider create makes one"
-		if meant := dossier.Similar(name, names); meant != "" {
+		if meant := snapshot.Similar(name, names); meant != "" {
 			hint = "there is one called " + meant
 		}
 		f.notef("the notification provider %s does not exist: %s", name, hint)

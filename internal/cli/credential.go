@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 )
 
 // credentialKind is what a credential is, as far as its form tells.

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // pageSize is how many objects are read at once.
@@ -28,7 +28,7 @@ const pageSize = 500
 // rest is read all the same: only the item itself has to be readable.
 type clerk struct {
 	client  client.Client
-	dossier *dossier.Dossier
+	dossier *snapshot.Dossier
 	warn    func(consequence string, err error)
 }
 
@@ -44,7 +44,7 @@ func (f *factory) openDossier(cmd *cobra.Command, args []string) (*clerk, error)
 
 // dossierOf reads all that the user may read about an item.
 func (f *factory) dossierOf(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (*clerk, error) {
-	k := &clerk{client: c, dossier: &dossier.Dossier{Item: item}, warn: f.warn}
+	k := &clerk{client: c, dossier: &snapshot.Dossier{Item: item}, warn: f.warn}
 	if err := k.read(ctx); err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (k *clerk) read(ctx context.Context) error {
 	ours := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
 	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
 	k.note(v1alpha1.KindNotificationOutbox, k.outboxes(ctx, ours))
-	k.note(dossier.KindLease, list(ctx, k, &coordinationv1.LeaseList{}, func(l *coordinationv1.LeaseList) {
+	k.note(snapshot.KindLease, list(ctx, k, &coordinationv1.LeaseList{}, func(l *coordinationv1.LeaseList) {
 		d.Leases = append(d.Leases, l.Items...)
 	}, claims))
 	k.note(v1alpha1.KindNotificationProvider, list(ctx, k, &v1alpha1.NotificationProviderList{}, func(l *v1alpha1.NotificationProviderList) {
@@ -66,7 +66,7 @@ func (k *clerk) read(ctx context.Context) error {
 		}
 		d.Providers = append(d.Providers, l.Items...)
 	}))
-	k.note(dossier.KindEvent, k.events(ctx))
+	k.note(snapshot.KindEvent, k.events(ctx))
 	return ctx.Err()
 }
 
@@ -74,7 +74,7 @@ func (k *clerk) read(ctx context.Context) error {
 func (k *clerk) note(kind string, err error) {
 	if err != nil {
 		cause, _ := judge(err, apiServer{}) // It has answered: the item was read.
-		k.dossier.Unread = append(k.dossier.Unread, dossier.Unread{Kind: kind, Cause: cause})
+		k.dossier.Unread = append(k.dossier.Unread, snapshot.Unread{Kind: kind, Cause: cause})
 	}
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.
 	if !apierrors.IsForbidden(err) {
@@ -92,7 +92,7 @@ func (k *clerk) outboxes(ctx context.Context, ours client.MatchingLabels) error 
 		return err
 	}
 	for _, in := range d.Item.Status.Notifications {
-		if !overdue.Open(in.Phase) || d.Outbox(in.OutboxName) != nil {
+		if !lifecycle.Open(in.Phase) || d.Outbox(in.OutboxName) != nil {
 			continue
 		}
 		ob := &v1alpha1.NotificationOutbox{}

@@ -22,7 +22,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 func newListCommand(f *factory) *cobra.Command {
@@ -140,7 +140,7 @@ func (f *factory) itemTable(waiting *waitingOutboxes) *table {
 
 // due is the due time as people say it, or the end of a snooze; an item that has ended is not due any more.
 func (f *factory) due(item *v1alpha1.WorkItem) string {
-	if !overdue.Active(item) {
+	if !lifecycle.Active(item) {
 		return none
 	}
 	at := item.Spec.DueAt()
@@ -170,13 +170,13 @@ func (f *factory) next(item *v1alpha1.WorkItem) string {
 // ahead is of what people hear next if nobody does anything, and when; the time is zero if that is nothing. That an item is due
 // has no word of its own.
 func (f *factory) ahead(item *v1alpha1.WorkItem) (what string, at *metav1.Time) {
-	next, when := overdue.Outlook(item, f.clock.Now())
+	next, when := lifecycle.Outlook(item, f.clock.Now())
 	return nexts[next.Transition], &metav1.Time{Time: when}
 }
 
 // hasIt is who has acknowledged an item.
 func (f *factory) hasIt(item *v1alpha1.WorkItem) string {
-	if !overdue.Evaluate(item, f.clock.Now()).Taken {
+	if !lifecycle.Evaluate(item, f.clock.Now()).Taken {
 		return none
 	}
 	return orSomebody(item.Spec.Acknowledgement.By)

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/workitem-operator/workitem-operator/internal/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // timeForms are ways to write a time to come, for help and advice.

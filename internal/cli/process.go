@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/workitem-operator/workitem-operator/internal/trigger"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
 // errUnsent says that the pass was made, but not everybody was told.

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/text/transform"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/workitem-operator/workitem-operator/internal/trigger"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
 // operator answers as the trigger does, and keeps what it was asked.

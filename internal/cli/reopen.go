@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 func newReopenCommand(f *factory) *cobra.Command {
@@ -67,7 +67,7 @@ func (f *factory) whoHears(item *v1alpha1.WorkItem) string {
 	fresh := item.DeepCopy()
 	fresh.Status = v1alpha1.WorkItemStatus{} // Of a new occurrence nobody has heard.
 	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
-	d := overdue.Evaluate(fresh, f.clock.Now())
+	d := lifecycle.Evaluate(fresh, f.clock.Now())
 	var names []string
 	for _, fired := range d.Fired {
 		names = append(names, providerNames(fired.Notify)...)

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/workitem-operator/workitem-operator/internal/version"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
 // Run runs the plugin with the arguments that follow its name, and returns its exit code.

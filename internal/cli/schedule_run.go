@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 func newRunNowCommand(f *factory) *cobra.Command {

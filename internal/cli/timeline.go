@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
 )
 
@@ -49,7 +49,7 @@ was opened again, is gone after an hour, in most clusters.`,
 				w = &painter{out: w}
 			}
 			// The facts themselves say what else could not be read.
-			if why := k.dossier.WhyUnread(dossier.KindEvent); why != "" {
+			if why := k.dossier.WhyUnread(snapshot.KindEvent); why != "" {
 				fmt.Fprintln(f.messages(), "Warning: Events are left out:", oneLine(why))
 			}
 			return printTimeline(w, story, f.width())
@@ -60,7 +60,7 @@ was opened again, is gone after an hour, in most clusters.`,
 
 // sources are the kinds of objects as kubectl's users write them.
 var sources = map[string]string{
-	v1alpha1.KindWorkItem: "wi", v1alpha1.KindNotificationOutbox: "nob", dossier.KindLease: "lease", dossier.KindEvent: "event",
+	v1alpha1.KindWorkItem: "wi", v1alpha1.KindNotificationOutbox: "nob", snapshot.KindLease: "lease", snapshot.KindEvent: "event",
 }
 
 // printTimeline prints one line for each fact. Where that is too long for the terminal, the detail
@@ -70,7 +70,7 @@ func printTimeline(w io.Writer, story timeline.Timeline, width int) error {
 	for i := range story.Facts {
 		fact := &story.Facts[i]
 		detail := oneLine(fact.Detail)
-		if by := oneLine(dossier.Replica(fact.By)); by != "" {
+		if by := oneLine(snapshot.Replica(fact.By)); by != "" {
 			detail = strings.TrimPrefix(detail+"; by "+by, "; ")
 		}
 		lines = append(lines, []string{span(fact), oneLine(string(fact.What)), cmp.Or(fact.Notification, "-"), sources[fact.Source.Kind], detail})

@@ -22,7 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/trigger"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
 // maxAnswer is the longest answer, in bytes, that is read: a name for each of some ten thousand items.

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/workitem-operator/workitem-operator/internal/trigger"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
 // forwarding is an API server that forwards the port 9443 of the pod "ready" to an address, by SPDY.

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // unended selects outboxes that are not known to be of no more interest. Most are, and each may be 20 kB long.
@@ -43,7 +43,7 @@ func (w *waitingOutboxes) read(ctx context.Context, c client.WithWatch, objects 
 	namespaces := map[string]bool{}
 	for _, obj := range objects {
 		item, ok := obj.(*v1alpha1.WorkItem)
-		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return overdue.Open(in.Phase) }) {
+		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.Open(in.Phase) }) {
 			waiting = append(waiting, item)
 			namespaces[item.Namespace] = true
 		}

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/workitem-operator/workitem-operator/internal/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"flag"
 	"fmt"
 
-	"github.com/workitem-operator/workitem-operator/internal/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
 // Proxy is the HTTP proxy for calls to providers.

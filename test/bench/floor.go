@@ -12,11 +12,11 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/claim"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // atOnce is how many items the floor has under way: as many as the operator, which has 16
@@ -64,7 +64,7 @@ func (f *field) fourWrites(ctx context.Context, item *v1alpha1.WorkItem, provide
 
 // decide writes the status that an item has at a time.
 func (f *field) decide(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
-	item.Status = overdue.Next(overdue.Facts{Item: item, Now: now}, overdue.Evaluate(item, now)).Status
+	item.Status = lifecycle.Next(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, now)).Status
 	if err := f.client.Status().Update(ctx, item); err != nil {
 		return fmt.Errorf("writing the status of an item: %w", err)
 	}

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/controllers"
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
-	"github.com/workitem-operator/workitem-operator/test/launch"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 // workshop is what all cases share: the manager's binary and a place for files.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // beyondTheLock is longer than an election's lock lasts without a renewal.

@@ -7,8 +7,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
 // The requests of the protocol, in its order.

@@ -12,9 +12,9 @@ import (
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/launch"
-	"github.com/workitem-operator/workitem-operator/test/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
 // secondPass starts one more manager, which looks at everything once, and fails the test

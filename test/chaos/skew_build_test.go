@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 // skewVariable is how many seconds the clock of a process of the skewed binary is ahead;

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"text/tabwriter"
 
-	"github.com/workitem-operator/workitem-operator/test/invariants"
+	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
 // result is what was measured under one fault.

@@ -22,8 +22,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers"
-	"github.com/workitem-operator/workitem-operator/test/launch"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/workitem-operator/workitem-operator/internal/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // collectorList keeps what is registered. A scrape would omit the metrics that have no series yet.

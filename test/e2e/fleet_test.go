@@ -22,9 +22,9 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
 
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/e2e/ledger"
-	"github.com/workitem-operator/workitem-operator/test/invariants"
+	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
 // The faults, as the table names them.

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // answerWhileItRestarts has people answer while every pod of the page is replaced. Each answer counts once, and nobody meets a closed

@@ -19,15 +19,15 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/link"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // answers is the name of everything that belongs to the page for answers.
 const answers = "workitem-operator-answers"
 
 // linkKeys sign the links.
-var linkKeys = link.Keys{{Secret: []byte(rand.Text() + rand.Text())}}
+var linkKeys = signedlink.Keys{{Secret: []byte(rand.Text() + rand.Text())}}
 
 // linked has a provider be sent links to the page.
 func linked(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.AnswerURL = v1alpha1.AnswerURLInclude }

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // TestInstallFromRelease makes a release and installs it by its files alone, once by install.yaml and once by the chart. Both name

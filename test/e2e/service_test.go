@@ -18,8 +18,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/workitem-operator/workitem-operator/internal/trigger"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // TestTriggerThroughItsService asks for a pass from pods, by the Service's name, with the

@@ -12,7 +12,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/invariants"
+	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
 // result is what was seen in one scenario.

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // TestUpgrade goes from the previous commit's installation to this one and back, as

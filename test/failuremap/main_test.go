@@ -12,8 +12,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 var (

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/faults/points"
-	"github.com/workitem-operator/workitem-operator/test/invariants"
+	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
 // verdict is what came of one world.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/faults/points"
 )
 

@@ -7,8 +7,8 @@ import (
 	"cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -90,7 +90,7 @@ type config struct {
 	// ahead.
 	entrantSkew, dispatcherSkew [2]int
 	// hears says how the provider hears that an item is not overdue any more.
-	hears overdue.Hearing
+	hears lifecycle.Hearing
 	// providerLate tells that the provider does not exist at first.
 	providerLate bool
 	// eventsVeryLate tells that a cache may show an event later than the time for which

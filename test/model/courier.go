@@ -5,8 +5,8 @@ package model
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/claim"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // launch mirrors launch (controllers/dispatcher/courier.go) and call (deliver.go): the claim is

@@ -4,8 +4,8 @@
 package model
 
 import (
-	"github.com/workitem-operator/workitem-operator/internal/claim"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // fate is what becomes of a request to the API server.

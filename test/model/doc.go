@@ -8,7 +8,7 @@
 // run out, users who change the item and persons who decide about an outbox.
 //
 // The model is not a second description of the protocol. What is decided comes from the
-// rule packages of the product (internal/overdue, outbox, claim and outcome), which are
+// rule packages of the product (internal/rules/lifecycle, outbox, claim and outcome), which are
 // pure functions; only the shells around them, the order of their requests, are mirrored
 // here, each with the name of the function that it mirrors. A step is one request to the
 // API server or the provider, with everything up to the next one.
@@ -34,7 +34,7 @@
 //     the only violations that are allowed. It ends as such: no invariant of the outbox
 //     may break because of it.
 //   - Reminders and repetitions take the same way as every notification. What is special about them is when
-//     they are due: the simulated year in internal/overdue is about that.
+//     they are due: the simulated year in internal/rules/lifecycle is about that.
 //   - States that differ only in what nobody can tell are one: processes that are alike
 //     may be exchanged (canon.go), and times that nobody will compare any more are
 //     forgotten (blur.go). The tests of both look at them without.

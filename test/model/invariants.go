@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // broken notes that an invariant is broken by the step that is made. The first one
@@ -273,7 +273,7 @@ func (m *model) atRest(s *state) string {
 		}
 	}
 	for i := range m.itemCount {
-		if item := m.items.get(s.items[i].cur); overdue.Active(item) && item.Status.Phase == "" {
+		if item := m.items.get(s.items[i].cur); lifecycle.Active(item) && item.Status.Phase == "" {
 			return "I9: an item that is due is not Overdue"
 		}
 	}

@@ -6,7 +6,7 @@ package model
 import (
 	"strconv"
 
-	"github.com/workitem-operator/workitem-operator/internal/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
 // mechanism is one that can be left out, to see that an invariant breaks without it.

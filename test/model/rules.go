@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // pool gives each different content a number, so that a state is a handful of small
@@ -131,7 +131,7 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	if c.hold {
 		p.With(wrappers.HoldAmbiguous)
 	}
-	if c.hears != overdue.HearsNothing {
+	if c.hears != lifecycle.HearsNothing {
 		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 	}
 	return p.Obj()

@@ -9,7 +9,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/workitem-operator/workitem-operator/internal/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 )
 
 // leaseInfo is what the model needs to know of the content of a Lease.

@@ -10,9 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // itemInfo is what the model needs to know of the content of a WorkItem.
@@ -35,7 +35,7 @@ type itemInfo struct {
 
 func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: overdue.Active(item), taken: outbox.Taken(item), matters: string(item.Spec.State)}
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.Active(item), taken: outbox.Taken(item), matters: string(item.Spec.State)}
 	if info.taken {
 		info.matters += ",taken"
 	}
@@ -44,14 +44,14 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 		must(k >= 0, "the space has no slot for %s", in.OutboxName)
 		info.intents |= 1 << k
 		info.intent[k] = in
-		if overdue.Open(in.Phase) {
+		if lifecycle.Open(in.Phase) {
 			info.open |= 1 << k
 		}
 		if outbox.Withheld(item, &in) != "" {
 			info.withheld |= 1 << k
 		}
 		info.matters += "," + in.OutboxName + string(in.Phase) + in.Reason
-		if !overdue.Open(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
+		if !lifecycle.Open(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
 			info.broken = "I9: " + in.OutboxName + " ended as " + string(in.Phase) + " without a reason"
 		}
 		if in.IdempotencyKey != r.identity(k).Key() {
@@ -108,7 +108,7 @@ type planKey struct {
 	skew    int
 }
 
-// plan is what an entrant makes of its facts: overdue.Evaluate, Unneeded and Next, and
+// plan is what an entrant makes of its facts: lifecycle.Evaluate, Unneeded and Next, and
 // the conditions of materialise.
 type plan struct {
 	// changed tells that a transition is to be committed, write that anything is.
@@ -129,10 +129,10 @@ func (r *rules) plan(q planKey) plan {
 		return p
 	}
 	item, now := r.items.get(q.item), local(q.now, q.skew)
-	f := overdue.Facts{
+	f := lifecycle.Facts{
 		Item: item, Now: now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		Absent: map[string]bool{}, Missing: map[string]bool{}, Taken: map[string]bool{}, Refused: map[string]string{},
-		Hears: map[string]overdue.Hearing{},
+		Hears: map[string]lifecycle.Hearing{},
 	}
 	for _, s := range r.slots {
 		f.Hears[s.provider] = r.hears
@@ -143,7 +143,7 @@ func (r *rules) plan(q planKey) plan {
 		k := r.slotOf(in.OutboxName)
 		r.admit(&f, in, q.boxes[k])
 		f.Absent[in.OutboxName] = q.absent&(1<<k) != 0
-		if overdue.Reopens(in, f.Outboxes[in.OutboxName]) {
+		if lifecycle.Reopens(in, f.Outboxes[in.OutboxName]) {
 			doubtful |= 1 << k
 		}
 	}
@@ -152,10 +152,10 @@ func (r *rules) plan(q planKey) plan {
 			f.Missing[s.provider] = true
 		}
 	}
-	d := overdue.Evaluate(item, now).Heed(item, f.Hears)
-	next := overdue.Next(f, d)
+	d := lifecycle.Evaluate(item, now).Heed(item, f.Hears)
+	next := lifecycle.Next(f, d)
 	p := plan{changed: d.Pressing(item) && next.Write, write: next.Write, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
-	for _, in := range overdue.Unneeded(item, d) {
+	for _, in := range lifecycle.Unneeded(item, d) {
 		if k := r.slotOf(in.OutboxName); q.boxes[k] == 0 {
 			p.unneeded |= 1 << k
 		}
@@ -179,7 +179,7 @@ func (r *rules) plan(q planKey) plan {
 }
 
 // admit mirrors admit (controllers/workitem/gather.go).
-func (r *rules) admit(f *overdue.Facts, in *v1alpha1.Intent, box id) {
+func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	if box == 0 {
 		return
 	}
@@ -187,18 +187,18 @@ func (r *rules) admit(f *overdue.Facts, in *v1alpha1.Intent, box id) {
 		f.Outboxes[in.OutboxName] = ob
 		return
 	}
-	f.Taken[in.OutboxName] = overdue.Open(in.Phase)
+	f.Taken[in.OutboxName] = lifecycle.Open(in.Phase)
 }
 
 // wanted mirrors materialise and wanted (controllers/workitem/commit.go).
-func (r *rules) wanted(f overdue.Facts) (mask uint8) {
+func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
-		if !overdue.Open(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.Taken[in.OutboxName] || f.Missing[in.ProviderName] ||
-			r.off != clearedLast && outbox.Refers(in.Transition) && !overdue.Speakable(f, &in) {
+		if !lifecycle.Open(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.Taken[in.OutboxName] || f.Missing[in.ProviderName] ||
+			r.off != clearedLast && outbox.Refers(in.Transition) && !lifecycle.Speakable(f, &in) {
 			continue
 		}
 		if in.Transition == v1alpha1.TransitionCleared ||
-			overdue.Active(f.Item) && !outbox.Overtaken(f.Item, in.Occurrence) && outbox.Withheld(f.Item, &in) == "" {
+			lifecycle.Active(f.Item) && !outbox.Overtaken(f.Item, in.Occurrence) && outbox.Withheld(f.Item, &in) == "" {
 			mask |= 1 << r.slotOf(in.OutboxName)
 		}
 	}
@@ -206,7 +206,7 @@ func (r *rules) wanted(f overdue.Facts) (mask uint8) {
 }
 
 // wake mirrors wake (controllers/workitem/reconciler.go).
-func (r *rules) wake(d overdue.Decision, next overdue.Plan, now time.Time, skew int) instant {
+func (r *rules) wake(d lifecycle.Decision, next lifecycle.Plan, now time.Time, skew int) instant {
 	at := next.ReportAt
 	for _, t := range []time.Time{d.NextCheck, now.Add(time.Hour)} {
 		if !d.NextCheck.IsZero() && (at.IsZero() || t.Before(at)) {

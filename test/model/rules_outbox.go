@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
 // boxInfo is what the model needs to know of the content of an outbox.
@@ -119,7 +119,7 @@ const (
 	answered
 )
 
-// outcome is what internal/provider/httpcall makes of an answer, and internal/outcome of a call
+// outcome is what internal/notify/provider/httpcall makes of an answer, and internal/rules/outcome of a call
 // without one.
 func (r *rules) outcome(res result) outcome.Result {
 	switch {

@@ -16,7 +16,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 // lab is where mutations are tried: a temporary directory with a copy of the tree as it

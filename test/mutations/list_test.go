@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 // checkout is the root of the module and its list of mutations.
@@ -127,7 +127,7 @@ func TestThePageNamesWhatExists(t *testing.T) {
 		t.Errorf("the page has %d promises, want 12", len(rows))
 	}
 	tests := testsIn(t, filepath.Join(root, "test", "integration", "delivery"))
-	for _, dir := range []string{"test/integration/api", "internal/claim", "internal/outbox"} {
+	for _, dir := range []string{"test/integration/api", "internal/rules/claim", "internal/rules/outbox"} {
 		tests = append(tests, testsIn(t, filepath.Join(root, dir))...)
 	}
 	for _, row := range rows {

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 // errFound means that the report has told already what is wrong.

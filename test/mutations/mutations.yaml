@@ -66,8 +66,8 @@ mutations:
     mechanism: an end that was reported is not taken back because of a cached outbox
     change: what the cache shows of an outbox opens an intent again whose end was reported
     file: controllers/workitem/gather.go
-    old: if !overdue.Reopens(in, p.facts.Outboxes[in.OutboxName]) {
-    new: if !overdue.Reopens(in, nil) {
+    old: if !lifecycle.Reopens(in, p.facts.Outboxes[in.OutboxName]) {
+    new: if !lifecycle.Reopens(in, nil) {
     package: ./test/integration/delivery
     tests: ^TestI9_AnOutboxOlderThanItsReportOpensNothingAgain$
 
@@ -85,20 +85,20 @@ mutations:
     protects: [I1, I10]
     mechanism: an occurrence begins once for each time the item becomes overdue
     change: an item that is overdue becomes overdue again with each pass
-    file: internal/overdue/overdue.go
+    file: internal/rules/lifecycle/overdue.go
     old: if item.Status.Phase != v1alpha1.PhaseOverdue ||
     new: if item.Status.Phase != "" ||
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestI10_SecondEvaluationWritesNothing$
 
   - name: what-holds-up-is-dated-anew
     protects: [I10]
     mechanism: what holds an outbox up is recorded once
     change: every look at a held up outbox excuses it anew, which is a write
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: 'case excuses(d.Reason) && st.ExcusedSince == nil:'
     new: 'case excuses(d.Reason):'
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI10_WaitingIsRecordedOnce$
 
   - name: idle-item-is-polled
@@ -123,50 +123,50 @@ mutations:
     protects: [I3]
     mechanism: the name of an outbox follows from its intent
     change: the name of an outbox depends on the time too
-    file: internal/outbox/identity.go
+    file: internal/rules/outbox/identity.go
     old: sum := sha256.Sum256([]byte(id.Key()))
     new: sum := sha256.Sum256([]byte(id.Key() + time.Now().String()))
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI3_NameAndKeyAreDerived$
 
   - name: squatter-of-another-owner
     protects: [I3]
     mechanism: the owner of an outbox is compared
     change: an outbox may be owned by another item
-    file: internal/outbox/identity.go
+    file: internal/rules/outbox/identity.go
     old: owner.UID == ob.Spec.WorkItemRef.UID &&
     new: owner.UID != "" &&
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI3_Genuine$
 
   - name: squatter-of-another-uid
     protects: [I3]
     mechanism: the UID of the item is compared
     change: an outbox may be that of an item of the same name
-    file: internal/outbox/identity.go
+    file: internal/rules/outbox/identity.go
     old: ob.Spec.WorkItemRef.UID == item.UID &&
     new: ob.Spec.WorkItemRef.UID != "" &&
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI3_Genuine$
 
   - name: squatter-with-another-key
     protects: [I3]
     mechanism: the key of an outbox is compared with that of the intent
     change: an outbox may have another key than its intent
-    file: internal/outbox/identity.go
+    file: internal/rules/outbox/identity.go
     old: ob.Spec.IdempotencyKey == in.IdempotencyKey
     new: ob.Spec.IdempotencyKey != ""
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI3_Genuine$
 
   - name: squatter-with-other-bytes
     protects: [I3, I4]
     mechanism: the bytes of an outbox are compared with their digest
     change: the digest of an outbox is not looked at
-    file: internal/outbox/identity.go
+    file: internal/rules/outbox/identity.go
     old: Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI3_Genuine$
 
   - name: squatter-is-adopted
@@ -183,10 +183,10 @@ mutations:
     protects: [I2]
     mechanism: an outbox is sent only if its item has an intent for it
     change: an outbox that nobody asked for is sent
-    file: internal/outbox/decide.go
+    file: internal/rules/outbox/decide.go
     old: in != nil && Genuine(f.Outbox, f.Item, in) {
     new: in == nil || Genuine(f.Outbox, f.Item, in) {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestDecide$
 
   - name: body-rendered-for-each-attempt
@@ -239,10 +239,10 @@ mutations:
     protects: [I4, W4]
     mechanism: the dialect IETF sends the key in quotes
     change: the key is sent as it is, whatever the dialect
-    file: internal/provider/webhook/sender.go
+    file: internal/notify/provider/webhook/sender.go
     old: if s.dialect == IETF {
     new: if s.dialect == "" {
-    package: ./internal/provider/webhook
+    package: ./internal/notify/provider/webhook
     tests: ^TestHeaders$
 
   # --- The claim.
@@ -307,7 +307,7 @@ mutations:
     protects: [I7]
     mechanism: a claim has run out when it was watched unchanged for its duration
     change: a claim has run out when its renewTime is old
-    file: internal/claim/claim.go
+    file: internal/rules/claim/claim.go
     old: if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
     new: |-
       since := f.ObservedAt
@@ -315,7 +315,7 @@ mutations:
       		since = t.Time
       	}
       	if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(since); left > 0 {
-    package: ./internal/claim
+    package: ./internal/rules/claim
     tests: ^TestDecide$
 
   - name: no-renewal
@@ -345,20 +345,20 @@ mutations:
     protects: [I6]
     mechanism: a holder stops a fifth of the duration before its claim runs out
     change: a holder trusts its claim to the last moment
-    file: internal/claim/term.go
+    file: internal/rules/claim/term.go
     old: t.Duration / 5
     new: t.Duration * 0
-    package: ./internal/claim
+    package: ./internal/rules/claim
     tests: ^TestTerm$
 
   - name: claim-of-another-life
     protects: [I7]
     mechanism: a Lease of another outbox of the same name is no claim on this one
     change: the UID of a Lease's owner is not looked at
-    file: internal/claim/claim.go
+    file: internal/rules/claim/claim.go
     old: ref.UID == outbox {
     new: ref.UID != "" && outbox != "" {
-    package: ./internal/claim
+    package: ./internal/rules/claim
     tests: ^TestFault26_HeldBy$
 
   - name: same-host-same-process
@@ -436,33 +436,33 @@ mutations:
     protects: [I8, W4]
     mechanism: the HTTP transport makes one request for one call
     change: the transport may send the body again by itself
-    file: internal/provider/httpcall/client.go
+    file: internal/notify/provider/httpcall/client.go
     old: |-
       ContentLength: int64(len(r.Body)),
     new: |-
       ContentLength: int64(len(r.Body)),
       		GetBody:       func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(r.Body)), nil },
-    package: ./internal/provider/httpcall
+    package: ./internal/notify/provider/httpcall
     tests: ^TestNoRepetitionOnAKeptConnection$
 
   - name: redirects-followed
     protects: [I12]
     mechanism: redirects are not followed
     change: a redirect leads to a second request at another address
-    file: internal/provider/httpcall/client.go
+    file: internal/notify/provider/httpcall/client.go
     old: c.transport.RoundTrip(req)
     new: '(&http.Client{Transport: c.transport}).Do(req)'
-    package: ./internal/provider/webhook
+    package: ./internal/notify/provider/webhook
     tests: ^TestSenderKeepsTheContract$
 
   - name: secrets-in-messages
     protects: [I9]
     mechanism: secrets are taken out of everything that is recorded or logged
     change: an answer is recorded with the secrets that it repeats
-    file: internal/delivery/redactor.go
+    file: internal/notify/delivery/redactor.go
     old: return bound(r.redact(text))
     new: return bound(text)
-    package: ./internal/delivery
+    package: ./internal/notify/delivery
     tests: ^TestRedactor
 
   # --- What comes of it.
@@ -488,7 +488,7 @@ mutations:
     protects: [I6]
     mechanism: the outcome of an attempt that was overtaken is not recorded
     change: a late outcome is recorded whoever has the outbox now
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: |-
       return StillRunning
       	}
@@ -497,7 +497,7 @@ mutations:
       return StillRunning
       	}
       	return StillRunning
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI6_Standing$
 
   - name: early-release
@@ -521,10 +521,10 @@ mutations:
     protects: [I12]
     mechanism: after an ambiguous outcome the next attempt waits for the end of the claim
     change: the next attempt is due after the backoff alone
-    file: internal/outbox/schedule.go
+    file: internal/rules/outbox/schedule.go
     old: if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
     new: if res.Class == outcome.Accepted && at.Before(claimEnds) {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI12_AmbiguousWaitsForTheClaim$
 
   - name: stop-releases-the-claim
@@ -556,94 +556,94 @@ mutations:
     protects: [I12, W4]
     mechanism: a call without an answer may have had its effect
     change: a call that was begun and not answered counts as rejected
-    file: internal/outcome/outcome.go
+    file: internal/rules/outcome/outcome.go
     old: 'return Result{Class: Ambiguous, Follow: FollowRetry, Reason: reason, Message: message}'
     new: 'return Result{Class: Rejected, Follow: FollowRetry, Reason: reason, Message: message}'
-    package: ./internal/outcome
+    package: ./internal/rules/outcome
     tests: ^TestResultsWithoutAnAnswer$
 
   - name: conflict-of-keys-retried
     protects: [I12, W4]
     mechanism: a key that is known with another body (422) is not tried again
     change: 422 is retried
-    file: internal/provider/httpcall/status.go
+    file: internal/notify/provider/httpcall/status.go
     old: '422: {Class: outcome.Rejected, Follow: outcome.FollowDeadLetter,'
     new: '422: {Class: outcome.Rejected, Follow: outcome.FollowRetry,'
-    package: ./internal/provider/httpcall
+    package: ./internal/notify/provider/httpcall
     tests: ^TestFromStatus$
 
   - name: key-in-progress-refused
     protects: [I12]
     mechanism: a key that is in progress (409) leaves the outcome open
     change: 409 is a refusal for good
-    file: internal/provider/httpcall/status.go
+    file: internal/notify/provider/httpcall/status.go
     old: '409: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry,'
     new: '409: {Class: outcome.Rejected, Follow: outcome.FollowDeadLetter,'
-    package: ./internal/provider/httpcall
+    package: ./internal/notify/provider/httpcall
     tests: ^TestFromStatus$
 
   - name: hold-ignored
     protects: [I12]
     mechanism: with onAmbiguous Hold nothing is sent until a person decides
     change: an ambiguous outcome is retried whatever the policy
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
     new: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == "":'
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestSettle$
 
   - name: window-without-end
     protects: [I11]
     mechanism: EffectivelyOnce ends with the window for which the provider keeps the key
     change: a Keyed provider is EffectivelyOnce for ever
-    file: internal/outbox/schedule.go
+    file: internal/rules/outbox/schedule.go
     old: ok && !now.Before(end) {
     new: ok && now.IsZero() && !now.Before(end) {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI11_GuaranteeHoldsWithinTheWindow$
 
   - name: guarantee-of-the-beginning
     protects: [I11]
     mechanism: only an answer within the window shows that the key was still known
     change: what is recorded with an outcome is the guarantee that held when the attempt was begun
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: |-
       st.Guarantee = GuaranteeNow(&st, provider, now)
       	remember(
     new: |-
       st.Guarantee = GuaranteeNow(&st, provider, start.At)
       	remember(
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce$
 
   - name: made-too-late-stays
     protects: [I9]
     mechanism: an outbox that was made after its intent was reported and gone ends
     change: such an outbox is held up for ever
-    file: internal/outbox/decide.go
+    file: internal/rules/outbox/decide.go
     old: f.Outbox.Spec.Occurrence < f.Item.Status.Occurrence {
     new: f.Outbox.Spec.Occurrence < 0 {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestDecide$
 
   - name: no-deadline
     protects: [I9]
     mechanism: retries end at the deadline
     change: a notification is retried for ever
-    file: internal/outbox/decide.go
+    file: internal/rules/outbox/decide.go
     old: counting && !f.Now.Before(at) {
     new: counting && f.Now.IsZero() && !f.Now.Before(at) {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestDecide$
 
   - name: outage-counts-towards-the-deadline
     protects: [I9]
     mechanism: time in which the provider cannot be called does not count
     change: time that is excused counts towards the retry deadline
-    file: internal/outbox/schedule.go
+    file: internal/rules/outbox/schedule.go
     old: policy.Deadline.Duration + excused
     new: policy.Deadline.Duration + excused*0
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestDeadlineLeavesOutWhatIsExcused$
 
   - name: waits-for-a-probe-in-writing
@@ -670,50 +670,50 @@ mutations:
     protects: [I9]
     mechanism: Retry-After is obeyed
     change: a provider's wish to be left alone is dropped
-    file: internal/outbox/schedule.go
+    file: internal/rules/outbox/schedule.go
     old: return min(max(wish, 0), policy.MaxBackoff.Duration)
     new: return min(max(wish, 0), policy.MaxBackoff.Duration, 0)
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestFault16_RetryAfterIsObeyedWithinReason$
 
   - name: completed-item-is-told-of
     protects: [I9]
     mechanism: a notification of an item that was completed is Superseded
     change: the notification of a completed item is sent
-    file: internal/outbox/decide.go
+    file: internal/rules/outbox/decide.go
     old: 'case ItemEnd(f.Item) != "":'
     new: 'case ItemEnd(f.Item) == "none":'
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestDecide$
 
   - name: snoozed-item-is-told-of
     protects: [I9]
     mechanism: nothing is said of an item that was put off after it had become overdue
     change: a snooze silences nothing
-    file: internal/outbox/answers.go
+    file: internal/rules/outbox/answers.go
     old: return until != nil && began != nil && until.After(began.Time)
     new: return until != nil && began != nil && until.After(began.Time) && false
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestUser05_ASnoozeIsSilent$
 
   - name: tried-notification-comes-back
     protects: [I10]
     mechanism: what was superseded comes back only if no attempt may have arrived
     change: it comes back in any case
-    file: internal/outbox/answers.go
+    file: internal/rules/outbox/answers.go
     old: st.Phase != v1alpha1.OutboxSuperseded || Arrived(f.Outbox) || f.Item == nil
     new: st.Phase != v1alpha1.OutboxSuperseded || f.Item == nil
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles$
 
   - name: collected-before-reported
     protects: [I9, I10]
     mechanism: an outbox is collected only after its end was reported
     change: an outbox is collected when its time is up
-    file: internal/outbox/decide.go
+    file: internal/rules/outbox/decide.go
     old: if f.Item != nil && !reported(f.Item, f.Outbox) {
     new: if f.Item != nil && f.Now.IsZero() && !reported(f.Item, f.Outbox) {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestDecide$
 
   - name: collected-when-reported
@@ -730,24 +730,24 @@ mutations:
     protects: [I10]
     mechanism: an outbox is kept from when its end can be seen
     change: the time to live begins with the provider's answer, however late that is recorded
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: |-
       if Finished(&st) {
       		st.FinishedTime = stamp(now)
     new: |-
       if Finished(&st) && now.IsZero() {
       		st.FinishedTime = stamp(now)
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI10_AnEndIsKeptFromWhenItIsRecorded$
 
   - name: lost-attempt-promises-nothing
     protects: [I11]
     mechanism: an outbox shows a guarantee from its first attempt on, also if that one was lost
     change: an outbox that ends after a lost attempt shows no guarantee
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: if st.Attempts > 0 && st.Guarantee == "" {
     new: if st.Attempts < 0 {
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI9_EndedSaysWhy$
 
   # --- What is said before the due time, again, and afterwards.
@@ -756,160 +756,160 @@ mutations:
     protects: [I10]
     mechanism: when a due time was moved, reminders whose time lies behind are not sent
     change: they are sent at once
-    file: internal/overdue/ahead.go
+    file: internal/rules/lifecycle/ahead.go
     old: 'case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):'
     new: 'case d.ReminderStartTime != nil && now.IsZero():'
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
 
   - name: returning-date-is-announced-twice
     protects: [I10]
     mechanism: a reminder stays in the status as long as its due time may come back
     change: it leaves the status as soon as it does not hold
-    file: internal/overdue/acknowledge.go
+    file: internal/rules/lifecycle/acknowledge.go
     old: if since && ok && !other.Equal(due) {
     new: if since || ok || !other.Equal(due) {
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
 
   - name: reminder-of-any-date
     protects: [I3, I10]
     mechanism: a reminder belongs to its due time
     change: its key has the length alone
-    file: internal/outbox/ahead.go
+    file: internal/rules/outbox/ahead.go
     old: strconv.FormatInt(due.Unix(), 10)
     new: strconv.FormatInt(due.Unix()*0, 10)
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
 
   - name: key-without-its-detail
     protects: [I3]
     mechanism: notifications of one transition that may come several times have a key each
     change: they have the same key
-    file: internal/outbox/identity.go
+    file: internal/rules/outbox/identity.go
     old: return string(id.Transition) + "-" + id.Detail
     new: return string(id.Transition)
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestI3_WhatComesSeveralTimesHasAKeyEachTime$
 
   - name: all-reminders-wait
     protects: [I10]
     mechanism: at most one reminder or repetition waits for a provider that is away
     change: it hears them all when it is back
-    file: internal/outbox/ahead.go
+    file: internal/rules/outbox/ahead.go
     old: other.Phase != v1alpha1.NotificationSuperseded {
     new: other.Phase == "" {
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestReminder_OnlyTheNewestWaits$
 
   - name: missed-repetitions-one-by-one
     protects: [I10]
     mechanism: missed repetitions are one
     change: each of them is sent
-    file: internal/overdue/ahead.go
+    file: internal/rules/lifecycle/ahead.go
     old: '!now.Before(following(due, every, since)) {'
     new: '!now.Before(due.Add(time.Duration(number+1)*every)) && !since.IsZero() {'
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestRepeated_MissedOnesAreOne$
 
   - name: acknowledgement-of-any-occurrence
     protects: [I9]
     mechanism: an acknowledgement holds in the occurrence that it names
     change: it holds in every occurrence, and nobody hears of the later ones
-    file: internal/overdue/ahead.go
+    file: internal/rules/lifecycle/ahead.go
     old: '!outbox.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
     new: ack.Occurrence == 0 && occurrence > 0 ||
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_HoldsForWhatItNames$
 
   - name: acknowledgement-of-any-phase
     protects: [I9]
     mechanism: an acknowledgement holds in the phase in which the person saw the item
     change: who has an item before it is due silences it when it is overdue
-    file: internal/overdue/ahead.go
+    file: internal/rules/lifecycle/ahead.go
     old: if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
     new: if cmp.Or(ack.Phase, d.AcknowledgedPhase) == "" {
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_HoldsForWhatItNames$
 
   - name: acknowledgement-takes-an-older-ones-phase
     protects: [I9]
     mechanism: the phase that the status keeps belongs to one acknowledgement
     change: whoever answers after somebody who had the item before it was due is ignored
-    file: internal/overdue/ahead.go
+    file: internal/rules/lifecycle/ahead.go
     old: st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest {
     new: digest != "" {
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw$
 
   - name: step-ignores-the-acknowledgement
     protects: [I9]
     mechanism: a step that waits is not sent while somebody has the item
     change: it is sent all the same
-    file: internal/outbox/ahead.go
+    file: internal/rules/outbox/ahead.go
     old: if taken && in.Occurrence == item.Status.Occurrence ||
     new: if taken && in.Occurrence == 0 ||
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_OvertakesAStepThatWaits$
 
   - name: resolved-incident-is-acknowledged
     protects: [I10]
     mechanism: an acknowledgement leaves alone what is cleared
     change: it goes to incidents that are resolved
-    file: internal/overdue/acknowledge.go
+    file: internal/rules/lifecycle/acknowledge.go
     old: '|| outbox.IsCleared(intents, &in) ||'
     new: '||'
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestAcknowledged_StopsWhatRings$
 
   - name: sent-after-its-cleared
     protects: [I9]
     mechanism: a reminder that was cleared is not sent any more
     change: it is sent when its due time comes back, and nothing clears it again
-    file: internal/outbox/ahead.go
+    file: internal/rules/outbox/ahead.go
     old: ', IsCleared(item.Status.Notifications, in):'
     new: ':'
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestReminder_NothingComesAfterItsCleared$
 
   - name: cleared-too-early
     protects: [I9]
     mechanism: a Cleared waits until what it clears has ended
     change: it may come first, and the incident stays open
-    file: internal/overdue/clear.go
+    file: internal/rules/lifecycle/clear.go
     old: return arrived && ended
     new: return arrived || !ended
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestCleared_ComesAfterWhatItClears$
 
   - name: cleared-while-it-holds
     protects: [I9]
     mechanism: a reminder whose due time came back is cleared when that goes again
     change: its incident is resolved as soon as it is open
-    file: internal/overdue/clear.go
+    file: internal/rules/lifecycle/clear.go
     old: 'case needless && arrived && wanted:'
     new: 'case needless && arrived && (wanted || c.Phase != ""):'
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestReminder_OneThatWaitsComesBack$
 
   - name: number-used-twice
     protects: [I3, I9]
     mechanism: each Cleared of an occurrence has a number of its own
     change: a later one has the key of the first, and its incident stays open
-    file: internal/overdue/clear.go
+    file: internal/rules/lifecycle/clear.go
     old: number = max(number, outbox.NumberOf(other)+1)
     new: number = max(number, 1)
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins$
 
   - name: open-notification-is-forgotten
     protects: [I9]
     mechanism: an intent leaves the status only after its end was reported
     change: it leaves it while its notification waits
-    file: internal/overdue/acknowledge.go
+    file: internal/rules/lifecycle/acknowledge.go
     old: '!reported(f, in) || awaited'
     new: awaited
-    package: ./internal/overdue
+    package: ./internal/rules/lifecycle
     tests: ^TestNotificationsStayBounded$
 
   # --- Recipients and rate limits.
@@ -918,10 +918,10 @@ mutations:
     protects: [I9]
     mechanism: an e-mail is Sent only when every recipient was accepted
     change: one accepted recipient is enough
-    file: internal/outbox/record.go
+    file: internal/rules/outbox/record.go
     old: 'case res.IsComplete():'
     new: 'case res.Class == outcome.Accepted:'
-    package: ./internal/outbox
+    package: ./internal/rules/outbox
     tests: ^TestProgressSurvivesATakeoverAndEndsAsPartiallyDelivered$
 
   - name: reservation-is-not-awaited
@@ -940,7 +940,7 @@ mutations:
     protects: [I9]
     mechanism: a replica that loses its leadership lives on
     change: the election ends with the first term, and the process with it
-    file: internal/leadership/election.go
+    file: internal/kube/leaderelection/election.go
     old: |-
       wait.UntilWithContext(logr.NewContext(ctx, e.log), e.elector.Run, retryPeriod)
       	return nil
@@ -954,8 +954,8 @@ mutations:
     protects: [I9]
     mechanism: a replica that begins to lead looks at every item
     change: it looks at those that change from then on
-    file: internal/leadership/controller.go
+    file: internal/kube/leaderelection/controller.go
     old: if leads {
     new: if leads && ctx.Err() != nil {
-    package: ./internal/leadership
+    package: ./internal/kube/leaderelection
     tests: ^TestEachTermBeginsWithEverything$

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // prometheus is a real Prometheus that scrapes one manager, over TLS and with a token.

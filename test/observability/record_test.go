@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 var record = flag.String("record", "", "record an outage of some minutes into this file, for hack/pictures")

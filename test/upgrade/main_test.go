@@ -7,7 +7,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // firstRelease predates reminders, shared providers, schedules and sources.

@@ -12,8 +12,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 var buildMutex sync.Mutex

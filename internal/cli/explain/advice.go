@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // serverError is the HTTP status that a receiver may keep with a key and repeat.

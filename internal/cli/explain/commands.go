@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // The kinds as commands name them: a short name may be another definition's.

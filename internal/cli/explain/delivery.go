@@ -8,18 +8,18 @@ import (
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/claim"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // delivery is the answer for a notification that has an outbox.
 func (e explainer) delivery(ob *v1alpha1.NotificationOutbox) Answer {
 	a := e.decide(ob)
 	a.Why += describeRecipients(&ob.Status)
-	a.Notification = dossier.Label(ob.Spec.IdempotencyKey)
+	a.Notification = snapshot.Label(ob.Spec.IdempotencyKey)
 	return a
 }
 
@@ -40,7 +40,7 @@ func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
 		return e.recorded(ob, ", which could not be read: "+why)
 	}
 	d := outbox.Decide(f)
-	if why := e.WhyUnread(dossier.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.End) {
+	if why := e.WhyUnread(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.End) {
 		return Answer{
 			State: Unknown, Why: "Whether a replica is at it stands in a Lease, which could not be read: " + why + ".",
 			Next: "That depends on the claim.", Do: "Ask for the permission, or ask somebody who has it.",
@@ -127,7 +127,7 @@ func (e explainer) finished(ob *v1alpha1.NotificationOutbox) Answer {
 		a.Why = "There was no more need to send it (" + reason + ") " + words + "."
 	case v1alpha1.OutboxPending:
 	}
-	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !overdue.Active(e.Item) &&
+	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !lifecycle.Active(e.Item) &&
 		ob.Spec.Transition != v1alpha1.TransitionCleared {
 		a.Do, a.Command = "Nothing: the item has ended, so it would not be sent again.", e.timeline()
 	}

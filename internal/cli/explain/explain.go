@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
 // State is one word for what an answer is about. Besides these it is a phase, or the
@@ -96,14 +96,14 @@ type Explanation struct {
 	// Answers are that for the item, and one for each notification.
 	Answers []Answer `json:"answers"`
 	// Unread is what could not be read, so that an answer may lack something.
-	Unread []dossier.Unread `json:"unread,omitempty"`
+	Unread []snapshot.Unread `json:"unread,omitempty"`
 }
 
 // explainer answers from a dossier.
-type explainer struct{ *dossier.Dossier }
+type explainer struct{ *snapshot.Dossier }
 
 // Of explains an item.
-func Of(d *dossier.Dossier) Explanation {
+func Of(d *snapshot.Dossier) Explanation {
 	e := explainer{d}
 	answers := []Answer{e.item()}
 	told := map[string]bool{}

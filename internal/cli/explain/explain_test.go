@@ -12,13 +12,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
-	rules "github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
-	"github.com/workitem-operator/workitem-operator/test/stage"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	rules "github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
@@ -229,7 +229,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		"claims cannot be read": {
 			stage: func() *stage.Stage {
 				s := late(hook().Obj())
-				s.Unread = []dossier.Unread{{Kind: dossier.KindLease, Cause: "you lack a permission"}}
+				s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "you lack a permission"}}
 				return s
 			}(),
 			about: first, want: explain.Unknown, at: -1, says: "you lack a permission",
@@ -374,7 +374,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		"the provider cannot be read": {
 			stage: func() *stage.Stage {
 				s := late(hook().Suspend().Obj()).Dispatch("hook")
-				s.Providers, s.Unread = nil, []dossier.Unread{{Kind: v1alpha1.KindNotificationProvider, Cause: "you lack a permission"}}
+				s.Providers, s.Unread = nil, []snapshot.Unread{{Kind: v1alpha1.KindNotificationProvider, Cause: "you lack a permission"}}
 				return s
 			}(),
 			about: first, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: "could not be read: you lack a permission",
@@ -382,7 +382,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		"outboxes cannot be read": {
 			stage: func() *stage.Stage {
 				s := late(hook().Obj())
-				s.Outboxes, s.Unread = nil, []dossier.Unread{{Kind: v1alpha1.KindNotificationOutbox, Cause: "you lack a permission"}}
+				s.Outboxes, s.Unread = nil, []snapshot.Unread{{Kind: v1alpha1.KindNotificationOutbox, Cause: "you lack a permission"}}
 				return s
 			}(),
 			about: first, want: explain.Unknown, at: -1, says: "you lack a permission",

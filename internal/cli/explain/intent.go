@@ -9,16 +9,16 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // intent is the answer for one notification of the item.
 func (e explainer) intent(in *v1alpha1.Intent) Answer {
 	if outbox.IsDeferredByAcknowledgement(&e.Item.Status, in) && outbox.Taken(e.Item) {
 		return Answer{
-			Notification: dossier.Label(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
+			Notification: snapshot.Label(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
 			Why:  "The item was acknowledged before its source withdrew and restored it. Its incidents stay resolved for now.",
 			Next: "The notification is sent when the acknowledgement ends.", Do: "Nothing.",
 		}
@@ -28,7 +28,7 @@ func (e explainer) intent(in *v1alpha1.Intent) Answer {
 		return e.delivery(ob)
 	}
 	a := e.withoutOutbox(in, ob)
-	a.Notification = dossier.Label(in.IdempotencyKey)
+	a.Notification = snapshot.Label(in.IdempotencyKey)
 	return a
 }
 
@@ -38,7 +38,7 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 	why := e.WhyUnread(v1alpha1.KindNotificationOutbox)
 	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
 	switch {
-	case !overdue.Open(in.Phase):
+	case !lifecycle.Open(in.Phase):
 		return e.ended(in, why)
 	case why != "":
 		return Answer{
@@ -60,7 +60,7 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 			Why:   "It is about " + strings.Join(e.unfinished(in), ", ") + ", and must not come first.",
 			Next:  "It is sent when that has ended, unless " + in.ProviderName + " never heard of it.", Do: "Nothing.",
 		}
-	case in.Transition != v1alpha1.TransitionCleared && !overdue.Active(e.Item) || outbox.Withheld(e.Item, in) != "":
+	case in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(e.Item) || outbox.Withheld(e.Item, in) != "":
 		return e.withheld(in)
 	case e.lacks(in.ProviderName):
 		return e.noProvider(in.ProviderName)
@@ -95,8 +95,8 @@ func (e explainer) unfinished(in *v1alpha1.Intent) []string {
 	}
 	var names []string
 	for _, earlier := range outbox.About(e.Item.Status.Notifications, in) {
-		if overdue.Open(overdue.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
-			names = append(names, dossier.Label(earlier.IdempotencyKey))
+		if lifecycle.Open(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
+			names = append(names, snapshot.Label(earlier.IdempotencyKey))
 		}
 	}
 	return names
@@ -161,7 +161,7 @@ func (e explainer) noProvider(name string) Answer {
 	for i := range e.Providers {
 		names = append(names, e.Providers[i].Name)
 	}
-	if meant := dossier.Similar(name, names); meant != "" {
+	if meant := snapshot.Similar(name, names); meant != "" {
 		a.Why += " There is one called " + meant + "."
 		a.Do, a.Command = "If you meant that one, correct the name in spec.notify or spec.escalations of the item.", e.kubectl("edit "+workItems+" "+e.Item.Name)
 	}

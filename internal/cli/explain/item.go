@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/quiet"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
 // item is the answer for the item itself.
@@ -29,7 +29,7 @@ func (e explainer) item() Answer {
 			Command: e.kubectl("get " + workItems + " " + item.Name + " -o yaml"),
 		}
 	}
-	decision := overdue.Evaluate(item, e.Now)
+	decision := lifecycle.Evaluate(item, e.Now)
 	if decision.Changed || item.Status.ObservedGeneration != item.Generation {
 		return e.unseen()
 	}
@@ -59,7 +59,7 @@ func (e explainer) item() Answer {
 // until then.
 func (e explainer) unseen() Answer {
 	a := e.awaited("The item has waited for the operator", e.unseenSince())
-	if !overdue.Active(e.Item) {
+	if !lifecycle.Active(e.Item) {
 		return a
 	}
 	hinted := e.misnamed(a, e.Item.Spec.Notify, e.Item.Spec.Escalations)
@@ -72,8 +72,8 @@ func (e explainer) unseen() Answer {
 // unseenSince is since when the operator should have done something about the item: since
 // its spec was written, or since the time came at which that says something else.
 func (e explainer) unseenSince() time.Time {
-	written := dossier.SpecWritten(e.Item)
-	then := overdue.Evaluate(e.Item, written)
+	written := snapshot.SpecWritten(e.Item)
+	then := lifecycle.Evaluate(e.Item, written)
 	if e.Item.Status.ObservedGeneration == e.Item.Generation && !then.Changed && !then.NextCheck.IsZero() {
 		return then.NextCheck
 	}
@@ -95,7 +95,7 @@ func (e explainer) open(taken bool) Answer {
 		Next:  "It becomes overdue then; " + e.told(e.Item.Spec.Notify, due.Time) + "." + steps(e.Item.Spec.Escalations),
 		Do:    "Complete it when it is done.", Command: e.complete(),
 	}
-	next, at := overdue.Outlook(e.Item, e.Now)
+	next, at := lifecycle.Outlook(e.Item, e.Now)
 	if next.Transition == v1alpha1.TransitionReminder {
 		a.Next = "The next reminder is at " + e.at(at) + "; " + e.told(next.Notify, at) + ". " + strings.Replace(a.Next, "then", "when it is due", 1)
 	}
@@ -140,7 +140,7 @@ func steps(escalations []v1alpha1.EscalationStep) string {
 		}
 		after := "At once"
 		if step.After.Duration > 0 {
-			after = "After " + dossier.Length(step.After.Duration)
+			after = "After " + snapshot.Length(step.After.Duration)
 		}
 		words.WriteString(" " + after + ": " + strings.Join(names, ", ") + ".")
 	}
@@ -181,12 +181,12 @@ func (e explainer) putOff() bool {
 	if missed := e.Item.Status.OverdueTime; missed != nil {
 		return e.Item.Spec.DueTime.After(missed.Time)
 	}
-	moved, ok := dossier.LastWrite(e.Item, "spec", "dueTime")
+	moved, ok := snapshot.LastWrite(e.Item, "spec", "dueTime")
 	return ok && moved.By == "kubectl-workitem"
 }
 
 // overdue is the answer for an item that is overdue; who was told is another one's.
-func (e explainer) overdue(d overdue.Decision) Answer {
+func (e explainer) overdue(d lifecycle.Decision) Answer {
 	st := &e.Item.Status
 	missed := "it was due at "
 	if st.OverdueTime.Equal(e.Item.Spec.SnoozedUntil) {
@@ -207,7 +207,7 @@ func (e explainer) overdue(d overdue.Decision) Answer {
 		a.State, a.Do = State(v1alpha1.ConditionAcknowledged), "Complete it when it is done."
 		a.Why += " " + e.holder() + ", so nobody is told again."
 	}
-	next, at := overdue.Foresee(e.Item, e.hears(), e.Now)
+	next, at := lifecycle.Foresee(e.Item, e.hears(), e.Now)
 	if at.IsZero() {
 		return a
 	}
@@ -229,18 +229,18 @@ func (e explainer) overdue(d overdue.Decision) Answer {
 }
 
 // aheadOf is what is ahead of an item with another spec.
-func (e explainer) aheadOf(change func(*v1alpha1.WorkItemSpec)) (overdue.Firing, time.Time) {
+func (e explainer) aheadOf(change func(*v1alpha1.WorkItemSpec)) (lifecycle.Firing, time.Time) {
 	item := e.Item.DeepCopy()
 	change(&item.Spec)
-	return overdue.Foresee(item, e.hears(), e.Now)
+	return lifecycle.Foresee(item, e.hears(), e.Now)
 }
 
 // hears says which providers of the item ring by themselves until somebody answers.
-func (e explainer) hears() map[string]overdue.Hearing {
-	hears := map[string]overdue.Hearing{}
+func (e explainer) hears() map[string]lifecycle.Hearing {
+	hears := map[string]lifecycle.Hearing{}
 	for _, in := range e.Item.Status.Notifications {
 		if e.typeOf(in.ProviderName) == v1alpha1.ProviderPagerDuty {
-			hears[in.ProviderName] = overdue.HearsEach
+			hears[in.ProviderName] = lifecycle.HearsEach
 		}
 	}
 	return hears
@@ -310,7 +310,7 @@ func (e explainer) delayed(name string, at time.Time) string {
 	if p == nil {
 		return ""
 	}
-	hours, _ := quiet.Read(p.Spec.Quiet) // What is wrong with them stands in the status of the provider.
+	hours, _ := quiethours.Read(p.Spec.Quiet) // What is wrong with them stands in the status of the provider.
 	switch until, isQuiet := hours.At(at); {
 	case !isQuiet:
 		return ""

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // Notice says in one word whether those who have to hear of an item have heard of it.
@@ -72,7 +72,7 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		notice := noticeOf(item, in, find(in.OutboxName))
-		if settled := notice == NoticeSent || notice == NoticeSuperseded; settled && (item.Status.Phase == v1alpha1.PhaseOpen || !overdue.Counts(&item.Status, in)) {
+		if settled := notice == NoticeSent || notice == NoticeSuperseded; settled && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.Counts(&item.Status, in)) {
 			continue
 		}
 		worst = min(worst, slices.Index(gravest, notice))
@@ -91,7 +91,7 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 // noticeOf says how one notification stands.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
 	phase := in.Phase
-	if ob != nil && overdue.Open(phase) && outbox.Finished(&ob.Status) {
+	if ob != nil && lifecycle.Open(phase) && outbox.Finished(&ob.Status) {
 		phase = v1alpha1.NotificationPhase(ob.Status.Phase) // The item reports it in a moment.
 	}
 	switch phase {

@@ -12,10 +12,10 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/claim"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // ready is the answer for what a replica may take up now: one calls already, or something
@@ -105,12 +105,12 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 			since = t
 		}
 	}
-	later(dossier.SpecWritten(e.Item))
+	later(snapshot.SpecWritten(e.Item))
 	if next := f.Outbox.Status.NextAttemptTime; next != nil {
 		later(next.Time)
 	}
 	if p := f.Provider; p != nil {
-		later(dossier.SpecWritten(p))
+		later(snapshot.SpecWritten(p))
 		if pause := p.Status.Pause; pause != nil && pause.Until != nil {
 			later(pause.Until.Time)
 		}
@@ -134,7 +134,7 @@ func renewed(lease *coordinationv1.Lease) time.Time {
 // calling is the answer while a replica calls the provider, or has stopped in the middle
 // of that.
 func (e explainer) calling(f outbox.Facts, lease *coordinationv1.Lease) Answer {
-	who, name, d := dossier.Replica(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.standing(lease, f.Outbox)
+	who, name, d := snapshot.Replica(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.standing(lease, f.Outbox)
 	if d.Action == claim.Wait {
 		end := e.Now.Add(d.After)
 		return Answer{
@@ -160,7 +160,7 @@ func (e explainer) calling(f outbox.Facts, lease *coordinationv1.Lease) Answer {
 
 // reserved is the answer between two attempts of one replica.
 func (e explainer) reserved(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Answer {
-	who := dossier.Replica(claim.Holder(lease))
+	who := snapshot.Replica(claim.Holder(lease))
 	return Answer{
 		State: Claimed, Why: who + " has the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
 		Next: "It makes the next attempt itself, or another replica does at " + e.at(end) + " or later.",
@@ -195,7 +195,7 @@ func (e explainer) busiest(p *v1alpha1.NotificationProvider) (who string, calls 
 			who, calls = holder, n
 		}
 	}
-	return dossier.Replica(who), calls
+	return snapshot.Replica(who), calls
 }
 
 // broken finds the replica that has failed most often in a row to get an answer from a
@@ -205,7 +205,7 @@ func (e explainer) broken(p *v1alpha1.NotificationProvider) (who string, until t
 	for _, ob := range e.of(p) {
 		all = append(all, ob.Status.History...)
 	}
-	since := dossier.SpecWritten(p) // A change of spec closes the breaker.
+	since := snapshot.SpecWritten(p) // A change of spec closes the breaker.
 	all = slices.DeleteFunc(all, func(a v1alpha1.Attempt) bool { return a.FinishTime == nil || a.FinishTime.Time.Before(since) })
 	slices.SortStableFunc(all, func(a, b v1alpha1.Attempt) int { return a.FinishTime.Compare(b.FinishTime.Time) })
 	row, last := map[string]int{}, map[string]time.Time{}
@@ -228,5 +228,5 @@ func (e explainer) broken(p *v1alpha1.NotificationProvider) (who string, until t
 			who, failures = holder, n
 		}
 	}
-	return dossier.Replica(who), last[who].Add(outbox.Break(p.Spec.Retry)), failures
+	return snapshot.Replica(who), last[who].Add(outbox.Break(p.Spec.Retry)), failures
 }

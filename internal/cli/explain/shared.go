@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // borrowed tells whether a provider belongs to another namespace. It is not read, even by those who may: only the

@@ -10,9 +10,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
-	"github.com/workitem-operator/workitem-operator/test/stage"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // What the operator recorded is all that is said about a provider of another namespace, also to people who may read

@@ -13,9 +13,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 func TestAWithdrawnAndRestoredItemIsExplained(t *testing.T) {
@@ -40,7 +40,7 @@ func TestAWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 	if got := explain.Notified(s.Item, s.Outbox); got != explain.NoticeSuperseded {
 		t.Errorf("NOTIFIED is %s", got)
 	}
-	if next, at := overdue.Outlook(s.Item, s.Now); next.Transition != v1alpha1.TransitionOverdue || !at.Equal(until) {
+	if next, at := lifecycle.Outlook(s.Item, s.Now); next.Transition != v1alpha1.TransitionOverdue || !at.Equal(until) {
 		t.Errorf("NEXT is %+v at %s", next, at)
 	}
 }

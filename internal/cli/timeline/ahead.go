@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // taken tells who has the item, as they said it. A copy of an item has the answer of the original.
@@ -42,7 +42,7 @@ func (t *teller) reminders() {
 		f := Fact{Time: *at, What: What(in.Transition), Source: source}
 		switch before, due, reminder := outbox.Reminded(&in); {
 		case reminder:
-			f.Detail = dossier.Length(before) + " before the due time " + clock(due)
+			f.Detail = snapshot.Length(before) + " before the due time " + clock(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(outbox.NumberOf(&in))
 		default:

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // maxWords is how much of a provider's answer is told; the attempt has all of it.

@@ -9,18 +9,18 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/claim"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // claims tells who held the claim, one after the other. The Lease knows the last holder
 // and when it came; the others are known from their attempts.
 func (t *teller) claims(ob *v1alpha1.NotificationOutbox, about string) {
 	lease := t.Claim(ob)
-	source := Source{Kind: dossier.KindLease, Name: ob.Name, Field: "spec.holderIdentity"}
+	source := Source{Kind: snapshot.KindLease, Name: ob.Name, Field: "spec.holderIdentity"}
 	if lease == nil {
-		if why := t.WhyUnread(dossier.KindLease); why != "" {
+		if why := t.WhyUnread(snapshot.KindLease); why != "" {
 			t.tell(Fact{
 				Time: ob.CreationTimestamp, Until: latest(ob.CreationTimestamp.Time, written(ob)), What: Claimed, Notification: about,
 				Source: source, Detail: "by whom is not told: " + why,
@@ -54,11 +54,11 @@ func (t *teller) takeovers(ob *v1alpha1.NotificationOutbox, about string, lease 
 	tell := func(next string, at time.Time) {
 		f := Fact{
 			Time: moment(since), Until: latest(since, at), What: TakenOver, Notification: about, By: next,
-			Source: ofOutbox(ob, "status.history"), Detail: "from " + orUnknown(dossier.Replica(holder)),
+			Source: ofOutbox(ob, "status.history"), Detail: "from " + orUnknown(snapshot.Replica(holder)),
 		}
 		if next == now && !acquired.Before(since) && acquired.Before(at.Add(time.Second)) {
 			f.Time, f.Until = moment(acquired), nil
-			f.Source = Source{Kind: dossier.KindLease, Name: lease.Name, Field: "spec.acquireTime"}
+			f.Source = Source{Kind: snapshot.KindLease, Name: lease.Name, Field: "spec.acquireTime"}
 		}
 		t.tell(f)
 	}

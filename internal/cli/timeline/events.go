@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
 // nearby is how far the time of an Event may be from that of the write that it tells of:
@@ -26,15 +26,15 @@ func (t *teller) events() {
 		ev := &t.Events[i]
 		about := ""
 		if ob := t.Outbox(ev.InvolvedObject.Name); ob != nil && ob.UID == ev.InvolvedObject.UID {
-			about = dossier.Label(ob.Spec.IdempotencyKey)
+			about = snapshot.Label(ob.Spec.IdempotencyKey)
 		}
 		if t.known(ev, about) {
 			continue
 		}
 		t.tell(Fact{
-			Time: dossier.TimeOf(ev), What: What(ev.Reason), Notification: about, Detail: shorten(ev.Message),
+			Time: snapshot.TimeOf(ev), What: What(ev.Reason), Notification: about, Detail: shorten(ev.Message),
 			By:     strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-"),
-			Source: Source{Kind: dossier.KindEvent, Name: ev.Name},
+			Source: Source{Kind: snapshot.KindEvent, Name: ev.Name},
 		})
 	}
 }
@@ -42,7 +42,7 @@ func (t *teller) events() {
 // known tells whether an object has told already what an Event says.
 func (t *teller) known(ev *corev1.Event, about string) bool {
 	for _, f := range t.facts {
-		if f.What == What(ev.Reason) && f.Notification == about && near(f.Time, dossier.TimeOf(ev)) {
+		if f.What == What(ev.Reason) && f.Notification == about && near(f.Time, snapshot.TimeOf(ev)) {
 			return true
 		}
 	}

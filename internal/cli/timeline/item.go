@@ -12,9 +12,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // sentence joins what there is to say.
@@ -40,7 +40,7 @@ func (t *teller) life() {
 	item := t.Item
 	created := Fact{Time: item.CreationTimestamp, What: Created, Source: t.ofItem("metadata.creationTimestamp")}
 	// Whoever wrote the title later, too, is not known to have created the item.
-	if w, ok := dossier.LastWrite(item, "spec", "title"); ok && w.At.Equal(item.CreationTimestamp.Time) {
+	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.At.Equal(item.CreationTimestamp.Time) {
 		created.By = w.By
 	}
 	t.tell(created)
@@ -59,7 +59,7 @@ func (t *teller) life() {
 // dueTime tells when the item is due, or was. While it is snoozed beyond a later due time, nothing happens then.
 func (t *teller) dueTime() {
 	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
-	if putOff := end != due && end.After(t.Now) && overdue.Active(t.Item); putOff {
+	if putOff := end != due && end.After(t.Now) && lifecycle.Active(t.Item); putOff {
 		f := Fact{Time: *end, What: Due, Source: t.ofItem("spec.snoozedUntil"), Detail: "still to come: the snooze ends"}
 		if _, known := t.snoozed(); !known {
 			f.Detail = sentence(f.Detail, t.asked("snoozedUntil"))
@@ -82,12 +82,12 @@ func (t *teller) dueTime() {
 // endedBefore tells whether the item had ended before a time, which means nothing then. That was no later
 // than the last write of the spec, nor than the operator committed it.
 func (t *teller) endedBefore(at time.Time) bool {
-	if overdue.Active(t.Item) {
+	if lifecycle.Active(t.Item) {
 		return false
 	}
 	since := t.Item.Status.TransitionTime
 	committed := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
-	return at.After(dossier.SpecWritten(t.Item)) || committed && at.After(since.Time)
+	return at.After(snapshot.SpecWritten(t.Item)) || committed && at.After(since.Time)
 }
 
 // answers tells what people said about the item: that it is put off, or done.
@@ -107,11 +107,11 @@ func (t *teller) answers() {
 // time for all of its fields, and for those that it has removed. Only the state does not hide that of a snooze:
 // what makes an item active again ends a snooze, or begins one in the same write. A snooze that opened an
 // overdue item was written just before that, and none after its own end.
-func (t *teller) snoozed() (w dossier.Write, ok bool) {
+func (t *teller) snoozed() (w snapshot.Write, ok bool) {
 	if t.Item.Spec.SnoozedUntil == nil {
 		return w, false
 	}
-	w, ok = dossier.LastWrite(t.Item, "spec", "snoozedUntil")
+	w, ok = snapshot.LastWrite(t.Item, "spec", "snoozedUntil")
 	if ok && t.opened() && near(moment(w.At), *t.Item.Status.TransitionTime) {
 		return w, true
 	}
@@ -129,7 +129,7 @@ func (t *teller) opened() bool {
 // asked says who changed a field of the spec after the item was created. Whoever owns the title, too, may have
 // written both when they created it.
 func (t *teller) asked(field string) string {
-	w, ok := dossier.LastWrite(t.Item, "spec", field)
+	w, ok := snapshot.LastWrite(t.Item, "spec", field)
 	if !ok || !w.At.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.Besides, "title") {
 		return ""
 	}
@@ -139,9 +139,9 @@ func (t *teller) asked(field string) string {
 // phase tells of the phases that are no transition of which people are told.
 func (t *teller) phase() {
 	st := &t.Item.Status
-	if !overdue.Active(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
+	if !lifecycle.Active(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
 		t.tell(Fact{
-			Time: moment(dossier.SpecWritten(t.Item)), What: What(t.Item.Spec.State), Source: t.ofItem("spec.state"),
+			Time: moment(snapshot.SpecWritten(t.Item)), What: What(t.Item.Spec.State), Source: t.ofItem("spec.state"),
 			Detail: "asked for, and not committed by the operator yet",
 		})
 	}
@@ -169,13 +169,13 @@ func (t *teller) phase() {
 // writer is who committed a field of the status, and where it ran if an Event still says
 // so: managedFields name the program only. Without a field, only an Event tells it.
 func (t *teller) writer(field, reason string, at metav1.Time) string {
-	var w dossier.Write
+	var w snapshot.Write
 	if field != "" {
-		w, _ = dossier.LastWrite(t.Item, "status", field)
+		w, _ = snapshot.LastWrite(t.Item, "status", field)
 	}
 	for i := range t.Events {
 		ev := &t.Events[i]
-		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !near(dossier.TimeOf(ev), at) {
+		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !near(snapshot.TimeOf(ev), at) {
 			continue
 		}
 		host := strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-")

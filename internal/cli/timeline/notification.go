@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 func ofOutbox(ob *v1alpha1.NotificationOutbox, field string) Source {
@@ -29,32 +29,32 @@ func (t *teller) intent(in *v1alpha1.Intent) {
 		at = *in.TransitionTime
 	}
 	f := Fact{
-		Time: at, What: Intent, Notification: dossier.Label(in.IdempotencyKey), Source: t.ofItem("status.notifications"),
+		Time: at, What: Intent, Notification: snapshot.Label(in.IdempotencyKey), Source: t.ofItem("status.notifications"),
 		Detail: "committed with the transition; key " + in.IdempotencyKey,
 	}
 	if outbox.Refers(in.Transition) {
 		for _, earlier := range outbox.About(t.Item.Status.Notifications, in) {
-			f.Detail += "; about " + dossier.Label(earlier.IdempotencyKey)
+			f.Detail += "; about " + snapshot.Label(earlier.IdempotencyKey)
 		}
 	}
 	ob, why := t.Outbox(in.OutboxName), t.WhyUnread(v1alpha1.KindNotificationOutbox)
 	switch {
-	case ob == nil && why == "" && overdue.Open(in.Phase):
+	case ob == nil && why == "" && lifecycle.Open(in.Phase):
 		f.Detail += "; it has no outbox yet"
-	case ob == nil && why != "" && overdue.Open(in.Phase):
+	case ob == nil && why != "" && lifecycle.Open(in.Phase):
 		f.Detail += "; it is " + string(in.Phase) + ", and its outbox is not told: " + why
 	case ob != nil && !outbox.Genuine(ob, t.Item, in):
 		f.Detail += "; another object has the name of its outbox, " + ob.Name
 	}
 	t.tell(f)
-	if ob != nil || overdue.Open(in.Phase) {
+	if ob != nil || lifecycle.Open(in.Phase) {
 		return
 	}
 	how := "its outbox is collected, and its attempts with it"
 	if why != "" {
 		how = "its outbox is not told: " + why
 	}
-	reported, _ := dossier.LastWrite(t.Item, "status")
+	reported, _ := snapshot.LastWrite(t.Item, "status")
 	t.tell(Fact{
 		Time: at, Until: latest(at.Time, reported.At), What: What(in.Phase), Notification: f.Notification, Source: f.Source,
 		Detail: sentence(in.Reason, how),
@@ -63,12 +63,12 @@ func (t *teller) intent(in *v1alpha1.Intent) {
 
 // notification tells the story of one outbox.
 func (t *teller) notification(ob *v1alpha1.NotificationOutbox) {
-	about := dossier.Label(ob.Spec.IdempotencyKey)
+	about := snapshot.Label(ob.Spec.IdempotencyKey)
 	made := Fact{
 		Time: ob.CreationTimestamp, What: Outbox, Notification: about, Source: ofOutbox(ob, "metadata.creationTimestamp"),
 		Detail: ob.Name + " holds key and body for every attempt",
 	}
-	if w, ok := dossier.LastWrite(ob, "spec"); ok {
+	if w, ok := snapshot.LastWrite(ob, "spec"); ok {
 		made.By = w.By
 	}
 	t.tell(made)
@@ -82,7 +82,7 @@ func (t *teller) notification(ob *v1alpha1.NotificationOutbox) {
 // decision tells of the last decision of a person.
 func (t *teller) decision(ob *v1alpha1.NotificationOutbox, about string) {
 	if asked := outbox.AskedOf(ob); asked.Action != "" {
-		at, ok := dossier.LastWrite(ob, "metadata", "annotations", v1alpha1.AnnotationDecision)
+		at, ok := snapshot.LastWrite(ob, "metadata", "annotations", v1alpha1.AnnotationDecision)
 		if !ok {
 			at.At = ob.CreationTimestamp.Time
 		}
@@ -141,7 +141,7 @@ func calls(attempts int32) string {
 
 // written is when the operator last wrote the status of an outbox, as far as is known.
 func written(ob *v1alpha1.NotificationOutbox) time.Time {
-	if w, ok := dossier.LastWrite(ob, "status"); ok {
+	if w, ok := snapshot.LastWrite(ob, "status"); ok {
 		return w.At
 	}
 	return ob.CreationTimestamp.Time

@@ -19,7 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
 // What says what happened. Besides these it is a phase of a WorkItem or an outbox, a
@@ -89,17 +89,17 @@ type Timeline struct {
 	// Facts are in the order in which they happened.
 	Facts []Fact `json:"facts"`
 	// Unread is what could not be read, so that facts may be missing.
-	Unread []dossier.Unread `json:"unread,omitempty"`
+	Unread []snapshot.Unread `json:"unread,omitempty"`
 }
 
 // teller collects facts.
 type teller struct {
-	*dossier.Dossier
+	*snapshot.Dossier
 	facts []Fact
 }
 
 // Of tells the story of an item.
-func Of(d *dossier.Dossier) Timeline {
+func Of(d *snapshot.Dossier) Timeline {
 	t := &teller{Dossier: d}
 	t.life()
 	t.taken()

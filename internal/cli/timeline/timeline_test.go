@@ -15,12 +15,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
-	"github.com/workitem-operator/workitem-operator/internal/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/provider/httpcall"
-	"github.com/workitem-operator/workitem-operator/test/stage"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
@@ -172,7 +172,7 @@ func TestWhatCannotBeReadIsSaid(t *testing.T) {
 	t.Parallel()
 	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
 	s.Leases, s.Providers = nil, nil
-	s.Unread = []dossier.Unread{{Kind: dossier.KindLease, Cause: "no lists"}, {Kind: v1alpha1.KindNotificationProvider, Cause: "no providers"}}
+	s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "no lists"}, {Kind: v1alpha1.KindNotificationProvider, Cause: "no providers"}}
 	want(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)

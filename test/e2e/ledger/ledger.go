@@ -4,7 +4,7 @@
 // Package ledger is what the receiver in the cluster and the suite tell each other.
 package ledger
 
-import "github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
+import "github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 
 // CallerHeader is where a call in the ledger has the IP address that it came from.
 const CallerHeader = "X-Caller-Address"

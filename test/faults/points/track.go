@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
 // Track is the way that a manager took: every request to the API server and

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
 // Way is what becomes of a manager at a point.

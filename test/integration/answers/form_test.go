@@ -17,12 +17,12 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/link"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wire"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // ask is the status and the text of a page, or of what becomes of its form; the status is 0 if there is none.
@@ -84,7 +84,7 @@ func TestAnAnswerIsWrittenOnceWhateverFails(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				path := "/a/" + link.Grant{
+				path := "/a/" + signedlink.Grant{
 					Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now(),
 				}.Token(keys)
 				m := env.StartManager(framework.Run(options.Answers), framework.Linked(first))

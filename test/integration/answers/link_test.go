@@ -20,15 +20,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/dossier"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
-	"github.com/workitem-operator/workitem-operator/internal/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/test/browser"
-	"github.com/workitem-operator/workitem-operator/test/channels"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/prerequisite"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/test/util/browser"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // mailbox makes a provider that writes e-mails to a server of its own.
@@ -184,7 +184,7 @@ func TestTheLinkInAMessageLeadsToAnAnswer(t *testing.T) {
 		return nil
 	})
 	var told []string
-	for _, fact := range timeline.Of(&dossier.Dossier{Item: env.GetItem("approve"), Outboxes: env.Outboxes(), Now: time.Now()}).Facts {
+	for _, fact := range timeline.Of(&snapshot.Dossier{Item: env.GetItem("approve"), Outboxes: env.Outboxes(), Now: time.Now()}).Facts {
 		told = append(told, fmt.Sprintf("%s by %s: %s", fact.What, fact.By, fact.Detail))
 	}
 	if story := strings.Join(told, "\n"); !strings.Contains(story, "Acknowledged by link:mail: Ada: I look at it") || !strings.Contains(story, "Done by link:slack: ") {

@@ -10,7 +10,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 func TestMain(m *testing.M) {

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/link"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 func TestThePageReportsAnOutdatedCRD(t *testing.T) {
@@ -27,7 +27,7 @@ func TestThePageReportsAnOutdatedCRD(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := site.URL + "/a/" + link.Grant{
+	address := site.URL + "/a/" + signedlink.Grant{
 		Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now(),
 	}.Token(keys)
 	env.StartManager(framework.Run(options.Answers), framework.Linked(site))

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // shell runs kubectl as somebody does who works in one namespace.

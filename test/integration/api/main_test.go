@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 const (

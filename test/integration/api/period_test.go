@@ -12,7 +12,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/workitem-operator/workitem-operator/internal/period"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 const (

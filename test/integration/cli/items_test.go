@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // example finds a manifest in a page.

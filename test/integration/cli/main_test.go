@@ -15,9 +15,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/controlplane"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/launch"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 var write = flag.Bool("write", false, "write what terminals show into testdata and docs/cli.md instead of comparing it")

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	rules "github.com/workitem-operator/workitem-operator/internal/dates"
+	rules "github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
 // evaluatePreset returns "SOURCE DUE" for each source in a file of config/sources that gives an object an item.

@@ -6,8 +6,8 @@ package dates
 import (
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
 func TestSchedule_ShutdownDuringAWriteLogsNoError(t *testing.T) {

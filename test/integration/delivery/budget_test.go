@@ -13,10 +13,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/overdue"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wire"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // notWatch matches everything but watches and what a client asks about the API.
@@ -96,7 +96,7 @@ func TestBudget_EndsThatAreCloseAreReportedTogether(t *testing.T) {
 	// One write for the transition, one for the ends, and one more for each second that
 	// lies between the first end and the last: on a slow machine they are not close.
 	span := ends[len(ends)-1].Time.Sub(ends[0].Time)
-	if n, most := len(writes), 2+int(span/overdue.ReportWithin); n > most {
+	if n, most := len(writes), 2+int(span/lifecycle.ReportWithin); n > most {
 		t.Errorf("the item's status was written %d times for %d notifications that ended within %s, want at most %d", n, len(names), span, most)
 	}
 }

@@ -13,10 +13,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/outbox"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/wire"
-	"github.com/workitem-operator/workitem-operator/test/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // intentOf is the intent that an item is going to have for a provider.

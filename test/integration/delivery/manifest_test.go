@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	mocks "github.com/workitem-operator/workitem-operator/test/channels"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	mocks "github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // createProvider creates a provider with short test timings from a spec in YAML flow style.

@@ -16,8 +16,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/test/framework"
-	"github.com/workitem-operator/workitem-operator/test/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 // installation is an API server with the manifests applied, and the processes that its

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/link"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // TestThePageForAnswersIsMeasured runs the page with its installed rights and flags, and reads how it does as Prometheus would.
@@ -38,7 +38,7 @@ func TestThePageForAnswersIsMeasured(t *testing.T) {
 		t.Fatal(err)
 	}
 	item := i.Item("approve")
-	opened := link.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "ops", Since: time.Now()}.Token(keys)
+	opened := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "ops", Since: time.Now()}.Token(keys)
 	i.wantAnswer(http.MethodGet, site.URL+"/a/"+opened, "", http.StatusOK)
 	i.wantAnswer(http.MethodGet, site.URL+"/a/"+opened[1:], "", http.StatusNotFound)
 	i.wantAnswer(http.MethodPost, site.URL+"/a/"+opened, "", http.StatusForbidden)

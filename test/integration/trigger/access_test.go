@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 func TestWhoIsLetIn(t *testing.T) {

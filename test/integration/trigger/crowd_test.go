@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/test/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // Two hundred callers ask at once, of two replicas which do nothing else.

@@ -1,0 +1,304 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package diagram draws the notifications of one work item for a page: who was called, how often, by which
+// process, and with how much time in between. It knows nothing of its own: the timeline tells the story, and an
+// explanation what comes next.
+package diagram
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// maxSteps is how many occasions are drawn. An item that is repeated every hour has hundreds.
+const maxSteps = 10
+
+// colours is how many colours there are for processes.
+const colours = 4
+
+// draftsman draws one item.
+type draftsman struct {
+	*snapshot.Dossier
+	intents   map[string]*v1alpha1.Intent
+	answers   map[string]*explain.Answer
+	processes []ui.Process
+}
+
+// strip is what the story tells of one notification.
+type strip struct {
+	label string
+	begun time.Time
+	// holds are the processes that had it, one after the other.
+	holds []hold
+	calls []*timeline.Fact
+	notes []string
+	// last is how it ended, as far as the story knows.
+	last  timeline.What
+	ended time.Time
+}
+
+type hold struct {
+	by   string
+	from time.Time
+}
+
+// Of draws an item.
+func Of(d *snapshot.Dossier, explained *explain.Explanation) (steps []ui.Step, processes []ui.Process, more int) {
+	m := &draftsman{Dossier: d, intents: map[string]*v1alpha1.Intent{}, answers: map[string]*explain.Answer{}}
+	for i := range d.Outboxes {
+		spec := &d.Outboxes[i].Spec
+		m.intents[snapshot.Label(spec.IdempotencyKey)] = &v1alpha1.Intent{
+			IdempotencyKey: spec.IdempotencyKey, ProviderName: spec.ProviderName, Transition: spec.Transition, Occurrence: spec.Occurrence,
+		}
+	}
+	for i := range d.Item.Status.Notifications {
+		in := &d.Item.Status.Notifications[i]
+		m.intents[snapshot.Label(in.IdempotencyKey)] = in
+	}
+	for i := range explained.Answers {
+		m.answers[explained.Answers[i].Notification] = &explained.Answers[i]
+	}
+	occasions := m.occasions(timeline.Of(d).Facts)
+	more = max(len(occasions)-maxSteps, 0)
+	for _, strips := range occasions[:len(occasions)-more] {
+		steps = append(steps, m.step(strips))
+	}
+	return steps, m.processes, more
+}
+
+// occasions are the notifications, together with those of the same transition; the latest first.
+func (m *draftsman) occasions(facts []timeline.Fact) [][]*strip {
+	known := map[string]*strip{}
+	var all [][]*strip
+	places := map[string]int{}
+	for i := range facts {
+		f := &facts[i]
+		in := m.intents[f.Notification]
+		if in == nil {
+			continue // It is about the item itself.
+		}
+		s := known[f.Notification]
+		if s == nil {
+			s = &strip{label: f.Notification, begun: f.Time.Time}
+			known[f.Notification] = s
+			occasion := strings.TrimPrefix(f.Notification, in.ProviderName+"/")
+			at, begun := places[occasion]
+			if !begun {
+				at = len(all)
+				places[occasion] = at
+				all = append(all, nil)
+			}
+			all[at] = append(all[at], s)
+		}
+		if s.take(f); len(s.holds) > 0 {
+			m.process(s.holds[len(s.holds)-1].by) // They are named in the order in which they came.
+		}
+	}
+	slices.SortStableFunc(all, func(a, b []*strip) int { return b[0].begun.Compare(a[0].begun) })
+	return all
+}
+
+// take adds what a fact tells.
+func (s *strip) take(f *timeline.Fact) {
+	switch f.What {
+	case timeline.Claimed, timeline.TakenOver, timeline.Attempt:
+		at := f.Time.Time
+		if f.What == timeline.TakenOver && f.Until != nil {
+			at = f.Until.Time // It had it at the latest then.
+		}
+		if f.By != "" && (len(s.holds) == 0 || s.holds[len(s.holds)-1].by != f.By) {
+			s.holds = append(s.holds, hold{f.By, at})
+		}
+		if f.Attempt != nil {
+			s.calls = append(s.calls, f)
+			s.ended = cmp.Or(finished(f), at)
+		} else if f.Detail != "" && f.What != timeline.TakenOver {
+			s.notes = append(s.notes, capital(f.Detail)+".")
+		}
+	case timeline.Guarantee:
+		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.calls) > 1 { // It begins with the guarantee in one word.
+			s.notes = append(s.notes, why+".")
+		}
+	case timeline.Created, timeline.Due, timeline.Snoozed, timeline.Done, timeline.Intent, timeline.Outbox:
+	default:
+		if f.Source.Kind != snapshot.KindEvent {
+			s.last = f.What
+		}
+	}
+}
+
+// finished is when the outcome of a call was known; zero if it was not.
+func finished(f *timeline.Fact) time.Time {
+	if f.Attempt.FinishTime == nil {
+		return time.Time{}
+	}
+	return f.Attempt.FinishTime.Time
+}
+
+// process is how the drawing calls a process.
+func (m *draftsman) process(by string) ui.Process {
+	name := cmp.Or(snapshot.Replica(by), "not recorded")
+	for _, p := range m.processes {
+		if p.Name == name {
+			return p
+		}
+	}
+	n := len(m.processes)
+	p := ui.Process{Letter: strconv.Itoa(n + 1), Colour: n % colours, Name: name}
+	if n < 26 {
+		p.Letter = string(rune('A' + n))
+	}
+	m.processes = append(m.processes, p)
+	return p
+}
+
+func (m *draftsman) step(strips []*strip) ui.Step {
+	scale := m.scale(strips)
+	out := ui.Step{Name: occasion(m.intents[strips[0].label]), At: strips[0].begun}
+	for _, s := range strips {
+		out.Strips = append(out.Strips, m.strip(s, scale))
+	}
+	return out
+}
+
+// occasion says in words on what occasion people are told.
+func occasion(in *v1alpha1.Intent) string {
+	name := string(in.Transition)
+	number := strconv.Itoa(outbox.NumberOf(in))
+	switch in.Transition {
+	case v1alpha1.TransitionReminder:
+		if before, _, ok := outbox.Reminded(in); ok {
+			return "Reminder " + snapshot.Length(before) + " before"
+		}
+	case v1alpha1.TransitionEscalated:
+		_, level, _ := strings.Cut(in.IdempotencyKey, string(in.Transition)+"-")
+		level, _, _ = strings.Cut(level, ":")
+		name = "Escalation, step " + level
+	case v1alpha1.TransitionRepeated:
+		name = "Told again, repetition " + number
+	case v1alpha1.TransitionCleared:
+		name = "Told that it is over"
+	case v1alpha1.TransitionAcknowledged:
+		name = "Told that somebody has it"
+	case v1alpha1.TransitionOverdue:
+	}
+	if in.Occurrence > 1 {
+		name += " (occurrence " + strconv.Itoa(int(in.Occurrence)) + ")"
+	}
+	return name
+}
+
+func (m *draftsman) strip(s *strip, scale scale) ui.Strip {
+	out := ui.Strip{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.last), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
+	a := m.answers[s.label]
+	if a != nil {
+		out.State = string(a.State)
+		if a.State != explain.State(v1alpha1.OutboxSent) && a.State != explain.State(v1alpha1.OutboxSuperseded) {
+			out.Advice = Advice(a)
+		}
+	}
+	if out.Kind = kindOf(out.State); out.Kind == "open" && a != nil && a.NeedsSomebody() {
+		out.Kind = "unsure"
+	}
+	for i, f := range s.calls {
+		p := m.process(f.By)
+		kind, sign := look(f.Attempt.Outcome)
+		if kind == "good" && outcome.IsPartial(f.Attempt.Reason) {
+			kind, sign = "unsure", "!"
+		}
+		out.Marks = append(out.Marks, ui.Mark{X: percent(scale.at(f.Time.Time, called)), Kind: kind, Sign: sign})
+		_, says, _ := strings.Cut(f.Detail, " ")
+		_, says, _ = strings.Cut(says, " ") // The number stands in the order of the list.
+		out.Calls = append(out.Calls, ui.Call{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: says})
+		if i > 0 {
+			out.Gaps = append(out.Gaps, scale.gap(s.calls[i-1], f)...)
+		}
+	}
+	if len(s.calls) == 0 && len(s.holds) > 0 && s.last == "" { // The first call is recorded when it has ended.
+		kind, sign := look("")
+		out.Marks = append(out.Marks, ui.Mark{X: percent(scale.at(s.holds[0].from, held)), Kind: kind, Sign: sign})
+	}
+	for i, h := range s.holds {
+		from, to := scale.at(h.from, held), scale.at(s.ended, over)
+		if i+1 < len(s.holds) {
+			to = scale.at(s.holds[i+1].from, held)
+		}
+		out.Holds = append(out.Holds, ui.Hold{Process: m.process(h.by), X: percent(from), Width: percent(max(to-from, 0))})
+	}
+	out.Repeated, out.Taken = len(s.calls) > 1, len(s.holds) > 1
+	out.Says = m.says(s)
+	return out
+}
+
+// says is what the drawing of a notification shows at a glance.
+func (m *draftsman) says(s *strip) string {
+	words := strconv.Itoa(len(s.calls)) + " calls"
+	switch {
+	case len(s.holds) == 0:
+		return "no call"
+	case len(s.calls) == 0:
+		return m.process(s.holds[len(s.holds)-1].by).Letter + " has it, and no call is recorded yet"
+	case len(s.calls) == 1:
+		words = "1 call"
+	}
+	for i, h := range s.holds {
+		if i == 0 {
+			words += ", first by " + m.process(h.by).Letter
+		} else {
+			words += ", taken over by " + m.process(h.by).Letter + " after " + duration.HumanDuration(h.from.Sub(s.holds[0].from))
+		}
+	}
+	return words
+}
+
+// Advice is an answer as a page shows it.
+func Advice(a *explain.Answer) *ui.Advice {
+	return &ui.Advice{Why: a.Why, Next: a.Next, Do: a.Do, Command: a.Command}
+}
+
+// look is how a call looks that ended so.
+func look(result v1alpha1.AttemptOutcome) (kind, sign string) {
+	switch result {
+	case v1alpha1.OutcomeAccepted:
+		return "good", "✓"
+	case v1alpha1.OutcomeRejected:
+		return "bad", "✕"
+	case v1alpha1.OutcomeAmbiguous:
+		return "unsure", "?"
+	}
+	return "open", "…"
+}
+
+func kindOf(state string) string {
+	switch v1alpha1.OutboxPhase(state) {
+	case v1alpha1.OutboxSent:
+		return "good"
+	case v1alpha1.OutboxDeadLettered:
+		return "bad"
+	case v1alpha1.OutboxHeld:
+		return "unsure"
+	case v1alpha1.OutboxPending, v1alpha1.OutboxSuperseded:
+	}
+	return "open"
+}
+
+func capital(words string) string {
+	if words == "" {
+		return ""
+	}
+	return strings.ToUpper(words[:1]) + words[1:]
+}

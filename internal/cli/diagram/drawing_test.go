@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package diagram_test
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/diagram"
+	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+
+const (
+	here  = "here_11111111-2222"
+	there = "there_33333333-4444"
+)
+
+// late is a stage on which an item has just become overdue, and two providers are to hear of it.
+func late() *stage.Stage {
+	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook", "mail").Obj()
+	provider := func(name string) *v1alpha1.NotificationProvider {
+		return wrappers.MakeProvider(name, "ops").Keyed(24 * time.Hour).Obj()
+	}
+	return stage.New(noon.Add(-time.Hour), item, provider("hook"), provider("mail")).Pass().Wait(time.Hour).Pass()
+}
+
+// draw draws a stage, and checks what is true of every drawing: it goes from left to right, and stays within its frame.
+func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
+	t.Helper()
+	explained := explain.Of(&s.Dossier)
+	steps, processes, more := diagram.Of(&s.Dossier, &explained)
+	if more != 0 {
+		t.Errorf("%d steps are left out", more)
+	}
+	for _, step := range steps {
+		for _, strip := range step.Strips {
+			last := 0.0
+			for _, m := range strip.Marks {
+				x := place(t, m.X)
+				if x <= last || x > 100 {
+					t.Errorf("the marks %v are not in order", strip.Marks)
+				}
+				last = x
+			}
+			for i, h := range strip.Holds {
+				end := place(t, h.X) + place(t, h.Width)
+				if end > 100 || i+1 < len(strip.Holds) && end > place(t, strip.Holds[i+1].X)+.01 {
+					t.Errorf("the claims %v are not one after the other", strip.Holds)
+				}
+			}
+		}
+	}
+	return steps, processes
+}
+
+func place(t *testing.T, percent string) float64 {
+	t.Helper()
+	x, err := strconv.ParseFloat(strings.TrimSuffix(percent, "%"), 64)
+	if err != nil || x < 0 {
+		t.Fatalf("%q is no place in a drawing", percent)
+	}
+	return x
+}
+
+// seen is what somebody sees of a strip at a glance.
+func seen(s ui.Strip) string {
+	var marks, holds, gaps []string
+	for _, m := range s.Marks {
+		marks = append(marks, m.Sign)
+	}
+	for _, h := range s.Holds {
+		holds = append(holds, h.Letter)
+	}
+	for _, g := range s.Gaps {
+		gaps = append(gaps, g.Length)
+	}
+	return fmt.Sprintf("%s %s %v %v %v again=%t taken=%t", s.Provider, s.State, marks, holds, gaps, s.Repeated, s.Taken)
+}
+
+func TestACrashInACallIsDrawnWithBothProcesses(t *testing.T) {
+	t.Parallel()
+	s := late()
+	s.Call(here, "mail", httpcall.FromStatus(200), 0)
+	s.Begin(here, "hook")
+	s.Wait(70*time.Second).Call(there, "hook", httpcall.FromStatus(200), 0).Pass()
+	steps, processes := draw(t, s)
+	if len(steps) != 1 || steps[0].Name != "Overdue" || len(steps[0].Strips) != 2 {
+		t.Fatalf("got the steps %+v", steps)
+	}
+	got := []string{seen(steps[0].Strips[0]), seen(steps[0].Strips[1])}
+	want := []string{"hook Sent [? ✓] [A B] [70s] again=true taken=true", "mail Sent [✓] [A] [] again=false taken=false"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the drawing is another one (-want +got):\n%s", diff)
+	}
+	if want := "2 calls, first by A, taken over by B after 70s"; steps[0].Strips[0].Says != want {
+		t.Errorf("a screen reader says %q, want %q", steps[0].Strips[0].Says, want)
+	}
+	if diff := cmp.Diff([]ui.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Colour: 1, Name: "there_33333333"}}, processes); diff != "" {
+		t.Errorf("the processes are others (-want +got):\n%s", diff)
+	}
+	if call := steps[0].Strips[0].Calls[0]; !call.At.Equal(noon) || !strings.HasPrefix(call.Says, "ended Ambiguous (HolderLost)") {
+		t.Errorf("the first call is told as %+v", call)
+	}
+}
+
+func TestEveryStateOfADeliveryIsDrawn(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		play func(*stage.Stage)
+		want string
+	}{
+		"a lost answer": {func(s *stage.Stage) {
+			s.Call(here, "hook", outcome.Unanswered(outcome.ReasonConnectionLost, "no answer came"), 3*time.Second)
+			s.Wait(time.Minute).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+		}, "hook Sent [? ✓] [A] [63s] again=true taken=false"},
+		"a refusal":   {func(s *stage.Stage) { s.Call(here, "hook", httpcall.FromStatus(400), 0).Pass() }, "hook DeadLettered [✕] [A] [] again=false taken=false"},
+		"a call":      {func(s *stage.Stage) { s.Begin(here, "hook"); s.Wait(time.Second) }, "hook Claimed […] [A] [] again=false taken=false"},
+		"nothing yet": {func(*stage.Stage) {}, "hook Expected [] [] [] again=false taken=false"},
+		"its outbox gone": {func(s *stage.Stage) {
+			s.Call(here, "mail", httpcall.FromStatus(200), 0).Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Second).Pass().Collect()
+		}, "hook Sent [] [] [] again=false taken=false"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := late()
+			c.play(s)
+			steps, _ := draw(t, s)
+			strips := steps[0].Strips
+			at := slices.IndexFunc(strips, func(s ui.Strip) bool { return s.Provider == "hook" })
+			if got := seen(strips[at]); got != c.want {
+				t.Errorf("got  %s\nwant %s", got, c.want)
+			}
+		})
+	}
+}
+
+func TestOfManyRepetitionsTheLatestAreDrawn(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()
+	item.Spec.RepeatEvery = "1h"
+	s := stage.New(noon, item, wrappers.MakeProvider("hook", "ops").Obj()).Pass()
+	for range 14 {
+		s.Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Hour).Pass()
+	}
+	explained := explain.Of(&s.Dossier)
+	steps, _, more := diagram.Of(&s.Dossier, &explained)
+	if len(steps) != 10 || more != 5 || steps[0].Name != "Told again, repetition 14" {
+		t.Errorf("got %d steps and %d more, the first is %q", len(steps), more, steps[0].Name)
+	}
+}

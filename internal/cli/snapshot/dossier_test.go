@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package snapshot_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestLastWriteIsThatOfTheFieldsOwner(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("renew", "ops").Obj()
+	at := func(minute int) *metav1.Time {
+		return &metav1.Time{Time: time.Date(2026, 12, 1, 12, minute, 0, 0, time.UTC)}
+	}
+	item.CreationTimestamp = *at(0)
+	item.ManagedFields = []metav1.ManagedFieldsEntry{
+		{Manager: "kubectl-create", Time: at(0), FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:title":{},"f:notify":{}}}`)},
+		{Manager: "kubectl-workitem", Time: at(5), FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:dueTime":{}}}`)},
+		{Manager: "workitem-operator", Subresource: "status", Time: at(9), FieldsV1: metav1.NewFieldsV1(`{"f:status":{}}`)},
+		{Manager: "broken", FieldsV1: metav1.NewFieldsV1(`{`)},
+		{Manager: "empty"},
+	}
+	for field, want := range map[string]string{"title": "kubectl-create", "dueTime": "kubectl-workitem", "state": ""} {
+		if w, ok := snapshot.LastWrite(item, "spec", field); w.By != want || ok != (want != "") {
+			t.Errorf("spec.%s was written by %q, want %q", field, w.By, want)
+		}
+	}
+	if w, _ := snapshot.LastWrite(item, "spec", "title"); !slices.Equal(w.Besides, []string{"notify"}) {
+		t.Errorf("who wrote the title also owns %v", w.Besides)
+	}
+	if w, _ := snapshot.LastWrite(item, "spec", "dueTime"); len(w.Besides) > 0 {
+		t.Errorf("who wrote the due time also owns %v", w.Besides)
+	}
+	if w, _ := snapshot.LastWrite(item, "status", "phase"); w.By != "workitem-operator" || !w.At.Equal(at(9).Time) {
+		t.Errorf("status.phase was written by %+v", w)
+	}
+	if got := snapshot.SpecWritten(item); !got.Equal(at(5).Time) {
+		t.Errorf("the spec was written at %s", got)
+	}
+}
+
+func TestReplicaTellsStartsApart(t *testing.T) {
+	t.Parallel()
+	for identity, want := range map[string]string{
+		"":     "",
+		"dead": "dead",
+		"host": "host",
+		"manager-7d9f_1b2c3d4e-0000-0000-0000-000000000000":    "manager-7d9f_1b2c3d4e",
+		"manager_1b2c3d4e-0000-0000-0000-000000000000 on here": "manager_1b2c3d4e on here",
+		"john_smithsonian": "john_smithsonian",
+	} {
+		if got := snapshot.Replica(identity); got != want {
+			t.Errorf("%q becomes %q, want %q", identity, got, want)
+		}
+	}
+}
+
+func TestLabelsAreDistinct(t *testing.T) {
+	t.Parallel()
+	for want, id := range map[string]outbox.Identity{
+		"hook/overdue-2":     {Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook"},
+		"hook/escalated-3-1": {Transition: v1alpha1.TransitionEscalated, Level: 3, Occurrence: 1, Provider: "hook"},
+		"hook/cleared-2-1":   {Transition: v1alpha1.TransitionCleared, Detail: "2", Occurrence: 1, Provider: "hook"},
+		"hook/reminder-36h-20270301T0900": {
+			Transition: v1alpha1.TransitionReminder, Detail: outbox.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)), Occurrence: 1, Provider: "hook",
+		},
+	} {
+		if got := snapshot.Label(id.Key()); got != want {
+			t.Errorf("it is called %q, want %q", got, want)
+		}
+	}
+}
+
+func TestLength_IsWhatPeopleWrite(t *testing.T) {
+	t.Parallel()
+	for want, d := range map[string]time.Duration{"30d": 720 * time.Hour, "36h": 36 * time.Hour, "1h30m": 90 * time.Minute, "10m": 10 * time.Minute, "10h": 10 * time.Hour} {
+		if got := snapshot.Length(d); got != want {
+			t.Errorf("%s becomes %s, want %s", d, got, want)
+		}
+	}
+}
+
+func TestSimilar_FindsWhatWasMeant(t *testing.T) {
+	t.Parallel()
+	names := []string{"pager", "ops-webhook", "mail"}
+	for typed, want := range map[string]string{"ops-webhok": "ops-webhook", "opswebhook": "ops-webhook", "pagr": "pager", "chat": "", "mail": ""} {
+		if got := snapshot.Similar(typed, names); got != want {
+			t.Errorf("%s: got %q, want %q", typed, got, want)
+		}
+	}
+}

@@ -1,0 +1,311 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package leaderelection_test
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
+)
+
+// electionName is what the elections of the tests are called.
+const electionName = "test"
+
+// server keeps the one record that replicas elect by.
+type server struct {
+	// name is the election's; electionName if empty.
+	name    string
+	mu      sync.Mutex
+	record  *resourcelock.LeaderElectionRecord
+	version int
+}
+
+// lock is how a replica reaches the server.
+type lock struct {
+	server *server
+	name   string
+	// away says what becomes of requests while the server cannot be reached.
+	away func(ctx context.Context) error
+	// version is the one that was read or written last.
+	version int
+}
+
+var _ resourcelock.Interface = &lock{}
+
+// refused and hanging are the ways in which a server can be away.
+func refused(context.Context) error { return errors.New("connection refused") }
+
+func hanging(ctx context.Context) error {
+	bounded, stop := context.WithTimeout(ctx, leaderelection.RenewDeadline/2)
+	defer stop()
+	<-bounded.Done()
+	return bounded.Err()
+}
+
+func (l *lock) part(away func(context.Context) error) {
+	l.server.mu.Lock()
+	defer l.server.mu.Unlock()
+	l.away = away
+}
+
+// do makes a request, unless the server is away.
+func (l *lock) do(ctx context.Context, request func() error) error {
+	l.server.mu.Lock()
+	away := l.away
+	l.server.mu.Unlock()
+	if away != nil {
+		return away(ctx)
+	}
+	l.server.mu.Lock()
+	defer l.server.mu.Unlock()
+	return request()
+}
+
+var leases = schema.GroupResource{Group: "coordination.k8s.io", Resource: "leases"}
+
+// Get implements resourcelock.Interface.
+func (l *lock) Get(ctx context.Context) (record *resourcelock.LeaderElectionRecord, raw []byte, err error) {
+	err = l.do(ctx, func() error {
+		if l.server.record == nil {
+			return apierrors.NewNotFound(leases, "election")
+		}
+		found := *l.server.record
+		record, l.version = &found, l.server.version
+		raw, err = json.Marshal(found)
+		return err
+	})
+	return record, raw, err
+}
+
+// Create implements resourcelock.Interface.
+func (l *lock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	return l.do(ctx, func() error {
+		if l.server.record != nil {
+			return apierrors.NewAlreadyExists(leases, "election")
+		}
+		l.write(record)
+		return nil
+	})
+}
+
+// Update implements resourcelock.Interface.
+func (l *lock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	return l.do(ctx, func() error {
+		if l.version != l.server.version {
+			return apierrors.NewConflict(leases, "election", errors.New("it has changed"))
+		}
+		l.write(record)
+		return nil
+	})
+}
+
+func (l *lock) write(record resourcelock.LeaderElectionRecord) {
+	l.server.version++
+	l.server.record, l.version = &record, l.server.version
+}
+
+// RecordEvent implements resourcelock.Interface.
+func (l *lock) RecordEvent(string) {}
+
+// Identity implements resourcelock.Interface.
+func (l *lock) Identity() string { return l.name }
+
+// Describe implements resourcelock.Interface.
+func (l *lock) Describe() string { return "the test's election" }
+
+// replica is one that takes part in an election.
+type replica struct {
+	*lock
+	*leaderelection.Election
+	stop  context.CancelFunc
+	ended chan struct{}
+}
+
+// join has another replica take part, until the end of the test.
+func (s *server) join(t *testing.T, name string) *replica {
+	t.Helper()
+	l := &lock{server: s, name: name}
+	election, err := leaderelection.New(cmp.Or(s.name, electionName), l, logr.Discard())
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	r := &replica{lock: l, Election: election, stop: stop, ended: make(chan struct{})}
+	go func() {
+		defer close(r.ended)
+		if err := election.Start(ctx); err != nil {
+			t.Error(err)
+		}
+	}()
+	return r
+}
+
+// wantLeaders waits for a time, and fails the test unless these replicas lead then.
+func wantLeaders(t *testing.T, after time.Duration, all []*replica, want ...string) {
+	t.Helper()
+	time.Sleep(after)
+	synctest.Wait()
+	var got []string
+	for _, r := range all {
+		if r.Leads() {
+			got = append(got, r.name)
+		}
+	}
+	if !slices.Equal(got, want) {
+		t.Fatalf("%v lead, want %v", got, want)
+	}
+}
+
+// The longest times between an event and what follows from it.
+const (
+	// retries is how soon a free lock is taken; a request that hangs is given up as soon.
+	retries = 5 * time.Second
+	// lasts is how long a lock that is not renewed lasts for the others. They need one retry to observe
+	// the last renewal, and another one to take the lock after it has expired.
+	lasts = 15*time.Second + 2*retries
+)
+
+func TestALeaderThatLosesItsLockLeadsAgain(t *testing.T) {
+	t.Parallel()
+	for name, away := range map[string]func(context.Context) error{"refused": refused, "hanging": hanging} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				only := (&server{}).join(t, "a")
+				all := []*replica{only}
+				for range 3 {
+					wantLeaders(t, 2*retries, all, "a")
+					only.part(away)
+					wantLeaders(t, time.Minute, all)
+					only.part(nil)
+				}
+				wantLeaders(t, 2*retries, all, "a")
+			})
+		})
+	}
+}
+
+func TestAnotherReplicaLeadsWhileTheLeaderIsCutOff(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		s := &server{}
+		a := s.join(t, "a")
+		wantLeaders(t, time.Second, []*replica{a}, "a")
+		b := s.join(t, "b")
+		all := []*replica{a, b}
+		wantLeaders(t, time.Minute, all, "a")
+		a.part(refused)
+		wantLeaders(t, lasts, all, "b")
+		a.part(nil)
+		wantLeaders(t, time.Minute, all, "b")
+		b.stop()
+		<-b.ended
+		wantLeaders(t, retries, all, "a")
+	})
+}
+
+// masterStatus is the metric by which people see which replica leads.
+func masterStatus(t *testing.T, election string) float64 {
+	t.Helper()
+	families, err := crmetrics.Registry.Gather()
+	if err != nil {
+		t.Fatal("reading metrics:", err)
+	}
+	for _, family := range families {
+		if family.GetName() != "leader_election_master_status" {
+			continue
+		}
+		for _, metric := range family.GetMetric() {
+			if metric.GetLabel()[0].GetValue() == election {
+				return metric.GetGauge().GetValue()
+			}
+		}
+	}
+	t.Fatal("no metric tells who leads the election", election)
+	return 0
+}
+
+func TestTheMetricFollowsEachTerm(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		const name = "measured"
+		leader := (&server{name: name}).join(t, "a")
+		all := []*replica{leader}
+		for range 2 {
+			wantLeaders(t, 2*retries, all, "a")
+			if got := masterStatus(t, name); got != 1 {
+				t.Errorf("the metric of a leader is %v", got)
+			}
+			leader.part(refused)
+			wantLeaders(t, time.Minute, all)
+			if got := masterStatus(t, name); got != 0 {
+				t.Errorf("the metric of a replica that leads no longer is %v", got)
+			}
+			leader.part(nil)
+		}
+	})
+}
+
+func TestEachTermBeginsWithEverything(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		leader := (&server{}).join(t, "a")
+		queue := priorityqueue.New[reconcile.Request]("test")
+		defer queue.ShutDown()
+		request := func(name string) reconcile.Request {
+			return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ops", Name: name}}
+		}
+		all := []reconcile.Request{request("a"), request("b")}
+		if err := leader.EachTerm(func(context.Context) []reconcile.Request { return all }).Start(t.Context(), queue); err != nil {
+			t.Fatal(err)
+		}
+		var done []string
+		reconciler := leader.Only(reconcile.Func(func(_ context.Context, req reconcile.Request) (reconcile.Result, error) {
+			done = append(done, req.Name)
+			return reconcile.Result{}, nil
+		}))
+		work := func(after time.Duration, want ...string) {
+			t.Helper()
+			time.Sleep(after)
+			synctest.Wait()
+			done = nil
+			for queue.Len() > 0 {
+				req, _ := queue.Get()
+				if _, err := reconciler.Reconcile(t.Context(), req); err != nil {
+					t.Fatal(err)
+				}
+				queue.Done(req)
+			}
+			if fmt.Sprint(done) != fmt.Sprint(want) {
+				t.Fatalf("reconciled %v, want %v", done, want)
+			}
+		}
+		work(retries, "a", "b")
+		leader.part(refused)
+		time.Sleep(time.Minute)
+		queue.Add(request("b")) // It is due, and nobody leads.
+		work(time.Second)
+		leader.part(nil)
+		work(2*retries, "a", "b")
+		work(time.Hour)
+	})
+}

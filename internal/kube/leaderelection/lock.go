@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package leaderelection
+
+import (
+	"context"
+
+	"github.com/go-logr/logr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
+)
+
+// explainedLock is a lock that tells in the log why nobody can lead, if its namespace does not
+// exist. client-go only repeats the API server's answer, every two seconds.
+type explainedLock struct {
+	resourcelock.Interface
+
+	log logr.Logger
+	// told keeps it to one line for as long as the namespace is missing.
+	told bool
+}
+
+// Create implements resourcelock.Interface.
+func (l *explainedLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	err := l.Interface.Create(ctx, record)
+	missing := apierrors.IsNotFound(err)
+	if missing && !l.told {
+		l.log.Error(err, "No replica can lead, so no WorkItem becomes overdue on schedule: the namespace of the election's Lease does not exist. Create it, or name another one with --leader-election-namespace",
+			"lease", l.Describe())
+	}
+	l.told = missing
+	return err
+}

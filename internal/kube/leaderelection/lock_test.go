@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package leaderelection_test
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr/funcr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
+
+	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
+)
+
+// lostLock is a lock whose namespace does not exist until found is true.
+type lostLock struct {
+	*lock
+
+	found atomic.Bool
+}
+
+// Create implements resourcelock.Interface.
+func (l *lostLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	if !l.found.Load() {
+		return apierrors.NewNotFound(schema.GroupResource{Resource: "namespaces"}, "team-a")
+	}
+	return l.lock.Create(ctx, record)
+}
+
+func TestTheLogSaysWhyNobodyCanLead(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var advice atomic.Int32
+		log := funcr.New(func(_, line string) {
+			if strings.Contains(line, "--leader-election-namespace") {
+				advice.Add(1)
+			}
+		}, funcr.Options{})
+		l := &lostLock{lock: &lock{server: &server{}, name: "a"}}
+		election, err := leaderelection.New("lost", l, log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		go func() {
+			if err := election.Start(t.Context()); err != nil {
+				t.Error(err)
+			}
+		}()
+		time.Sleep(time.Minute)
+		synctest.Wait()
+		if election.Leads() || advice.Load() != 1 {
+			t.Errorf("leads: %t; the log names the flag %d times, want once", election.Leads(), advice.Load())
+		}
+		l.found.Store(true)
+		time.Sleep(retries)
+		synctest.Wait()
+		if !election.Leads() {
+			t.Error("nobody leads although the namespace exists")
+		}
+	})
+}

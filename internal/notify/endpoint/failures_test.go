@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package endpoint_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+)
+
+// failed is an outbox that was rendered although the expression of a generation had failed.
+func failed(key string, generation int64) *v1alpha1.NotificationOutbox {
+	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.Time{Time: noon}}}
+	ob.Spec.IdempotencyKey = key
+	ob.Spec.Payload.ExpressionError, ob.Spec.Payload.ProviderGeneration = "no such key", generation
+	return ob
+}
+
+func TestOneFailureOfAnExpressionIsNoted(t *testing.T) {
+	t.Parallel()
+	said := hook().Generation(2).Obj()
+	said.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionExpressionFailed, ObservedGeneration: 2}}
+	recreated := hook().Generation(2).Obj()
+	recreated.CreationTimestamp = metav1.Time{Time: noon.Add(time.Second)}
+	for name, tc := range map[string]struct {
+		provider *v1alpha1.NotificationProvider
+		outboxes []*v1alpha1.NotificationOutbox
+		want     string
+		checks   int
+	}{
+		"the first one counts":        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{failed("a", 2), failed("b", 2), failed("a", 2)}, "a", 1},
+		"of the present spec":         {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{failed("a", 1)}, "", 0},
+		"the cache has not caught up": {hook().Generation(1).Obj(), []*v1alpha1.NotificationOutbox{failed("a", 1), failed("b", 2)}, "", 2},
+		"the status says it already":  {said, []*v1alpha1.NotificationOutbox{failed("a", 2)}, "", 0},
+		"none":                        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{{}}, "", 0},
+		"an earlier one of this name": {recreated, []*v1alpha1.NotificationOutbox{failed("a", 2)}, "", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			pauses := endpoint.NewPauses()
+			for _, ob := range tc.outboxes {
+				pauses.NoteFailure(tc.provider, ob)
+			}
+			var want *endpoint.ExpressionFailure
+			if tc.want != "" {
+				want = &endpoint.ExpressionFailure{Key: tc.want, Error: "no such key"}
+			}
+			if diff := cmp.Diff(want, pauses.Failure(tc.provider), cmpopts.IgnoreUnexported(endpoint.ExpressionFailure{})); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+			if got := len(pauses.Changes()); got != tc.checks {
+				t.Errorf("the provider is looked at %d times, want %d", got, tc.checks)
+			}
+			pauses.Forget(tc.provider.UID)
+			if got := pauses.Failure(tc.provider); got != nil {
+				t.Errorf("it is not forgotten: %+v", got)
+			}
+		})
+	}
+}

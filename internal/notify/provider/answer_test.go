@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider_test
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// longestLink is the longest that there can be.
+func longestLink() (g signedlink.Grant, url string) {
+	g = signedlink.Grant{
+		Namespace: strings.Repeat("n", 63), Name: strings.Repeat("i", 253), UID: strings.Repeat("u", 36), Occurrence: 1<<31 - 1,
+		Provider: strings.Repeat("p", 63) + "/" + strings.Repeat("p", 63), Since: time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC),
+	}
+	return g, g.Frozen("https://" + strings.Repeat("a", 245))
+}
+
+// Every type has the link where its service makes a button of it, also beside the words of a user. Its signature is
+// put in without a change of anything else.
+func TestEveryMessageToPeopleHasTheLink(t *testing.T) {
+	t.Parallel()
+	grant, url := longestLink()
+	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
+	for kind, parts := range map[v1alpha1.ProviderType][]string{
+		v1alpha1.ProviderSlack:          {`"attachments":[{"fallback":"Answer: URL","actions":[{"type":"button","text":"Answer","url":"URL","style":"primary"}]}]`},
+		v1alpha1.ProviderMicrosoftTeams: {`{"type":"ActionSet","actions":[{"type":"Action.OpenUrl","title":"Answer","url":"URL"}]}`},
+		v1alpha1.ProviderPagerDuty:      {`"client_url":"URL"`},
+		v1alpha1.ProviderEmail:          {`\nAnswer:\nURL\n`, `<a href=\"URL\" style=`},
+	} {
+		for _, text := range []string{"", "'Words: ' + event.data.title"} {
+			p := wrappers.MakeProvider("p", "ops").Obj()
+			p.Spec.Type, p.Spec.Text = kind, text
+			event := saved(message.TypeOverdue, strings.Repeat("ü", 256), strings.Repeat("ü", 4096))
+			without, err := provider.Payload(p, event)
+			if err != nil {
+				t.Fatal(err)
+			}
+			event.Data.AnswerURL = url
+			got, err := provider.Payload(p, event)
+			if err != nil || len(got.Body) > 20000 || !json.Valid([]byte(got.Body)) {
+				t.Fatalf("%s: %v, %d bytes", kind, err, len(got.Body))
+			}
+			signed := string(grant.Sign([]byte(got.Body), keys))
+			token := grant.Token(keys)
+			for _, part := range parts {
+				if part = strings.ReplaceAll(part, "URL", url[:len(url)-len(token)]+token); !strings.Contains(signed, part) || strings.Contains(without.Body, "Answer") {
+					t.Errorf("%s: want %s in\n%s", kind, part, signed)
+				}
+			}
+			if len(signed) != len(got.Body) || strings.Contains(got.Body, token) {
+				t.Errorf("%s: the frozen body can be used, or it has another length than the signed one", kind)
+			}
+		}
+	}
+}
+
+// What a webhook gets is often kept where others can read it.
+func TestAWebhookGetsTheLinkIfItAsks(t *testing.T) {
+	t.Parallel()
+	event := saved(message.TypeOverdue, "Renew", "")
+	before := event.JSON()
+	event.Data.AnswerURL = "https://workitems.example.com/a/abc"
+	for setting, want := range map[v1alpha1.WebhookAnswerURL]string{
+		"": before, v1alpha1.AnswerURLOmit: before,
+		v1alpha1.AnswerURLInclude: strings.TrimSuffix(before, "}}") + `,"answerURL":"https://workitems.example.com/a/abc"}}`,
+	} {
+		p := wrappers.MakeProvider("p", "ops").Obj()
+		p.Spec.Webhook.AnswerURL = setting
+		if got, err := provider.Payload(p, event); err != nil || got.Body != want {
+			t.Errorf("%q: got %v, %s", setting, err, got.Body)
+		}
+		p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, "'<' + event.data.answerURL + '>'"
+		if got, err := provider.Payload(p, event); err != nil || (got.Body == "<>") == (setting == v1alpha1.AnswerURLInclude) {
+			t.Errorf("%q: the expression gives %v, %s", setting, err, got.Body)
+		}
+	}
+}

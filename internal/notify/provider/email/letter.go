@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/mail"
+	"slices"
+	"strings"
+
+	gomail "github.com/wneessen/go-mail"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+)
+
+// letter is an e-mail as it is sent.
+type letter struct {
+	text       []byte
+	recipients recipientList
+	// thread is the Message-ID of the first e-mail of its thread, which may be this one.
+	thread string
+}
+
+// crlf gives lines the ends that they have in an e-mail.
+var crlf = strings.NewReplacer("\n", "\r\n")
+
+// letterOf returns the e-mail for a message. It is the same in every attempt.
+func (s *Sender) letterOf(msg delivery.Message) (letter, error) {
+	var c content
+	if err := json.Unmarshal(msg.Body, &c); err != nil || c.Subject == "" {
+		return letter{}, errors.New("the body is not that of an e-mail: it has no subject")
+	}
+	if !validKey(msg.Key) {
+		return letter{}, errors.New("the idempotency key is empty, or has characters that a Message-ID cannot have")
+	}
+	to := s.to
+	if msg.Recipient != "" {
+		own, err := parseAddress(msg.Recipient)
+		if err != nil {
+			return letter{}, err
+		}
+		to = []*mail.Address{own}
+	}
+	// A colon may not stand there.
+	id := "<" + strings.ReplaceAll(msg.Key, ":", ".") + "@" + s.domain + ">"
+	// Nobody can write a text that has its own hash, and so pass a part of it off as another.
+	digest := sha256.Sum256(append([]byte(msg.Key), msg.Body...))
+	m := gomail.NewMsg(gomail.WithNoDefaultUserAgent(), gomail.WithBoundary(hex.EncodeToString(digest[:16])))
+	m.FromMailAddress(s.from)
+	m.ToMailAddress(to...)
+	m.Subject(escapeEncodedWords(c.Subject))
+	m.SetDateWithValue(cmp.Or(msg.FirstAttemptTime, msg.Time).UTC())
+	m.SetGenHeader(gomail.HeaderMessageID, id)
+	m.SetGenHeader("Auto-Submitted", "auto-generated")
+	if c.Importance != "" {
+		m.SetGenHeader(gomail.HeaderImportance, c.Importance)
+	}
+	if msg.Thread != "" && msg.Thread != id {
+		m.SetGenHeader(gomail.HeaderInReplyTo, msg.Thread)
+		m.SetGenHeader(gomail.HeaderReferences, msg.Thread)
+		id = msg.Thread
+	}
+	m.SetBodyString(gomail.TypeTextPlain, crlf.Replace(c.Text), encodingFor(c.Text))
+	m.AddAlternativeString(gomail.TypeTextHTML, crlf.Replace(c.HTML), encodingFor(c.HTML))
+	var text bytes.Buffer
+	if _, err := m.WriteTo(&text); err != nil {
+		return letter{}, fmt.Errorf("writing the e-mail: %w", err)
+	}
+	return letter{text: text.Bytes(), recipients: newRecipientList(msg, to), thread: id}, nil
+}
+
+// escapeEncodedWords encodes an ASCII subject that a mail client would otherwise decode (RFC 2047).
+// go-mail encodes every other subject that needs it.
+func escapeEncodedWords(subject string) string {
+	if !isASCII(subject) || !strings.Contains(subject, "=?") {
+		return subject
+	}
+	const bytesPerWord = 36 // Keeps the first line, with the header name, within 76 characters.
+	var encoded []string
+	for chunk := range slices.Chunk([]byte(subject), bytesPerWord) {
+		encoded = append(encoded, "=?UTF-8?b?"+base64.StdEncoding.EncodeToString(chunk)+"?=")
+	}
+	return strings.Join(encoded, " ")
+}
+
+// encodingFor returns the shorter encoding. Quoted-printable triples what is not ASCII, and base64
+// adds a third to everything.
+func encodingFor(text string) gomail.PartOption {
+	others := 0
+	for _, c := range []byte(text) {
+		if c > '~' {
+			others++
+		}
+	}
+	if 6*others > len(text) {
+		return gomail.WithPartEncoding(gomail.EncodingB64)
+	}
+	return gomail.WithPartEncoding(gomail.EncodingQP)
+}
+
+// validKey tells whether a key can be a part of a Message-ID.
+func validKey(key string) bool {
+	for _, c := range []byte(key) {
+		if c <= ' ' || c > '~' || strings.IndexByte(`()<>[]\,;@"`, c) >= 0 {
+			return false
+		}
+	}
+	return key != ""
+}

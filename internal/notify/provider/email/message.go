@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email
+
+import (
+	"fmt"
+	"html/template"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+// maxBody is the longest body in bytes.
+const maxBody = 20000
+
+// content is what an e-mail says, as the outbox freezes it.
+type content struct {
+	Subject string `json:"subject"`
+	// Importance is high, or empty.
+	Importance string `json:"importance,omitempty"`
+	// Text and HTML say the same.
+	Text string `json:"text"`
+	HTML string `json:"html"`
+}
+
+// bodyOf is the body that tells of an event.
+func bodyOf(event message.Event) string { return message.Fit(event, maxBody, render) }
+
+func render(event message.Event) string {
+	notice := event.Notice()
+	if due := notice.DueText(); due != "" {
+		notice.Facts = append([]message.Fact{{Name: "Due", Value: due}}, notice.Facts...)
+	}
+	notice.Description = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice.Description)
+	c := content{Subject: notice.Headline, Text: textOf(notice), HTML: htmlOf(notice)}
+	if urgent := event.Data.Priority == "High" || event.Data.Priority == "Critical"; urgent && event.Type != message.TypeCleared {
+		c.Importance = "high"
+	}
+	body, err := message.JSON(c)
+	if err != nil {
+		panic("encoding strings cannot fail: " + err.Error())
+	}
+	return body
+}
+
+func textOf(notice message.Notice) string {
+	var b strings.Builder
+	for _, fact := range notice.Facts {
+		fmt.Fprintf(&b, "%s: %s\n", fact.Name, fact.Value)
+	}
+	if notice.Description != "" {
+		fmt.Fprintf(&b, "\n%s\n", notice.Description)
+	}
+	if notice.AnswerURL != "" {
+		fmt.Fprintf(&b, "\n%s:\n%s\n", message.AnswerTitle, notice.AnswerURL)
+	}
+	for _, link := range notice.Links {
+		if link.Title == link.URL {
+			fmt.Fprintf(&b, "\n%s\n", link.URL)
+			continue
+		}
+		fmt.Fprintf(&b, "\n%s:\n%s\n", link.Title, link.URL)
+	}
+	for _, answer := range notice.Answers {
+		fmt.Fprintf(&b, "\n%s:\n%s\n", answer.Does, answer.Command)
+	}
+	return b.String()
+}
+
+// page names no colours, so that a mail program's own are used, light or dark. Line breaks are
+// elements, as some programs ignore the style. Each text of a user has a block of its own,
+// beyond which marks of its direction have no effect.
+var page = template.Must(template.New("").Funcs(template.FuncMap{
+	"lines": func(s string) []string { return strings.Split(s, "\n") },
+	"title": func() string { return message.AnswerTitle },
+}).Parse(`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<meta name="color-scheme" content="light dark">
+<title>{{.Headline}}</title>
+</head>
+<body>
+<div style="font-family:sans-serif;font-size:16px;line-height:1.5">
+<table>
+{{- range .Facts}}
+<tr><td style="padding-right:12px;vertical-align:top">{{.Name}}</td><td dir="auto"><b>{{.Value}}</b></td></tr>
+{{- end}}
+</table>
+{{- with .Description}}
+<p dir="auto" style="white-space:pre-wrap">{{range $i, $line := lines .}}{{if $i}}<br>{{end}}{{$line}}{{end}}</p>
+{{- end}}
+{{- with .AnswerURL}}
+<p><a href="{{.}}" style="display:inline-block;padding:10px 24px;border:2px solid;border-radius:8px;font-weight:bold;text-decoration:none">{{title}}</a></p>
+{{- end}}
+{{- range .Links}}
+<p dir="auto"><a href="{{.URL}}">{{.Title}}</a></p>
+{{- end}}
+{{- range .Answers}}
+<p style="margin-bottom:4px">{{.Does}}:</p>
+<pre style="margin-top:0;padding:8px;border:1px solid #888;font-family:monospace;white-space:pre-wrap">{{.Command}}</pre>
+{{- end}}
+</div>
+</body>
+</html>
+`))
+
+func htmlOf(notice message.Notice) string {
+	var b strings.Builder
+	if err := page.Execute(&b, notice); err != nil {
+		panic("filling a page with strings cannot fail: " + err.Error())
+	}
+	return b.String()
+}

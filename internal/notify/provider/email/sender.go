@@ -1,0 +1,271 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/mail"
+	"net/textproto"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/wneessen/go-mail/smtp"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+)
+
+// TLSMode says when a connection is encrypted.
+type TLSMode string
+
+// The modes.
+const (
+	// StartTLS encrypts after a first exchange in the clear.
+	StartTLS TLSMode = "StartTLS"
+	// Implicit encrypts from the first byte.
+	Implicit TLSMode = "Implicit"
+	// None never encrypts.
+	None TLSMode = "None"
+)
+
+// Config is what a Sender needs to know of a mail server, and of who writes to whom.
+type Config struct {
+	// Host is the name or the address of the server.
+	Host string
+	Port int
+	TLS  TLSMode
+	// CABundle holds the only certificate authorities that are trusted, in PEM. If empty, those
+	// of the system are.
+	CABundle []byte
+	// Username and Password are the account; an empty name stands for none.
+	Username, Password string
+	// OAuth2 replaces Password with an access token; nil for none.
+	OAuth2 *oauth.Config
+	// Hello is the name sent in EHLO; the domain of From if empty.
+	Hello string
+	// ServerName overrides Host for SNI and certificate verification.
+	ServerName string
+	// From and To are addresses, with or without a name.
+	From string
+	To   []string
+	// Timeout is for everything up to the end of the e-mail, and ReplyTimeout for the reply to
+	// that.
+	Timeout, ReplyTimeout time.Duration
+	// Network is how the server is reached. Its proxy is used only for OAuth2 token requests.
+	Network delivery.Network
+}
+
+// secrets are the password, and the forms in which it is sent.
+func (c *Config) secrets() []string {
+	if c.Password == "" {
+		return nil
+	}
+	encoded := base64.StdEncoding.EncodeToString
+	return []string{c.Password, encoded([]byte(c.Password)), encoded([]byte("\x00" + c.Username + "\x00" + c.Password))}
+}
+
+// Sender sends notifications by one mail server, each on a connection of its own. It is safe for
+// concurrent use.
+type Sender struct {
+	cfg  Config
+	from *mail.Address
+	// to are those who get what has no recipient of its own.
+	to []*mail.Address
+	// domain is the sender's. The operator introduces itself with it: servers refuse names
+	// that are not known outside of a cluster.
+	domain   string
+	tls      *tls.Config
+	dialer   net.Dialer
+	redactor *delivery.Redactor
+	// tokens is nil without OAuth2. token is set only in the copy of the Sender for one attempt.
+	tokens *oauth.Source
+	token  string
+}
+
+var _ delivery.Previewer = (*Sender)(nil)
+
+// New returns a Sender, or an error that says what is wrong with the configuration, without
+// showing the password.
+func New(cfg Config) (*Sender, error) {
+	if cfg.TLS == None && cfg.Username != "" {
+		return nil, errors.New("an account needs TLS: anybody on the way could read the password")
+	}
+	from, err := parseAddress(cfg.From)
+	if err != nil {
+		return nil, &delivery.FieldError{Field: "spec.email.from", Err: err}
+	}
+	roots, err := delivery.Roots(cfg.CABundle)
+	if err != nil {
+		return nil, err
+	}
+	guard := cfg.Network.Guard
+	if guard == nil {
+		guard = &delivery.Guard{}
+	}
+	s := &Sender{
+		cfg: cfg, from: from, domain: domainOf(from),
+		tls:      &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, ServerName: strings.TrimSuffix(cmp.Or(cfg.ServerName, cfg.Host), ".")},
+		dialer:   net.Dialer{Control: guard.Control},
+		redactor: delivery.NewRedactor(cfg.secrets()...),
+	}
+	for i, text := range cfg.To {
+		to, err := parseAddress(text)
+		if err != nil {
+			return nil, &delivery.FieldError{Field: fmt.Sprintf("spec.email.to[%d]", i), Err: err}
+		}
+		if !slices.ContainsFunc(s.to, func(other *mail.Address) bool { return other.Address == to.Address }) {
+			s.to = append(s.to, to)
+		}
+	}
+	if cfg.OAuth2 != nil {
+		if s.tokens, err = oauth.NewSource(*cfg.OAuth2, cfg.Network); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// Close implements delivery.Sender. No SMTP connection is kept.
+func (s *Sender) Close() { s.tokens.Close() }
+
+func (s *Sender) address() string { return net.JoinHostPort(s.cfg.Host, strconv.Itoa(s.cfg.Port)) }
+
+// Preview implements delivery.Previewer. It is the part of the conversation that has the e-mail.
+func (s *Sender) Preview(msg delivery.Message) (string, error) {
+	l, err := s.letterOf(msg)
+	if err != nil {
+		return "", err
+	}
+	said := []string{fmt.Sprintf("To the mail server %s (TLS: %s)", s.address(), s.cfg.TLS), "", "MAIL FROM:" + path(s.from.Address)}
+	for _, to := range l.recipients.listPending() {
+		said = append(said, "RCPT TO:"+path(to.Address))
+	}
+	said = append(said, "DATA", strings.ReplaceAll(string(l.text), "\r\n", "\n")+".")
+	return strings.Join(said, "\n"), nil
+}
+
+// Send implements delivery.Sender.
+func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	result := s.send(ctx, msg)
+	switch result.Reason {
+	case outcome.ReasonAccepted, outcome.ReasonEndpointNotFound, outcome.ReasonRefused, outcome.ReasonInvalidMessage:
+		result.Apart = msg.Recipient != ""
+	}
+	return result
+}
+
+func (s *Sender) send(ctx context.Context, msg delivery.Message) outcome.Result {
+	l, err := s.letterOf(msg)
+	if err != nil {
+		return outcome.Unsendable(s.redactor.Error(err))
+	}
+	if l.recipients.hasNothingToResend() {
+		return s.summarizeUnsent(l) // The outstanding recipients were removed from the provider.
+	}
+	early, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, fmt.Errorf("spec.timeout (%s) is over: %w", s.cfg.Timeout, context.DeadlineExceeded))
+	defer cancel()
+	if early.Err() != nil {
+		return delivery.StoppedBefore(early, s.redactor)
+	}
+	if s.tokens == nil {
+		return s.transmit(ctx, early, l)
+	}
+	return s.tokens.Authorize(early, func(token string) outcome.Result {
+		authorized := *s
+		authorized.token, authorized.redactor = token, s.redactor.With(token)
+		return authorized.transmit(ctx, early, l)
+	})
+}
+
+// transmit runs one SMTP session. early limits everything before the end of the message.
+func (s *Sender) transmit(ctx, early context.Context, l letter) outcome.Result {
+	conn, err := s.dialer.DialContext(early, "tcp", s.address())
+	if err != nil {
+		return s.notSent(early, &failure{connecting, err})
+	}
+	defer func() { _ = conn.Close() }()
+	goOn := context.AfterFunc(early, func() { _ = conn.Close() })
+	t, err := s.begin(early, conn, l)
+	switch {
+	case l.recipients.hasNothingToResend():
+		return s.summarizeUnsent(l)
+	case err != nil:
+		return s.addLoginAdvice(s.notSent(early, err), t.mechanisms)
+	case !goOn():
+		return delivery.StoppedBefore(early, s.redactor)
+	}
+	late, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, fmt.Errorf("spec.email.replyTimeout (%s) is over: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded))
+	defer cancel()
+	defer context.AfterFunc(late, func() { _ = conn.Close() })()
+	return s.end(late, t, l)
+}
+
+// transfer is an e-mail that a server has but for its end.
+type transfer struct {
+	client *smtp.Client
+	data   io.WriteCloser
+	// mechanisms are the authentication mechanisms that the server offers.
+	mechanisms []string
+}
+
+// end ends an e-mail, and waits for what becomes of it.
+func (s *Sender) end(ctx context.Context, t transfer, l letter) outcome.Result {
+	err := t.data.Close()
+	reply, replied := errors.AsType[*textproto.Error](err)
+	switch {
+	case err == nil:
+		reply = &textproto.Error{Code: 250}
+		if data, ok := t.data.(*smtp.DataCloser); ok {
+			reply.Msg = data.ServerResponse()
+		}
+	case !replied && ctx.Err() != nil:
+		return delivery.StoppedInFlight(ctx, s.redactor)
+	case !replied:
+		return outcome.Unanswered(outcome.ReasonConnectionLost, "the mail server has the e-mail, and did not reply: "+s.redactor.Error(err))
+	}
+	leave(t.client)
+	return s.classifyFinalReply(reply, l)
+}
+
+// classifyFinalReply applies the reply to the whole message to the recipients that passed RCPT.
+func (s *Sender) classifyFinalReply(reply *textproto.Error, l letter) outcome.Result {
+	result, text := afterEnd(reply), "the mail server answered "+words(reply)
+	switch {
+	case result.Class == outcome.Accepted:
+		l.recipients.setPendingState(outcome.RecipientAccepted, "")
+		if summary := l.recipients.summarize(outcome.Accepted); l.recipients.isResumed || !summary.IsComplete() {
+			result, text = summary, summary.Message+"; "+text
+		}
+		result.Receipt = l.thread
+	case result.Follow == outcome.FollowDeadLetter && l.recipients.isResumed:
+		l.recipients.setPendingState(outcome.RecipientRejected, s.redactor.Text(words(reply)))
+		return s.summarizeUnsent(l)
+	}
+	result.Message = s.redactor.Text(text)
+	return result
+}
+
+// summarizeUnsent returns the result of a resumed delivery that delivered no further copy.
+func (s *Sender) summarizeUnsent(l letter) outcome.Result {
+	result := l.recipients.summarize(outcome.Rejected)
+	result.Message, result.Receipt = s.redactor.Text(result.Message), l.thread
+	return result
+}
+
+// leave says good-bye and does not wait for the answer. It must not be called while an e-mail is
+// under way: whatever is written then ends the e-mail first.
+func leave(client *smtp.Client) {
+	_, _ = client.Text.Cmd("QUIT")
+	_ = client.Close()
+}

@@ -1,0 +1,224 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email_test
+
+import (
+	"context"
+	"net"
+	"net/textproto"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+)
+
+func overdueMessage() delivery.Message {
+	body, contentType := email.Type{}.Render(nil, overdue())
+	return delivery.Message{Key: key, Body: []byte(body), ContentType: contentType, Time: noon}
+}
+
+// expect compares an outcome, whose message has to have some words.
+func expect(t *testing.T, what string, got, want outcome.Result, words ...string) {
+	t.Helper()
+	if got.Class != want.Class || got.Follow != want.Follow || got.Reason != want.Reason || got.HTTPStatus != 0 {
+		t.Errorf("%s: got %+v, want %+v", what, got, want)
+	}
+	for _, word := range words {
+		if !strings.Contains(got.Message, word) {
+			t.Errorf("%s: %q lacks %q", what, got.Message, word)
+		}
+	}
+}
+
+func parked(reason string) outcome.Result {
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: reason}
+}
+
+func retried(reason string) outcome.Result { return outcome.NotSent(reason, "") }
+
+func TestEveryReplyHasItsOutcome(t *testing.T) {
+	t.Parallel()
+	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
+	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
+	for _, tc := range []struct {
+		command, reply string
+		want           outcome.Result
+	}{
+		{"", "554 5.7.1 blocked by a list", parked(outcome.ReasonForbidden)},
+		{"", "421 4.7.0 too many connections from you", retried(outcome.ReasonRateLimited)},
+		{"", "", retried(outcome.ReasonConnectionFailed)},
+		{"", "HTTP/1.1 400 Bad Request", retried(outcome.ReasonConnectionFailed)},
+		{"STARTTLS", "454 4.7.0 no TLS today", retried(outcome.ReasonTLSFailed)},
+		{"EHLO", "250 mail.test", retried(outcome.ReasonTLSFailed)},
+		{"AUTH", "535 5.7.8 wrong password", parked(outcome.ReasonUnauthorized)},
+		{"AUTH", "454 4.7.0 the directory is away", retried(outcome.ReasonUnavailable)},
+		{"MAIL", "530 5.7.0 log in first", parked(outcome.ReasonUnauthorized)},
+		{"MAIL", "553 5.7.1 not your address", parked(outcome.ReasonForbidden)},
+		{"MAIL", "452 4.3.1 the disk is full", retried(outcome.ReasonUnavailable)},
+		{"RCPT", "550 5.1.1 nobody of that name", parked(outcome.ReasonEndpointNotFound)},
+		{"RCPT", "450 4.2.0 greylisted, operating as usual", retried(outcome.ReasonUnavailable)},
+		{"RCPT", "450 4.2.1 receives mail too quickly", retried(outcome.ReasonRateLimited)},
+		{"AUTH", "432 4.3.2 STOREDRV.ClientSubmit; sender thread limit exceeded", retried(outcome.ReasonRateLimited)},
+		{"RCPT", "", retried(outcome.ReasonConnectionFailed)},
+		{"DATA", "554 5.5.1 not now and never", parked(outcome.ReasonForbidden)},
+		{"DATA", "", retried(outcome.ReasonConnectionFailed)},
+		{".", "250 2.0.0 queued as 4711", accepted},
+		{".", "251 it moved on", accepted},
+		{".", "451 4.3.0 try again", retried(outcome.ReasonUnavailable)},
+		{".", "450 4.7.1 rate limit exceeded", retried(outcome.ReasonRateLimited)},
+		{".", "552 5.3.4 too large", refused},
+		{".", "354 what", outcome.Unanswered(outcome.ReasonUnclearAnswer, "")},
+		{".", "well", outcome.Unanswered(outcome.ReasonConnectionLost, "")},
+		{".", "", outcome.Unanswered(outcome.ReasonConnectionLost, "")},
+	} {
+		server := start(t, email.StartTLS, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
+		cfg := configFor(t, server.Target())
+		cfg.Username, cfg.Password = "operator", "s3cret"
+		got := newSender(t, cfg).Send(t.Context(), overdueMessage())
+		word := tc.reply
+		if tc.command == "EHLO" {
+			word = "does not offer STARTTLS"
+		} else if got.Reason == outcome.ReasonConnectionFailed || got.Reason == outcome.ReasonConnectionLost {
+			word = "the mail server"
+		}
+		expect(t, tc.command+" "+tc.reply, got, tc.want, word)
+		if sent := len(server.Arrived()) > 0; sent != (tc.command == ".") {
+			t.Errorf("%s %s: sent is %t", tc.command, tc.reply, sent)
+		}
+		if said := server.Heard(); tc.want.Reason == outcome.ReasonTLSFailed && len(said) > 2 {
+			t.Errorf("%s: went on without TLS: %q", tc.reply, said)
+		}
+	}
+}
+
+func TestSomeRecipientsAreRefused(t *testing.T) {
+	t.Parallel()
+	server := start(t, email.None, func(s *channels.MailServer) {
+		s.Replies["RCPT TO:<gone@example.com>"], s.Replies["RCPT TO:<full@example.com>"] = "550 5.1.1 unknown", "452 4.2.2 full"
+	})
+	cfg := configFor(t, server.Target())
+	cfg.To = []string{"gone@example.com", "Ann <ann@example.com>", "full@example.com"}
+	got := newSender(t, cfg).Send(t.Context(), overdueMessage())
+	expect(t, "one is left", got, outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientsDeferred},
+		"not sent to gone@example.com: 550 5.1.1 unknown", "not sent to full@example.com: 452 4.2.2 full", "queued as 4711")
+	cfg.To = []string{"gone@example.com", "full@example.com"}
+	got = newSender(t, cfg).Send(t.Context(), overdueMessage())
+	expect(t, "one may be there later", got, retried(outcome.ReasonUnavailable), "452 4.2.2 full")
+}
+
+func TestThreads(t *testing.T) {
+	t.Parallel()
+	const first = "<work-item.5d0c3f8e-6f0a-4a5e-9c60-0e2f1b7a9d11.status.Overdue.1.mail@example.com>"
+	server, msg := start(t, email.None), overdueMessage()
+	if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Receipt != first || mailAt(t, server).Header.Get("Message-ID") != first {
+		t.Errorf("the receipt of the first is %q", got.Receipt)
+	}
+	server, msg.Key, msg.Thread = start(t, email.None), key+"-2", first
+	got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg)
+	if header := mailAt(t, server).Header; got.Receipt != first || header.Get("References") != first || header.Get("In-Reply-To") != first {
+		t.Errorf("the receipt of the second is %q, its headers are %v", got.Receipt, header)
+	}
+}
+
+// The time before the end of an e-mail is short, and the time after it is not.
+func TestTimeouts(t *testing.T) {
+	t.Parallel()
+	silent, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0") // It takes connections and says nothing.
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = silent.Close() })
+	cfg := configFor(t, providertest.Target{URL: "StartTLS://" + silent.Addr().String()})
+	cfg.Timeout = 100 * time.Millisecond
+	expect(t, "no greeting", newSender(t, cfg).Send(t.Context(), overdueMessage()), retried(outcome.ReasonTimeout), "spec.timeout (100ms)", "Implicit")
+
+	server := start(t, email.None)
+	server.Do(providertest.Wait)
+	cfg = configFor(t, server.Target())
+	cfg.ReplyTimeout = 100 * time.Millisecond
+	expect(t, "no reply", newSender(t, cfg).Send(t.Context(), overdueMessage()), outcome.Unanswered(outcome.ReasonTimeout, ""), "spec.email.replyTimeout (100ms)")
+}
+
+// A server must not be able to fill the memory, or to keep a processor busy.
+func TestServersThatGoOnForEver(t *testing.T) {
+	t.Parallel()
+	server := start(t, email.None, func(s *channels.MailServer) { s.Replies[""] = strings.Repeat("220-and so on\r\n", 1<<16) })
+	expect(t, "an endless greeting", newSender(t, configFor(t, server.Target())).Send(t.Context(), overdueMessage()), retried(outcome.ReasonConnectionFailed))
+
+	server = start(t, email.StartTLS, func(s *channels.MailServer) {
+		s.Replies["EHLO"] = "250-mail.test\r\n250-STARTTLS\r\n250 AUTH SCRAM-SHA-256"
+		s.Login = func(text *textproto.Conn, _, _ string) bool { return scramServer(text, 2_000_000_000) }
+	})
+	cfg := configFor(t, server.Target())
+	cfg.Username, cfg.Password = "operator", "s3cret"
+	got := newSender(t, cfg).Send(t.Context(), overdueMessage())
+	expect(t, "an endless login", got, retried(outcome.ReasonConnectionFailed), "hashed too often")
+}
+
+func TestWrongAndClosedAddresses(t *testing.T) {
+	t.Parallel()
+	server := start(t, email.StartTLS)
+	good := configFor(t, server.Target())
+	for name, tc := range map[string]struct {
+		change func(*email.Config)
+		reason string
+	}{
+		"closed":       {func(c *email.Config) { c.Network = delivery.Network{} }, outcome.ReasonAddressForbidden},
+		"no trust":     {func(c *email.Config) { c.CABundle = nil }, outcome.ReasonTLSFailed},
+		"no TLS":       {func(c *email.Config) { c.TLS = email.Implicit }, outcome.ReasonTLSFailed},
+		"no such name": {func(c *email.Config) { c.Host = "no such host" }, outcome.ReasonNameNotResolved},
+	} {
+		cfg := good
+		tc.change(&cfg)
+		expect(t, name, newSender(t, cfg).Send(t.Context(), overdueMessage()), retried(tc.reason))
+	}
+	server.Leave()
+	expect(t, "nobody there", newSender(t, good).Send(t.Context(), overdueMessage()), retried(outcome.ReasonConnectionRefused))
+}
+
+func TestAddresses(t *testing.T) {
+	t.Parallel()
+	server := start(t, email.None)
+	cfg := configFor(t, server.Target())
+	cfg.From, cfg.To = `"Zoë, ops" <zoe@müller.example>`, []string{`"a b"@example.com`, "<c@example.com>"}
+	newSender(t, cfg).Send(t.Context(), overdueMessage())
+	want := []string{"EHLO xn--mller-kva.example", "MAIL FROM:<zoe@xn--mller-kva.example> BODY=8BITMIME", `RCPT TO:<"a b"@example.com>`, "RCPT TO:<c@example.com>", "DATA"}
+	if said := server.Heard(); !slices.Equal(said[:min(5, len(said))], want) {
+		t.Errorf("said %q, want %q", said, want)
+	}
+	from, err := mailAt(t, server).Header.AddressList("From")
+	if err != nil || from[0].Name != "Zoë, ops" {
+		t.Errorf("from %v, %v", from, err)
+	}
+	for _, bad := range []string{"", "ops", "ops@", "a@example.com, b@example.com", "a@example.com\r\nBcc: b@example.com", "zoë@example.com", "a@exa mple.com"} {
+		cfg.To = []string{bad}
+		if _, err := email.New(cfg); err == nil {
+			t.Errorf("%q is taken", bad)
+		}
+	}
+}
+
+func TestWhatIsNoEmailIsNotSent(t *testing.T) {
+	t.Parallel()
+	server := start(t, email.None)
+	for name, change := range map[string]func(*delivery.Message){
+		"no JSON":     func(m *delivery.Message) { m.Body = []byte("hello") },
+		"another":     func(m *delivery.Message) { m.Body = []byte(`{"title":"Renew"}`) },
+		"no key":      func(m *delivery.Message) { m.Key = "" },
+		"a wrong key": func(m *delivery.Message) { m.Key = "a>\r\nBcc: b@example.com" },
+	} {
+		msg := overdueMessage()
+		change(&msg)
+		expect(t, name, newSender(t, configFor(t, server.Target())).Send(context.WithoutCancel(t.Context()), msg), outcome.Unsendable(""))
+	}
+	if said := server.Heard(); len(said) > 0 {
+		t.Errorf("said %q", said)
+	}
+}

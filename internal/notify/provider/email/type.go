@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+)
+
+// ports are those of the modes of TLS.
+var ports = map[TLSMode]int{StartTLS: 587, Implicit: 465, None: 25}
+
+// Type is the type Email, as package provider describes types.
+type Type struct{}
+
+// Secrets are those of the certificate authorities and of the account.
+func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
+	var refs []v1alpha1.SecretKeyReference
+	spec := p.Spec.Email
+	if spec != nil && spec.TLS != nil && spec.TLS.CASecretRef != nil {
+		refs = append(refs, *spec.TLS.CASecretRef)
+	}
+	switch {
+	case spec == nil || spec.Auth == nil:
+		return refs
+	case spec.Auth.OAuth2 != nil:
+		return append(refs, oauth.ListSecrets(spec.Auth.OAuth2)...)
+	}
+	return append(refs, spec.Auth.PasswordFrom.SecretKeyRef)
+}
+
+// KeepsKeys is 0: no server looks whether it had an e-mail before.
+func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+
+// Timeout is spec.timeout, which ends with the e-mail, and the wait for the reply to it.
+func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration {
+	return p.Spec.Timeout.Duration + replyTimeout(p)
+}
+
+func replyTimeout(p *v1alpha1.NotificationProvider) time.Duration {
+	_, limit := p.Spec.AnswerTimeout()
+	return limit
+}
+
+// Render is the subject and the text of the e-mail, in both forms.
+func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	return bodyOf(event), "application/json"
+}
+
+// Open returns a Sender.
+func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	spec := p.Spec.Email
+	if spec == nil {
+		return nil, errors.New("spec.email is missing")
+	}
+	cfg := Config{
+		Host: spec.Host, TLS: StartTLS, From: spec.From, Hello: spec.Hello,
+		Timeout: p.Spec.Timeout.Duration, ReplyTimeout: replyTimeout(p), Network: network,
+	}
+	for _, address := range spec.To {
+		cfg.To = append(cfg.To, string(address))
+	}
+	if spec.TLS != nil {
+		cfg.ServerName = spec.TLS.ServerName
+		cfg.TLS = cmp.Or(TLSMode(spec.TLS.Mode), StartTLS)
+		if ref := spec.TLS.CASecretRef; ref != nil {
+			bundle, err := secret(*ref)
+			if err != nil {
+				return nil, err
+			}
+			cfg.CABundle = []byte(bundle)
+		}
+	}
+	cfg.Port = cmp.Or(int(spec.Port), ports[cfg.TLS])
+	if spec.Auth != nil {
+		if err := cfg.loadAccount(spec.Auth, secret); err != nil {
+			return nil, err
+		}
+	}
+	sender, err := New(cfg)
+	if err != nil {
+		return nil, err // Not the Sender: it would be an interface that is not nil.
+	}
+	return sender, nil
+}
+
+func (c *Config) loadAccount(auth *v1alpha1.EmailAuth, secret func(v1alpha1.SecretKeyReference) (string, error)) (err error) {
+	c.Username = auth.Username
+	if auth.OAuth2 != nil {
+		c.OAuth2, err = oauth.LoadConfig("spec.email.auth.oauth2", auth.OAuth2, secret)
+		return err
+	}
+	password, err := secret(auth.PasswordFrom.SecretKeyRef)
+	// A file, and so a Secret, often ends with a line break.
+	c.Password = strings.TrimRight(password, "\r\n")
+	return err
+}

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email_test
+
+import (
+	"net/textproto"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+)
+
+// provider is one as a user writes it.
+func provider(t *testing.T) *v1alpha1.NotificationProvider {
+	t.Helper()
+	p := &v1alpha1.NotificationProvider{}
+	if err := yaml.UnmarshalStrict([]byte(whole), p); err != nil {
+		t.Fatal(err)
+	}
+	p.Spec.Timeout = metav1.Duration{Duration: 10 * time.Second} // The API server's default.
+	return p
+}
+
+const whole = `
+apiVersion: workitem.dev/v1alpha1
+kind: NotificationProvider
+metadata: {name: mail, namespace: ops}
+spec:
+  type: Email
+  email:
+    host: 127.0.0.1
+    tls: {caSecretRef: {name: mail, key: ca.crt}}
+    auth: {username: operator, passwordFrom: {secretKeyRef: {name: mail, key: password}}}
+    from: Work items <work@example.com>
+    to: [ops@example.com]
+`
+
+func TestAProviderAsAUserWritesIt(t *testing.T) {
+	t.Parallel()
+	server := start(t, email.StartTLS, func(s *channels.MailServer) {
+		s.Login = func(_ *textproto.Conn, _, initial string) bool { return decoded(initial) == "\x00operator\x00s3cret" }
+	})
+	p := provider(t)
+	p.Spec.Email.Port = int32(configFor(t, server.Target()).Port)
+	secrets := map[string]string{"ca.crt": string(server.Target().CABundle), "password": "s3cret\n"}
+	sender, err := email.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
+		if !slices.Contains(email.Type{}.Secrets(p), ref) {
+			t.Errorf("the type does not name the Secret %v that it reads", ref)
+		}
+		return secrets[ref.Key], nil
+	}, network)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer sender.Close()
+	if got := sender.Send(t.Context(), overdueMessage()); got.Class != outcome.Accepted {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestDefaults(t *testing.T) {
+	t.Parallel()
+	for mode, port := range map[v1alpha1.EmailTLSMode]string{"": ":587", "StartTLS": ":587", "Implicit": ":465", "None": ":25"} {
+		p := provider(t)
+		p.Spec.Email.Auth, p.Spec.Email.TLS = nil, &v1alpha1.EmailTLS{Mode: mode}
+		sender, err := email.Type{}.Open(p, nil, network)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := sender.(delivery.Previewer).Preview(overdueMessage())
+		if line, _, _ := strings.Cut(text, "\n"); err != nil || !strings.Contains(line, "127.0.0.1"+port+" ") {
+			t.Errorf("%q: %q, %v, want the port %s", mode, line, err, port)
+		}
+	}
+	for text, want := range map[string]time.Duration{"": 10*time.Minute + 10*time.Second, "30s": 40 * time.Second} {
+		p := provider(t)
+		p.Spec.Email.ReplyTimeout = text
+		if got := (email.Type{}).Timeout(p); got != want {
+			t.Errorf("%q: %s, want %s", text, got, want)
+		}
+	}
+	p := provider(t)
+	p.Spec.Email = nil
+	if _, err := (email.Type{}).Open(p, nil, network); err == nil {
+		t.Error("a provider without settings is opened")
+	}
+}

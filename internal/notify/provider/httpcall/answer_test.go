@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// said is the message of a call that gets one answer, with {server} for the receiver's
+// address.
+func said(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer) string {
+	t.Helper()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	cfg.URL = server.Endpoint("/hook", deliverytest.None, deliverytest.Always(answer)).URL() + cfg.URL
+	got := newSender(t, cfg).Send(t.Context(), newMessage())
+	check(t, "sending", got, httpcall.FromStatus(max(answer.Status, http.StatusOK)))
+	return strings.ReplaceAll(got.Message, server.URL(), "{server}")
+}
+
+// Some receivers answer 200 and say in the body that they could not deliver.
+func TestUser17_WhatWasAnsweredWithA200CanBeRead(t *testing.T) {
+	t.Parallel()
+	token := httpcall.Config{Secrets: []string{"hunter2222"}}
+	for name, tc := range map[string]struct{ body, want string }{
+		"a failure":     {"Webhook message delivery failed with error:\r\n\tHTTP error 429", "the provider answered 200: Webhook message delivery failed with error:   HTTP error 429"},
+		"nothing":       {"", "the provider answered 200"},
+		"a secret":      {"no room for hunter2222", "the provider answered 200: no room for [REDACTED]"},
+		"more than fit": {strings.Repeat("no ", 1000), ("the provider answered 200: " + strings.Repeat("no ", 1000))[:delivery.MaxText]},
+	} {
+		if got := said(t, token, deliverytest.Answer{Body: tc.body}); got != tc.want {
+			t.Errorf("%s: %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+// The message of a redirect names the new address, and no credential in it.
+func TestUser09_ARedirectNamesTheNewAddress(t *testing.T) {
+	t.Parallel()
+	open, secret := httpcall.Config{}, httpcall.Config{URL: "?key=hunter2222", URLIsSecret: true}
+	token := httpcall.Config{Secrets: []string{"hunter2222"}}
+	for name, tc := range map[string]struct {
+		cfg            httpcall.Config
+		location, want string
+	}{
+		"another host":          {open, "https://new.example.com/hooks/ops", " and points to https://new.example.com/hooks/ops"},
+		"a path":                {open, "/v2/hook", " and points to {server}/v2/hook"},
+		"credentials":           {open, "https://ada:hunter2222@example.com/login?token=hunter2222#hunter2222", " and points to https://example.com/login"},
+		"a header's value":      {token, "https://example.com/hunter2222/x", " and points to https://example.com/[REDACTED]/x"},
+		"escaped controls":      {open, "https://example.com/a%0d%0ab", " and points to https://example.com/a%0d%0ab"},
+		"a long one":            {open, "https://example.com/" + strings.Repeat("a", 2000), " and points to https://example.com/" + strings.Repeat("a", 236) + "…"},
+		"a secret URL":          {secret, "https://new.example.com/hooks/ops", " and points to https://new.example.com"},
+		"a secret URL's host":   {secret, "/v2/hunter2222", " and points to http://[REDACTED]"},
+		"another scheme":        {open, "mailto:ada@example.com", ""},
+		"none":                  {open, "", ""},
+		"nothing that is a URL": {open, "https://exa mple.com:x/", ""},
+	} {
+		answer := deliverytest.Answer{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
+		want := "the provider answered 308" + tc.want + "; redirects are not followed, so correct the provider's URL"
+		if got := said(t, tc.cfg, answer); got != want {
+			t.Errorf("%s: %q, want %q", name, got, want)
+		}
+	}
+}

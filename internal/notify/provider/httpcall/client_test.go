@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall_test
+
+import (
+	"bytes"
+	"context"
+	"net/http"
+	"net/netip"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// loopback opens what the tests listen on.
+var loopback = delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)
+
+// sender sends messages as a type of provider would.
+type sender struct{ *httpcall.Client }
+
+func newSender(t *testing.T, cfg httpcall.Config) sender {
+	t.Helper()
+	if cfg.Network.Guard == nil {
+		cfg.Network.Guard = loopback
+	}
+	client, err := httpcall.New(cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(client.Close)
+	return sender{client}
+}
+
+// Send has the answer judged by its status.
+func (s sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	return s.Post(ctx, requestFor(msg), httpcall.ByStatus)
+}
+
+func requestFor(msg delivery.Message) httpcall.Request {
+	return httpcall.Request{Header: http.Header{"Idempotency-Key": {`"` + msg.Key + `"`}}, Body: msg.Body, Time: msg.Time}
+}
+
+func newMessage() delivery.Message {
+	return delivery.Message{Key: "work-item:5d0c3f8e:status:Overdue:1:ops-webhook", Body: []byte(`{"specversion":"1.0"}`), Time: time.Unix(1796115600, 0)}
+}
+
+// Some services answer 200 whatever happens, and say no in the body.
+func TestAJudgeReadsTheBody(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Body: `{"ok":false,"error":"hunter2222 is archived"}`}))
+	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, HTTPStatus: 200, Message: "it said no"}
+	got := newSender(t, httpcall.Config{URL: endpoint.URL(), Secrets: []string{"hunter2222"}}).Post(t.Context(), requestFor(newMessage()), func(answer httpcall.Answer) outcome.Result {
+		if answer.Status != 200 || !bytes.Contains(answer.Body, []byte(`"ok":false`)) {
+			t.Errorf("the judge is told %d %s", answer.Status, answer.Body)
+		}
+		return refused
+	})
+	check(t, "sending", got, refused)
+	if want := `it said no: {"ok":false,"error":"[REDACTED] is archived"}`; got.Message != want {
+		t.Errorf("%q, want %q", got.Message, want)
+	}
+}

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall
+
+import (
+	"bytes"
+	"errors"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+// Member is one member of a JSON object.
+type Member struct {
+	Name  string
+	Value any
+}
+
+// Envelope puts members before those of a JSON object, whose bytes stay as they are. A service
+// that wants a credential or an address in its body gets it so: these are not frozen with the
+// message.
+func Envelope(object []byte, members ...Member) ([]byte, error) {
+	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(object, " \t\r\n"), []byte("{"))
+	if !isObject {
+		return nil, errors.New("the body is no JSON object")
+	}
+	out := []byte("{")
+	for _, member := range members {
+		name, err := message.JSON(member.Name)
+		if err != nil {
+			return nil, err
+		}
+		value, err := message.JSON(member.Value)
+		if err != nil {
+			return nil, err
+		}
+		out = append(append(append(out, name...), ':'), value...)
+		out = append(out, ',')
+	}
+	if bytes.HasPrefix(bytes.TrimLeft(rest, " \t\r\n"), []byte("}")) {
+		out = bytes.TrimSuffix(out, []byte(","))
+	}
+	return append(out, rest...), nil
+}

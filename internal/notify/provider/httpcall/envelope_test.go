@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall_test
+
+import (
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+func TestEnvelopeKeepsTheObjectsBytes(t *testing.T) {
+	t.Parallel()
+	for object, want := range map[string]string{
+		`{"text": "<&>"}` + "\r\n": `{"key":"a\"b<","n":1,"text": "<&>"}` + "\r\n",
+		`{}`:                       `{"key":"a\"b<","n":1}`,
+		` { } `:                    `{"key":"a\"b<","n":1 } `,
+	} {
+		got, err := httpcall.Envelope([]byte(object), httpcall.Member{Name: "key", Value: `a"b<`}, httpcall.Member{Name: "n", Value: 1})
+		if err != nil || string(got) != want {
+			t.Errorf("%q: got %q, %v, want %q", object, got, err, want)
+		}
+	}
+	for _, object := range []string{"", "[]", `"text"`} {
+		if got, err := httpcall.Envelope([]byte(object)); err == nil {
+			t.Errorf("%q is no object, and gave %q", object, got)
+		}
+	}
+}

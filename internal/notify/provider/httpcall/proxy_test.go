@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall_test
+
+import (
+	"encoding/base64"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// behind starts a proxy, and gives it as a Sender knows it. user is empty, or ends in @.
+func behind(t *testing.T, user, exceptions string) (*deliverytest.Proxy, delivery.Proxy) {
+	t.Helper()
+	server, err := deliverytest.NewProxy()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(server.Close)
+	proxy, err := httpcall.NewProxy(strings.Replace(server.URL(), "http://", "http://"+user, 1), exceptions)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return server, proxy
+}
+
+// hostOf is where a Server listens: host and port.
+func hostOf(server *deliverytest.Server) string {
+	_, address, _ := strings.Cut(server.URL(), "://")
+	return address
+}
+
+// The receiver has a name that only the proxy knows.
+func TestUser23_AReceiverBehindAProxy(t *testing.T) {
+	t.Parallel()
+	for name, opts := range map[string]deliverytest.ServerOptions{
+		"HTTP": {}, "HTTPS": {TLS: true}, "HTTP/2": {TLS: true, HTTP2: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			server := deliverytest.StartServer(t, opts)
+			endpoint := server.Endpoint("/hook", deliverytest.Raw, nil)
+			through, proxy := behind(t, "team:hunter%3222@", "")
+			cfg := httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}
+			target, method := "hooks.test", "POST"
+			if opts.TLS {
+				cfg.URL, cfg.CABundle = "https://hooks.test/hook", server.CABundle()
+				target, method = "hooks.test:443", "CONNECT"
+			}
+			through.Route(target, hostOf(server))
+			sender := newSender(t, cfg)
+			for range 2 {
+				check(t, "through the proxy", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+			}
+			if calls := endpoint.Calls(); len(calls) != 2 {
+				t.Fatalf("%d calls, want 2", len(calls))
+			}
+			want := deliverytest.ProxyRequest{
+				Method: method, Target: target, Authorization: "Basic " + base64.StdEncoding.EncodeToString([]byte("team:hunter222")),
+			}
+			if diff := cmp.Diff(want, through.Asked()[0]); diff != "" {
+				t.Errorf("what the proxy was asked for (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// Whatever the proxy says in place of a connection, the receiver has not heard of the
+// notification: it is sent again, and the words name the proxy.
+func TestUser23_AProxyThatRefusesIsNamed(t *testing.T) {
+	t.Parallel()
+	through, proxy := behind(t, "team:hunter2222@", "")
+	address := strings.TrimPrefix(through.URL(), "http://")
+	for _, tc := range []struct {
+		url    string
+		status int
+		words  string
+		shown  int
+	}{
+		{"https://hooks.test/hook", 403, "403 Forbidden", 0},
+		{"https://hooks.test/hook", 407, "407 Proxy Authentication Required", 0},
+		{"https://hooks.test/hook", 502, "502 Bad Gateway", 0},
+		{"http://hooks.test/hook", 407, "407 Proxy Authentication Required", 407},
+	} {
+		through.Refuse(tc.status)
+		got := newSender(t, httpcall.Config{URL: tc.url, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
+		want := outcome.NotSent(outcome.ReasonConnectionFailed, "")
+		want.HTTPStatus = tc.shown
+		check(t, tc.words, got, want)
+		for _, words := range []string{"the proxy " + address, tc.words} {
+			if !strings.Contains(got.Message, words) {
+				t.Errorf("%s, %d: %q does not say %q", tc.url, tc.status, got.Message, words)
+			}
+		}
+		if strings.Contains(got.Message, "hunter2222") {
+			t.Errorf("%q shows the password", got.Message)
+		}
+	}
+	through.Refuse(403)
+	got := newSender(t, httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
+	check(t, "an answer that may be the receiver's", got, httpcall.FromStatus(403))
+	if !strings.Contains(got.Message, "or the proxy "+address) {
+		t.Errorf("%q does not name the proxy", got.Message)
+	}
+	through.Close()
+	for _, url := range []string{"http://hooks.test/hook", "https://hooks.test/hook"} {
+		got := newSender(t, httpcall.Config{URL: url, URLIsSecret: true, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
+		check(t, "nothing listens", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
+		if !strings.Contains(got.Message, "the proxy "+address) || strings.Contains(got.Message, "hunter2222") {
+			t.Errorf("%q", got.Message)
+		}
+	}
+}
+
+// The proxy is not asked for what the guard closes. TestAdmit has all that is closed.
+func TestUser23_TheProxyIsNotAskedForClosedAddresses(t *testing.T) {
+	t.Parallel()
+	through, proxy := behind(t, "", "")
+	for _, url := range []string{"http://loopback.test/hook", "https://loopback.test/hook"} {
+		got := newSender(t, httpcall.Config{URL: url, Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}).Send(t.Context(), newMessage())
+		check(t, url, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+	}
+	if asked := through.Asked(); len(asked) > 0 {
+		t.Errorf("the proxy was asked for %v", asked)
+	}
+}
+
+// What is an exception is called directly, and there the guard looks at the address that
+// is dialled. Every name leads to this test's server, if it leads anywhere.
+func TestUser23_ExceptionsAreCalledDirectly(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
+	port := hostOf(server)[strings.LastIndex(hostOf(server), ":"):]
+	through, proxy := behind(t, "", "loopback.test, .corp.test")
+	for _, host := range []string{"127.0.0.1", "loopback.test", "receiver.ops.svc", "receiver.ops.svc.cluster.local", "hooks.corp.test"} {
+		cfg := httpcall.Config{URL: "http://" + host + port + "/hook", Network: delivery.Network{Proxy: proxy}}
+		check(t, host, newSender(t, cfg).Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+		cfg.Network.Guard = &delivery.Guard{}
+		check(t, host+", closed", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+	}
+	if calls, asked := len(endpoint.Calls()), through.Asked(); calls != 5 || len(asked) > 0 {
+		t.Errorf("%d calls, want 5; the proxy was asked for %v", calls, asked)
+	}
+}
+
+func TestNewProxyRefuses(t *testing.T) {
+	t.Parallel()
+	for _, address := range []string{
+		"proxy.example.com:3128", "https://proxy.example.com", "socks5://proxy.example.com", "http://", "http://:3128",
+		"http://proxy.example.com/hunter2222", "http://team:hunter2222/@proxy.example.com", "http://team:hunter2222%@proxy.example.com",
+		"http://proxy.example.com?hunter2222", "http://team:hunter2222#@proxy.example.com",
+	} {
+		_, err := httpcall.NewProxy(address, "")
+		if err == nil {
+			t.Errorf("%s is accepted", address)
+		} else if strings.Contains(err.Error(), "hunter2222") {
+			t.Errorf("%v shows the password", err)
+		}
+	}
+	if proxy, err := httpcall.NewProxy("", "example.com"); proxy != nil || err != nil {
+		t.Errorf("none is %v, %v", proxy, err)
+	}
+}

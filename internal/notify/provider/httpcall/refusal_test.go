@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall_test
+
+import (
+	"crypto/tls"
+	"io"
+	"net"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/http2"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// A server that demands a client certificate reads nothing of a request before it has
+// seen one. In TLS 1.3 the client has sent its request by then.
+func TestUser24_ARefusedClientCertificateHadNoEffect(t *testing.T) {
+	t.Parallel()
+	for name, opts := range map[string]deliverytest.ServerOptions{
+		"HTTP/1.1 over TLS 1.3": {},
+		"HTTP/1.1 over TLS 1.2": {MaxTLS: tls.VersionTLS12},
+		"HTTP/2 over TLS 1.3":   {HTTP2: true},
+		"HTTP/2 over TLS 1.2":   {HTTP2: true, MaxTLS: tls.VersionTLS12},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			opts.TLS, opts.ClientCABundle = true, deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}).CABundle()
+			server := deliverytest.StartServer(t, opts)
+			endpoint := server.Endpoint("/hook", deliverytest.None, nil)
+			sender := newSender(t, httpcall.Config{URL: endpoint.URL(), CABundle: server.CABundle()})
+			named := 0
+			for range 20 {
+				got := sender.Send(t.Context(), newMessage())
+				if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry {
+					t.Errorf("got %+v", got)
+				}
+				// Where the server closes faster than the client writes, the alert is lost.
+				if got.Reason == outcome.ReasonTLSFailed && strings.Contains(got.Message, "tls: ") {
+					named++
+				}
+			}
+			if named == 0 {
+				t.Error("no message names the refusal")
+			}
+			if calls := endpoint.Calls(); len(calls) > 0 {
+				t.Errorf("%d calls", len(calls))
+			}
+		})
+	}
+}
+
+// streamServer speaks HTTP/2 and ends each request, once it has read it, as respond wants.
+func streamServer(t *testing.T, respond func(framer *http2.Framer, stream uint32) error) httpcall.Config {
+	t.Helper()
+	identity := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
+	listener, err := tls.Listen("tcp", "127.0.0.1:0", identity.TLSConfig("h2"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = listener.Close() })
+	go func() {
+		for {
+			conn, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			go serveStreams(conn, respond)
+		}
+	}()
+	return httpcall.Config{URL: "https://" + listener.Addr().String() + "/hook", CABundle: identity.CABundle()}
+}
+
+func serveStreams(conn net.Conn, respond func(*http2.Framer, uint32) error) {
+	defer func() { _ = conn.Close() }()
+	if _, err := io.ReadFull(conn, make([]byte, len(http2.ClientPreface))); err != nil {
+		return
+	}
+	framer := http2.NewFramer(conn, conn)
+	if framer.WriteSettings() != nil {
+		return
+	}
+	for {
+		frame, err := framer.ReadFrame()
+		if err != nil {
+			return
+		}
+		if data, ok := frame.(*http2.DataFrame); ok && data.StreamEnded() && respond(framer, data.StreamID) != nil {
+			return
+		}
+	}
+}
+
+func TestRefusedStreams(t *testing.T) {
+	t.Parallel()
+	reset := func(code http2.ErrCode) func(*http2.Framer, uint32) error {
+		return func(framer *http2.Framer, stream uint32) error { return framer.WriteRSTStream(stream, code) }
+	}
+	goAway := func(before uint32, code http2.ErrCode) func(*http2.Framer, uint32) error {
+		return func(framer *http2.Framer, stream uint32) error {
+			_ = framer.WriteGoAway(stream-before, code, []byte("REFUSED_STREAM"))
+			return io.EOF
+		}
+	}
+	refused, lost := outcome.NotSent(outcome.ReasonNotProcessed, ""), outcome.Unanswered(outcome.ReasonConnectionLost, "")
+	for name, tc := range map[string]struct {
+		respond func(*http2.Framer, uint32) error
+		want    outcome.Result
+	}{
+		"refused":                   {reset(http2.ErrCodeRefusedStream), refused},
+		"cancelled":                 {reset(http2.ErrCodeCancel), lost},
+		"failed":                    {reset(http2.ErrCodeInternal), lost},
+		"a breach of the protocol":  {reset(http2.ErrCodeProtocol), lost},
+		"going away before it":      {goAway(1, http2.ErrCodeNo), refused},
+		"throttled before it":       {goAway(1, http2.ErrCodeEnhanceYourCalm), refused},
+		"going away after it":       {goAway(0, http2.ErrCodeNo), lost},
+		"throttled after it":        {goAway(0, http2.ErrCodeEnhanceYourCalm), lost},
+		"closed without any reason": {func(*http2.Framer, uint32) error { return io.EOF }, lost},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			sender := newSender(t, streamServer(t, tc.respond))
+			for range 3 {
+				got := sender.Send(t.Context(), newMessage())
+				check(t, name, got, tc.want)
+				if tc.want.Reason == refused.Reason && !strings.Contains(got.Message, "did not process") {
+					t.Errorf("%q does not say so", got.Message)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall
+
+import (
+	"context"
+	"errors"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// Sender is a delivery.Sender for a service that is called by HTTP.
+type Sender struct {
+	// Client calls the service.
+	Client *Client
+	// Request is the request that sends a message. It is the same for the same message, but for
+	// what belongs to the attempt. An error says why there can be none.
+	Request func(msg delivery.Message) (Request, error)
+	// Judge gives the meaning of an answer.
+	Judge Judge
+}
+
+var _ delivery.Previewer = Sender{}
+
+// Close implements delivery.Sender.
+func (s Sender) Close() { s.Client.Close() }
+
+// Send implements delivery.Sender.
+func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	req, err := s.Request(msg)
+	if err != nil {
+		return outcome.Unsendable(s.Client.redactor.Error(err))
+	}
+	return s.Client.Post(ctx, req, s.Judge)
+}
+
+// Preview implements delivery.Previewer.
+func (s Sender) Preview(msg delivery.Message) (string, error) {
+	req, err := s.Request(msg)
+	if err != nil {
+		return "", errors.New(s.Client.redactor.Error(err))
+	}
+	return s.Client.Preview(req)
+}

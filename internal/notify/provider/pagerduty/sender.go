@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pagerduty
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// Sender sends events to one service. It is safe for concurrent use.
+type Sender struct {
+	httpcall.Sender
+	// keys are the service's integration key, and those that it had before.
+	keys []string
+}
+
+var _ delivery.Previewer = Sender{}
+
+// New returns a Sender to a service in PagerDuty. routingKeys has its integration key and, after
+// white space, the one that it had before, if there are incidents of that. An error shows no key.
+func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
+	keys := strings.Fields(routingKeys)
+	if len(keys) == 0 {
+		return nil, errors.New("the routing key is blank")
+	}
+	service.Header = http.Header{"Content-Type": {mediaType}}
+	service.Secrets = keys
+	client, err := httpcall.New(service)
+	if err != nil {
+		return nil, fmt.Errorf("configuring PagerDuty: %w", err)
+	}
+	s := Sender{keys: keys}
+	s.Sender = httpcall.Sender{
+		Client: client,
+		Request: func(msg delivery.Message) (httpcall.Request, error) {
+			key, _, _ := s.keyFor(msg)
+			body, err := httpcall.Envelope(msg.Body, httpcall.Member{Name: "routing_key", Value: key})
+			return httpcall.Request{Body: body, Time: msg.Time}, err
+		},
+		Judge: func(answer httpcall.Answer) outcome.Result { return judge(answer, receiptOf(keys[0])) },
+	}
+	return s, nil
+}
+
+// Send implements delivery.Sender. An incident can only be acknowledged or resolved with the routing key
+// that opened it. If that is gone, or PagerDuty does not take it any more, a person has to do it. This says
+// nothing about the provider.
+func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	key, event, ok := s.keyFor(msg)
+	if !ok {
+		return heldFor(event, "was opened with a routing key that the Secret does not have any more", "")
+	}
+	result := s.Sender.Send(ctx, msg)
+	switch {
+	case result.Receipt != "":
+		result.Receipt = receiptOf(key)
+	case result.Follow == outcome.FollowPark && key != s.keys[0]:
+		return heldFor(event, "was opened with an earlier routing key, which PagerDuty refuses", result.Message)
+	}
+	return result
+}
+
+// heldFor is the result of an event that cannot change its incident.
+func heldFor(event change, why, answer string) outcome.Result {
+	words := "the incident with the dedup_key " + event.DedupKey + " " + why + "; " + event.Action + " it in PagerDuty, or add that key to the Secret after the new one, separated by a space, and replay this notification"
+	if answer != "" {
+		words += ": " + answer
+	}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: words, Advised: true}
+}
+
+// keyFor is the routing key to send an event with. ok is false if the event changes an incident, and the
+// key is gone that opened it.
+func (s Sender) keyFor(msg delivery.Message) (key string, event change, ok bool) {
+	if json.Unmarshal(msg.Body, &event) != nil || event.Action != actionResolve && event.Action != actionAcknowledge || msg.Thread == "" {
+		return s.keys[0], event, true
+	}
+	for _, key := range s.keys {
+		if receiptOf(key) == msg.Thread {
+			return key, event, true
+		}
+	}
+	return s.keys[0], event, false
+}
+
+// receiptOf tells which routing key an event was sent with. PagerDuty applies a later event to
+// an incident only if it comes with the same one.
+func receiptOf(key string) string {
+	sum := sha256.Sum256([]byte(key))
+	return hex.EncodeToString(sum[:8])
+}
+
+// reply is what PagerDuty answers.
+type reply struct {
+	Status  string   `json:"status"`
+	Message string   `json:"message"`
+	Errors  []string `json:"errors"`
+}
+
+func replyIn(body []byte) reply {
+	var r reply
+	if json.Unmarshal(body, &r) != nil {
+		return reply{Message: string(body)} // Some refusals are plain text.
+	}
+	return r
+}
+
+// refusesKey tells whether a refusal is about the routing key. PagerDuty has no code for that.
+func (r reply) refusesKey() bool {
+	words := strings.ToLower(r.Message + " " + strings.Join(r.Errors, " "))
+	return strings.Contains(words, "routing key") || strings.Contains(words, "routing_key")
+}
+
+func judge(answer httpcall.Answer, receipt string) outcome.Result {
+	result, said := httpcall.ByStatus(answer), replyIn(answer.Body)
+	switch {
+	case answer.Status == http.StatusBadRequest && said.refusesKey():
+		result.Follow, result.Reason, result.Advised = outcome.FollowPark, outcome.ReasonUnauthorized, true
+		result.Message += " because of the routing key, which must be the integration key of an Events API v2 integration in the region of the provider"
+	case result.Class != outcome.Accepted:
+	case answer.Status == http.StatusAccepted || said.Status == "success":
+		result.Receipt = receipt
+	default:
+		// A page of a proxy, for example. The key makes it safe to ask again.
+		result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer
+		result.Message += " and not 202, as PagerDuty does; something in between may have answered"
+	}
+	return result
+}

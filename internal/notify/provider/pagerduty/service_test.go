@@ -1,0 +1,229 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pagerduty_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
+)
+
+// service keeps to what PagerDuty publishes of its Events API v2, for one integration.
+type service struct {
+	mu sync.Mutex
+	// key is its integration key.
+	key string
+	// url is where it is.
+	url string
+	// budget is how many calls it takes before it says that there are too many.
+	budget int
+	// incidents are those that are open, by key, with the number of events that each got.
+	incidents map[string]int
+}
+
+var alphanumeric = regexp.MustCompile("^[0-9A-Za-z]*$")
+
+func (s *service) answer(call deliverytest.Call) deliverytest.Answer {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.budget--; s.budget < 0 {
+		return deliverytest.Answer{Status: http.StatusTooManyRequests, Body: "Request Limit Exceeded"}
+	}
+	var event body
+	if json.Unmarshal(call.Body, &event) != nil {
+		return invalid("Event object is not valid JSON")
+	}
+	var errs []string
+	if len(event.Routing) != 32 {
+		errs = append(errs, "Length of 'routing_key' is incorrect (should be 32 characters)")
+	}
+	if !alphanumeric.MatchString(event.Routing) {
+		errs = append(errs, "'routing_key' cannot contain non-alphanumeric characters.")
+	}
+	severities := map[string]bool{"critical": true, "error": true, "warning": true, "info": true}
+	payload := severities[event.Payload.Severity] && event.Payload.Source != "" &&
+		event.Payload.Summary != "" && utf8.RuneCountInString(event.Payload.Summary) <= 1024
+	if len(event.Dedup) > 255 || event.Action != "resolve" && event.Action != "acknowledge" && (event.Action != "trigger" || !payload) {
+		errs = append(errs, "the payload is invalid")
+	}
+	switch {
+	case len(errs) > 0:
+		return invalid(errs...)
+	case event.Routing != s.key:
+		return deliverytest.Answer{Status: http.StatusBadRequest, Body: "Invalid routing key"}
+	}
+	if event.Action == "resolve" {
+		delete(s.incidents, event.Dedup)
+	} else {
+		s.incidents[event.Dedup]++
+	}
+	return deliverytest.Answer{Status: http.StatusAccepted, Body: yes}
+}
+
+func invalid(errs ...string) deliverytest.Answer {
+	text, _ := json.Marshal(map[string]any{"status": "invalid event", "message": "Event object is invalid", "errors": errs})
+	return deliverytest.Answer{Status: http.StatusBadRequest, Body: string(text)}
+}
+
+// manifest is a provider as users write it.
+const manifest = `
+apiVersion: workitem.dev/v1alpha1
+kind: NotificationProvider
+metadata: {name: pager, namespace: ops}
+spec:
+  type: PagerDuty
+  pagerDuty:
+    routingKeyFrom: {secretKeyRef: {name: pagerduty, key: routing-key}}
+`
+
+// open opens the provider of a manifest, whose Secret has these routing keys.
+func open(t *testing.T, manifest, keys string) delivery.Sender {
+	t.Helper()
+	p := &v1alpha1.NotificationProvider{}
+	if err := yaml.UnmarshalStrict([]byte(manifest), p); err != nil {
+		t.Fatal(err)
+	}
+	named := pagerduty.Type{}.Secrets(p)
+	sender, err := pagerduty.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
+		if len(named) != 1 || ref != named[0] || ref != (v1alpha1.SecretKeyReference{Name: "pagerduty", Key: "routing-key"}) {
+			t.Errorf("asked for %v, and named %v", ref, named)
+		}
+		return keys, nil
+	}, loopback)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(sender.Close)
+	return sender
+}
+
+// start starts a service, and opens a provider for it.
+func start(t *testing.T, keys string) (*service, delivery.Sender) {
+	t.Helper()
+	s := &service{key: newKey, budget: 120, incidents: map[string]int{}}
+	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/v2/enqueue", deliverytest.None, s.answer)
+	s.url = endpoint.URL()
+	return s, open(t, manifest+"    url: "+s.url+"\n", keys)
+}
+
+func send(t *testing.T, sender delivery.Sender, event message.Event) outcome.Result {
+	t.Helper()
+	return sender.Send(t.Context(), delivery.Message{Key: event.ID, Body: []byte(render(event)), Time: time.Unix(1796115600, 0)})
+}
+
+// An acknowledged incident rings nobody, whatever else it gets.
+func TestEachNotificationOpensAnIncidentOfItsOwn(t *testing.T) {
+	t.Parallel()
+	s, sender := start(t, newKey+"\n"+oldKey+"\n")
+	for _, event := range []message.Event{overdue(), overdue(), escalated(), tried()} {
+		got := send(t, sender, event)
+		if got.Class != outcome.Accepted || got.Receipt != "f02ae380606c48d6" || got.Message != "the provider answered 202" {
+			t.Errorf("got %+v", got)
+		}
+	}
+	for _, event := range []message.Event{overdue(), escalated(), tried()} {
+		if s.incidents[event.ID] == 0 {
+			t.Errorf("there is no incident %s", event.ID)
+		}
+	}
+	if len(s.incidents) != 3 {
+		t.Errorf("incidents: %v", s.incidents)
+	}
+}
+
+// An incident is resolved with the key that opened it, and with no other.
+func TestTheEndOfAnItemResolvesItsIncident(t *testing.T) {
+	t.Parallel()
+	cleared := overdue()
+	cleared.ID, cleared.Type = strings.Replace(cleared.ID, "Overdue", "Cleared-1", 1), message.TypeCleared
+	cleared.Data.Reason, cleared.Data.Clears = "Completed", []string{overdue().ID}
+	msg := delivery.Message{Key: cleared.ID, Body: []byte(render(cleared)), Time: time.Unix(1796115600, 0)}
+
+	s, sender := start(t, newKey)
+	msg.Thread = send(t, sender, overdue()).Receipt
+	if got := sender.Send(t.Context(), msg); got.Class != outcome.Accepted || got.Receipt != msg.Thread || len(s.incidents) > 0 {
+		t.Errorf("got %+v, and the incidents are %v", got, s.incidents)
+	}
+
+	// The key has changed since. PagerDuty takes the old one for as long as the integration exists.
+	for keys, want := range map[string]string{
+		oldKey:                "the Secret does not have any more",
+		oldKey + " " + newKey: "",
+	} {
+		if got := open(t, manifest+"    url: "+s.url+"\n", keys).Send(t.Context(), msg); want == "" && got.Class != outcome.Accepted ||
+			want != "" && (got.Follow != outcome.FollowHold || !strings.Contains(got.Message, want) || !strings.Contains(got.Message, overdue().ID) || strings.Contains(got.Message, oldKey)) {
+			t.Errorf("got %+v, want %q", got, want)
+		}
+	}
+	s.key = "another"
+	if got := open(t, manifest+"    url: "+s.url+"\n", oldKey+" "+newKey).Send(t.Context(), msg); got.Follow != outcome.FollowHold || !strings.Contains(got.Message, "PagerDuty refuses") {
+		t.Errorf("PagerDuty refuses the old key: got %+v", got)
+	}
+}
+
+func TestWhatPagerDutyRefuses(t *testing.T) {
+	t.Parallel()
+	for name, keys := range map[string]string{"of another region": oldKey, "for another API": "e+kd5BWM-NCknhB3XnYg"} {
+		_, sender := start(t, keys)
+		got := send(t, sender, overdue())
+		if got.Class != outcome.Rejected || got.Follow != outcome.FollowPark || got.Reason != outcome.ReasonUnauthorized || got.HTTPStatus != 400 ||
+			!strings.Contains(got.Message, "must be the integration key of") || strings.Contains(got.Message, keys) {
+			t.Errorf("a key %s: got %+v", name, got)
+		}
+	}
+	s, sender := start(t, newKey)
+	event := overdue()
+	event.Data.Title = "Replace the routing_key"
+	event.ID = strings.Repeat("x", 256)
+	if got := send(t, sender, event); got.Follow != outcome.FollowDeadLetter || !strings.Contains(got.Message, "the payload is invalid") {
+		t.Errorf("an event that is invalid: got %+v", got)
+	}
+	s.budget = 0
+	if got := send(t, sender, overdue()); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Reason != outcome.ReasonRateLimited {
+		t.Errorf("too many events: got %+v", got)
+	}
+}
+
+func TestRegions(t *testing.T) {
+	t.Parallel()
+	for region, want := range map[string]string{
+		"":                 "POST https://events.pagerduty.com/v2/enqueue HTTP/1.1",
+		"    region: US\n": "POST https://events.pagerduty.com/v2/enqueue HTTP/1.1",
+		"    region: EU\n": "POST https://events.eu.pagerduty.com/v2/enqueue HTTP/1.1",
+	} {
+		previewer, ok := open(t, manifest+region, newKey).(delivery.Previewer)
+		if !ok {
+			t.Fatal("there is no preview")
+		}
+		text, err := previewer.Preview(delivery.Message{Key: overdue().ID, Body: []byte(render(overdue()))})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if first, _, _ := strings.Cut(text, "\n"); first != want || strings.Contains(text, newKey) {
+			t.Errorf("%q: want %s\n%s", region, want, text)
+		}
+	}
+}
+
+func TestAProviderWithoutItsSettingsIsRefused(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.NotificationProvider{}
+	if sender, err := (pagerduty.Type{}).Open(p, nil, loopback); err == nil || sender != nil || (pagerduty.Type{}).Secrets(p) != nil {
+		t.Errorf("got %v, %v", sender, err)
+	}
+}

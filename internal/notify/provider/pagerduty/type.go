@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pagerduty
+
+import (
+	"errors"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// longestWindow is the longest time for which the API can say that keys are kept. PagerDuty
+// recognises a key until its incident is resolved, which no duration expresses.
+const longestWindow = 87600 * time.Hour
+
+// addresses are where the regions take events. Without a region it is that of the US.
+var addresses = map[v1alpha1.PagerDutyRegion]string{
+	"":                   "https://events.pagerduty.com/v2/enqueue",
+	v1alpha1.PagerDutyUS: "https://events.pagerduty.com/v2/enqueue",
+	v1alpha1.PagerDutyEU: "https://events.eu.pagerduty.com/v2/enqueue",
+}
+
+// Type is the type PagerDuty, as package provider describes types.
+type Type struct{}
+
+// Secrets is that of the routing key.
+func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
+	if p.Spec.PagerDuty == nil {
+		return nil
+	}
+	return []v1alpha1.SecretKeyReference{p.Spec.PagerDuty.RoutingKeyFrom.SecretKeyRef}
+}
+
+// KeepsKeys is as long as can be said.
+func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return longestWindow }
+
+// OpensIncidents is true: each notification opens one.
+func (Type) OpensIncidents() bool { return true }
+
+// Timeout is what the spec says.
+func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
+
+// DefaultRateLimit returns the limit for an integration key, which is 120 events a minute.
+func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
+	return &v1alpha1.RateLimit{Requests: 2, Period: metav1.Duration{Duration: time.Second}, Burst: 1}
+}
+
+// Render is the event that opens, acknowledges or resolves an incident, without the routing key.
+func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	return bodyOf(event, severityOf(v1alpha1.WorkItemPriority(event.Data.Priority))), mediaType
+}
+
+func severityOf(priority v1alpha1.WorkItemPriority) string {
+	switch priority {
+	case v1alpha1.PriorityCritical:
+		return "critical"
+	case v1alpha1.PriorityHigh:
+		return "error"
+	case v1alpha1.PriorityLow:
+		return "info"
+	case v1alpha1.PriorityNormal:
+	}
+	return "warning"
+}
+
+// Open returns a Sender.
+func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	service := p.Spec.PagerDuty
+	if service == nil {
+		return nil, errors.New("spec.pagerDuty is missing")
+	}
+	keys, err := secret(service.RoutingKeyFrom.SecretKeyRef)
+	if err != nil {
+		return nil, err
+	}
+	url := service.URL
+	if url == "" {
+		url = addresses[service.Region]
+	}
+	return New(httpcall.Config{URL: url, Network: network}, keys)
+}

@@ -1,0 +1,190 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providertest
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// patience bounds whatever the suite waits for. Nothing that works comes near.
+const patience = 30 * time.Second
+
+// message returns a message whose body has what careless encoders change.
+func message(key string) delivery.Message {
+	return delivery.Message{
+		Key:  "work-item:5d0c3f8e-6f0a-4a5e-9c60-0e2f1b7a9d11:status:Overdue:1:" + key,
+		Body: []byte("{\"title\": \"<Ünïcode> & \\\"quotes\\\" {{.}} \\u0000\",\t\"emoji\":\"🎉\"}\r\n\n"),
+		Time: time.Date(2026, time.December, 1, 9, 0, 0, 999, time.UTC),
+	}
+}
+
+// message returns one that the type's senders can send.
+func (s suite) message(key string) delivery.Message {
+	msg := message(key)
+	if s.Body != nil {
+		msg.Body = bytes.Clone(s.Body)
+	}
+	return msg
+}
+
+// within returns a context that ends a test that hangs.
+func within(t *testing.T) context.Context {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+// accepted fails the test unless a message was accepted.
+func accepted(t *testing.T, what string, got outcome.Result) {
+	t.Helper()
+	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Well {
+		t.Errorf("%s: got %+v, want it accepted", what, got)
+	}
+}
+
+func (s suite) same(t *testing.T, receiver Receiver) {
+	target, msg := receiver.Target(), s.message("same")
+	sender, sent := s.New(t, target), bytes.Clone(msg.Body)
+	for range 3 {
+		accepted(t, "sending", sender.Send(within(t), msg))
+		msg.Time = msg.Time.Add(time.Minute)
+	}
+	if !bytes.Equal(msg.Body, sent) {
+		t.Error("the message's body was changed")
+	}
+	arrived := receiver.Arrived()
+	if len(arrived) != 3 {
+		t.Fatalf("%d messages arrived, want 3", len(arrived))
+	}
+	for _, got := range arrived {
+		if want := s.wire(target, sent); !bytes.Equal(got.Body, want) || (s.SendsKeys && got.Key != msg.Key) {
+			t.Errorf("%q %q arrived, want %q %q", got.Key, got.Body, msg.Key, want)
+		}
+	}
+}
+
+func (s suite) refusal(t *testing.T, receiver Receiver) {
+	receiver.Do(Refuse)
+	got := s.New(t, receiver.Target()).Send(within(t), s.message("refused"))
+	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.Answered() || outcome.HealthOf(got) != outcome.Well {
+		t.Errorf("got %+v, want a refusal for good", got)
+	}
+}
+
+func (s suite) absent(t *testing.T, receiver Receiver) {
+	target := receiver.Target()
+	receiver.Leave()
+	got := s.New(t, target).Send(within(t), s.message("absent"))
+	if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Answered() {
+		t.Errorf("got %+v, want a call that was not made", got)
+	}
+}
+
+// causes are the ways in which a context ends, and the reasons they give.
+var causes = map[string]struct {
+	cause  error
+	reason string
+}{
+	"cancelled":  {context.Canceled, outcome.ReasonCancelled},
+	"for cause":  {errors.New("the claim runs out"), outcome.ReasonCancelled},
+	"timed out":  {context.DeadlineExceeded, outcome.ReasonTimeout},
+	"without it": {nil, outcome.ReasonCancelled},
+}
+
+func (s suite) stoppedBefore(t *testing.T, receiver Receiver) {
+	sender := s.New(t, receiver.Target())
+	for name, tc := range causes {
+		ctx, cancel := context.WithCancelCause(within(t))
+		cancel(tc.cause)
+		check(t, name, sender.Send(ctx, s.message("before")), outcome.NotSent(tc.reason, ""))
+	}
+	ctx, cancel := context.WithDeadline(within(t), time.Unix(0, 0))
+	defer cancel()
+	check(t, "deadline", sender.Send(ctx, s.message("before")), outcome.NotSent(outcome.ReasonTimeout, ""))
+	if arrived := receiver.Arrived(); len(arrived) > 0 {
+		t.Errorf("%d messages arrived", len(arrived))
+	}
+}
+
+func (s suite) stoppedInFlight(t *testing.T, receiver Receiver) {
+	sender, calls := s.New(t, receiver.Target()), 0
+	receiver.Do(Wait)
+	for name, tc := range causes {
+		ctx, cancel := context.WithCancelCause(within(t))
+		result := make(chan outcome.Result, 1)
+		go func() { result <- sender.Send(ctx, s.message("in-flight")) }()
+		calls++
+		if err := receiver.Await(within(t), calls); err != nil {
+			t.Fatal(err)
+		}
+		cancel(tc.cause)
+		check(t, name, <-result, outcome.Unanswered(tc.reason, ""))
+		if err := receiver.Deserted(within(t)); err != nil {
+			t.Errorf("%s: the call goes on after Send: %v", name, err)
+		}
+	}
+	if arrived := receiver.Arrived(); len(arrived) != calls {
+		t.Errorf("%d messages arrived, want %d", len(arrived), calls)
+	}
+}
+
+// once breaks the connection under calls: new ones, and ones that were kept from a call
+// before, under which libraries like to send again.
+func (s suite) once(t *testing.T, receiver Receiver) {
+	sender := s.New(t, receiver.Target())
+	for n := range 8 {
+		broken := n%2 == 0
+		if broken {
+			receiver.Do(BreakOff)
+			check(t, "broken off", sender.Send(within(t), s.message("once")), outcome.Unanswered(outcome.ReasonConnectionLost, ""))
+		} else {
+			receiver.Do(Accept)
+			accepted(t, "afterwards", sender.Send(within(t), s.message("once")))
+		}
+		if arrived := receiver.Arrived(); len(arrived) != n+1 {
+			t.Fatalf("%d messages arrived after %d times Send", len(arrived), n+1)
+		}
+	}
+}
+
+func (s suite) texts(t *testing.T, receiver Receiver) {
+	target := receiver.Target()
+	target.URLIsSecret, target.Credential = true, credential
+	sender := s.New(t, target)
+	for name, behaviour := range map[string]Behaviour{"accepted": Accept, "refused": Refuse, "broken off": BreakOff} {
+		receiver.Do(behaviour)
+		checkText(t, name, sender.Send(within(t), s.message("secret")), credential, target.URL)
+	}
+	receiver.Leave()
+	checkText(t, "nobody there", sender.Send(within(t), s.message("secret")), credential, target.URL)
+}
+
+func (s suite) concurrency(t *testing.T, receiver Receiver) {
+	const calls = 24
+	sender, ctx := s.New(t, receiver.Target()), within(t)
+	receiver.Do(Wait)
+	results := make(chan outcome.Result, calls)
+	for n := range calls {
+		go func() { results <- sender.Send(ctx, s.message(fmt.Sprint("concurrent-", n))) }()
+	}
+	if err := receiver.Await(ctx, calls); err != nil {
+		t.Fatal(err)
+	}
+	receiver.Do(Accept)
+	for range calls {
+		accepted(t, "one of many", <-results)
+	}
+	if arrived := receiver.Arrived(); len(arrived) != calls {
+		t.Errorf("%d messages arrived, want %d", len(arrived), calls)
+	}
+}

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providertest
+
+import (
+	"net"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+func (s suite) statuses(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	for _, status := range []int{
+		200, 201, 202, 204, 205, 299, 300, 301, 302, 303, 304, 307, 308,
+		400, 401, 402, 403, 404, 405, 407, 408, 409, 410, 411, 413, 415, 418, 421, 422, 425, 426, 428, 429, 431, 451, 499,
+		500, 501, 502, 503, 504, 505, 507, 511, 599, 600, 999,
+	} {
+		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.script(deliverytest.AlwaysStatus(status)))
+		check(t, http.StatusText(status), s.sender(t, server, endpoint).Send(within(t), message("status")), s.HTTP.means(status, s.HTTP.body(status)))
+		if got := len(endpoint.Calls()); got != 1 {
+			t.Errorf("status %d: %d calls, want 1", status, got)
+		}
+	}
+}
+
+func (s suite) retryAfter(t *testing.T) {
+	t.Parallel()
+	msg := message("retry-after")
+	cases := map[string]struct {
+		status int
+		value  string
+		want   time.Duration
+	}{
+		"seconds":               {429, "7", 7 * time.Second},
+		"seconds while down":    {503, "7", 7 * time.Second},
+		"seconds to be heard":   {408, "7", 7 * time.Second},
+		"a date":                {429, msg.Time.Add(time.Minute).Format(http.TimeFormat), time.Minute - 999*time.Nanosecond},
+		"far too long":          {429, "99999999999999999999", httpcall.MaxRetryAfter},
+		"negative":              {429, "-1", 0},
+		"exponent":              {429, "1e9", 0},
+		"junk":                  {503, "soon", 0},
+		"past while down":       {503, msg.Time.Add(-time.Minute).Format(http.TimeFormat), 0},
+		"past":                  {429, msg.Time.Add(-time.Minute).Format(http.TimeFormat), 0},
+		"none":                  {429, "", 0},
+		"after an acceptance":   {202, "7", 0},
+		"after a final refusal": {400, "7", 0},
+	}
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	for name, tc := range cases {
+		answer := deliverytest.Answer{Status: tc.status, Header: http.Header{"Retry-After": {tc.value}}}
+		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.script(deliverytest.Always(answer)))
+		got, want := s.sender(t, server, endpoint).Send(within(t), msg), httpcall.FromAnswer(tc.status, tc.want)
+		if want.Class == outcome.Accepted {
+			want = s.HTTP.means(tc.status, s.HTTP.Yes)
+		}
+		check(t, name, got, want)
+		if got.RetryAfter != tc.want {
+			t.Errorf("%s: pause of %s, want %s", name, got.RetryAfter, tc.want)
+		}
+	}
+}
+
+func (s suite) redirects(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	trap := server.Endpoint("/trap", deliverytest.None, nil)
+	for _, status := range []int{300, 301, 302, 303, 307, 308} {
+		answer := deliverytest.Answer{Status: status, Header: http.Header{"Location": {trap.URL()}}}
+		endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(answer))
+		check(t, http.StatusText(status), s.sender(t, server, endpoint).Send(within(t), message("redirect")), httpcall.FromStatus(status))
+	}
+	if calls, strays := trap.Calls(), server.Strays(); len(calls) > 0 || len(strays) > 0 {
+		t.Errorf("followed: %d calls, strays %q", len(calls), strays)
+	}
+}
+
+// closedURL returns a URL at which nothing listens, nor will before the test
+// ends: the port is taken by the client's end of a connection.
+func closedURL(t *testing.T) string {
+	t.Helper()
+	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = listener.Close() })
+	conn, err := (&net.Dialer{}).DialContext(t.Context(), "tcp", listener.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = conn.Close() })
+	return "http://" + conn.LocalAddr().String() + "/hook"
+}
+
+func (s suite) refused(t *testing.T) {
+	t.Parallel()
+	got := s.New(t, Target{URL: closedURL(t)}).Send(within(t), message("refused"))
+	check(t, "closed port", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
+}
+
+func (s suite) untrusted(t *testing.T) {
+	t.Parallel()
+	server, other := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}), deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
+	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
+	want := outcome.NotSent(outcome.ReasonTLSFailed, "")
+	for name, bundle := range map[string][]byte{"the system's authorities": nil, "another authority": other.CABundle()} {
+		got := s.New(t, Target{URL: endpoint.URL(), CABundle: bundle}).Send(within(t), message("untrusted"))
+		check(t, name, got, want)
+	}
+	if calls := endpoint.Calls(); len(calls) > 0 {
+		t.Errorf("%d calls without trust", len(calls))
+	}
+}

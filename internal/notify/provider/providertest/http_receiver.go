@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providertest
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+)
+
+// httpReceivers are the ways over which HTTP connections are made, kept and lost in manners
+// of their own.
+func httpReceivers(service *HTTP) map[string]func(t *testing.T) Receiver {
+	receivers := map[string]func(t *testing.T) Receiver{}
+	for name, opts := range map[string]deliverytest.ServerOptions{
+		"by HTTP/1.1": {}, "by HTTP/1.1 over TLS": {TLS: true}, "by HTTP/2 over TLS": {TLS: true, HTTP2: true},
+	} {
+		receivers[name] = func(t *testing.T) Receiver {
+			t.Helper()
+			server := deliverytest.StartServer(t, opts)
+			return &httpReceiver{service: service, server: server, endpoint: server.Endpoint("/hook", deliverytest.None, service.script(nil))}
+		}
+	}
+	return receivers
+}
+
+// httpReceiver is an endpoint that keeps no keys.
+type httpReceiver struct {
+	service  *HTTP
+	server   *deliverytest.Server
+	endpoint *deliverytest.Endpoint
+
+	mu sync.Mutex
+	// release ends the wait of the messages that wait; nil if none do.
+	release chan struct{}
+}
+
+// Target implements Receiver.
+func (r *httpReceiver) Target() Target {
+	return Target{URL: r.endpoint.URL(), CABundle: r.server.CABundle()}
+}
+
+// Do implements Receiver.
+func (r *httpReceiver) Do(behaviour Behaviour) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.release != nil {
+		close(r.release)
+		r.release = nil
+	}
+	var answer deliverytest.Answer
+	switch behaviour {
+	case Accept:
+	case Refuse:
+		answer.Status = http.StatusBadRequest
+	case Wait:
+		r.release = make(chan struct{})
+		answer.Hold = r.release
+	case BreakOff:
+		answer.Drop = true
+	}
+	r.endpoint.SetScript(r.service.script(deliverytest.Always(answer)))
+}
+
+// Arrived implements Receiver.
+func (r *httpReceiver) Arrived() []Arrival {
+	var arrived []Arrival
+	for _, call := range r.endpoint.Calls() {
+		arrived = append(arrived, Arrival{Key: call.Key, Body: call.Body})
+	}
+	return arrived
+}
+
+// Await implements Receiver.
+func (r *httpReceiver) Await(ctx context.Context, n int) error {
+	return r.endpoint.WaitForCalls(ctx, n)
+}
+
+// Deserted implements Receiver.
+func (r *httpReceiver) Deserted(ctx context.Context) error {
+	return r.endpoint.WaitFor(ctx, func(calls []deliverytest.Call) bool { return calls[len(calls)-1].ClientGone })
+}
+
+// Leave implements Receiver.
+func (r *httpReceiver) Leave() { r.server.Close() }

@@ -1,0 +1,269 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider_test
+
+import (
+	"fmt"
+	"net/netip"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+)
+
+const samplesDir = "../../../config/samples/providers"
+
+// sample is a provider of config/samples/providers, with its Secret.
+type sample struct {
+	provider v1alpha1.NotificationProvider
+	secret   corev1.Secret
+}
+
+func readSample(t *testing.T, name string) sample {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(samplesDir, name+".yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var s sample
+	secret, rest, _ := strings.Cut(string(text), "\n---\n")
+	if err := yaml.UnmarshalStrict([]byte(secret), &s.secret); err != nil {
+		t.Fatal(err)
+	}
+	if err := yaml.UnmarshalStrict([]byte(rest), &s.provider); err != nil {
+		t.Fatal(err)
+	}
+	if s.secret.Name != name || s.provider.Name != name {
+		t.Errorf("the Secret is called %s, and the provider %s", s.secret.Name, s.provider.Name)
+	}
+	return s
+}
+
+// fill replaces the placeholders of the Secret, as a user does.
+func (s sample) fill(t *testing.T, values map[string]string) {
+	t.Helper()
+	for key, value := range s.secret.StringData {
+		for placeholder, by := range values {
+			value = strings.ReplaceAll(value, placeholder, by)
+		}
+		if left := regexp.MustCompile(`[A-Z]{2,}`).FindString(value); left != "" {
+			t.Errorf("the placeholder %s of the key %s is not known to the test", left, key)
+		}
+		s.secret.StringData[key] = value
+	}
+}
+
+// send makes a call with what the provider is sent of an event. The service listens on server, in
+// the folder of its own host.
+func (s sample) send(t *testing.T, server *deliverytest.Server, event message.Event) outcome.Result {
+	t.Helper()
+	payload, err := provider.Payload(&s.provider, event)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if payload.ExpressionError != "" || payload.ContentType == "" {
+		t.Errorf("the expression failed for %s: %s", event.Type, payload.ExpressionError)
+	}
+	kind, err := provider.Of(&s.provider)
+	if err != nil {
+		t.Fatal(err)
+	}
+	named := kind.Secrets(&s.provider)
+	sender, err := kind.Open(&s.provider, func(ref v1alpha1.SecretKeyReference) (string, error) {
+		value := s.secret.StringData[ref.Key]
+		if ref.Name != s.secret.Name || value == "" || !slices.Contains(named, ref) {
+			t.Errorf("the key %s of the Secret %s is not there", ref.Key, ref.Name)
+		}
+		return strings.Replace(value, "https://", server.URL()+"/", 1), nil
+	}, delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer sender.Close()
+	return sender.Send(t.Context(), delivery.Message{
+		Key: event.ID, Body: []byte(payload.Body), ContentType: payload.ContentType, Time: time.Unix(1796115600, 0),
+	})
+}
+
+// listen opens the path of a sample's URL.
+func (s sample) listen(t *testing.T, server *deliverytest.Server, script deliverytest.Script) {
+	t.Helper()
+	address, err := url.Parse(s.secret.StringData["url"])
+	if err != nil {
+		t.Fatal(err)
+	}
+	server.Endpoint("/"+address.Host+address.Path, deliverytest.None, script)
+}
+
+// Each sample works with the service that it is for, as that describes itself.
+func TestSamplesWorkAsTheyStand(t *testing.T) {
+	t.Parallel()
+	var names []string
+	for name, s := range services {
+		names = append(names, name+".yaml")
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+			mine := readSample(t, name)
+			mine.fill(t, s.values)
+			takes := true
+			mine.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
+				if !takes {
+					return s.throttles
+				}
+				return s.answer(call)
+			})
+			wiki := message.Link{Title: "Wiki", URL: "https://wiki.example.com/certs?a=1&b=2"}
+			for what, event := range map[string]message.Event{
+				"overdue":      saved(message.TypeOverdue, "Renew the certificate", "It expires.\nSee below.", wiki),
+				"escalated":    saved(message.TypeEscalated, "Renew the certificate", "It expires.", wiki, message.Link{URL: "https://x.example.com"}),
+				"test":         message.OfTest(&mine.provider, "provider-test:1", time.Unix(1796115600, 0)),
+				"a title only": saved(message.TypeOverdue, "Renew", ""),
+			} {
+				if got := mine.send(t, server, event); got.Class != outcome.Accepted {
+					t.Errorf("%s: got %+v", what, got)
+				}
+			}
+			for _, letter := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
+				long := saved(message.TypeOverdue, "T"+letters(letter, 255), letters(letter, 4096))
+				for range 8 {
+					long.Data.Links = append(long.Data.Links, message.Link{Title: letters("😀", 128), URL: "https://" + letters("x", 1016)})
+				}
+				if got := mine.send(t, server, long); got.Class != outcome.Accepted {
+					t.Errorf("as much of %q as there can be: got %+v", letter, got)
+				}
+			}
+			takes = false
+			if got := mine.send(t, server, saved(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.throttled {
+				t.Errorf("too many calls: got %+v, want %s", got, s.throttled)
+			}
+			if s.wrong == nil {
+				return
+			}
+			other := readSample(t, name)
+			other.fill(t, s.wrong)
+			other.listen(t, server, s.answer)
+			if got := other.send(t, server, saved(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.refuses {
+				t.Errorf("with another credential: got %+v, want %s", got, s.refuses)
+			}
+		})
+	}
+	files, err := filepath.Glob(filepath.Join(samplesDir, "*.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range files {
+		files[i] = filepath.Base(files[i])
+	}
+	slices.Sort(names)
+	if diff := cmp.Diff(files, names); diff != "" {
+		t.Errorf("samples (-files +tested):\n%s", diff)
+	}
+}
+
+// letters is a text of a number of characters.
+func letters(of string, n int) string { return string([]rune(strings.Repeat(of, n))[:n]) }
+
+// Whatever people write reads as they wrote it, and notifies nobody.
+func TestTextStaysTextInSamples(t *testing.T) {
+	t.Parallel()
+	const (
+		title       = "@here *Renew* <b>it</b> [a](http://b.example.com) _now_"
+		description = "<!channel> @everyone @ada <@U1> <users/all> *bold* `code` {{DATE(2026-12-01,SHORT)}}\r\nBcc: x\n# <i>html</i> \u202eright to left\u202c 😀 ~~x~~ \\*"
+	)
+	for name, s := range services {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+			mine := readSample(t, name)
+			mine.fill(t, s.values)
+			var body []byte
+			mine.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
+				body = call.Body
+				return s.answer(call)
+			})
+			if got := mine.send(t, server, saved(message.TypeOverdue, title, description)); got.Class != outcome.Accepted {
+				t.Fatalf("got %+v", got)
+			}
+			read := strings.ReplaceAll(s.reads(t, body), "\r\n", "\n")
+			for _, want := range []string{title, strings.ReplaceAll(description, "\r\n", "\n")} {
+				if !strings.Contains(read, want) {
+					t.Errorf("people read\n%s\nwant in it\n%s", read, want)
+				}
+			}
+		})
+	}
+}
+
+// render returns the JSON body that a sample produces for an event.
+func (s sample) render(t *testing.T, event message.Event) map[string]any {
+	t.Helper()
+	payload, err := provider.Payload(&s.provider, event)
+	if err != nil || payload.ExpressionError != "" {
+		t.Fatal(err, payload.ExpressionError)
+	}
+	return decoded[map[string]any](t, []byte(payload.Body))
+}
+
+func TestAlertSamplesUseOneKeyPerOccurrenceAndResolveIt(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ keyField, stateField, resolved string }{
+		"goalert":                 {"dedup", "action", "close"},
+		"grafana-irm":             {"alert_uid", "state", "ok"},
+		"incident-io":             {"deduplication_key", "status", "resolved"},
+		"jira-service-management": {keyField: "alias"},
+	} {
+		s, canResolve := readSample(t, name), tc.stateField != ""
+		render := func(uid, transition string, occurrence int32) map[string]any {
+			event := saved(message.TypeOverdue, "Renew", "")
+			event.ID = fmt.Sprint(uid, transition, occurrence)
+			event.Data.UID, event.Data.Transition, event.Data.Occurrence = uid, transition, occurrence
+			return s.render(t, event)
+		}
+		key := render("a", "Overdue", 1)[tc.keyField]
+		for _, transition := range []string{"Reminder", "Overdue", "Escalated", "Repeated", "Cleared"} {
+			body := render("a", transition, 1)
+			if body[tc.keyField] != key {
+				t.Errorf("%s: %s has the key %v, want %v", name, transition, body[tc.keyField], key)
+			}
+			if canResolve && (body[tc.stateField] == tc.resolved) != (transition == "Cleared") {
+				t.Errorf("%s: %s has the state %v", name, transition, body[tc.stateField])
+			}
+		}
+		if render("a", "Overdue", 2)[tc.keyField] == key || render("b", "Overdue", 1)[tc.keyField] == key {
+			t.Errorf("%s: another occurrence or item has the same key", name)
+		}
+		if (s.provider.Spec.OnEnd == v1alpha1.EndTell) != canResolve {
+			t.Errorf("%s: onEnd is %q", name, s.provider.Spec.OnEnd)
+		}
+	}
+}
+
+func TestTitlesAndLinksCannotInjectMarkupInSamples(t *testing.T) {
+	t.Parallel()
+	link := message.Link{URL: "https://x.test/><!channel>[a](b)"}
+	for name, title := range map[string]string{
+		"grafana-irm": "<!channel>", "jira-service-management": "<!channel>", "incident-io": "<!channel>",
+		"goalert": "Renew", "mattermost": "Renew", "github-issues": "Renew", "discord": "Renew",
+	} {
+		if body := fmt.Sprint(readSample(t, name).render(t, saved(message.TypeOverdue, title, "", link))); strings.Contains(body, "<!channel") {
+			t.Errorf("%s: markup in %s", name, body)
+		}
+	}
+}

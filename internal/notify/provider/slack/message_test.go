@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package slack_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func overdue() message.Event {
+	return message.Event{
+		Type: message.TypeOverdue,
+		Data: message.Data{
+			Namespace: "ops", Name: "renew", Title: "Renew the certificate <ingress> & co.", Description: "It expires.\r\nSee the runbook.",
+			Assignee: "sre-oncall", Priority: "Critical", DueTime: "2026-12-01T09:00:00Z",
+			Links: []message.Link{{Title: "Runbook", URL: "https://wiki.example.com/certs?a=b&c=d"}, {URL: "https://example.com/"}},
+		},
+	}
+}
+
+func escalated() message.Event {
+	e := overdue()
+	e.Type, e.Data.EscalationLevel = message.TypeEscalated, 2
+	return e
+}
+
+func cleared() message.Event {
+	e := overdue()
+	e.Type, e.Data.Reason = message.TypeCleared, "Completed"
+	return e
+}
+
+func TestGolden(t *testing.T) {
+	t.Parallel()
+	for name, event := range map[string]message.Event{
+		"overdue.json": overdue(), "escalated.json": escalated(), "cleared.json": cleared(),
+		"test.json": message.OfTest(wrappers.MakeProvider("slack", "ops").Obj(), "key", time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)),
+	} {
+		body, contentType := slack.Type{}.Render(nil, event)
+		if contentType != "application/json; charset=utf-8" {
+			t.Errorf("%s: content type %q", name, contentType)
+		}
+		providertest.GoldenJSON(t, name, body)
+	}
+}
+
+// Whatever people write reads as they wrote it: nothing is markup, and nobody is mentioned.
+func TestTextsReadAsTheyWereWritten(t *testing.T) {
+	t.Parallel()
+	for _, words := range []string{
+		"<!channel> <!here> <@U0123> <#C0123> <!subteam^S0123>", "@everyone @channel @here", "*bold* _italic_ ~struck~ `code`",
+		"[a](http://b) <http://b|a>", "{{DATE(2026-12-01,SHORT)}} {date_long} :tada:", "<b>bold</b> &lt;b&gt; &amp; <script>",
+		"\u202eright to left\u202c שלום مرحبا", strings.Repeat("🎉", 256), `"quoted" \n \u0041 'single'`, "$(id) `id` ; rm",
+	} {
+		event := overdue()
+		event.Data.Title = words
+		if utf8.RuneCountInString(words) < 256 { // More than one text of that length would be shortened.
+			event.Data.Assignee = words
+			event.Data.Description = words + "\r\nBcc: x\n\n> " + words
+			event.Data.Links = []message.Link{{Title: words, URL: "https://example.com/"}}
+		}
+		body, _ := slack.Type{}.Render(nil, event)
+		post, err := channels.ReadPost([]byte(body))
+		if err != nil {
+			t.Errorf("%q: %v", words, err)
+			continue
+		}
+		want := "Overdue: " + words + "\nDue: {Tuesday, 1 December 2026, 09:00 UTC}\nAssignee: " + event.Data.Assignee +
+			"\nPriority: Critical\nWork item: ops/renew\n" + strings.ReplaceAll(event.Data.Description, "\r", "") + "\n"
+		for _, link := range event.Data.Links {
+			want += strings.TrimSpace(link.Title+" "+link.URL) + "\n"
+		}
+		want += "It is done:\nkubectl workitem complete renew -n ops\nNot now:\nkubectl workitem snooze renew -n ops --for 2h\n"
+		if diff := cmp.Diff(want, post.Text); diff != "" {
+			t.Errorf("%q (-want +got):\n%s", words, diff)
+		}
+		if post.Notification != "Overdue: "+words {
+			t.Errorf("the notification is %q of %q", post.Notification, words)
+		}
+	}
+}
+
+// Slack counts in a way that it does not publish, so even the longest way of counting must do.
+func TestLongTextsFit(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]string{"ASCII": "a", "quotes": `"`, "two bytes": "ü", "three bytes": "証", "emoji": "🎉", "line separators": "\u2028"} {
+		event := overdue()
+		event.Data.Description = strings.Repeat(c, 4096)
+		for range 8 {
+			event.Data.Links = append(event.Data.Links, message.Link{Title: strings.Repeat(c, 128), URL: "https://example.com/" + strings.Repeat("a", 1000)})
+		}
+		event.Data.Links = event.Data.Links[2:]
+		body, _ := slack.Type{}.Render(nil, event)
+		if !utf8.ValidString(body) || strings.HasSuffix(body, " ") {
+			t.Errorf("%s: not valid, or with spaces at the end", name)
+		}
+		counted := 0
+		for _, r := range body {
+			if r < utf8.RuneSelf {
+				counted++
+			} else {
+				counted += len(utf16.Encode([]rune{r})) * len(`\u0000`)
+			}
+		}
+		if counted > 10000 || counted < 6000 {
+			t.Errorf("%s: %d characters, want as many of 10000 as fit", name, counted)
+		}
+		if _, err := channels.ReadPost([]byte(body)); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

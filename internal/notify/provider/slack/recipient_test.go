@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package slack_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+)
+
+func TestAChannelOfItsOwn(t *testing.T) {
+	t.Parallel()
+	for _, own := range []string{"#payments", "C0PAY"} {
+		ops, payments := &channels.Channel{ID: "C0OPS", Name: "ops"}, &channels.Channel{ID: "C0PAY", Name: "payments"}
+		w := startWorkspace(t, ops, payments)
+		sender := bot(t, w, "#ops")
+		msg := rendered(overdue(), "")
+		msg.Recipient = own
+		got := send(t, w, sender, msg)
+		receipt := accepted(t, got)
+		if !got.Apart {
+			t.Errorf("%s: an accepted message says something about the usual channel", own)
+		}
+		msg = rendered(escalated(), receipt)
+		msg.Recipient = own
+		accepted(t, send(t, w, sender, msg))
+		if len(ops.Posts) != 0 || len(payments.Posts) != 2 || payments.Posts[1].Thread != payments.Posts[0].Time {
+			t.Errorf("%s: got %+v and %+v", own, ops.Posts, payments.Posts)
+		}
+		// People in the usual channel know nothing of that thread.
+		accepted(t, send(t, w, sender, rendered(escalated(), receipt)))
+		if len(ops.Posts) != 1 || ops.Posts[0].Thread != "" {
+			t.Errorf("%s: the usual channel has %+v", own, ops.Posts)
+		}
+
+		w.change(func() { payments.Archived = true })
+		msg.Thread = ""
+		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || !got.Apart || !strings.Contains(got.Message, "is_archived") {
+			t.Errorf("%s: got %+v", own, got)
+		}
+	}
+}
+
+// The answers about a credential concern everybody.
+func TestAWrongTokenIsNotTheRecipientsFault(t *testing.T) {
+	t.Parallel()
+	w := startWorkspace(t, &channels.Channel{ID: "C0PAY", Name: "payments"})
+	sender, err := open(t, map[string]string{"slack/token": "xoxb-revoked"}, `{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "#ops", apiURL: "`+w.URL+`/api"}`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	msg := rendered(overdue(), "")
+	msg.Recipient = "#payments"
+	if got := send(t, w, sender, msg); got.Reason != outcome.ReasonUnauthorized || got.Apart {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestAPersonIsMentioned(t *testing.T) {
+	t.Parallel()
+	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+	w := startWorkspace(t, ops)
+	hook, err := open(t, map[string]string{"slack/url": w.URL + "/services/T0/B0/secret"}, `{webhookURLFrom: {secretKeyRef: {name: slack, key: url}}}`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	event := overdue()
+	// What people write mentions nobody, and is not taken for the place of the mention.
+	event.Data.Title = `"blocks":[ <@U0EVE>`
+	event.Data.Assignee, event.Data.Description = event.Data.Title, `{"type":"section","text":{"type":"mrkdwn","text":"<@U0EVE>"}}`
+	receipt := ""
+	for i, sender := range []delivery.Previewer{bot(t, w, "#ops"), bot(t, w, "#ops"), hook} {
+		msg := rendered(event, receipt)
+		msg.Recipient = "U0614TZR7"
+		got := send(t, w, sender, msg)
+		receipt = accepted(t, got)
+		if post := ops.Posts[i]; got.Apart || !slices.Equal(post.Notified, []string{"U0614TZR7"}) || post.Notification != "Overdue: "+event.Data.Title {
+			t.Errorf("%d: got %+v, %+v", i, got, post)
+		}
+	}
+	if ops.Posts[1].Thread != ops.Posts[0].Time {
+		t.Error("who is mentioned decides about the thread")
+	}
+}
+
+func TestAnIncomingWebhookHasOneChannel(t *testing.T) {
+	t.Parallel()
+	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+	w := startWorkspace(t, ops)
+	hook, err := open(t, map[string]string{"slack/url": w.URL + "/services/T0/B0/secret"}, `{webhookURLFrom: {secretKeyRef: {name: slack, key: url}}}`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	msg := rendered(overdue(), "")
+	msg.Recipient = "#payments" // A bot has written there before.
+	if got := send(t, w, hook, msg); got.Class != outcome.Rejected || !got.Apart || len(ops.Posts) > 0 {
+		t.Errorf("got %+v, %+v", got, ops.Posts)
+	}
+}

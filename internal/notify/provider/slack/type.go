@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package slack
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// defaultAPI is where Slack's Web API is for most workspaces.
+const defaultAPI = "https://slack.com/api/"
+
+// Type is the type Slack, as package provider describes types.
+type Type struct{}
+
+// Secrets are the URL of an incoming webhook, or the token of a bot.
+func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
+	switch slack := p.Spec.Slack; {
+	case slack == nil:
+		return nil
+	case slack.WebhookURLFrom != nil:
+		return []v1alpha1.SecretKeyReference{slack.WebhookURLFrom.SecretKeyRef}
+	case slack.TokenFrom != nil:
+		return []v1alpha1.SecretKeyReference{slack.TokenFrom.SecretKeyRef}
+	}
+	return nil
+}
+
+// KeepsKeys is 0: Slack knows no idempotency keys.
+func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+
+// Timeout is what the spec says.
+func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
+
+// DefaultRateLimit returns Slack's limit for a channel and for an incoming webhook.
+func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
+	return &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Second}, Burst: 1}
+}
+
+// Render is the same message for both ways.
+func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	return bodyOf(event), mediaType
+}
+
+// Open returns a Sender.
+func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	refs := t.Secrets(p)
+	if len(refs) == 0 {
+		return nil, errors.New("spec.slack names neither an incoming webhook nor a token")
+	}
+	value, err := secret(refs[0])
+	if err != nil {
+		return nil, err
+	}
+	value = strings.TrimSpace(value)
+	if err := mistaken(value, p.Spec.Slack.TokenFrom != nil); err != nil {
+		return nil, fmt.Errorf("the key %s of the Secret %s cannot be used: %w", refs[0].Key, refs[0].Name, err)
+	}
+	cfg := Config{HTTP: httpcall.Config{URL: value, URLIsSecret: true, Network: network}}
+	if slack := p.Spec.Slack; slack.WebhookURLFrom == nil {
+		api := strings.TrimSuffix(cmp.Or(slack.APIURL, defaultAPI), "/")
+		cfg = Config{HTTP: httpcall.Config{URL: api + "/chat.postMessage", Network: network}, Token: value, Channel: slack.Channel}
+	}
+	sender, err := New(cfg)
+	if err != nil {
+		return nil, fmt.Errorf("spec.slack cannot be used with the key %s of the Secret %s: %w", refs[0].Key, refs[0].Name, err)
+	}
+	return sender, nil
+}
+
+// mistaken says what a credential is that belongs elsewhere: Slack has several that look alike to
+// who sees them for the first time.
+func mistaken(value string, wantsToken bool) error {
+	isURL := strings.HasPrefix(value, "http")
+	switch {
+	case wantsToken && isURL:
+		return errors.New("it is a URL, and no token: use webhookURLFrom for it, without a channel")
+	case !wantsToken && strings.HasPrefix(value, "xox"):
+		return errors.New("it is a token, and no URL: use tokenFrom for it, and set channel")
+	case !wantsToken && isURL && strings.Contains(value, "/triggers/"):
+		return errors.New("it is the URL of a workflow; create an incoming webhook, whose URL has /services/ in it")
+	}
+	return nil
+}

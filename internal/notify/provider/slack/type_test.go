@@ -1,0 +1,226 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package slack_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+)
+
+// workspace has a clock that goes by what happens in it.
+type workspace struct {
+	*channels.Workspace
+	now time.Time
+}
+
+func startWorkspace(t *testing.T, has ...*channels.Channel) *workspace {
+	t.Helper()
+	w := &workspace{now: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}
+	w.Workspace, _ = channels.NewWorkspace(deliverytest.StartServer(t, deliverytest.ServerOptions{}), func() time.Time { return w.now }, has...)
+	return w
+}
+
+// change lets something happen, and a minute pass.
+func (w *workspace) change(how func()) {
+	w.Change(func() {
+		how()
+		w.now = w.now.Add(time.Minute)
+	})
+}
+
+// open opens the provider that a user describes with the member slack of its spec.
+func open(t *testing.T, secrets map[string]string, spec string) (delivery.Previewer, error) {
+	t.Helper()
+	p := &v1alpha1.NotificationProvider{}
+	if err := yaml.UnmarshalStrict([]byte("spec: {type: Slack, slack: "+spec+"}"), p); err != nil {
+		t.Fatal(err)
+	}
+	sender, err := slack.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
+		if diff := cmp.Diff([]v1alpha1.SecretKeyReference{ref}, slack.Type{}.Secrets(p)); diff != "" {
+			t.Errorf("the type names other Secrets than it reads: %s", diff)
+		}
+		if value := secrets[ref.Name+"/"+ref.Key]; value != "" {
+			return value, nil
+		}
+		return "", errors.New("no such Secret")
+	}, local)
+	if err != nil {
+		return nil, err
+	}
+	t.Cleanup(sender.Close)
+	return sender.(delivery.Previewer), nil
+}
+
+// bot opens a provider with a token.
+func bot(t *testing.T, w *workspace, channel string) delivery.Previewer {
+	t.Helper()
+	sender, err := open(t, map[string]string{"slack/token": channels.Token + "\n"},
+		`{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "`+channel+`", apiURL: "`+w.URL+`/api"}`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sender
+}
+
+func rendered(event message.Event, thread string) delivery.Message {
+	body, contentType := slack.Type{}.Render(nil, event)
+	return delivery.Message{Key: "key", Body: []byte(body), ContentType: contentType, Thread: thread, Time: time.Unix(1796115600, 0)}
+}
+
+// send sends a message, a minute after the last.
+func send(t *testing.T, w *workspace, sender delivery.Sender, msg delivery.Message) outcome.Result {
+	t.Helper()
+	w.change(func() {})
+	return sender.Send(t.Context(), msg)
+}
+
+func accepted(t *testing.T, got outcome.Result) string {
+	t.Helper()
+	if got.Class != outcome.Accepted {
+		t.Fatalf("got %+v", got)
+	}
+	return got.Receipt
+}
+
+func TestWhatFollowsGoesIntoTheThreadAndTheChannel(t *testing.T) {
+	t.Parallel()
+	for _, configured := range []string{"C0OPS", "#ops"} {
+		ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+		w := startWorkspace(t, ops)
+		sender := bot(t, w, configured)
+		receipt := accepted(t, send(t, w, sender, rendered(overdue(), "")))
+		if again := accepted(t, send(t, w, sender, rendered(escalated(), receipt))); again != receipt {
+			t.Errorf("%s: the reply has the receipt %q, and the first message %q", configured, again, receipt)
+		}
+		if reply := ops.Posts[1]; reply.Thread != ops.Posts[0].Time || !reply.Shown || !strings.HasPrefix(reply.Notification, "Still overdue: Renew") {
+			t.Errorf("%s: got %+v", configured, reply)
+		}
+
+		// Whoever deletes a message does not silence the ones after it.
+		w.change(func() { ops.Posts = nil })
+		accepted(t, send(t, w, sender, rendered(escalated(), receipt)))
+		if got := ops.Posts[0]; got.Thread != "" || !got.Shown {
+			t.Errorf("%s: got %+v after the first message was deleted", configured, got)
+		}
+	}
+}
+
+func TestACorrectedChannelCounts(t *testing.T) {
+	t.Parallel()
+	ops, dev := &channels.Channel{ID: "C0OPS", Name: "ops"}, &channels.Channel{ID: "C0DEV", Name: "dev"}
+	w := startWorkspace(t, ops, dev)
+	receipt := accepted(t, send(t, w, bot(t, w, "#ops"), rendered(overdue(), "")))
+	accepted(t, send(t, w, bot(t, w, "#dev"), rendered(escalated(), receipt)))
+	if len(ops.Posts) != 1 || len(dev.Posts) != 1 || dev.Posts[0].Thread != "" {
+		t.Errorf("got %+v and %+v", ops.Posts, dev.Posts)
+	}
+}
+
+func TestAThreadThatTakesNothingIsLeft(t *testing.T) {
+	t.Parallel()
+	for name, happens := range map[string]func(w *workspace, ops *channels.Channel){
+		"locked": func(_ *workspace, ops *channels.Channel) { ops.Locked = true },
+		"archived, and its name given away": func(w *workspace, ops *channels.Channel) {
+			ops.Archived, ops.Name = true, "ops-of-last-year"
+			w.Channels = append(w.Channels, &channels.Channel{ID: "C0NEW", Name: "ops"})
+		},
+	} {
+		ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+		w := startWorkspace(t, ops)
+		sender := bot(t, w, "#ops")
+		receipt := accepted(t, send(t, w, sender, rendered(overdue(), "")))
+		w.change(func() { happens(w, ops) })
+
+		msg := rendered(escalated(), receipt)
+		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || !strings.Contains(got.Message, "leaves the thread") {
+			t.Errorf("%s: got %+v", name, got)
+		}
+		accepted(t, send(t, w, sender, msg))
+		posts := w.Channels[len(w.Channels)-1].Posts
+		if last := posts[len(posts)-1]; last.Thread != "" || !strings.HasPrefix(last.Notification, "Still overdue") {
+			t.Errorf("%s: got %+v", name, last)
+		}
+	}
+}
+
+func TestTroubleWithABot(t *testing.T) {
+	t.Parallel()
+	ops := &channels.Channel{ID: "C0OPS", Name: "ops", Closed: true}
+	w := startWorkspace(t, ops)
+	sender, msg := bot(t, w, "#ops"), rendered(overdue(), "")
+	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "not_in_channel: invite the bot") {
+		t.Errorf("got %+v", got)
+	}
+	w.change(func() { ops.Closed = false })
+	accepted(t, sender.Send(t.Context(), msg))
+	if got := sender.Send(t.Context(), msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.RetryAfter != 30*time.Second {
+		t.Errorf("got %+v", got)
+	}
+	if got := send(t, w, bot(t, w, "#opps"), msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "channel_not_found") {
+		t.Errorf("got %+v", got)
+	}
+	if len(ops.Posts) != 1 {
+		t.Errorf("%d messages", len(ops.Posts))
+	}
+}
+
+func TestAnIncomingWebhookOfAUser(t *testing.T) {
+	t.Parallel()
+	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+	w := startWorkspace(t, ops)
+	const spec = `{webhookURLFrom: {secretKeyRef: {name: slack, key: url}}}`
+	sender, err := open(t, map[string]string{"slack/url": w.URL + "/services/T0/B0/secret\n"}, spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	msg := rendered(overdue(), "C0OPS/1796115600.000100")
+	if receipt := accepted(t, send(t, w, sender, msg)); receipt != "" || ops.Posts[0].Notification != "Overdue: Renew the certificate <ingress> & co." {
+		t.Errorf("got %q, %+v", receipt, ops.Posts)
+	}
+	w.change(func() { ops.Closed = true })
+	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "no_service: create another incoming webhook") {
+		t.Errorf("got %+v", got)
+	}
+}
+
+// Nothing is sent here.
+func TestTheUsualAPI(t *testing.T) {
+	t.Parallel()
+	sender, err := open(t, map[string]string{"slack/token": channels.Token}, `{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "#ops"}`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	preview, err := sender.Preview(rendered(overdue(), ""))
+	if err != nil || !strings.HasPrefix(preview, "POST https://slack.com/api/chat.postMessage HTTP/1.1\n") || strings.Contains(preview, channels.Token) {
+		t.Errorf("got %v, %s", err, preview)
+	}
+}
+
+func TestOpenSaysWhatIsWrong(t *testing.T) {
+	t.Parallel()
+	for spec, tc := range map[string]struct{ value, says string }{
+		`{webhookURLFrom: {secretKeyRef: {name: slack, key: k}}}`:          {"xoxb-hunter22", "the key k of the Secret slack cannot be used: it is a token, and no URL: use tokenFrom"},
+		`{tokenFrom: {secretKeyRef: {name: slack, key: k}}, channel: ops}`: {"hunter22\nand more", "the key k of the Secret slack: the token has characters"},
+		`{tokenFrom: {secretKeyRef: {name: other, key: k}}, channel: ops}`: {"hunter22", "no such Secret"},
+		`null`: {"hunter22", "spec.slack names neither"},
+	} {
+		sender, err := open(t, map[string]string{"slack/k": tc.value}, spec)
+		if err == nil || sender != nil || !strings.Contains(err.Error(), tc.says) || strings.Contains(err.Error(), "hunter22") {
+			t.Errorf("%s: got %v, want it to say %q", spec, err, tc.says)
+		}
+	}
+}

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package teams_test
+
+import (
+	"net/netip"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
+)
+
+// loopback opens what the tests listen on.
+var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
+
+func TestSenderKeepsTheContract(t *testing.T) {
+	t.Parallel()
+	providertest.Exercise(t, providertest.Subject{
+		HTTP: &providertest.HTTP{Dialect: deliverytest.None},
+		New: func(t *testing.T, target providertest.Target) delivery.Sender {
+			t.Helper()
+			sender, err := teams.New(httpcall.Config{URL: target.URL, CABundle: target.CABundle, Network: loopback})
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(sender.Close)
+			return sender
+		},
+	})
+}

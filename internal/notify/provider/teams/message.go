@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package teams
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+const (
+	// mediaType is that of every body. Without the charset, Teams may damage emoji.
+	mediaType = "application/json; charset=utf-8"
+	// maxBody is the longest body in bytes. Teams takes about 28 KB and counts in UTF-16, in
+	// which a text may have twice as many bytes.
+	maxBody = 14000
+	// maxActions is how many buttons Teams shows of a set.
+	maxActions = 6
+)
+
+// post is the message that a workflow is given.
+type post struct {
+	Type string `json:"type"`
+	// Summary is the text of the notification on a phone, if the workflow passes it on.
+	Summary     string       `json:"summary"`
+	Attachments []attachment `json:"attachments"`
+}
+
+type attachment struct {
+	ContentType string  `json:"contentType"`
+	ContentURL  *string `json:"contentUrl"`
+	Content     card    `json:"content"`
+}
+
+// card is an Adaptive Card.
+type card struct {
+	Schema string `json:"$schema"`
+	Type   string `json:"type"`
+	// Version is the first that has all that is used here. Every client knows it.
+	Version string `json:"version"`
+	// FallbackText is what previews of the card may show.
+	FallbackText string    `json:"fallbackText"`
+	Teams        layout    `json:"msteams"`
+	Body         []element `json:"body"`
+}
+
+type layout struct {
+	Width string `json:"width"`
+}
+
+// element is a RichTextBlock with inlines, or an ActionSet with actions. The elements TextBlock
+// and FactSet are not used: they read texts as Markdown.
+type element struct {
+	Type    string   `json:"type"`
+	Spacing string   `json:"spacing,omitempty"`
+	Inlines []run    `json:"inlines,omitempty"`
+	Actions []action `json:"actions,omitempty"`
+}
+
+// run is a TextRun: plain text in one style.
+type run struct {
+	Type   string `json:"type"`
+	Text   string `json:"text"`
+	Size   string `json:"size,omitempty"`
+	Weight string `json:"weight,omitempty"`
+	Font   string `json:"fontType,omitempty"`
+}
+
+// action is an Action.OpenUrl: a button that opens a page.
+type action struct {
+	Type  string `json:"type"`
+	Title string `json:"title"`
+	URL   string `json:"url"`
+}
+
+// bodyOf is the body that tells of an event.
+func bodyOf(event message.Event) string {
+	return message.Fit(event, maxBody, func(event message.Event) string {
+		notice := event.Notice()
+		body, err := message.JSON(post{
+			Type: "message", Summary: notice.Headline,
+			Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: card{
+				Schema: "http://adaptivecards.io/schemas/adaptive-card.json", Type: "AdaptiveCard", Version: "1.2",
+				FallbackText: notice.Headline, Teams: layout{Width: "Full"}, Body: elementsOf(notice),
+			}}},
+		})
+		if err != nil {
+			panic("encoding strings cannot fail: " + err.Error())
+		}
+		return body
+	})
+}
+
+func elementsOf(notice message.Notice) []element {
+	elements := []element{paragraph("", run{Text: notice.Headline, Size: "Medium", Weight: "Bolder"})}
+	if due := notice.DueText(); due != "" {
+		// Teams does not support the formulas by which cards show a time in the reader's time zone.
+		elements = append(elements, labelled("Due", run{Text: due}))
+	}
+	for _, fact := range notice.Facts {
+		elements = append(elements, labelled(fact.Name, run{Text: fact.Value}))
+	}
+	if notice.Description != "" {
+		elements = append(elements, paragraph("", run{Text: notice.Description}))
+	}
+	for _, answer := range notice.Answers {
+		elements = append(elements, labelled(answer.Does, run{Text: answer.Command, Font: "Monospace"}))
+	}
+	if notice.AnswerURL != "" {
+		elements = append(elements, element{Type: "ActionSet", Actions: []action{{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: notice.AnswerURL}}})
+	}
+	for links := range slices.Chunk(notice.Links, maxActions) {
+		set := element{Type: "ActionSet"}
+		for _, link := range links {
+			set.Actions = append(set.Actions, action{Type: "Action.OpenUrl", Title: link.Title, URL: link.URL})
+		}
+		elements = append(elements, set)
+	}
+	return elements
+}
+
+// labelled is a line that says what it is about.
+func labelled(label string, text run) element {
+	return paragraph("Small", run{Text: label + ": ", Weight: "Bolder"}, text)
+}
+
+func paragraph(spacing string, texts ...run) element {
+	block := element{Type: "RichTextBlock", Spacing: spacing}
+	for _, text := range texts {
+		block.Inlines = append(block.Inlines, plain(text)...)
+	}
+	return block
+}
+
+// formula is the beginning of what some clients replace in a run: {{DATE(…)}} and {{TIME(…)}}.
+var formula = regexp.MustCompile(`\{\{(DATE|TIME)\(`)
+
+// plain divides a run between the braces of formulas, so that its text reads as it is.
+func plain(text run) []run {
+	text.Type = "TextRun"
+	var runs []run
+	for at := formula.FindStringIndex(text.Text); at != nil; at = formula.FindStringIndex(text.Text) {
+		before := text
+		before.Text = text.Text[:at[0]+1]
+		runs = append(runs, before)
+		text.Text = text.Text[at[0]+1:]
+	}
+	return append(runs, text)
+}

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package teams
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// New returns a Sender to a workflow. Its URL is a secret, and errors do not show it.
+func New(workflow httpcall.Config) (delivery.Sender, error) {
+	if isConnector(workflow.URL) {
+		return nil, errors.New("it has the URL of a connector, and these no longer work; in Teams, create a workflow that posts when it " +
+			"receives a webhook request, and use the URL of that")
+	}
+	workflow.URLIsSecret = true
+	workflow.Header = http.Header{"Content-Type": {mediaType}}
+	client, err := httpcall.New(workflow)
+	if err != nil {
+		return nil, fmt.Errorf("configuring the workflow: %w", err)
+	}
+	return httpcall.Sender{Client: client, Request: request, Judge: judge}, nil
+}
+
+// isConnector tells whether a URL is one of the connectors that Teams had before workflows.
+func isConnector(raw string) bool {
+	u, err := url.Parse(strings.TrimSpace(raw))
+	if err != nil {
+		return false
+	}
+	host := strings.ToLower(u.Hostname())
+	return strings.HasSuffix(host, ".webhook.office.com") || host == "outlook.office.com" || host == "outlook.office365.com"
+}
+
+func request(msg delivery.Message) (httpcall.Request, error) {
+	return httpcall.Request{Body: msg.Body, Time: msg.Time}, nil
+}
+
+// faults are the codes of refusals that are the workflow's fault, and what to do. The words must
+// not have those that are in every URL of a workflow, such as "workflows": they are secret.
+var faults = map[string]string{
+	"WorkflowTriggerIsNotEnabled": "the workflow is turned off or deleted; turn it on in Teams, or create another one and use its URL",
+	"TriggerInputSchemaMismatch":  "the workflow expects another message; create one that posts when it receives a webhook request, and use its URL",
+}
+
+func judge(answer httpcall.Answer) outcome.Result {
+	result := httpcall.ByStatus(answer)
+	var said struct {
+		Error struct {
+			Code string `json:"code"`
+		} `json:"error"`
+	}
+	_ = json.Unmarshal(answer.Body, &said) // What is no JSON has no code.
+	advice, faulty := faults[said.Error.Code]
+	switch {
+	case result.Class != outcome.Rejected || result.Follow == outcome.FollowRetry:
+	case faulty:
+		result.Follow, result.Reason = outcome.FollowPark, outcome.ReasonEndpointNotFound
+		result.Message, result.Advised = result.Message+", because "+advice, true
+	case result.Follow == outcome.FollowPark && result.Reason != outcome.ReasonRedirected:
+		result.Message += ", as it does if a part of the URL is missing; copy the whole URL again from the workflow"
+		result.Advised = true
+	}
+	return result
+}

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package teams
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// Type is the type MicrosoftTeams, as package provider describes types.
+type Type struct{}
+
+// Secrets is that of the URL.
+func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
+	if p.Spec.MicrosoftTeams == nil {
+		return nil
+	}
+	return []v1alpha1.SecretKeyReference{p.Spec.MicrosoftTeams.URLFrom.SecretKeyRef}
+}
+
+// KeepsKeys is 0: each call posts a card.
+func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+
+// Timeout is what the spec says.
+func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
+
+// DefaultRateLimit returns the limit for posts by the Flow bot. The workflow is throttled after its
+// 202 response, so no 429 reveals this limit.
+func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
+	return &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}, Burst: 5}
+}
+
+// Render is a message with one card.
+func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	return bodyOf(event), mediaType
+}
+
+// Open returns a Sender.
+func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	if p.Spec.MicrosoftTeams == nil {
+		return nil, errors.New("spec.microsoftTeams is missing")
+	}
+	ref := p.Spec.MicrosoftTeams.URLFrom.SecretKeyRef
+	url, err := secret(ref)
+	if err != nil {
+		return nil, err
+	}
+	sender, err := New(httpcall.Config{URL: url, Network: network})
+	if err != nil {
+		return nil, fmt.Errorf("the key %s of the Secret %s cannot be used: %w", ref.Key, ref.Name, err)
+	}
+	return sender, nil
+}

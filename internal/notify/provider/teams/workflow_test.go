@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package teams_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"reflect"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+	"unicode/utf16"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
+)
+
+const (
+	// path is that of a workflow's URL, which has a query with a signature.
+	path      = "/powerautomate/automations/direct/workflows/4f1c9d2e8a7b/triggers/manual/paths/invoke"
+	signature = "tFs9LpcdsN1pG3OGt8lUzSvoT9b3kU9ttXVmxiETPXE"
+)
+
+// workflow keeps to what is known of workflows that post when their URL is called.
+type workflow struct {
+	mu sync.Mutex
+	// state is Started, Disabled or Deleted.
+	state string
+	// expects is a property that a message must have.
+	expects string
+	busy    bool
+	// posted are the summaries of the messages that Teams shows.
+	posted []string
+}
+
+func (w *workflow) answer(call deliverytest.Call) deliverytest.Answer {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	query, err := url.ParseQuery(call.Query)
+	var properties map[string]any
+	switch {
+	case err != nil || query.Get("sig") != signature:
+		return refusal(http.StatusUnauthorized, "DirectApiAuthorizationRequired", "The request must be authenticated only by Shared Access scheme.")
+	case w.state != "Started":
+		return refusal(http.StatusBadRequest, "WorkflowTriggerIsNotEnabled",
+			"Could not execute workflow '4f1c9d2e8a7b' trigger 'manual' with state '"+w.state+"': trigger is not enabled.")
+	case w.busy:
+		answer := refusal(http.StatusTooManyRequests, "WorkflowRunInProgress", "Too many requests.")
+		answer.Header = http.Header{"Retry-After": {"17"}}
+		return answer
+	case json.Unmarshal(call.Body, &properties) != nil:
+		return refusal(http.StatusBadRequest, "InvalidRequestContent", "The request content is not valid JSON.")
+	case w.expects != "" && properties[w.expects] == nil:
+		return refusal(http.StatusBadRequest, "TriggerInputSchemaMismatch", "Required properties are missing from object: "+w.expects+".")
+	}
+	w.run(call.Body)
+	return deliverytest.Answer{Status: http.StatusAccepted}
+}
+
+func refusal(status int, code, text string) deliverytest.Answer {
+	return deliverytest.Answer{Status: status, Body: fmt.Sprintf(`{"error":{"code":%q,"message":%q}}`, code, text)}
+}
+
+// run posts what Teams takes. Nobody is told of anything else.
+func (w *workflow) run(body []byte) {
+	var p post
+	if json.Unmarshal(body, &p) != nil || p.Type != "message" || 2*len(utf16.Encode([]rune(string(body)))) > 28000 {
+		return
+	}
+	for _, a := range p.Attachments {
+		if a.ContentType == "application/vnd.microsoft.card.adaptive" && a.Content.Type == "AdaptiveCard" && a.Content.Version <= "1.4" {
+			w.posted = append(w.posted, p.Summary)
+		}
+	}
+}
+
+// open opens a provider as users write it. Its Secret has this URL.
+func open(t *testing.T, url string) (delivery.Sender, error) {
+	t.Helper()
+	p := &v1alpha1.NotificationProvider{}
+	if err := yaml.UnmarshalStrict([]byte(`
+apiVersion: workitem.dev/v1alpha1
+kind: NotificationProvider
+metadata: {name: chat, namespace: ops}
+spec:
+  type: MicrosoftTeams
+  microsoftTeams:
+    urlFrom: {secretKeyRef: {name: teams, key: url}}
+`), p); err != nil {
+		t.Fatal(err)
+	}
+	named := teams.Type{}.Secrets(p)
+	return teams.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
+		if len(named) != 1 || ref != named[0] || ref != (v1alpha1.SecretKeyReference{Name: "teams", Key: "url"}) {
+			t.Errorf("asked for %v, and named %v", ref, named)
+		}
+		return url + "\n", nil
+	}, loopback)
+}
+
+// start starts a workflow, and opens a provider for it. The URL lacks what cut gives.
+func start(t *testing.T, w *workflow, cut string) delivery.Sender {
+	t.Helper()
+	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint(path, deliverytest.None, w.answer)
+	sender, err := open(t, strings.TrimSuffix(endpoint.URL()+"?api-version=1&sp=%2Ftriggers%2Fmanual%2Frun&sv=1.0&sig="+signature, cut))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(sender.Close)
+	return sender
+}
+
+func send(t *testing.T, sender delivery.Sender) outcome.Result {
+	t.Helper()
+	return sender.Send(t.Context(), delivery.Message{Key: overdue().ID, Body: []byte(render(overdue())), Time: time.Unix(1796115600, 0)})
+}
+
+func TestAWorkflowPostsTheCard(t *testing.T) {
+	t.Parallel()
+	w := &workflow{state: "Started"}
+	got := send(t, start(t, w, ""))
+	if got.Class != outcome.Accepted || len(w.posted) != 1 || w.posted[0] != "Overdue: Renew the ingress certificate" {
+		t.Errorf("got %+v, and %q was posted", got, w.posted)
+	}
+}
+
+func TestWhatWorkflowsRefuse(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		workflow *workflow
+		cut      string
+		want     outcome.Result
+		says     []string
+	}{
+		"turned off": {
+			&workflow{state: "Disabled"}, "",
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
+			[]string{"WorkflowTriggerIsNotEnabled", "turn it on in Teams"},
+		},
+		"another form": {
+			&workflow{state: "Started", expects: "text"}, "",
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
+			[]string{"TriggerInputSchemaMismatch", "create one that posts when it receives a webhook request"},
+		},
+		"a part of the URL": {
+			&workflow{state: "Started"}, "&sig=" + signature,
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized, HTTPStatus: 401},
+			[]string{"AuthorizationRequired", "copy the whole URL again"},
+		},
+		"too many": {
+			&workflow{state: "Started", busy: true}, "",
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRateLimited, HTTPStatus: 429, RetryAfter: 17 * time.Second},
+			[]string{"Too many requests"},
+		},
+	} {
+		got := send(t, start(t, tc.workflow, tc.cut))
+		for _, words := range tc.says {
+			if !strings.Contains(got.Message, words) {
+				t.Errorf("%s: %q does not say %q", name, got.Message, words)
+			}
+		}
+		for _, secret := range []string{signature, "4f1c9d2e8a7b", "127.0.0.1"} {
+			if strings.Contains(got.Message, secret) {
+				t.Errorf("%s: %q shows a part of the URL", name, got.Message)
+			}
+		}
+		if got.Advised != (got.Follow == outcome.FollowPark) {
+			t.Errorf("%s: it says what to do: %t", name, got.Advised)
+		}
+		got.Message, got.Advised = "", false
+		if !reflect.DeepEqual(got, tc.want) {
+			t.Errorf("%s: got %+v, want %+v", name, got, tc.want)
+		}
+	}
+}
+
+func TestConnectorsAreRefused(t *testing.T) {
+	t.Parallel()
+	for _, url := range []string{
+		"https://example.webhook.office.com/webhookb2/1234-5678@90/IncomingWebhook/abcdef/1",
+		"https://outlook.office.com/webhook/1234-5678@90/IncomingWebhook/abcdef/1",
+	} {
+		sender, err := open(t, url)
+		if err == nil || sender != nil {
+			t.Fatalf("%s was accepted", url)
+		}
+		if got := err.Error(); !strings.Contains(got, "the key url of the Secret teams") || !strings.Contains(got, "create a workflow") || strings.Contains(got, "1234") {
+			t.Errorf("the error is %q", got)
+		}
+	}
+	if _, err := open(t, "https://not-webhook.office.com.example.com/"); err != nil {
+		t.Errorf("another host: %v", err)
+	}
+}
+
+func TestAProviderWithoutItsSettingsIsRefused(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.NotificationProvider{}
+	if sender, err := (teams.Type{}).Open(p, nil, loopback); err == nil || sender != nil || (teams.Type{}).Secrets(p) != nil {
+		t.Errorf("got %v, %v", sender, err)
+	}
+}

@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider
+
+import (
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
+)
+
+// types are all types of providers. A further one is a line here.
+var types = map[v1alpha1.ProviderType]Type{
+	v1alpha1.ProviderWebhook:        webhook.Type{},
+	v1alpha1.ProviderSlack:          slack.Type{},
+	v1alpha1.ProviderMicrosoftTeams: teams.Type{},
+	v1alpha1.ProviderPagerDuty:      pagerduty.Type{},
+	v1alpha1.ProviderEmail:          email.Type{},
+}

@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package webhook
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"strconv"
+
+	"github.com/dunglas/httpsfv"
+	"golang.org/x/net/http/httpguts"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+)
+
+// Sender sends notifications to one webhook. It is safe for concurrent use. A signature is no
+// secret, and a preview shows it.
+type Sender struct {
+	httpcall.Sender
+	contentType string
+	dialect     Dialect
+	signer      signer
+	// tokens is nil without OAuth2.
+	tokens *oauth.Source
+}
+
+// New returns a Sender for one webhook, or an error that says what is wrong
+// with the configuration, without showing the URL, a header's value, or a key.
+func New(cfg Config) (*Sender, error) {
+	sender, err := cfg.open()
+	if err != nil {
+		return nil, fmt.Errorf("configuring the webhook: %w", err)
+	}
+	return sender, nil
+}
+
+func (c Config) open() (*Sender, error) {
+	header, err := c.header()
+	if err != nil {
+		return nil, err
+	}
+	signer, err := newSigner(c.SigningKeys)
+	if err != nil {
+		return nil, err
+	}
+	dialect := c.Dialect
+	if dialect == "" {
+		dialect = IETF
+	}
+	if dialect != IETF && dialect != Raw {
+		return nil, fmt.Errorf("there is no dialect %q", string(dialect))
+	}
+	contentType := c.ContentType
+	if contentType == "" {
+		contentType = cloudEvents
+	}
+	if !httpguts.ValidHeaderFieldValue(contentType) {
+		return nil, errors.New("the content type is not a valid header value")
+	}
+	client, err := httpcall.New(httpcall.Config{
+		URL: c.URL, URLIsSecret: c.URLIsSecret, Header: header, Secrets: c.secrets(), Method: c.Method, ServerName: c.ServerName,
+		CABundle: c.CABundle, ClientCertificate: c.ClientCertificate, Network: c.Network,
+	})
+	if err != nil {
+		return nil, err
+	}
+	sender := &Sender{contentType: contentType, dialect: dialect, signer: signer}
+	sender.Sender = httpcall.Sender{Client: client, Request: sender.request, Judge: httpcall.ByStatus}
+	if c.Keyed {
+		sender.Judge = httpcall.ByKeyedStatus
+	}
+	if c.OAuth2 == nil {
+		return sender, nil
+	}
+	if client.HasAuthorization() {
+		return nil, errors.New("spec.webhook.oauth2 cannot be combined with a user in the URL or an Authorization header")
+	}
+	sender.tokens, err = oauth.NewSource(*c.OAuth2, c.Network)
+	return sender, err
+}
+
+// Send implements delivery.Sender.
+func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	if s.tokens == nil {
+		return s.Sender.Send(ctx, msg)
+	}
+	return s.tokens.Authorize(ctx, func(token string) outcome.Result { return s.withToken(token).Send(ctx, msg) })
+}
+
+// Preview implements delivery.Previewer. It requests no token.
+func (s *Sender) Preview(msg delivery.Message) (string, error) {
+	if s.tokens == nil {
+		return s.Sender.Preview(msg)
+	}
+	return s.withToken(delivery.Redacted).Preview(msg)
+}
+
+// Close implements delivery.Sender.
+func (s *Sender) Close() {
+	s.Sender.Close()
+	s.tokens.Close()
+}
+
+func (s *Sender) withToken(token string) httpcall.Sender {
+	authorized := s.Sender
+	authorized.Client = s.Client.WithBearerToken(token)
+	return authorized
+}
+
+// request returns the request for msg.
+func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
+	if !validKey(msg.Key) {
+		return httpcall.Request{}, errors.New("the idempotency key is empty or not printable ASCII without spaces")
+	}
+	key := msg.Key
+	if s.dialect == IETF {
+		quoted, err := httpsfv.Marshal(httpsfv.NewItem(key))
+		if err != nil {
+			return httpcall.Request{}, fmt.Errorf("quoting the idempotency key: %w", err)
+		}
+		key = quoted
+	}
+	signature, err := s.signer.sign(msg)
+	if err != nil {
+		return httpcall.Request{}, err
+	}
+	contentType := cmp.Or(msg.ContentType, s.contentType)
+	if !httpguts.ValidHeaderFieldValue(contentType) {
+		return httpcall.Request{}, errors.New("the content type is not a valid header value")
+	}
+	header := http.Header{}
+	header.Set("Content-Type", contentType)
+	header.Set("Idempotency-Key", key)
+	header.Set("Webhook-Id", msg.Key)
+	header.Set("Webhook-Timestamp", strconv.FormatInt(msg.Time.Unix(), 10))
+	if signature != "" {
+		header.Set("Webhook-Signature", signature)
+	}
+	return httpcall.Request{Header: header, Body: msg.Body, Time: msg.Time}, nil
+}
+
+// validKey tells whether a key can be sent in every form: RFC 9651 has only
+// ASCII in strings, and spaces at the ends of a raw one would be lost.
+func validKey(key string) bool {
+	for _, c := range []byte(key) {
+		if c <= ' ' || c > '~' {
+			return false
+		}
+	}
+	return key != ""
+}

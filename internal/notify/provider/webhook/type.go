@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package webhook
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+)
+
+// Type is the type Webhook, as package provider describes types.
+type Type struct{}
+
+// Secrets are those of the URL, the signature, TLS, the headers and OAuth2.
+func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
+	hook := p.Spec.Webhook
+	if hook == nil {
+		return nil
+	}
+	var refs []v1alpha1.SecretKeyReference
+	if hook.URLFrom != nil {
+		refs = append(refs, hook.URLFrom.SecretKeyRef)
+	}
+	if hook.SigningSecretRef != nil {
+		refs = append(refs, *hook.SigningSecretRef)
+	}
+	if hook.TLS != nil && hook.TLS.CASecretRef != (v1alpha1.SecretKeyReference{}) {
+		refs = append(refs, hook.TLS.CASecretRef)
+	}
+	if hook.TLS != nil && hook.TLS.ClientCertSecretRef != nil {
+		refs = append(refs, *hook.TLS.ClientCertSecretRef)
+	}
+	for _, h := range hook.Headers {
+		if h.ValueFrom != nil {
+			refs = append(refs, h.ValueFrom.SecretKeyRef)
+		}
+	}
+	return append(refs, oauth.ListSecrets(hook.OAuth2)...)
+}
+
+// KeepsKeys is what the spec says: a webhook may be anything.
+func (Type) KeepsKeys(p *v1alpha1.NotificationProvider) time.Duration {
+	if p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
+		return 0
+	}
+	return p.Spec.Idempotency.Window.Duration
+}
+
+// Timeout is what the spec says.
+func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
+
+// Render is the event in CloudEvents' JSON format, whatever media type the webhook wants: a
+// notification that waits because the receiver could not read the last one becomes readable
+// with the correction. A webhook with an expression is sent it if that fails. Events that the first
+// version of the operator did not know have their media type from the start: admission would take an
+// outbox without one for that of an older version, which does not know what to say in it.
+func (Type) Render(p *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	switch event.Type {
+	case message.TypeReminder, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared:
+		contentType = cmp.Or(mediaTypeOf(p), cloudEvents)
+	}
+	return bodyOf(event), contentType
+}
+
+// mediaTypeOf is the media type of events that a webhook wants; empty for that of CloudEvents.
+func mediaTypeOf(p *v1alpha1.NotificationProvider) string {
+	if hook := p.Spec.Webhook; hook != nil && hook.Format == v1alpha1.FormatJSON {
+		return "application/json"
+	}
+	return ""
+}
+
+// Body is the user's expression for the body.
+func (Type) Body(p *v1alpha1.NotificationProvider) string {
+	if hook := p.Spec.Webhook; hook != nil && hook.Format == v1alpha1.FormatExpression {
+		return hook.Body
+	}
+	return ""
+}
+
+// ContentType is the media type that the user configured for the body.
+func (Type) ContentType(p *v1alpha1.NotificationProvider) string {
+	if hook := p.Spec.Webhook; hook != nil {
+		return hook.ContentType
+	}
+	return ""
+}
+
+// TakesAnswerURL is what the spec says: a webhook may keep what it is sent, where others can read it.
+func (Type) TakesAnswerURL(p *v1alpha1.NotificationProvider) bool {
+	return p.Spec.Webhook != nil && p.Spec.Webhook.AnswerURL == v1alpha1.AnswerURLInclude
+}
+
+// Open returns a Sender.
+func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	hook := p.Spec.Webhook
+	if hook == nil {
+		return nil, errors.New("spec.webhook is missing")
+	}
+	cfg := Config{URL: hook.URL, Dialect: Dialect(p.Spec.Idempotency.Dialect), ContentType: mediaTypeOf(p), Network: network}
+	cfg.Method = string(hook.Method)
+	cfg.Keyed = p.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed
+	if hook.Proxy == v1alpha1.ProxyNone {
+		cfg.Network.Proxy = nil
+	}
+	if err := cfg.add(hook, secret); err != nil {
+		return nil, err
+	}
+	sender, err := New(cfg)
+	if err != nil {
+		return nil, err // Not the Sender: it would be an interface that is not nil.
+	}
+	return sender, nil
+}
+
+// add takes over what a webhook has in Secrets, and its headers.
+func (c *Config) add(hook *v1alpha1.WebhookProvider, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
+	if hook.URLFrom != nil {
+		value, err := secret(hook.URLFrom.SecretKeyRef)
+		if err != nil {
+			return err
+		}
+		c.URL, c.URLIsSecret = strings.TrimSpace(value), true
+	}
+	if ref := hook.SigningSecretRef; ref != nil {
+		value, err := secret(*ref)
+		if err != nil {
+			return err
+		}
+		if c.SigningKeys, err = ParseSigningKeys(value); err != nil {
+			return invalid(*ref, err)
+		}
+	}
+	if hook.TLS != nil {
+		if err := c.addTLS(hook.TLS, secret); err != nil {
+			return err
+		}
+	}
+	for _, h := range hook.Headers {
+		header := Header{Name: h.Name, Value: h.Value}
+		if h.ValueFrom != nil {
+			value, err := secret(h.ValueFrom.SecretKeyRef)
+			if err != nil {
+				return err
+			}
+			header.Value, header.Secret = strings.TrimSpace(value), true
+		}
+		c.Headers = append(c.Headers, header)
+	}
+	var err error
+	c.OAuth2, err = oauth.LoadConfig("spec.webhook.oauth2", hook.OAuth2, secret)
+	return err
+}
+
+func (c *Config) addTLS(trust *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
+	c.ServerName = trust.ServerName
+	if trust.CASecretRef != (v1alpha1.SecretKeyReference{}) {
+		value, err := secret(trust.CASecretRef)
+		if err != nil {
+			return err
+		}
+		c.CABundle = []byte(value)
+	}
+	ref := trust.ClientCertSecretRef
+	if ref == nil {
+		return nil
+	}
+	cert, err := secret(*ref)
+	if err != nil {
+		return err
+	}
+	c.ClientCertificate = []byte(cert)
+	if strings.Contains(cert, "PRIVATE KEY-----") {
+		return nil
+	}
+	// The private key stands beside it: under tls.key for tls.crt, as in Secrets of the type
+	// kubernetes.io/tls.
+	name, paired := strings.CutSuffix(ref.Key, ".crt")
+	if !paired {
+		return invalid(*ref, errors.New("it has no private key; put it there too, in PEM"))
+	}
+	key, err := secret(v1alpha1.SecretKeyReference{Name: ref.Name, Key: name + ".key"})
+	c.ClientCertificate = []byte(cert + "\n" + key)
+	return err
+}
+
+func invalid(ref v1alpha1.SecretKeyReference, err error) error {
+	return fmt.Errorf("the key %s of the Secret %s cannot be used: %w", ref.Key, ref.Name, err)
+}

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// The limits of a WorkItem, in characters.
+const (
+	maxTitle       = 256
+	maxDescription = 4096
+	maxAssignee    = 253
+)
+
+// clip makes a text one that the API server accepts: without control characters and damaged ones, and not
+// too long. lines allows tabs and line breaks.
+func clip(text string, limit int, lines bool) string {
+	text = strings.Map(func(r rune) rune {
+		switch {
+		case r == utf8.RuneError:
+			return -1
+		case lines && strings.ContainsRune("\t\n\r", r):
+			return r
+		case unicode.IsControl(r):
+			return ' '
+		}
+		return r
+	}, text)
+	text = strings.TrimSpace(text)
+	if utf8.RuneCountInString(text) <= limit {
+		return text
+	}
+	return strings.TrimSpace(string([]rune(text)[:limit-1])) + "…"
+}

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"cmp"
+	"errors"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// CheckEdit detects a typo in an edited dueTimeExpression, which would otherwise withdraw every item. It returns
+// an ErrMissingField if objects with open items lack a field that the expression reads, and the expression has
+// not given a date for any such object. objectOf returns an item's object, or nil if it is gone.
+//
+// The evidence is in the items, so the result is the same after a restart or when the source is recreated.
+func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {
+	var missing error
+	for _, item := range items {
+		applied, isRecorded := readLastApplied(item)
+		if !isRecorded || !lifecycle.Active(item) || wasWithdrawn(item) {
+			continue
+		}
+		if applied.DateExpression == s.dateDigest {
+			return nil
+		}
+		o := objectOf(item)
+		if o == nil || !s.Selects(o) {
+			continue
+		}
+		switch _, err := s.date.dateOf(o, s.zone); {
+		case err == nil:
+			return nil
+		case errors.Is(err, ErrMissingField):
+			missing = cmp.Or(missing, err)
+		}
+	}
+	return missing
+}

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"regexp"
+	"sync"
+
+	"cel.dev/cel-go/cel"
+	"cel.dev/cel-go/common/types"
+	"cel.dev/cel-go/common/types/ref"
+	"cel.dev/cel-go/common/types/traits"
+	"cel.dev/cel-go/ext"
+
+	celrules "github.com/workitem-operator/workitem-operator/internal/rules/expression"
+)
+
+const (
+	// maxValueBytes is above the API server's request limit, so an expression can read any stored object.
+	maxValueBytes = 4 << 20
+	// maxRange limits lists.range, which allocates its result before the memory limit applies.
+	maxRange = 10_000
+)
+
+// environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind.
+//
+// Kubernetes' own libraries are built on another module path of cel-go and cannot be loaded here. The four
+// functions of theirs that help to extract a date are declared below.
+var environment = sync.OnceValues(func() (*cel.Env, error) {
+	list, twoStrings := []*cel.Type{cel.ListType(cel.DynType)}, []*cel.Type{cel.StringType, cel.StringType}
+	return cel.NewEnv(append(celrules.Functions(),
+		cel.Variable("object", cel.DynType), cel.Variable(namespaceVariable, cel.DynType),
+		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(),
+		cel.Function("min", cel.MemberOverload("list_min", list, cel.DynType, bindExtremum(types.IntNegOne))),
+		cel.Function("max", cel.MemberOverload("list_max", list, cel.DynType, bindExtremum(types.IntOne))),
+		cel.Function("find", cel.MemberOverload("string_find", twoStrings, cel.StringType,
+			bindRegexp(func(re *regexp.Regexp, text string) any { return re.FindString(text) }))),
+		cel.Function("findAll", cel.MemberOverload("string_find_all", twoStrings, cel.ListType(cel.StringType),
+			bindRegexp(func(re *regexp.Regexp, text string) any { return re.FindAllString(text, -1) }))),
+	)...)
+})
+
+// bindExtremum implements min for the order -1, and max for 1.
+func bindExtremum(order types.Int) cel.OverloadOpt {
+	return cel.UnaryBinding(func(value ref.Val) ref.Val {
+		list := value.(traits.Lister) // CEL checks argument types before the call.
+		best := list.Get(types.IntZero)
+		for it := list.Iterator(); it.HasNext() == types.True; {
+			next := it.Next()
+			comparer, ok := next.(traits.Comparer)
+			if !ok {
+				return types.MaybeNoSuchOverloadErr(next)
+			}
+			switch result := comparer.Compare(best); {
+			case types.IsError(result):
+				return result
+			case result == order:
+				best = next
+			}
+		}
+		return best
+	})
+}
+
+func bindRegexp(search func(re *regexp.Regexp, text string) any) cel.OverloadOpt {
+	return cel.BinaryBinding(func(text, pattern ref.Val) ref.Val {
+		re, err := regexp.Compile(string(pattern.(types.String)))
+		if err != nil {
+			return types.WrapErr(err)
+		}
+		return types.DefaultTypeAdapter.NativeToValue(search(re, string(text.(types.String))))
+	})
+}

@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"cel.dev/cel-go/cel"
+	"cel.dev/cel-go/common/types"
+	"cel.dev/cel-go/common/types/ref"
+
+	celrules "github.com/workitem-operator/workitem-operator/internal/rules/expression"
+)
+
+// result is what an expression has to give.
+type result int
+
+const (
+	aDate result = iota + 1
+	aText
+)
+
+// expression is a compiled one over object and namespace.
+type expression struct {
+	program cel.Program
+	ast     *cel.Ast
+}
+
+// namespaceVariable stands for the variable namespace, which is a reserved word in CEL. It is as long, so
+// the places in error messages are right.
+const namespaceVariable = "nameSpace"
+
+// words finds the words of an expression, and in front of them what only looks like one: texts, comments
+// and fields.
+var words = regexp.MustCompile(`(?s)[rR]""".*?"""|[rR]'''.*?'''|[rR]"[^"]*"|[rR]'[^']*'|"""(?:\\.|[^\\])*?"""|'''(?:\\.|[^\\])*?'''|` +
+	`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|//[^\n]*|\.\s*\??\s*\w+|\w+`)
+
+func withNamespace(source string) string {
+	return words.ReplaceAllStringFunc(source, func(word string) string {
+		if word == "namespace" {
+			return namespaceVariable
+		}
+		return word
+	})
+}
+
+var advice = []celrules.Advice{
+	{Says: "undeclared reference", Write: "the variables are object and namespace, and a text stands in quotes, as in 'Renew ' + object.metadata.name"},
+	{Says: "token recognition error", Write: "a text stands in quotes, and ends on the same line"},
+	{Says: "Syntax error", Write: "a text stands in quotes, as in 'Renew ' + object.metadata.name"},
+}
+
+func compile(source string, gives result) (*expression, error) {
+	env, err := environment()
+	if err != nil {
+		return nil, fmt.Errorf("preparing CEL: %w", err)
+	}
+	ast, issues := env.Compile(withNamespace(source))
+	if issues.Err() != nil {
+		return nil, celrules.Mistake(issues.Errors()[0], advice...)
+	}
+	t := ast.OutputType()
+	if t.TypeName() == types.OptionalType.TypeName() {
+		t = t.Parameters()[0]
+	}
+	switch t.Kind() { //nolint:exhaustive // The other kinds are for neither.
+	case types.DynKind, types.StringKind, types.NullTypeKind:
+	case types.TimestampKind:
+		if gives == aDate {
+			break
+		}
+		return nil, refusal(gives, cel.FormatCELType(t))
+	default:
+		return nil, refusal(gives, cel.FormatCELType(t))
+	}
+	// The checked AST is only good for validation. The checker gives an index into a dyn value a free type
+	// variable, which then binds to the first overload of the enclosing call: timestamp(object.data['t']) would
+	// accept only a timestamp. An unchecked AST selects overloads by the values at run time.
+	ast, _ = env.Parse(withNamespace(source))
+	program, err := env.Program(ast, celrules.Bounds(maxValueBytes)...)
+	if err != nil {
+		return nil, fmt.Errorf("preparing the expression: %w", err)
+	}
+	return &expression{program: program, ast: ast}, nil
+}
+
+func refusal(gives result, given string) error {
+	if gives == aDate {
+		return fmt.Errorf("it gives %s and must give a time, a text such as 2027-03-01T09:00:00Z or 2027-03-01, or null", given)
+	}
+	return fmt.Errorf("it gives %s and must give a string: put string(…) around it", given)
+}
+
+// evaluate gives the value for an object, or ErrMissingField.
+func (e *expression) evaluate(o *Object) (ref.Val, error) {
+	out, _, err := e.program.Eval(map[string]any{"object": o.Content, namespaceVariable: o.Namespace})
+	if err != nil {
+		if strings.HasPrefix(err.Error(), "no such key") {
+			return nil, fmt.Errorf("%w (%w)", ErrMissingField, err)
+		}
+		return nil, celrules.Failure(e.ast, err)
+	}
+	if optional, ok := out.(*types.Optional); ok {
+		if !optional.HasValue() {
+			return types.NullValue, nil
+		}
+		return optional.GetValue(), nil
+	}
+	return out, nil
+}
+
+// dateOf gives the date of an object, or ErrNoDate.
+func (e *expression) dateOf(o *Object, zone *time.Location) (Date, error) {
+	out, err := e.evaluate(o)
+	if err != nil {
+		return Date{}, err
+	}
+	switch value := out.(type) {
+	case types.Null:
+		return Date{}, ErrNoDate
+	case types.Timestamp:
+		return dateAt(value.Time), nil
+	case types.String:
+		return parseDate(string(value), zone)
+	}
+	return Date{}, refusal(aDate, out.Type().TypeName())
+}
+
+// textOf gives a text about an object. It is empty if the object has none.
+func (e *expression) textOf(o *Object) (string, error) {
+	out, err := e.evaluate(o)
+	if err != nil {
+		return "", err
+	}
+	switch value := out.(type) {
+	case types.Null:
+		return "", nil
+	case types.String:
+		return string(value), nil
+	}
+	return "", refusal(aText, out.Type().TypeName())
+}

@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"regexp"
+	"strconv"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// Item is a new item for a task, in a namespace. taken tells which names are in use.
+//
+// It has no owner reference to the object: the garbage collector would delete it together with the object,
+// before those who were notified of it hear that it is over.
+func (s *Source) Item(o *Object, t *Task, namespace string, taken func(name string) bool) *v1alpha1.WorkItem {
+	item := s.renderTemplate(t)
+	item.Namespace = namespace
+	for n := 0; item.Name == "" || taken(item.Name); n++ {
+		item.Name = nameOf(s.name, o.Name, t.Date, n)
+	}
+	item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelObjectUID] = s.name, o.UID
+	item.Annotations[v1alpha1.AnnotationObject], item.Annotations[v1alpha1.AnnotationObjectDate] = o.Name, t.Date.String()
+	item.Spec.DueTime = &metav1.Time{Time: t.Due}
+	s.mergeFields(item, t, true)
+	return item
+}
+
+// renderTemplate returns an item with the fields that the template and the expressions set.
+func (s *Source) renderTemplate(t *Task) *v1alpha1.WorkItem {
+	template := s.spec.Template.Spec.DeepCopy()
+	item := &v1alpha1.WorkItem{ObjectMeta: s.spec.Template.Metadata.ObjectMeta(), Spec: v1alpha1.WorkItemSpec{
+		Title: t.Title, Description: t.Description, Assignee: t.Assignee, Links: template.Links,
+		Notify: template.Notify, Reminders: template.Reminders, RepeatEvery: template.RepeatEvery, Escalations: template.Escalations,
+		// The API server's default would look like a user's change.
+		Priority: cmp.Or(template.Priority, v1alpha1.PriorityNormal),
+	}}
+	for _, key := range reservedKeys {
+		delete(item.Labels, key)
+		delete(item.Annotations, key)
+	}
+	return item
+}
+
+// maxStem is how much of an object's name the name of its item has. With it, the name is a DNS label.
+const maxStem = 40
+
+var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+
+// nameOf is the name of an object's item for a date. Whoever makes the item gives it the same name. Another
+// number gives another name: an item keeps its name when its date moves, so the date may come back
+// to a name that is in use.
+func nameOf(source, object string, date Date, number int) string {
+	stem := notInName.ReplaceAllString(strings.ToLower(object), "-")
+	stem = strings.Trim(stem[:min(len(stem), maxStem)], "-")
+	sum := sha256.Sum256([]byte(strings.Join([]string{source, object, date.String(), strconv.Itoa(number)}, "\x00")))
+	return strings.TrimPrefix(stem+"-"+date.at.Format("2006-01-02")+"-"+hex.EncodeToString(sum[:4]), "-")
+}

@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// lastApplied is the value of AnnotationLastApplied: the base of a three-way merge, as in kubectl apply. Unlike
+// managedFields, it shows that a user removed a field, and it survives any backup and restore.
+type lastApplied struct {
+	// DateExpression is the digest of the resource and the dueTimeExpression that gave the item's date.
+	DateExpression string `json:"dateExpression"`
+	// TextExpressions is the digest of the other expressions, and Results has that of each result, by field.
+	TextExpressions string            `json:"textExpressions"`
+	Results         map[string]string `json:"results,omitempty"`
+	// Fields has the digest of each non-empty field, as the source wrote it.
+	Fields map[string]string `json:"fields"`
+}
+
+func readLastApplied(item *v1alpha1.WorkItem) (applied lastApplied, ok bool) {
+	err := json.Unmarshal([]byte(item.Annotations[v1alpha1.AnnotationLastApplied]), &applied)
+	return applied, err == nil && applied.Fields != nil
+}
+
+// mergeFields updates the fields of an item that no user has changed: those from expressions when a result has
+// changed, and all of them if reapply is set. It reports whether any such field is still out of date.
+func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (isOutdated bool) {
+	desired := s.renderTemplate(t)
+	applied, isRecorded := readLastApplied(item)
+	if !isRecorded {
+		applied.Fields = inferAppliedFields(item, desired)
+	}
+	hasNewResult := s.recordResults(&applied, t, desired)
+	for name, field := range listFields(desired, applied.Fields) {
+		have, want := field.digest(item), field.digest(desired)
+		switch {
+		case isFailure(t.texts[name]):
+			// Keep the last good value.
+		case have == want && have != "":
+			applied.Fields[name] = want // A user who sets the source's value hands the field back.
+		case have != applied.Fields[name]:
+			// A user changed it.
+		case reapply || (isRecorded && hasNewResult[name]): // The upgrade itself changes no spec.
+			field.copy(item, desired)
+			applied.Fields[name] = want
+		case have != want:
+			isOutdated = true
+		}
+	}
+	maps.DeleteFunc(applied.Fields, func(_, digest string) bool { return digest == "" })
+	applied.DateExpression = s.dateDigest
+	encoded, _ := json.Marshal(applied) // It has only strings.
+	item.Annotations[v1alpha1.AnnotationLastApplied] = string(encoded)
+	return isOutdated
+}
+
+// recordResults records the results of the text expressions, and returns the fields whose result has changed. A field
+// that goes missing with an edit of the source is probably a typo: it does not count, and leaves the item outdated.
+func (s *Source) recordResults(applied *lastApplied, t *Task, desired *v1alpha1.WorkItem) (hasChanged map[string]bool) {
+	previous, isEdited := applied.Results, applied.TextExpressions != s.textDigest
+	applied.Results, applied.TextExpressions, hasChanged = map[string]string{}, s.textDigest, map[string]bool{}
+	for name, err := range t.texts {
+		result := specFields[name].digest(desired)
+		if isFailure(err) {
+			result = previous[name]
+		}
+		isTypo := isEdited && errors.Is(err, ErrMissingField)
+		applied.Results[name], hasChanged[name] = result, result != previous[name] && !isTypo
+	}
+	return hasChanged
+}
+
+// hasEditedFields reports whether a user has changed a field that the source sets.
+func hasEditedFields(item *v1alpha1.WorkItem) bool {
+	applied, ok := readLastApplied(item)
+	if !ok {
+		return false
+	}
+	for name, field := range listFields(&v1alpha1.WorkItem{}, applied.Fields) {
+		if field.digest(item) != applied.Fields[name] {
+			return true
+		}
+	}
+	return false
+}
+
+// NeedsManagedFields reports whether Next needs an item's managedFields, which caches drop. That is the case
+// until the item has AnnotationLastApplied, which earlier releases did not write.
+func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
+	_, ok := readLastApplied(item)
+	return !ok && (lifecycle.Active(item) || isWithdrawn(item))
+}
+
+// inferAppliedFields reconstructs lastApplied.Fields. The source is the field manager that wrote AnnotationObject;
+// a field that any other manager has written is the user's.
+func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
+	applied := map[string]string{}
+	for name, field := range listFields(desired, nil) {
+		isEdited := slices.ContainsFunc(item.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+			return ownsField(entry, name) && !ownsField(entry, "annotations/"+v1alpha1.AnnotationObject)
+		})
+		if isEdited {
+			applied[name] = field.digest(desired)
+		} else {
+			applied[name] = field.digest(item)
+		}
+	}
+	return applied
+}
+
+func ownsField(entry metav1.ManagedFieldsEntry, name string) bool {
+	var owned map[string]any
+	if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil {
+		return false
+	}
+	path := strings.SplitN(name, "/", 2)
+	if path[0] != "spec" {
+		path = slices.Insert(path, 0, "metadata")
+	}
+	for _, key := range path {
+		owned, _ = owned["f:"+key].(map[string]any)
+	}
+	return owned != nil
+}

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+)
+
+// Change is an item as it is, and as it has to be.
+type Change struct {
+	// From is the item as it was read, and To the item as it has to be.
+	From, To *v1alpha1.WorkItem
+}
+
+// Steps are what has to be done about the items of one object.
+type Steps struct {
+	// Create tells that the date has no item.
+	Create bool
+	// Change has the items that differ from what they have to be.
+	Change []Change
+	// Delete has the withdrawn items whose retention has expired.
+	Delete []*v1alpha1.WorkItem
+	// RequeueAfter is the time until the next retention expires; zero if there is none.
+	RequeueAfter time.Duration
+	// IsOutdated reports that the open item keeps values from an earlier template.
+	IsOutdated bool
+}
+
+// Next decides what to do with the items that a source has created for one object. task is nil if the object
+// is gone, is not selected or has no date. items are sorted by age, oldest first.
+//
+// Finished items are kept as a record, so a new date after that gets a new item.
+func (s *Source) Next(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
+	if i := slices.IndexFunc(items, answersPrevious); i >= 0 {
+		// The next reconcile sees that the new date has no item.
+		return Steps{Change: []Change{{From: items[i], To: withPrevious(items[i])}}}
+	}
+	var steps Steps
+	var current *v1alpha1.WorkItem
+	if task != nil {
+		current = findCurrentItem(task, items)
+		steps.Create = current == nil
+	}
+	for _, item := range items {
+		to := item
+		// A user may reopen the item of an earlier date.
+		isEarlier := current != nil && isDueLater(current, item)
+		switch {
+		case item == current:
+			to, steps.IsOutdated = s.updateItem(item, o, task)
+		case isWithdrawn(item):
+			s.planDeletion(&steps, item, o, now)
+		case wasWithdrawn(item):
+			to = handOverToUser(item)
+		case lifecycle.Active(item) && !isEarlier:
+			to = withdrawItem(item)
+		}
+		if !equality.Semantic.DeepEqual(item, to) {
+			steps.Change = append(steps.Change, Change{From: item, To: to})
+		}
+	}
+	return steps
+}
+
+func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, now time.Time) {
+	at, ok := s.deletionTime(item, o)
+	if wait := at.Sub(now); wait > 0 {
+		steps.RequeueAfter = min(cmp.Or(steps.RequeueAfter, wait), wait)
+	} else if ok {
+		steps.Delete = append(steps.Delete, item)
+	}
+}
+
+// findCurrentItem returns the item for a task's date, or else the one that moves to that date; nil if there is none.
+func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	hasSameDate := func(item *v1alpha1.WorkItem) bool { return dateOf(item) == task.Date.String() }
+	isExact := func(item *v1alpha1.WorkItem) bool { return hasSameDate(item) && !isWithdrawn(item) }
+	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.Active, hasSameDate, isWithdrawn} {
+		var latest *v1alpha1.WorkItem
+		for _, item := range items {
+			if isCandidate(item) && (latest == nil || isDueLater(item, latest)) {
+				latest = item
+			}
+		}
+		if latest != nil {
+			return latest
+		}
+	}
+	return nil
+}
+
+// updateItem returns the current item as it should be. It never changes a user's actions.
+func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1alpha1.WorkItem, isOutdated bool) {
+	to = item.DeepCopy()
+	to.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has another one.
+	setDate(to, t.Date.String())
+	if !lifecycle.Active(item) && !isWithdrawn(item) {
+		return to, false
+	}
+	hasMoved := dateOf(item) != dateOf(to)
+	if hasMoved && dateOf(item) != "" {
+		to.Annotations[v1alpha1.AnnotationPreviousDate] = dateOf(item)
+	}
+	to.Spec.DueTime = &metav1.Time{Time: t.Due}
+	if isWithdrawn(item) {
+		to.Spec.State = v1alpha1.StateActive
+	}
+	carryAcknowledgement(to, isWithdrawn(item) && !hasMoved)
+	_, isRequested := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
+	delete(to.Annotations, v1alpha1.AnnotationReapplyTemplate)
+	return to, s.mergeFields(to, t, hasMoved || isRequested)
+}
+
+// answersPrevious tells whether an item was completed for the date that it had before. People renew a
+// certificate, and then complete its item, which has moved to the next date meanwhile. They mean the date
+// of which they were told. If they answered for the next one, too, it would pass in silence.
+func answersPrevious(item *v1alpha1.WorkItem) bool {
+	if item.Spec.Wanted() != v1alpha1.StateCompleted || item.Annotations[v1alpha1.AnnotationPreviousDate] == "" || item.Spec.DueTime == nil {
+		return false
+	}
+	if passed := item.Status.OverdueTime; passed != nil && !passed.Before(item.Spec.DueTime) {
+		return false
+	}
+	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		_, due, reminder := outbox.Reminded(&in)
+		return reminder && due.Unix() == item.Spec.DueTime.Unix()
+	})
+}
+
+func withPrevious(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	to := item.DeepCopy()
+	setDate(to, to.Annotations[v1alpha1.AnnotationPreviousDate])
+	delete(to.Annotations, v1alpha1.AnnotationPreviousDate)
+	return to
+}
+
+// dateOf returns the date that an item has, or had before it was withdrawn.
+func dateOf(item *v1alpha1.WorkItem) string {
+	return cmp.Or(item.Annotations[v1alpha1.AnnotationObjectDate], item.Annotations[v1alpha1.AnnotationWithdrawnDate])
+}
+
+func setDate(item *v1alpha1.WorkItem, date string) {
+	item.Annotations[v1alpha1.AnnotationObjectDate] = date
+	delete(item.Annotations, v1alpha1.AnnotationWithdrawnDate)
+}
+
+func isDueLater(a, b *v1alpha1.WorkItem) bool {
+	return a.Spec.DueTime != nil && (b.Spec.DueTime == nil || a.Spec.DueTime.After(b.Spec.DueTime.Time))
+}

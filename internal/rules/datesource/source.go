@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// Source has the rules of a WorkItemSource, ready to be applied to many objects. It is safe for
+// concurrent use.
+type Source struct {
+	name        string
+	spec        *v1alpha1.WorkItemSourceSpec
+	zone        *time.Location
+	objects     labels.Selector
+	namespaces  labels.Selector
+	date        *expression
+	title       *expression
+	description *expression
+	assignee    *expression
+	// dateDigest and textDigest change when the expressions are edited.
+	dateDigest, textDigest string
+}
+
+// Compile reads the rules of a WorkItemSource. The error says which field is wrong, and why.
+func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
+	spec := src.Spec.DeepCopy()
+	s := &Source{name: src.Name, spec: spec, dateDigest: digestValue([]any{spec.Resource, spec.DueTimeExpression})}
+	s.textDigest = digestValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression})
+	var err error
+	if s.zone, err = time.LoadLocation(spec.TimeZone); err != nil {
+		return nil, fmt.Errorf("spec.timeZone: there is no time zone %s; write a name such as Europe/Berlin", spec.TimeZone)
+	}
+	for _, field := range []struct {
+		name string
+		from *v1alpha1.Selector
+		to   *labels.Selector
+	}{{"selector", spec.Selector, &s.objects}, {"namespaceSelector", spec.NamespaceSelector, &s.namespaces}} {
+		if *field.to = labels.Everything(); field.from == nil {
+			continue
+		}
+		if *field.to, err = metav1.LabelSelectorAsSelector(field.from.Unbounded()); err != nil {
+			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
+		}
+	}
+	for _, field := range []struct {
+		name, source string
+		to           **expression
+		gives        result
+	}{
+		{"dueTimeExpression", spec.DueTimeExpression, &s.date, aDate},
+		{"titleExpression", spec.TitleExpression, &s.title, aText},
+		{"descriptionExpression", spec.DescriptionExpression, &s.description, aText},
+		{"assigneeExpression", spec.AssigneeExpression, &s.assignee, aText},
+	} {
+		if field.source == "" {
+			continue
+		}
+		if *field.to, err = compile(field.source, field.gives); err != nil {
+			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
+		}
+	}
+	return s, nil
+}
+
+// Object is an object as its JSON has it, with its namespace. It is only read.
+type Object struct {
+	// Content is the object; nil if it was deleted.
+	Content map[string]any
+	// Namespace is its namespace, or the object itself if it is one. It is empty for other objects that
+	// are in no namespace.
+	Namespace map[string]any
+	// Name, UID and Labels are those of the object.
+	Name, UID string
+	Labels    map[string]string
+	// NamespaceLabels are those of its namespace.
+	NamespaceLabels map[string]string
+}
+
+// Selects tells whether an object counts.
+func (s *Source) Selects(o *Object) bool {
+	return s.objects.Matches(labels.Set(o.Labels)) && s.namespaces.Matches(labels.Set(o.NamespaceLabels))
+}
+
+// Task is what has to be done for the date of an object.
+type Task struct {
+	// Date is the date of the object.
+	Date Date
+	// Due is when the item is due.
+	Due time.Time
+	// Title, Description and Assignee are those of the item. They are within the limits of the API.
+	Title, Description, Assignee string
+
+	// texts has the outcome of each text expression, by field: nil, ErrMissingField or another error.
+	texts map[string]error
+}
+
+// ErrNoDate means that an object has no date.
+var ErrNoDate = errors.New("no date")
+
+// ErrMissingField is the ErrNoDate of an object that lacks a field which the expression reads. Unlike an
+// explicit null, it may be caused by a typo.
+var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
+
+// TaskOf finds out what has to be done for an object. Without a task, the error is ErrNoDate, or says why
+// dueTimeExpression failed. With a task, the error says why another expression failed, in whose place
+// the template counts.
+func (s *Source) TaskOf(o *Object) (*Task, error) {
+	date, err := s.date.dateOf(o, s.zone)
+	if err != nil {
+		return nil, fieldError("dueTimeExpression", err)
+	}
+	due := date.due(s.spec.DueAt, s.zone)
+	if due.Year() < 1970 || due.Year() > 9999 {
+		return nil, fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", date)
+	}
+	template := &s.spec.Template.Spec
+	t := &Task{Date: date, Due: due, texts: map[string]error{}}
+	var failed []error
+	text := func(field string, from *expression, otherwise string, limit int, lines bool) string {
+		if from == nil {
+			return otherwise
+		}
+		found, err := from.textOf(o)
+		if t.texts[field] = err; isFailure(err) {
+			failed = append(failed, fieldError(strings.TrimPrefix(field, "spec/")+"Expression", err))
+		}
+		return cmp.Or(clip(found, limit, lines), otherwise)
+	}
+	t.Title = text(fieldTitle, s.title, template.Title, maxTitle, true)
+	t.Description = text(fieldDescription, s.description, template.Description, maxDescription, true)
+	t.Assignee = text(fieldAssignee, s.assignee, template.Assignee, maxAssignee, false)
+	if strings.TrimSpace(t.Title) == "" {
+		kind, _ := o.Content["kind"].(string)
+		t.Title = clip(strings.TrimSpace(kind+" "+o.Name), maxTitle, true)
+	}
+	return t, errors.Join(failed...)
+}
+
+func isFailure(err error) bool { return err != nil && !errors.Is(err, ErrMissingField) }
+
+func fieldError(field string, err error) error {
+	if errors.Is(err, ErrNoDate) {
+		return err
+	}
+	return fmt.Errorf("%s: %w", field, err)
+}

@@ -1,0 +1,359 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource_test
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+	_ "time/tzdata" // The tests need no time zones of the machine.
+	"unicode/utf8"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+)
+
+// source is one with an expression for the due time.
+func source(dueTime string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
+	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "certificates"}}
+	src.Spec.DueTimeExpression = dueTime
+	for _, change := range changes {
+		change(&src.Spec)
+	}
+	return src
+}
+
+func compiled(t *testing.T, src *v1alpha1.WorkItemSource) *datesource.Source {
+	t.Helper()
+	s, err := datesource.Compile(src)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// certificate is an object with all that expressions may read.
+func certificate() *datesource.Object {
+	return &datesource.Object{
+		Name: "web", UID: "5d0c", Labels: map[string]string{"app": "web"}, NamespaceLabels: map[string]string{"tier": "product"},
+		Content: map[string]any{
+			"kind": "Certificate", "metadata": map[string]any{"name": "web", "annotations": map[string]any{"review": " 2027-03-01 ", "empty": ""}},
+			"spec":   map[string]any{"dnsNames": []any{"a.example.com"}, "replicas": int64(3)},
+			"status": map[string]any{"notBefore": "2026-12-01T12:00:00Z", "notAfter": "2027-03-01T12:00:00Z", "odd": "1 March"},
+		},
+		Namespace: map[string]any{"metadata": map[string]any{"name": "shop", "labels": map[string]any{"owner": "ada@example.com"}}},
+	}
+}
+
+func TestWhenItIsDue(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ date, at, zone, want string }{
+		"a text":                      {"object.status.notAfter", "", "", "2027-03-01T12:00:00Z"},
+		"a time":                      {"timestamp(object.status.notAfter) - duration('720h')", "", "", "2027-01-30T12:00:00Z"},
+		"a day":                       {"object.metadata.annotations['review']", "", "", "2027-03-01T00:00:00Z"},
+		"a day in a zone":             {"object.metadata.annotations['review']", "", "Europe/Berlin", "2027-02-28T23:00:00Z"},
+		"a day at nine":               {"object.metadata.annotations['review']", "09:00", "Europe/Berlin", "2027-03-01T08:00:00Z"},
+		"the last nine o'clock":       {"object.status.notAfter", "09:00", "Europe/Berlin", "2027-03-01T08:00:00Z"},
+		"that of the day before":      {"object.status.notAfter", "14:00", "Europe/Berlin", "2027-02-28T13:00:00Z"},
+		"the same time is not before": {"object.status.notAfter", "13:00", "Europe/Berlin", "2027-02-28T12:00:00Z"},
+		"the other side of midnight":  {"'2027-03-01T23:30:00Z'", "00:15", "Europe/Berlin", "2027-03-01T23:15:00Z"},
+		"an hour that does not exist": {"'2027-03-28'", "02:30", "Europe/Berlin", "2027-03-28T01:30:00Z"},
+		"fractions of a second":       {"'2027-03-01T12:00:00.999Z'", "", "", "2027-03-01T12:00:00Z"},
+		"another offset":              {"'2027-03-01T12:00:00+05:30'", "", "", "2027-03-01T06:30:00Z"},
+		"a local time":                {"'2027-03-01 17:00'", "", "Europe/Berlin", "2027-03-01T16:00:00Z"},
+		"a month name":                {"'15 Mar 2027'", "09:00", "Europe/Berlin", "2027-03-15T08:00:00Z"},
+		"the output of OpenSSL":       {"'Mar  1 17:00:00 2027 GMT'", "", "Europe/Berlin", "2027-03-01T17:00:00Z"},
+		"null":                        {"null", "", "", ""},
+		"an empty text":               {"object.metadata.annotations['empty']", "", "", ""},
+		"a field that is missing":     {"object.status.notAfterwards", "", "", ""},
+		"a part that is missing":      {"object.data.x.y", "", "", ""},
+		"a certificate that lives briefly": {
+			"timestamp(object.status.notAfter) - timestamp(object.status.notBefore) > duration('2400h') ? object.status.notAfter : null", "", "", "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := compiled(t, source(tc.date, func(spec *v1alpha1.WorkItemSourceSpec) { spec.DueAt, spec.TimeZone = tc.at, tc.zone }))
+			task, err := s.TaskOf(certificate())
+			if tc.want == "" {
+				if !errors.Is(err, datesource.ErrNoDate) || task != nil {
+					t.Errorf("got %v, %v", task, err)
+				}
+				return
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := task.Due.Format(time.RFC3339); got != tc.want {
+				t.Errorf("got %s, want %s", got, tc.want)
+			}
+		})
+	}
+}
+
+func TestMistakes(t *testing.T) {
+	t.Parallel()
+	for want, change := range map[string]func(*v1alpha1.WorkItemSourceSpec){
+		"spec.dueTimeExpression: it gives int and must give a time": func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "1" },
+		"spec.dueTimeExpression: line 1, column 1: undeclared reference to 'certificate'; the variables are object and namespace": func(s *v1alpha1.WorkItemSourceSpec) {
+			s.DueTimeExpression = "certificate.notAfter"
+		},
+		"spec.assigneeExpression: it gives timestamp and must give a string": func(s *v1alpha1.WorkItemSourceSpec) { s.AssigneeExpression = "timestamp('2027-03-01T00:00:00Z')" },
+		"spec.titleExpression: line 1, column 1: ":                           func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "'Renew" },
+		"there is no time zone Europe/Belin":                                 func(s *v1alpha1.WorkItemSourceSpec) { s.TimeZone = "Europe/Belin" },
+		"spec.selector: ": func(s *v1alpha1.WorkItemSourceSpec) {
+			s.Selector = &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: "a", Operator: "Is"}}}
+		},
+	} {
+		if _, err := datesource.Compile(source("object.status.notAfter", change)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+// An expression that fails for one object says why. Only without a date is there no task.
+func TestFailures(t *testing.T) {
+	t.Parallel()
+	for expression, want := range map[string]string{
+		"object.status.odd":       `dueTimeExpression: cannot parse "1 March" as a date: unknown format; use 2027-03-01 or 2027-03-01T09:00:00Z`,
+		"'01/03/2027'":            "day and month are ambiguous; write the year first: 2027-03-01 or 2027-01-03",
+		"object.spec.replicas":    "dueTimeExpression: it gives int and must give a time",
+		"object.spec.dnsNames[1]": "dueTimeExpression: line 1, column 21: index out of bounds",
+		"'1969-12-31'":            "is not between 1970 and 9999",
+	} {
+		task, err := compiled(t, source(expression)).TaskOf(certificate())
+		if task != nil || err == nil || errors.Is(err, datesource.ErrNoDate) || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, %v", expression, task, err)
+		}
+	}
+	s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+		spec.TitleExpression, spec.Template.Spec.Title = "object.spec.dnsNames[1]", "Renew it"
+		spec.AssigneeExpression = "namespace.metadata.labels.owner"
+	}))
+	task, err := s.TaskOf(certificate())
+	if task == nil || task.Title != "Renew it" || task.Assignee != "ada@example.com" || err == nil || !strings.Contains(err.Error(), "titleExpression: ") {
+		t.Errorf("got %+v, %v", task, err)
+	}
+}
+
+// CEL reserves the word namespace. It is a variable all the same, and nothing else is taken for it.
+func TestTheVariableNamespace(t *testing.T) {
+	t.Parallel()
+	for expression, want := range map[string]string{
+		"namespace.metadata.name":                                 "shop",
+		"has(namespace.metadata.name)?namespace.metadata.name:''": "shop",
+		"'namespace ' + \"it's namespace\"":                       "namespace it's namespace",
+		`'it\'s namespace' + r'\' + namespace.metadata.name`:      `it's namespace\shop`,
+		"'''a 'namespace' ''' // namespace":                       "a 'namespace'",
+		"object.kind + object.metadata.namespace":                 "Renew it",
+	} {
+		s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+			spec.TitleExpression, spec.Template.Spec.Title = expression, "Renew it"
+		}))
+		if task, err := s.TaskOf(certificate()); err != nil || task.Title != want {
+			t.Errorf("%s: got %+v, %v", expression, task, err)
+		}
+	}
+}
+
+// Whatever an expression gives, the API server accepts it.
+func TestTextsAreWithinTheLimits(t *testing.T) {
+	t.Parallel()
+	s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+		spec.TitleExpression = "object.metadata.long"
+		spec.DescriptionExpression = "object.metadata.long + object.metadata.long"
+		spec.AssigneeExpression = "object.metadata.long"
+	}))
+	object := certificate()
+	object.Content["metadata"] = map[string]any{"long": "\x00 é\u0085\n\uFFFD" + strings.Repeat("é", 4000)}
+	task, err := s.TaskOf(object)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, limit := range map[string]int{task.Title: 256, task.Description: 4096, task.Assignee: 253} {
+		if n := utf8.RuneCountInString(text); n > limit || n < limit-1 || strings.ContainsAny(text, "\x00\u0085\uFFFD") || !strings.HasSuffix(text, "é…") {
+			t.Errorf("%d characters of %d: %.20q", n, limit, text)
+		}
+	}
+	if strings.Contains(task.Assignee, "\n") {
+		t.Errorf("the assignee has a line break")
+	}
+	object.Content["metadata"] = map[string]any{"long": " "}
+	if task, err = s.TaskOf(object); err != nil || task.Title != "Certificate web" {
+		t.Errorf("got %+v, %v", task, err)
+	}
+}
+
+func TestWhatIsSelected(t *testing.T) {
+	t.Parallel()
+	selector := func(key, value string) *v1alpha1.Selector {
+		return &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{key: v1alpha1.LabelValue(value)}}
+	}
+	for _, tc := range []struct {
+		objects, namespaces *v1alpha1.Selector
+		want                bool
+	}{
+		{nil, nil, true},
+		{selector("app", "web"), selector("tier", "product"), true},
+		{selector("app", "mail"), nil, false},
+		{nil, selector("tier", "test"), false},
+	} {
+		s := compiled(t, source("null", func(spec *v1alpha1.WorkItemSourceSpec) {
+			spec.Selector, spec.NamespaceSelector = tc.objects, tc.namespaces
+		}))
+		if got := s.Selects(certificate()); got != tc.want {
+			t.Errorf("%v, %v: got %t", tc.objects, tc.namespaces, got)
+		}
+	}
+}
+
+// made is the item of a source for a date of the certificate, with changes.
+func made(t *testing.T, s *datesource.Source, date string, changes ...func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
+	t.Helper()
+	item := s.Item(certificate(), taskFor(t, s, date), "shop", func(string) bool { return false })
+	item.Spec.State = v1alpha1.StateActive
+	for _, change := range changes {
+		change(item)
+	}
+	return item
+}
+
+func taskFor(t *testing.T, s *datesource.Source, date string) *datesource.Task {
+	t.Helper()
+	object := certificate()
+	object.Content["status"] = map[string]any{"notAfter": date}
+	task, err := s.TaskOf(object)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return task
+}
+
+func in(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItem) {
+	return func(item *v1alpha1.WorkItem) { item.Spec.State = state }
+}
+
+// withdrawn is an item that its source has cancelled. status tells whether everybody has heard that.
+func withdrawn(status v1alpha1.WorkItemStatus) func(*v1alpha1.WorkItem) {
+	return func(item *v1alpha1.WorkItem) {
+		item.Spec.State, item.Status = v1alpha1.StateCancelled, status
+		delete(item.Annotations, v1alpha1.AnnotationObjectDate)
+	}
+}
+
+func TestNext(t *testing.T) {
+	t.Parallel()
+	const first, second, third = "2027-03-01T12:00:00Z", "2027-06-01T12:00:00Z", "2027-09-01T12:00:00Z"
+	s := compiled(t, source("object.status.notAfter"))
+	heard := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled}
+	waiting := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, Notifications: []v1alpha1.Intent{{Phase: v1alpha1.NotificationRecorded}}}
+	cleared := func(phase v1alpha1.NotificationPhase) v1alpha1.WorkItemStatus {
+		return v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, Notifications: []v1alpha1.Intent{
+			{Transition: v1alpha1.TransitionOverdue, Phase: v1alpha1.NotificationHeld}, {Transition: v1alpha1.TransitionCleared, Phase: phase},
+		}}
+	}
+	reopened := func(item *v1alpha1.WorkItem) { // Completed for an earlier due time.
+		item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{DueTime: &metav1.Time{Time: time.Unix(0, 0)}}
+	}
+	moved := func(item *v1alpha1.WorkItem) { item.Annotations[v1alpha1.AnnotationPreviousDate] = first }
+	reminded := func(item *v1alpha1.WorkItem) {
+		in := outbox.NewIntent(outbox.Identity{
+			WorkItemName: item.Name, WorkItemUID: "1", Transition: v1alpha1.TransitionReminder, Occurrence: 1, Provider: "ops",
+			Detail: outbox.ReminderDetail(time.Hour, item.Spec.DueTime.Time),
+		}, time.Unix(0, 0))
+		item.Status.Notifications = []v1alpha1.Intent{in}
+	}
+	late := func(item *v1alpha1.WorkItem) { item.Status.OverdueTime = item.Spec.DueTime }
+	for name, tc := range map[string]struct {
+		date  string
+		items []*v1alpha1.WorkItem
+		// want has what becomes of each item, and whether there is a new one.
+		want []string
+	}{
+		"a new date":                                {first, nil, []string{"new"}},
+		"a date that has its item":                  {first, []*v1alpha1.WorkItem{made(t, s, first)}, []string{"-"}},
+		"a date that is done":                       {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted))}, []string{"-"}},
+		"a date that a person has cancelled":        {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCancelled))}, []string{"-"}},
+		"a date that moves":                         {second, []*v1alpha1.WorkItem{made(t, s, first)}, []string{"Active " + second}},
+		"a date that moves after it was done":       {second, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted))}, []string{"-", "new"}},
+		"an answer for an earlier date":             {second, []*v1alpha1.WorkItem{made(t, s, first, reopened)}, []string{"Completed " + second}},
+		"the latest open item moves":                {third, []*v1alpha1.WorkItem{made(t, s, first), made(t, s, second)}, []string{"-", "Active " + third}},
+		"back to a date that is done":               {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted)), made(t, s, second)}, []string{"-", "Cancelled "}},
+		"an earlier item that was reopened":         {second, []*v1alpha1.WorkItem{made(t, s, first), made(t, s, second)}, []string{"-", "-"}},
+		"an object that is gone":                    {"", []*v1alpha1.WorkItem{made(t, s, first), made(t, s, second, in(v1alpha1.StateCompleted))}, []string{"Cancelled ", "-"}},
+		"not everybody has heard that it is gone":   {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(waiting))}, []string{"-"}},
+		"the operator has not seen that it is gone": {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue}))}, []string{"-"}},
+		"everybody has heard that it is gone":       {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(heard))}, []string{"deleted"}},
+		"an incident whose end is refused":          {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationDeadLettered)))}, []string{"-"}},
+		"an incident whose end a person decides on": {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationHeld)))}, []string{"-"}},
+		"an incident that has ended":                {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationSent)))}, []string{"deleted"}},
+		"an incident that a person has let go":      {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationSuperseded)))}, []string{"deleted"}},
+		"it comes back before that":                 {second, []*v1alpha1.WorkItem{made(t, s, first, withdrawn(waiting))}, []string{"Active " + second}},
+		"a person opens it again after it was gone": {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(heard), in(v1alpha1.StateActive))}, []string{"-"}},
+		"completed after the date moved":            {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCompleted), moved)}, []string{"Completed " + first}},
+		"cancelled after the date moved":            {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCancelled), moved)}, []string{"-"}},
+		"completed after a reminder of it":          {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCompleted), moved, reminded)}, []string{"-"}},
+		"completed after it was overdue":            {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCompleted), moved, late)}, []string{"-"}},
+		"a restored object, which has another UID":  {first, []*v1alpha1.WorkItem{made(t, s, first, func(i *v1alpha1.WorkItem) { i.Labels[v1alpha1.LabelObjectUID] = "old" })}, []string{"Active " + first}},
+		"another due time for a date, as for dueAt": {first, []*v1alpha1.WorkItem{made(t, s, first, func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"Active " + first}},
+		"the same for an item that is done":         {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted), func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"-"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var task *datesource.Task
+			if tc.date != "" {
+				task = taskFor(t, s, tc.date)
+			}
+			steps := s.Next(certificate(), task, tc.items, time.Now())
+			var got []string
+			for _, item := range tc.items {
+				became := "-"
+				for _, change := range steps.Change {
+					if change.From == item {
+						became = string(change.To.Spec.State) + " " + change.To.Annotations[v1alpha1.AnnotationObjectDate]
+					}
+				}
+				if slices.Contains(steps.Delete, item) {
+					became = "deleted"
+				}
+				got = append(got, became)
+			}
+			if steps.Create {
+				got = append(got, "new")
+			}
+			if !slices.Equal(got, tc.want) {
+				t.Errorf("got %q, want %q", got, tc.want)
+			}
+		})
+	}
+}
+
+// Whoever makes an item gives it the same name, and the name can be a label.
+func TestNames(t *testing.T) {
+	t.Parallel()
+	s := compiled(t, source("object.status.notAfter"))
+	names := map[string]bool{}
+	for object, want := range map[string]string{
+		"web": "web-2027-03-01-", "system:node.x": "system-node-x-2027-03-01-", "::": "2027-03-01-",
+		strings.Repeat("a", 39) + ".b": strings.Repeat("a", 39) + "-2027-03-01-",
+	} {
+		o := certificate()
+		o.Name = object
+		item := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
+		again := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
+		other := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(name string) bool { return name == item.Name })
+		if !strings.HasPrefix(item.Name, want) || len(item.Name) > 63 || again.Name != item.Name || other.Name == item.Name {
+			t.Errorf("%s: got %s, %s, %s, want %s…", object, item.Name, again.Name, other.Name, want)
+		}
+		names[item.Name] = true
+	}
+	if len(names) != 4 {
+		t.Errorf("the names are %v", names)
+	}
+}

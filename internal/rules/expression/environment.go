@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package expression
+
+import (
+	"reflect"
+	"strings"
+	"sync"
+
+	"cel.dev/cel-go/cel"
+	"cel.dev/cel-go/common/types"
+	"cel.dev/cel-go/common/types/ref"
+	"cel.dev/cel-go/common/types/traits"
+	"cel.dev/cel-go/ext"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+const (
+	// variable is the name of the only variable.
+	variable = "event"
+	// maxSource is how many characters an expression has at most.
+	maxSource = 4096
+	// maxCost bounds the work of an evaluation, in CEL's units: about one for each step, and one
+	// for every ten characters that a function reads.
+	maxCost = 300_000
+	// maxSize is how many bytes any value has at most, with all that is in it.
+	maxSize = 128 << 10
+	// maxDepth is how deep maps and lists may be nested.
+	maxDepth = 32
+)
+
+// environment is what expressions are compiled in.
+var environment = sync.OnceValues(func() (*cel.Env, error) {
+	return cel.NewEnv(append(Functions(),
+		ext.NativeTypes(reflect.TypeFor[message.Event](), ext.ParseStructTag("json")),
+		cel.Variable(variable, cel.ObjectType("message.Event")))...)
+})
+
+// Functions are what every expression may use, whatever its variables are. An expression that is too
+// long does not compile.
+func Functions() []cel.EnvOption {
+	return []cel.EnvOption{
+		cel.ParserExpressionSizeLimit(maxSource),
+		cel.OptionalTypes(),
+		cel.CrossTypeNumericComparisons(true),
+		ext.Strings(),
+		// CEL measures a value once it exists. These two can make one of gigabytes in a single
+		// step, from values that are within the bounds, so they look first.
+		cel.Function("replace",
+			cel.MemberOverload("string_replace_string_string",
+				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType}, cel.StringType, cel.FunctionBinding(replace)),
+			cel.MemberOverload("string_replace_string_string_int",
+				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType, cel.IntType}, cel.StringType, cel.FunctionBinding(replace))),
+		cel.Function("join",
+			cel.MemberOverload("list_join", []*cel.Type{cel.ListType(cel.StringType)}, cel.StringType, cel.FunctionBinding(join)),
+			cel.MemberOverload("list_join_string",
+				[]*cel.Type{cel.ListType(cel.StringType), cel.StringType}, cel.StringType, cel.FunctionBinding(join))),
+	}
+}
+
+// Bounds keep an evaluation within maxCost and maxBytes. In a loop, only every 64th value is
+// measured: a list that grows would otherwise be measured from its beginning each time.
+func Bounds(maxBytes uint32) []cel.ProgramOption {
+	bytes := types.NewSizeCalculator(types.SizeCalculatorStringUnitLength(1), types.SizeCalculatorMaxDepth(maxDepth))
+	return []cel.ProgramOption{
+		cel.CostLimit(maxCost), cel.MemoryLimit(maxBytes),
+		cel.MemoryTracking(types.MemoryTrackerSizeCalculator(bytes), types.MemoryTrackerSampleInterval(64)),
+	}
+}
+
+// replace is text.replace(old, by) and text.replace(old, by, count).
+func replace(args ...ref.Val) ref.Val {
+	text, old, by, count := textOf(args[0]), textOf(args[1]), textOf(args[2]), -1
+	if len(args) > 3 {
+		if limit, ok := args[3].(types.Int); ok {
+			count = int(limit)
+		}
+	}
+	found := strings.Count(text, old)
+	if count >= 0 {
+		found = min(found, count)
+	}
+	if len(text)+found*(len(by)-len(old)) > maxSize {
+		return tooLong()
+	}
+	return types.String(strings.Replace(text, old, by, count))
+}
+
+// join is texts.join() and texts.join(separator).
+func join(args ...ref.Val) ref.Val {
+	list, ok := args[0].(traits.Lister)
+	if !ok {
+		return types.MaybeNoSuchOverloadErr(args[0])
+	}
+	separator := ""
+	if len(args) > 1 {
+		separator = textOf(args[1])
+	}
+	var parts []string
+	size := 0
+	for it := list.Iterator(); it.HasNext() == types.True; {
+		part, ok := it.Next().(types.String)
+		if !ok {
+			return types.NewErr("join takes strings only; put string(…) around the others")
+		}
+		if size += len(part) + len(separator); size > maxSize+len(separator) {
+			return tooLong()
+		}
+		parts = append(parts, string(part))
+	}
+	return types.String(strings.Join(parts, separator))
+}
+
+// tooLong is a new error each time: CEL notes in it where it happened.
+func tooLong() ref.Val { return types.NewErr("text size limit exceeded") }
+
+func textOf(value ref.Val) string {
+	text, _ := value.(types.String) // CEL has checked the type.
+	return string(text)
+}

@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package expression_test
+
+import (
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/expression"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+func event() message.Event {
+	return message.Event{
+		ID: "work-item:1:status:Overdue:1:ops", Type: message.TypeOverdue, Subject: "renew",
+		Data: message.Data{
+			Name: "renew", Title: `Renew "it" & <b>`, Description: "One.\nTwo.", Priority: "High", Occurrence: 3,
+			DueTime: "2026-12-01T09:00:00Z", Links: []message.Link{{Title: "Wiki", URL: "https://wiki.example.com"}},
+		},
+	}
+}
+
+func TestValues(t *testing.T) {
+	t.Parallel()
+	for source, want := range map[string]any{
+		"event.data.title + ' is due'":                             `Renew "it" & <b> is due`,
+		"'%s (%d)'.format([event.subject, event.data.occurrence])": "renew (3)",
+		"event.data.links.map(l, l.url).join(', ')":                "https://wiki.example.com",
+		"has(event.data.assignee) ? 'somebody' : 'nobody'":         "nobody",
+		"string(timestamp(event.data.dueTime).getHours('+01:00'))": "10",
+		"{'text': event.data.title, 'n': [1, 2.5, true, null]}": map[string]any{
+			"text": `Renew "it" & <b>`, "n": []any{1.0, 2.5, true, nil},
+		},
+		"[event.data.links]":                                     []any{[]any{map[string]any{"title": "Wiki", "url": "https://wiki.example.com"}}},
+		"{'chat': -1001234567890}":                               map[string]any{"chat": -1001234567890.0},
+		"'aXbX'.replace('X', '-', 1) + 'aXbX'.replace('X', '-')": "a-bXa-b-",
+		"'abc'.replace('', '_') + ['a', 'b'].join()":             "_a_b_c_ab",
+	} {
+		program, err := expression.Compile(source, expression.Document)
+		if err != nil {
+			t.Errorf("%s: %v", source, err)
+			continue
+		}
+		got, err := program.Evaluate(event())
+		if err != nil {
+			t.Errorf("%s: %v", source, err)
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", source, diff)
+		}
+	}
+}
+
+// A whole event can be a part of the value, with the fields of its JSON.
+func TestTheEventItself(t *testing.T) {
+	t.Parallel()
+	program, err := expression.Compile("{'event': event}", expression.Document)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ev := event()
+	ev.Text = "not a part of it"
+	got, err := program.Evaluate(ev)
+	if err != nil {
+		t.Fatal(err)
+	}
+	members, _ := got.(map[string]any)
+	inner, _ := members["event"].(map[string]any)
+	data, _ := inner["data"].(map[string]any)
+	if inner["id"] != ev.ID || data["title"] != ev.Data.Title || data["assignee"] != "" || data["escalationLevel"] != 0.0 || inner["Text"] != nil {
+		t.Errorf("got %v", got)
+	}
+}
+
+// Whoever made a mistake reads where it is, and what to write instead.
+func TestMistakes(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		source string
+		gives  expression.Result
+		want   []string
+	}{
+		"a field that is not there":    {"'Due: ' +\n  event.data.titel", expression.Text, []string{"line 2, column 13: undefined field 'titel'", "event.data has namespace, name, uid, title"}},
+		"one of the event":             {"event.title", expression.Text, []string{"line 1, column 6: undefined field 'title'", "event has specversion, id"}},
+		"one of a link":                {"event.data.links[0].href", expression.Text, []string{"undefined field 'href'", "a link has title, url"}},
+		"a text without quotes":        {"Certificate expires", expression.Text, []string{"line 1, column 13: ", "a text stands in quotes"}},
+		"a word without quotes":        {"Expired", expression.Text, []string{"line 1, column 1: undeclared reference to 'Expired'", "a text stands in quotes"}},
+		"a template":                   {"{{ .Title }}", expression.Document, []string{"line 1, column ", "a text stands in quotes"}},
+		"an open quote":                {"'Due: + event.data.title", expression.Text, []string{"line 1, column 1: ", "a text ends with the quote"}},
+		"a line break in a text":       {"event.data.title + \" is\ndue\"", expression.Text, []string{"line 1, column 20: ", `write \n for a line break`}},
+		"nothing after an operator":    {"event.data.title +", expression.Text, []string{"line 1, column 19: Syntax error: mismatched input '<EOF>'; a text"}},
+		"a number beside a text":       {"'Step ' + event.data.escalationLevel", expression.Text, []string{"line 1, column 9: ", "string(…)"}},
+		"a function with another name": {"event.data.title.upper()", expression.Text, []string{"did you mean 'upperAscii'?"}},
+		"two types":                    {"event.subject == '' ? {'a': 1} : [1]", expression.Document, []string{"dyn(…)"}},
+		"brackets":                     {"event.data['title']", expression.Text, []string{"with dots"}},
+		"a number":                     {"event.data.occurrence", expression.Document, []string{"gives int", "string(…)"}},
+		"a map where words belong":     {"{'text': event.data.title}", expression.Text, []string{"gives map(string, string) and must give a string"}},
+		"too much to read":             {"'" + strings.Repeat("x", 4096) + "'", expression.Text, []string{"4096"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, err := expression.Compile(tc.source, tc.gives)
+			if err == nil {
+				t.Fatal("it compiles")
+			}
+			for _, want := range tc.want {
+				if !strings.Contains(err.Error(), want) {
+					t.Errorf("got %q, want %q in it", err, want)
+				}
+			}
+			if strings.Contains(err.Error(), "IDENTIFIER") {
+				t.Errorf("%q speaks to the parser's authors", err)
+			}
+		})
+	}
+}
+
+func TestFailures(t *testing.T) {
+	t.Parallel()
+	for source, want := range map[string]string{
+		"'To ' + event.data.assignee.split('@')[1]": "line 1, column 39: index out of bounds: 1; ask for size() first",
+		"event.data.title.substring(0, 80)":         "line 1, column 27: index out of range: 80; ask for size() first",
+		"{'Low': 'P4'}[event.data.priority]":        "no such key: High; ask with 'key' in map first",
+		"event.data.assignee":                       "an empty text",
+		"dyn(event.data.occurrence)":                "gives int",
+		"{1: 'x'}":                                  "cannot be written as JSON",
+	} {
+		program, err := expression.Compile(source, expression.Document)
+		if err != nil {
+			t.Errorf("%s: %v", source, err)
+			continue
+		}
+		if got, err := program.Evaluate(event()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, %v, want %q", source, got, err, want)
+		}
+	}
+}
+
+// All namespaces share the process: nobody's expression may hold it up, or fill its memory.
+func TestWhateverIsWrittenEndsSoon(t *testing.T) {
+	t.Parallel()
+	ev := event()
+	ev.Data.Description = strings.Repeat("😀", 4096)
+	double := "event.data.description"
+	for range 12 {
+		double = "[" + double + "].map(x, x + x)[0]"
+	}
+	for name, source := range map[string]string{
+		"replace":            "'%s'" + strings.Repeat(".replace('', event.data.description)", 3),
+		"join":               "event.data.description.split('').join(event.data.description).split('').join(event.data.description)",
+		"doubling":           double,
+		"loops":              "event.data.description.split('').map(a, event.data.description.split('').map(b, event.data.description.split('').map(c, a + b + c).join()).join()).join()",
+		"search in a loop":   "event.data.description.split('').map(a, string(event.data.description.indexOf('x'))).join()",
+		"regular expression": "event.data.description.split('').map(a, string(event.data.description.matches('(.*)*(.*)*(.*)*x'))).join()",
+		"format":             "event.data.description.split('').map(a, '%.100f'.format([1e300])).join()",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			program, err := expression.Compile(source, expression.Document)
+			if err != nil {
+				t.Fatal(err)
+			}
+			began := time.Now()
+			_, err = program.Evaluate(ev)
+			took := time.Since(began)
+			if err == nil || !strings.Contains(err.Error(), "make it simpler") {
+				t.Errorf("got %v", err)
+			}
+			t.Logf("%s: %v", took, err)
+			if took > 20*time.Second { // Some milliseconds, but for the race detector on a busy machine.
+				t.Errorf("it took %s", took)
+			}
+		})
+	}
+}
+
+// Many providers, and many events at once.
+func TestExpressionsAreKept(t *testing.T) {
+	t.Parallel()
+	first, err := expression.Compile("event.subject", expression.Text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if again, _ := expression.Compile("event.subject", expression.Text); again != first {
+		t.Error("it was compiled again")
+	}
+	var group sync.WaitGroup
+	for i := range 8 {
+		group.Go(func() {
+			for j := range 100 {
+				program, err := expression.Compile("event.subject + '"+strconv.Itoa(100*i+j)+"'", expression.Text)
+				if err != nil {
+					t.Error(err)
+					return
+				}
+				if got, err := program.Evaluate(event()); err != nil || got != "renew"+strconv.Itoa(100*i+j) {
+					t.Errorf("got %v, %v", got, err)
+				}
+			}
+		})
+	}
+	group.Wait()
+}

@@ -1,0 +1,350 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+const day = 1440
+
+// remindedWorld is an item that is due on day 40. People were reminded of it 30 days before that.
+func remindedWorld(t *testing.T, notify string) *world {
+	t.Helper()
+	w := aheadWorld(notify)
+	checkSaid(t, w.on(t, 12, due(40)), notify+": Reminder-43200:1")
+	return w
+}
+
+func aheadWorld(notify string) *world {
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Notify(notify).Obj(), notify)
+	w.hears = map[string]lifecycle.Hearing{pager: lifecycle.HearsEach}
+	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "1d"}}
+	return w
+}
+
+// due, state and retitled are what people do with an item.
+func due(n int) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.DueTime = stampOf(minute(n * day)) }
+}
+
+func state(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.State = state }
+}
+
+func retitled(s *v1alpha1.WorkItemSpec) { s.Title += " soon" }
+
+// on is what is said on a day, after somebody has changed the item. All that can be collected is collected then.
+func (w *world) on(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec)) []string {
+	t.Helper()
+	w.now = minute(n * day)
+	w.item = w.item.DeepCopy()
+	w.item.Generation++
+	change(&w.item.Spec)
+	var out []string
+	said, _ := w.work(t)
+	for _, m := range said {
+		out = append(out, m.provider+": "+m.what)
+	}
+	w.collect()
+	slices.Sort(out)
+	return out
+}
+
+func checkSaid(t *testing.T, got []string, want ...string) {
+	t.Helper()
+	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
+		t.Errorf("people hear (-want +got):\n%s", diff)
+	}
+}
+
+func TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice(t *testing.T) {
+	t.Parallel()
+	cases := map[string]struct {
+		away, back func(*v1alpha1.WorkItemSpec)
+		said       []string
+		// next is the next reminder.
+		next string
+	}{
+		"moved":       {away: due(41), back: due(40), next: "Reminder-1440:1"},
+		"a slip":      {away: due(11), back: due(40), said: []string{"team: Overdue:1"}, next: "Reminder-1440:2"},
+		"no due time": {away: func(s *v1alpha1.WorkItemSpec) { s.DueTime = nil }, back: due(40), next: "Reminder-1440:1"},
+		"completed":   {away: state(v1alpha1.StateCompleted), back: state(v1alpha1.StateActive), next: "Reminder-1440:1"},
+		"put off": {
+			away: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = stampOf(minute(50 * day)) },
+			back: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = nil }, next: "Reminder-1440:1",
+		},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := remindedWorld(t, "team")
+			checkSaid(t, w.on(t, 13, c.away), c.said...)
+			checkSaid(t, w.on(t, 14, retitled))
+			checkSaid(t, w.on(t, 15, c.back))
+			checkSaid(t, w.on(t, 39, retitled), "team: "+c.next)
+		})
+	}
+}
+
+// A reminder that waits while its due time moves away and back is sent after all, and cleared only when the
+// due time goes again.
+func TestReminder_OneThatWaitsComesBack(t *testing.T) {
+	t.Parallel()
+	w := aheadWorld(pager)
+	w.away = true
+	checkSaid(t, w.on(t, 12, due(40)))
+	checkSaid(t, w.on(t, 13, due(90)))
+	checkSaid(t, w.on(t, 14, retitled))
+	w.away = false
+	checkSaid(t, w.on(t, 15, due(40)), pager+": Reminder-43200:1")
+	checkSaid(t, w.on(t, 16, retitled))
+	checkSaid(t, w.on(t, 17, state(v1alpha1.StateCompleted)), pager+": Cleared-1:1")
+}
+
+// When the next occurrence begins at once, the numbers go on. With a number that was used before, an
+// incident would stay open.
+func TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, pager)
+	checkSaid(t, w.on(t, 13, due(14)), pager+": Cleared-1:1")
+	checkSaid(t, w.on(t, 14, retitled), pager+": Overdue:1")
+	checkSaid(t, w.on(t, 20, due(19)), pager+": Cleared-2:1", pager+": Overdue:2")
+}
+
+// While a provider is away, at most one reminder waits for it: the newest.
+func TestReminder_OnlyTheNewestWaits(t *testing.T) {
+	t.Parallel()
+	w := aheadWorld("team")
+	w.away = true
+	checkSaid(t, w.on(t, 12, due(40)))
+	checkSaid(t, w.on(t, 39, retitled))
+	w.away = false
+	checkSaid(t, w.on(t, 39, retitled), "team: Reminder-1440:1")
+}
+
+// What was cleared is not sent any more, because nothing would clear it again.
+func TestReminder_NothingComesAfterItsCleared(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, "team")
+	w.hears = map[string]lifecycle.Hearing{"team": lifecycle.HearsOnce}
+	w.away = true
+	checkSaid(t, w.on(t, 39, retitled))
+	checkSaid(t, w.on(t, 39, due(90)))
+	w.away = false
+	checkSaid(t, w.on(t, 39, retitled), "team: Cleared-1:1")
+	checkSaid(t, w.on(t, 39, due(40)))
+}
+
+// Somebody was away for ten days, or the operator was: they hear once that the item is still overdue.
+func TestRepeated_MissedOnesAreOne(t *testing.T) {
+	t.Parallel()
+	w := aheadWorld("team")
+	w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
+	checkSaid(t, w.on(t, 40, due(40)), "team: Overdue:1")
+	checkSaid(t, w.on(t, 50, retitled), "team: Repeated-1:1")
+	checkSaid(t, w.on(t, 50, retitled))
+	checkSaid(t, w.on(t, 51, retitled), "team: Repeated-2:1")
+}
+
+// acknowledged is the answer of somebody who has an item.
+func acknowledged(ack v1alpha1.Acknowledgement) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.Acknowledgement = &ack }
+}
+
+func TestAcknowledgement_HoldsForWhatItNames(t *testing.T) {
+	t.Parallel()
+	cases := map[string]struct {
+		ack   v1alpha1.Acknowledgement
+		holds bool
+	}{
+		"this occurrence":               {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}, true},
+		"this item":                     {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, UID: "5d0c3a52"}, true},
+		"the phase in which it is seen": {v1alpha1.Acknowledgement{Occurrence: 1}, true},
+		"the next occurrence":           {v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue}, false},
+		"before the due time":           {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}, false},
+		"another item":                  {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, UID: "c0ffee"}, false},
+		"until now":                     {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(41 * day))}, false},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := aheadWorld("team")
+			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
+			checkSaid(t, w.on(t, 40, due(40)), "team: Overdue:1")
+			var want []string
+			if !c.holds {
+				want = append(want, "team: Repeated-1:1")
+			}
+			checkSaid(t, w.on(t, 41, acknowledged(c.ack)), want...)
+		})
+	}
+}
+
+// An acknowledgement without a phase is about the phase in which it was given: a later one says so anew, also
+// when the operator has not looked in between.
+func TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw(t *testing.T) {
+	t.Parallel()
+	ack := func(by string, occurrence int32) func(*v1alpha1.WorkItemSpec) {
+		return acknowledged(v1alpha1.Acknowledgement{By: by, Occurrence: occurrence})
+	}
+	w := aheadWorld("team")
+	w.item.Spec.RepeatEvery = "1d"
+	checkSaid(t, w.on(t, 9, due(40)))
+	checkSaid(t, w.on(t, 12, ack("ada", 1)))
+	checkSaid(t, w.on(t, 40, retitled), "team: Overdue:1")
+	checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
+	checkSaid(t, w.on(t, 42, ack("bob", 1)))
+	checkSaid(t, w.on(t, 43, retitled))
+	checkSaid(t, w.on(t, 44, func(s *v1alpha1.WorkItemSpec) {
+		due(90)(s)
+		ack("eve", 2)(s)
+	}))
+	checkSaid(t, w.on(t, 60, retitled))
+}
+
+// Whoever had the item before the due time does not have it after that, whatever happened in between.
+func TestAcknowledgement_WithoutAPhaseStaysAboutThatPhase(t *testing.T) {
+	t.Parallel()
+	between := map[string][2]func(*v1alpha1.WorkItemSpec){
+		"completed and reopened": {state(v1alpha1.StateCompleted), state(v1alpha1.StateActive)},
+		"moved":                  {due(39), due(40)},
+		"no due time":            {func(s *v1alpha1.WorkItemSpec) { s.DueTime = nil }, due(40)},
+	}
+	for name, change := range between {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := aheadWorld("team")
+			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
+			checkSaid(t, w.on(t, 12, due(40)))
+			checkSaid(t, w.on(t, 13, func(s *v1alpha1.WorkItemSpec) {
+				s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, DueTime: s.DueTime}
+			}))
+			checkSaid(t, w.on(t, 14, change[0]))
+			checkSaid(t, w.on(t, 40, change[1]), "team: Overdue:1")
+			checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
+		})
+	}
+}
+
+// An earlier version has noted the phase alone. That counts for the acknowledgement that the item has.
+func TestAcknowledgement_OfAnEarlierVersionStaysWhatItWas(t *testing.T) {
+	t.Parallel()
+	w := aheadWorld("team")
+	w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
+	checkSaid(t, w.on(t, 12, func(s *v1alpha1.WorkItemSpec) {
+		due(40)(s)
+		s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1}
+	}))
+	w.item.Status.AcknowledgementDigest = ""
+	checkSaid(t, w.on(t, 40, retitled), "team: Overdue:1")
+	checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
+}
+
+// A step that waits while somebody takes the item is not sent, until the acknowledgement ends.
+func TestAcknowledgement_OvertakesAStepThatWaits(t *testing.T) {
+	t.Parallel()
+	w := aheadWorld("team")
+	w.item.Spec.Reminders = nil
+	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: time.Hour}, Notify: told("team")}}
+	checkSaid(t, w.on(t, 40, due(40)), "team: Overdue:1")
+	w.away = true
+	checkSaid(t, w.on(t, 41, retitled))
+	checkSaid(t, w.on(t, 41, acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(43 * day))})))
+	w.away = false
+	checkSaid(t, w.on(t, 42, retitled))
+	checkSaid(t, w.on(t, 43, retitled), "team: Escalated-1:1")
+}
+
+// An acknowledgement stops each incident that rings, once, and none that is resolved.
+func TestAcknowledged_StopsWhatRings(t *testing.T) {
+	t.Parallel()
+	ack := acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen})
+	w := remindedWorld(t, pager)
+	checkSaid(t, w.on(t, 13, ack), pager+": Acknowledged-1:1")
+	checkSaid(t, w.on(t, 14, retitled))
+
+	w = remindedWorld(t, pager)
+	checkSaid(t, w.on(t, 13, due(90)), pager+": Cleared-1:1")
+	checkSaid(t, w.on(t, 14, due(40)))
+	checkSaid(t, w.on(t, 15, ack))
+}
+
+// An answer belongs to the date that it answered: when that moves, people are reminded of the new one.
+func TestAcknowledgement_IsForTheDueTimeThatThePersonSaw(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, "team")
+	checkSaid(t, w.on(t, 13, func(s *v1alpha1.WorkItemSpec) {
+		s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOpen, DueTime: s.DueTime}
+	}))
+	checkSaid(t, w.on(t, 39, retitled))
+	checkSaid(t, w.on(t, 39, due(200)))
+	checkSaid(t, w.on(t, 170, retitled), "team: Reminder-43200:1")
+}
+
+// A pager rings by itself, so it gets no repetitions. Once somebody has answered and does not have the item
+// any more, it needs one to ring again, whether or not it hears of the end.
+func TestRepeated_APagerRingsAgainAfterAnAnswer(t *testing.T) {
+	t.Parallel()
+	for name, hearing := range map[string]lifecycle.Hearing{"hears of the end": lifecycle.HearsEach, "does not": lifecycle.HearsAnswers} {
+		w := aheadWorld(pager)
+		w.hears[pager] = hearing
+		w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
+		checkSaid(t, w.on(t, 40, due(40)), pager+": Overdue:1")
+		checkSaid(t, w.on(t, 41, retitled))
+		checkSaid(t, w.on(t, 42, func(s *v1alpha1.WorkItemSpec) {
+			s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(44 * day))}
+		}), pager+": Acknowledged-1:1")
+		checkSaid(t, w.on(t, 43, retitled))
+		checkSaid(t, w.on(t, 44, retitled), pager+": Repeated-1:1")
+		if checkSaid(t, w.on(t, 45, retitled)); t.Failed() {
+			t.Fatalf("for a pager that %s", name)
+		}
+	}
+}
+
+// Where no incident rings, and none is going to, the repetition opens one.
+func TestRepeated_APagerThatWasNeverReachedIsToldAgain(t *testing.T) {
+	t.Parallel()
+	cases := map[string]struct {
+		transition v1alpha1.Transition
+		phase      v1alpha1.NotificationPhase
+		reason     string
+		want       int
+	}{
+		"it rings":                             {v1alpha1.TransitionOverdue, v1alpha1.NotificationSent, "", 0},
+		"it is going to ring":                  {v1alpha1.TransitionOverdue, v1alpha1.NotificationPending, "", 0},
+		"a person decides whether it rings":    {v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld, v1alpha1.ReasonAmbiguousOutcome, 0},
+		"a person decided that it need not":    {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonAbandoned, 0},
+		"it is told after all":                 {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 0},
+		"the pager was away for a whole day":   {v1alpha1.TransitionOverdue, v1alpha1.NotificationDeadLettered, v1alpha1.ReasonDeadlineExceeded, 1},
+		"an attempt that may not have arrived": {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp, 1},
+		"the step was deleted before it rang":  {v1alpha1.TransitionEscalated, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 1},
+		"it rang for a reminder alone":         {v1alpha1.TransitionReminder, v1alpha1.NotificationSent, "", 1},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := aheadWorld(pager)
+			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
+			checkSaid(t, w.on(t, 40, due(40)), pager+": Overdue:1")
+			in := &w.item.Status.Notifications[0]
+			in.Transition, in.Phase, in.Reason = tc.transition, tc.phase, tc.reason
+			w.now = minute(41 * day)
+			if fired := w.decide().Fired; len(fired) != tc.want {
+				t.Errorf("%d repetitions, want %d: %+v", len(fired), tc.want, fired)
+			}
+		})
+	}
+}

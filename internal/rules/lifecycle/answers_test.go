@@ -1,0 +1,473 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// late is a world in which an item is overdue of which a and b are to be told.
+func late(t *testing.T) *world {
+	t.Helper()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("a", "b").Obj(), "a", "b", "c")
+	w.pass(t)
+	return w
+}
+
+// phases are the intents of the current occurrence by provider, with the reason if there is one.
+func (w *world) phases() map[string]string {
+	out := map[string]string{}
+	for _, in := range w.item.Status.Notifications {
+		if in.Occurrence != w.item.Status.Occurrence {
+			continue
+		}
+		out[in.ProviderName] = string(in.Phase)
+		if lifecycle.Open(in.Phase) {
+			out[in.ProviderName] = "Open"
+		}
+		if in.Reason != "" {
+			out[in.ProviderName] += " " + in.Reason
+		}
+	}
+	return out
+}
+
+func (w *world) send(provider string) {
+	for _, in := range w.item.Status.Notifications {
+		if in.ProviderName == provider && in.Occurrence == w.item.Status.Occurrence {
+			w.end(in.OutboxName, v1alpha1.OutboxSent)
+		}
+	}
+}
+
+// settle lets both controllers look until each has seen what the other did.
+func (w *world) settle(t *testing.T) {
+	t.Helper()
+	for range 3 {
+		w.pass(t)
+		w.dispatch()
+		w.now = w.now.Add(3 * time.Second)
+	}
+	w.pass(t)
+}
+
+func checkPhases(t *testing.T, w *world, want map[string]string) {
+	t.Helper()
+	if diff := cmp.Diff(want, w.phases()); diff != "" {
+		t.Errorf("notifications (-want +got):\n%s", diff)
+	}
+}
+
+func TestUser03_ASnoozeBringsNoDeadlineForward(t *testing.T) {
+	t.Parallel()
+	due := noon.Add(24 * time.Hour)
+	obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
+	obj.Spec.SnoozedUntil = stampOf(noon.Add(time.Minute))
+	if d := lifecycle.Evaluate(obj, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.Equal(due) {
+		t.Errorf("due at %s, snoozed for a minute: %s, next check %s", due, d.Phase, d.NextCheck)
+	}
+	obj.Spec.DueTime = nil
+	if d := lifecycle.Evaluate(obj, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.IsZero() {
+		t.Errorf("a snooze without a due time makes a deadline: %s, next check %s", d.Phase, d.NextCheck)
+	}
+}
+
+func TestUser04_WhoIsNamedHears(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	w.send("a")
+	w.settle(t)
+	w.item.Spec.Notify = told("c")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded NoLongerNotified", "c": "Open"})
+	w.send("c")
+	w.settle(t)
+	if got := summary(w.item.Status)["Notified"]; got != "True AllSent" {
+		t.Errorf("everybody who is named was told, and Notified is %s", got)
+	}
+
+	w.item.Spec.Notify = told("b", "c")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Open", "c": "Sent"})
+}
+
+// Steps are told apart by their place. Taking one out moves the others, of which somebody
+// has heard already, or is to hear later.
+func TestUser04_StepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
+	t.Parallel()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-3*time.Hour)).Notify("a").
+		Escalate(time.Hour, "team").Escalate(2*time.Hour, "boss").Escalate(4*time.Hour, "ceo").Obj(), "a", "team", "boss", "ceo", "ops")
+	w.pass(t)
+	w.send("team")
+	w.settle(t)
+	steps := w.item.Spec.Escalations
+	w.item.Spec.Escalations = steps[1:]
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Open"})
+	if d := lifecycle.Evaluate(w.item, w.now); !d.NextAdded.Equal(noon.Add(time.Hour)) {
+		t.Errorf("somebody is told next at %s, want when the last step is due", d.NextAdded)
+	}
+	w.send("boss")
+	w.settle(t)
+	w.item.Spec.Escalations = steps
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent"})
+
+	w.item.Spec.Escalations[0].Notify = told("team", "ops")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Open"})
+	w.item.Spec.Escalations = steps[1:]
+	w.now = noon.Add(time.Hour)
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Superseded NoLongerNotified", "ceo": "Open"})
+}
+
+// A step that is put in front of others moves them to places that have not fired.
+func TestUser04_AStepInFrontTellsNobodyTwice(t *testing.T) {
+	t.Parallel()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-5*time.Hour)).
+		Escalate(time.Hour, "lead").Escalate(4*time.Hour, "boss").Obj(), "ops", "lead", "boss")
+	w.pass(t)
+	w.send("lead")
+	w.send("boss")
+	w.settle(t)
+	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: told("ops")})
+	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 6 * time.Hour}, Notify: told("boss")})
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Sent", "ops": "Open"})
+	if n := len(w.item.Status.Notifications); n != 3 {
+		t.Errorf("%d notifications of three steps: %v", n, names(w.item.Status))
+	}
+	// A step that names somebody once more tells that one once more.
+	w.now = noon.Add(time.Hour)
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Open", "ops": "Open"})
+	if n := len(w.item.Status.Notifications); n != 4 {
+		t.Errorf("%d notifications of four steps: %v", n, names(w.item.Status))
+	}
+}
+
+// Whoever was taken out of a step before anything arrived still hears of a later one.
+func TestUser04_WhoMayNotHaveHeardHearsOfTheNextStep(t *testing.T) {
+	t.Parallel()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "lead", "boss")
+	w.pass(t)
+	w.attempt("boss")
+	w.item.Spec.Escalations[0].Notify = told("lead")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Superseded GivenUp"})
+	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 3 * time.Hour}, Notify: told("boss")})
+	w.now = noon.Add(time.Hour)
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Open"})
+}
+
+// attempt has a call to a provider fail, in such a way that it may have arrived.
+func (w *world) attempt(provider string) {
+	for name, ob := range w.outboxes {
+		if ob.Spec.ProviderName == provider {
+			ob = ob.DeepCopy()
+			ob.Status.Attempts++
+			w.outboxes[name] = ob
+		}
+	}
+}
+
+// refuse has a provider refuse a call for certain, so that it waits for another attempt.
+func (w *world) refuse(provider string) {
+	to := wrappers.MakeProvider(provider, "ops").Obj()
+	for name, ob := range w.outboxes {
+		if ob.Spec.ProviderName != provider || outbox.Finished(&ob.Status) {
+			continue
+		}
+		ob = ob.DeepCopy()
+		var start outbox.Started
+		ob.Status, start = outbox.Begin(ob, to, nil, "a", w.now)
+		ob.Status = outbox.Settle(ob, to, start, outcome.NotSent(outcome.ReasonConnectionRefused, "nobody listens"), w.now, w.now)
+		w.outboxes[name] = ob
+	}
+}
+
+// Who was refused a call for certain has not heard. So they hear after all once the reason is gone for
+// which that was given up, and have the whole time for retries again.
+func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
+	t.Parallel()
+	cases := map[string]struct {
+		stop, resume func(*world)
+		reason       string
+	}{
+		"somebody had it for an hour": {
+			func(w *world) {
+				w.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Until: stampOf(w.now.Add(time.Hour))}
+			},
+			func(w *world) { w.now = w.now.Add(time.Hour) }, v1alpha1.ReasonLapsed,
+		},
+		"the provider is named again": {
+			func(w *world) { w.item.Spec.Escalations[0].Notify = told("lead") },
+			func(w *world) { w.item.Spec.Escalations[0].Notify = told("boss") }, v1alpha1.ReasonNoLongerNotified,
+		},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "boss")
+			w.pass(t)
+			w.refuse("boss")
+			tc.stop(w)
+			w.settle(t)
+			if got := w.phases()["boss"]; got != "Superseded "+tc.reason {
+				t.Errorf("the notification of the boss is %s, want it superseded as %s", got, tc.reason)
+			}
+			if w.collect(); len(w.outboxes) != 1 {
+				t.Error("the outbox is collected, and another one would send other bytes under its key")
+			}
+			tc.resume(w)
+			w.settle(t)
+			if got := w.phases()["boss"]; got != "Open" {
+				t.Errorf("the notification of the boss is %s, want it to be sent after all", got)
+			}
+			for _, ob := range w.outboxes {
+				if ob.Spec.ProviderName == "boss" && (ob.Status.Attempts != 1 || ob.Status.RetryStartTime != nil) {
+					t.Errorf("%d attempts, and the time for retries counts since %s", ob.Status.Attempts, ob.Status.RetryStartTime)
+				}
+			}
+		})
+	}
+}
+
+// The dispatchers follow the lists while nobody leads, so the next leader may find the phase
+// that was reported before, and an attempt of which nothing was reported.
+func TestUser04_AnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	w.send("a")
+	w.item.Spec.Notify = told("a")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded NoLongerNotified"})
+
+	w.item.Spec.Notify = told("a", "b")
+	w.dispatch()
+	w.attempt("b")
+	w.item.Spec.Notify = told("a")
+	w.dispatch()
+	w.collect()
+	if len(w.outboxes) != 1 {
+		t.Errorf("%d outboxes are left, want that of b, of which the attempt is not reported", len(w.outboxes))
+	}
+	w.settle(t)
+	w.collect()
+	if len(w.outboxes) != 0 {
+		t.Errorf("%d outboxes are left although all is reported", len(w.outboxes))
+	}
+	w.item.Spec.Notify = told("a", "b")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded GivenUp"})
+}
+
+// An outbox that was superseded without an attempt and collected is made anew; one that may
+// have been delivered is not.
+func TestUser04_WhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
+	t.Parallel()
+	for _, tried := range []int32{0, 1} {
+		w := late(t)
+		for name, ob := range w.outboxes {
+			if ob.Spec.ProviderName == "b" {
+				ob = ob.DeepCopy()
+				ob.Status.Attempts = tried
+				w.outboxes[name] = ob
+			}
+		}
+		w.send("a")
+		w.item.Spec.Notify = told("a")
+		w.settle(t)
+		w.collect()
+		w.item.Spec.Notify = told("a", "b")
+		w.settle(t)
+		want := "Open"
+		if tried > 0 {
+			want = "Superseded GivenUp"
+		}
+		checkPhases(t, w, map[string]string{"a": "Sent", "b": want})
+	}
+}
+
+// A receiver may have taken an attempt whose answer was lost.
+func TestUser04_WhatMayHaveBeenDeliveredIsFinal(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	for name, ob := range w.outboxes {
+		ob = ob.DeepCopy()
+		ob.Status.Attempts = 1
+		w.outboxes[name] = ob
+	}
+	w.item.Spec.Notify = told("a")
+	w.settle(t)
+	w.item.Spec.Notify = told("a", "b")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "b": "Superseded GivenUp"})
+}
+
+// Until the WorkItem is reconciled, its intent is not marked GivenUp, so only the attempts
+// recorded in the outbox prevent a duplicate.
+func TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles(t *testing.T) {
+	t.Parallel()
+	for attempts, want := range map[int32]string{0: "Open", 1: "Superseded GivenUp"} {
+		w := late(t)
+		for name, ob := range w.outboxes {
+			ob = ob.DeepCopy()
+			ob.Status.Attempts = attempts
+			w.outboxes[name] = ob
+		}
+		w.item.Spec.Notify = told("a")
+		w.dispatch()
+		w.item.Spec.Notify = told("a", "b")
+		w.dispatch()
+		w.settle(t)
+		checkPhases(t, w, map[string]string{"a": "Open", "b": want})
+	}
+}
+
+// An item that was overdue before the upgrade tells nobody because its list was edited
+// then; the next occurrence follows the list.
+func TestAnUpgradeTellsNobody(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	w.item.Status.NotifyOccurrence = 0
+	w.item.Spec.Notify = told("c")
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
+}
+
+func TestUser05_ASnoozeIsSilent(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	w.send("a")
+	w.settle(t)
+	until := w.now.Add(time.Hour).Truncate(time.Second)
+	w.item.Spec.SnoozedUntil = stampOf(until)
+	w.settle(t)
+	if w.item.Status.Phase != v1alpha1.PhaseOpen {
+		t.Errorf("a snoozed item is %s", w.item.Status.Phase)
+	}
+	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded Snoozed"})
+
+	w.now = until
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
+	if st := w.item.Status; st.Occurrence != 2 || !st.OverdueTime.Time.Equal(until) {
+		t.Errorf("the snooze is over: occurrence %d, overdue since %s", st.Occurrence, st.OverdueTime)
+	}
+	for _, ob := range w.outboxes {
+		if ob.Spec.Occurrence == 1 && ob.Spec.ProviderName == "b" && !outbox.Finished(&ob.Status) {
+			t.Error("b hears of both occurrences")
+		}
+	}
+	// A clock that is behind does not begin the snooze again.
+	if d := lifecycle.Evaluate(w.item, until.Add(-time.Minute)); d.Changed {
+		t.Errorf("a clock that is a minute behind makes the item %s", d.Phase)
+	}
+}
+
+// The dispatcher may end an outbox before the snooze is committed. If the snooze is taken
+// back by then, the same occurrence goes on, and so does its notification.
+func TestUser05_ASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	w.item.Spec.SnoozedUntil = stampOf(w.now.Add(time.Hour))
+	w.dispatch()
+	w.item.Spec.SnoozedUntil = nil
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
+	if w.item.Status.Occurrence != 1 {
+		t.Errorf("occurrence %d, want the first one to go on", w.item.Status.Occurrence)
+	}
+}
+
+// The same with a completion. The outbox comes back after a pause.
+func TestUser02_ACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
+	t.Parallel()
+	for state, reason := range map[v1alpha1.WorkItemState]string{
+		v1alpha1.StateCompleted: v1alpha1.ReasonWorkItemCompleted, v1alpha1.StateCancelled: v1alpha1.ReasonWorkItemCancelled,
+	} {
+		w := late(t)
+		w.attempt("b")
+		w.item.Spec.State = state
+		w.dispatch()
+		w.item.Spec.State = v1alpha1.StateActive
+		w.settle(t)
+		checkPhases(t, w, map[string]string{"a": "Superseded " + reason, "b": "Superseded GivenUp"})
+		w.now = w.now.Add(30 * time.Second)
+		w.settle(t)
+		checkPhases(t, w, map[string]string{"a": "Open", "b": "Superseded GivenUp"})
+		if w.item.Status.Occurrence != 1 {
+			t.Errorf("occurrence %d, want the first one to go on", w.item.Status.Occurrence)
+		}
+	}
+}
+
+// What was attempted before a completion says why it ended: its occurrence is over.
+func TestACompletionIsTheReasonAlsoAfterAnAttempt(t *testing.T) {
+	t.Parallel()
+	w := late(t)
+	w.attempt("b")
+	w.item.Spec.State = v1alpha1.StateCompleted
+	w.settle(t)
+	checkPhases(t, w, map[string]string{"a": "Superseded WorkItemCompleted", "b": "Superseded WorkItemCompleted"})
+	w.collect()
+	if len(w.outboxes) != 0 {
+		t.Errorf("%d outboxes are left although all is reported", len(w.outboxes))
+	}
+}
+
+func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
+	t.Parallel()
+	obj := item().Due(noon.Add(-72*time.Hour)).Escalate(time.Hour, "boss").Obj()
+	obj.Spec.SnoozedUntil = stampOf(noon)
+	d := lifecycle.Evaluate(obj, noon)
+	if diff := cmp.Diff([]lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue, Notify: told("hook")}}, d.Fired, cmpopts.EquateEmpty()); diff != "" {
+		t.Errorf("fired (-want +got):\n%s", diff)
+	}
+	if want := noon.Add(time.Hour); !d.NextCheck.Equal(want) {
+		t.Errorf("the step fires at %s, want %s", d.NextCheck, want)
+	}
+}
+
+func TestUser02_ACompletionHoldsForItsDueTime(t *testing.T) {
+	t.Parallel()
+	due, next := noon.Add(-time.Hour), noon.Add(365*24*time.Hour)
+	cases := map[string]struct {
+		completion *v1alpha1.Completion
+		due        time.Time
+		want       v1alpha1.WorkItemPhase
+	}{
+		"the same due time":           {&v1alpha1.Completion{DueTime: stampOf(due)}, due, v1alpha1.PhaseCompleted},
+		"an earlier due time":         {&v1alpha1.Completion{DueTime: stampOf(due)}, due.Add(-time.Hour), v1alpha1.PhaseCompleted},
+		"a later one is a new duty":   {&v1alpha1.Completion{DueTime: stampOf(due)}, next, v1alpha1.PhaseOpen},
+		"a later one that has passed": {&v1alpha1.Completion{DueTime: stampOf(due)}, noon.Add(-time.Minute), v1alpha1.PhaseOverdue},
+		"state alone":                 {nil, next, v1alpha1.PhaseCompleted},
+		"evidence without a due time": {&v1alpha1.Completion{By: "ada"}, next, v1alpha1.PhaseCompleted},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			obj := item().Due(tc.due).Phase(v1alpha1.PhaseCompleted).State(v1alpha1.StateCompleted).Obj()
+			obj.Spec.Completion = tc.completion
+			if d := lifecycle.Evaluate(obj, noon); d.Phase != tc.want {
+				t.Errorf("the item is %s, want %s", d.Phase, tc.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,199 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// overdueItem has been overdue for a while: hook was notified once, and pager at a step, too.
+func overdueItem(t *testing.T) *v1alpha1.WorkItem {
+	t.Helper()
+	return settled(t, item().Due(noon.Add(-time.Hour)).Notify("pager").Escalate(0, "pager").Obj(), lifecycle.Facts{})
+}
+
+// outboxesOf are the outboxes of all intents of an item, each changed by how. Without one there is none.
+func outboxesOf(obj *v1alpha1.WorkItem, how map[string]func(*wrappers.Outbox) *wrappers.Outbox) map[string]*v1alpha1.NotificationOutbox {
+	out := map[string]*v1alpha1.NotificationOutbox{}
+	for _, in := range obj.Status.Notifications {
+		if change := how[string(in.Transition)+"/"+in.ProviderName]; change != nil {
+			out[in.OutboxName] = change(outboxOf(obj, in)).Obj()
+		}
+	}
+	return out
+}
+
+func sent(o *wrappers.Outbox) *wrappers.Outbox    { return o.Phase(v1alpha1.OutboxSent).Attempts(1, noon) }
+func pending(o *wrappers.Outbox) *wrappers.Outbox { return o }
+func unsaid(o *wrappers.Outbox) *wrappers.Outbox {
+	return o.Phase(v1alpha1.OutboxSuperseded)
+}
+
+type ends = map[string]func(*wrappers.Outbox) *wrappers.Outbox
+
+func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
+	t.Parallel()
+	hears := map[string]lifecycle.Hearing{"hook": lifecycle.HearsOnce, "pager": lifecycle.HearsEach}
+	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
+	complete := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted }
+	cases := map[string]struct {
+		hears  map[string]lifecycle.Hearing
+		ends   ends
+		change func(*v1alpha1.WorkItem)
+		reason v1alpha1.ClearReason
+		want   []string
+	}{
+		"nobody, if no provider wants to":     {ends: allSent, change: complete},
+		"one message, or one for an incident": {hears: hears, ends: allSent, change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"}},
+		"cancelled": {
+			hears: hears, ends: allSent, reason: v1alpha1.ClearCancelled, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+			change: func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled },
+		},
+		"rescheduled": {
+			hears: hears, ends: allSent, reason: v1alpha1.ClearRescheduled, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+			change: func(it *v1alpha1.WorkItem) { it.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} },
+		},
+		"snoozed": {
+			hears: hears, ends: allSent, reason: v1alpha1.ClearSnoozed, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+			change: func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} },
+		},
+		"not who was never notified": {
+			hears: hears, ends: ends{"Overdue/hook": unsaid, "Overdue/pager": sent, "Escalated/pager": unsaid},
+			change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/pager"},
+		},
+		"who may still be notified": {
+			hears: hears, ends: ends{"Overdue/hook": pending, "Overdue/pager": sent, "Escalated/pager": pending},
+			change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+		},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			obj := overdueItem(t)
+			f := lifecycle.Facts{Outboxes: outboxesOf(obj, c.ends), Hears: c.hears}
+			c.change(obj)
+			obj = settled(t, obj, f)
+			if diff := cmp.Diff(c.want, clearedIn(obj, c.reason)); diff != "" {
+				t.Errorf("Cleared (-want +got):\n%s", diff)
+			}
+			f.Item, f.Now = obj, noon
+			if again := lifecycle.Next(f, lifecycle.Evaluate(obj, noon)); again.Write {
+				t.Errorf("the next pass writes again: %v", names(again.Status))
+			}
+		})
+	}
+}
+
+// clearedIn lists the open Cleared that have a reason, by the number in their key and the provider.
+func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
+	var out []string
+	for _, in := range obj.Status.Notifications {
+		if in.Cleared != nil && in.Cleared.Reason == reason && lifecycle.Open(in.Phase) {
+			part := in.IdempotencyKey[len("work-item:"+string(obj.UID)+":status:"):]
+			out = append(out, part[:len("Cleared-1")]+"/"+in.ProviderName)
+		}
+	}
+	return out
+}
+
+// A Cleared comes after what it clears. If that turns out never to have been sent, there is nothing
+// to clear; if it was sent after all, there is.
+func TestCleared_ComesAfterWhatItClears(t *testing.T) {
+	t.Parallel()
+	obj := overdueItem(t)
+	hears := map[string]lifecycle.Hearing{"pager": lifecycle.HearsEach}
+	at := func(step func(*wrappers.Outbox) *wrappers.Outbox) lifecycle.Facts {
+		return lifecycle.Facts{Hears: hears, Outboxes: outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": unsaid})}
+	}
+	obj.Spec.State = v1alpha1.StateCompleted
+	obj = settled(t, obj, at(pending))
+	last := func() *v1alpha1.Intent { return &obj.Status.Notifications[len(obj.Status.Notifications)-1] }
+	clearable := func(f lifecycle.Facts) bool {
+		f.Item = obj
+		return lifecycle.Speakable(f, last())
+	}
+	if last().Transition != v1alpha1.TransitionCleared || clearable(at(pending)) || !clearable(at(sent)) {
+		t.Errorf("%s may be sent while the notification is pending: %t, and once it is sent: %t", names(obj.Status), clearable(at(pending)), clearable(at(sent)))
+	}
+	obj = settled(t, obj, at(unsaid))
+	if last().Phase != v1alpha1.NotificationSuperseded || last().Reason != v1alpha1.ReasonNothingToClear {
+		t.Errorf("nothing was sent, and the Cleared is %s for %q", last().Phase, last().Reason)
+	}
+	obj = settled(t, obj, at(sent))
+	if last().Phase != v1alpha1.NotificationRecorded || !clearable(at(sent)) {
+		t.Errorf("it was sent after all, and the Cleared is %s", last().Phase)
+	}
+}
+
+// During a rolling update an older version may lead. It ends occurrences without a Cleared, drops what
+// a Cleared is about, and supersedes it. No incident stays open for that.
+func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
+	t.Parallel()
+	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
+	f := func(obj *v1alpha1.WorkItem) lifecycle.Facts {
+		return lifecycle.Facts{Outboxes: outboxesOf(obj, allSent), Hears: map[string]lifecycle.Hearing{"pager": lifecycle.HearsEach}}
+	}
+	want := []string{"Cleared-1/pager", "Cleared-2/pager"}
+
+	ended := overdueItem(t)
+	ended.Spec.State = v1alpha1.StateCompleted
+	ended = settled(t, ended, lifecycle.Facts{Outboxes: f(ended).Outboxes})
+	ended = settled(t, ended, f(ended))
+	if diff := cmp.Diff(want, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
+		t.Errorf("after an older version has ended the occurrence (-want +got):\n%s", diff)
+	}
+	for i := range ended.Status.Notifications {
+		ended.Status.Notifications[i].Cleared = nil
+	}
+	ended = settled(t, ended, f(ended))
+	if diff := cmp.Diff(want, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
+		t.Errorf("after an older version has dropped what they are about (-want +got):\n%s", diff)
+	}
+	for i := range ended.Status.Notifications {
+		if in := &ended.Status.Notifications[i]; in.Transition == v1alpha1.TransitionCleared {
+			in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonWorkItemCompleted
+		}
+	}
+	ended = settled(t, ended, f(ended))
+	if diff := cmp.Diff([]string{"Cleared-3/pager", "Cleared-4/pager"}, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
+		t.Errorf("after an older version has superseded them (-want +got):\n%s", diff)
+	}
+}
+
+// If the next occurrence begins in the same write, the incidents of the last one are resolved all the
+// same.
+func TestCleared_WhenTheNextOccurrenceBeginsAtOnce(t *testing.T) {
+	t.Parallel()
+	obj := overdueItem(t)
+	f := lifecycle.Facts{
+		Outboxes: outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}),
+		Hears:    map[string]lifecycle.Hearing{"pager": lifecycle.HearsEach},
+	}
+	for i := range obj.Status.Notifications {
+		obj.Status.Notifications[i].Phase = v1alpha1.NotificationSent
+	}
+	obj.Status.OccurrenceTime = &metav1.Time{Time: noon.Add(-time.Hour)}
+	obj.Spec.DueTime = &metav1.Time{Time: noon.Add(-time.Minute)}
+	obj = settled(t, obj, f)
+	if diff := cmp.Diff([]string{"Cleared-1/pager", "Cleared-2/pager"}, clearedIn(obj, v1alpha1.ClearRescheduled)); diff != "" || obj.Status.Occurrence != 2 {
+		t.Errorf("occurrence %d (-want +got):\n%s", obj.Status.Occurrence, diff)
+	}
+}
+
+func TestPartiallyDeliveredCompletionDoesNotBlockDeletion(t *testing.T) {
+	t.Parallel()
+	in := v1alpha1.Intent{Transition: v1alpha1.TransitionCleared, Phase: v1alpha1.NotificationDeadLettered, Reason: outcome.ReasonPartiallyDelivered}
+	if !lifecycle.Heard(&v1alpha1.WorkItemStatus{Notifications: []v1alpha1.Intent{in}}) {
+		t.Error("the item is kept")
+	}
+}

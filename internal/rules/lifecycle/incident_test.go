@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// ring is what a notification does at the pager: it opens an incident, or resolves some.
+func (w *world) ring(in *v1alpha1.Intent) {
+	switch {
+	case in.ProviderName != pager || in.Transition == v1alpha1.TransitionAcknowledged:
+	case in.Transition == v1alpha1.TransitionCleared:
+		for _, about := range outbox.About(w.item.Status.Notifications, in) {
+			delete(w.incidents, about.OutboxName)
+		}
+	default:
+		w.incidents[in.OutboxName] = true
+	}
+}
+
+// Whatever people answer, and however long the pager is away: whenever it can be called, each open incident
+// is about something that is true. So none stays open for ever.
+func TestNoIncidentStaysOpen(t *testing.T) {
+	t.Parallel()
+	first := *yearSeed
+	if first == 0 {
+		first = rand.Uint64()
+	}
+	opened, seed := 0, first
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("the item is that of -year.seed=%d -year.items=1", seed)
+		}
+	})
+	for i := range 10 * *yearItems {
+		seed = first + uint64(i)
+		rnd := rand.New(rand.NewPCG(seed, 1))
+		p := &plain{wish: draw(rnd)}
+		usual := p.due
+		w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Obj(), "team", "boss", pager)
+		w.hears = map[string]lifecycle.Hearing{pager: lifecycle.HearsEach}
+		var story []string
+		for now := 0; now < year; now += 1 + rnd.IntN(20*day) {
+			if w.away = rnd.IntN(3) == 0; rnd.IntN(2) == 0 {
+				p.overdue, p.occurrence = w.item.Status.Phase == v1alpha1.PhaseOverdue, int(w.item.Status.Occurrence)
+				answer(rnd, p, now, usual)
+			}
+			specify(w.item, &p.wish)
+			w.now = minute(now)
+			said, _ := w.work(t)
+			for _, m := range said {
+				m.minute = now
+				story = append(story, m.String())
+			}
+			w.collect()
+			opened += len(w.incidents)
+			for name := range w.incidents {
+				st := &w.item.Status
+				if in := st.Notification(name); !w.away && (in == nil || !outbox.HoldsIn(w.item, st.Phase, st.Occurrence, in)) {
+					t.Fatalf("on day %d the item is %s, and %s is open:\n%s", now/day, st.Phase, name, strings.Join(story, "\n"))
+				}
+			}
+		}
+	}
+	if opened == 0 {
+		t.Error("no incident was ever open")
+	}
+}

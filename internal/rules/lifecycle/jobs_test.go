@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// The manifests of docs/jobs.md do what the page says: who hears of each item, and when, if nobody answers
+// for some days.
+func TestJobs(t *testing.T) {
+	t.Parallel()
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "jobs.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := map[string][]string{}
+	for _, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
+		w := newWorld(nil, "ops-webhook", "pager", "boss")
+		for manifest := range strings.SplitSeq(m[1], "\n---\n") {
+			provider, item := &v1alpha1.NotificationProvider{}, wrappers.MakeWorkItem("", "ops").Obj()
+			if err := yaml.UnmarshalStrict([]byte(manifest), provider); err == nil {
+				w.spec(provider.Name).Spec.Quiet = provider.Spec.Quiet
+			} else if err := yaml.UnmarshalStrict([]byte(manifest), item); err != nil {
+				t.Fatalf("%v:\n%s", err, manifest)
+			} else {
+				item.Spec.State = v1alpha1.StateActive
+				w.item = item
+			}
+		}
+		got[w.item.Name] = w.watch(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
+	}
+	want := map[string][]string{
+		"renew-ingress-certificate": {
+			"01-30 09:00 ops-webhook: Reminder-43200:1", "02-22 09:00 ops-webhook: Reminder-10080:1", "02-28 09:00 ops-webhook: Reminder-1440:1",
+			"03-01 09:00 pager: Overdue:1", "03-02 09:00 pager: Repeated-1:1", "03-03 09:00 pager: Repeated-2:1",
+		},
+		"access-review-2027-q1": {
+			"01-15 08:00 ops-webhook: Overdue:1", "01-16 08:00 ops-webhook: Repeated-1:1", "01-17 08:00 ops-webhook: Repeated-2:1",
+		},
+		// 16:00 UTC is 17:00 in Berlin. The second step falls into the night.
+		"approve-release-4-2": {
+			"02-01 12:00 ops-webhook: Overdue:1", "02-01 16:00 boss: Escalated-1:1", "02-02 07:00 boss: Escalated-2:1",
+		},
+		"upgrade-database": {
+			"04-09 22:00 ops-webhook: Reminder-1500:1", "04-10 21:00 ops-webhook: Reminder-120:1", "04-10 23:00 pager: Overdue:1",
+		},
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("who hears what (-want +got):\n%s", diff)
+	}
+}
+
+// watch lets an item live for a while without an answer.
+func (w *world) watch(t *testing.T, from, until time.Time) []string {
+	t.Helper()
+	var out []string
+	for now := from; now.Before(until); {
+		w.now = now
+		said, next := w.work(t)
+		for _, m := range said {
+			out = append(out, now.UTC().Format("01-02 15:04 ")+m.provider+": "+m.what)
+		}
+		if next.IsZero() {
+			break
+		}
+		now = next
+	}
+	return out
+}

@@ -1,0 +1,245 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package lifecycle decides which transition a WorkItem makes next, and what its status is then.
+//
+// It is a rule package. It is given an item, the time, and what is known about the item's
+// outboxes, and returns a value. It reads no clock and writes nothing.
+//
+// It promises that one occurrence begins each time the item becomes overdue, that each
+// escalation step fires at most once in an occurrence, and that evaluating the same facts again
+// changes nothing. It does not promise that anybody is notified: that begins when the caller
+// commits the status.
+package lifecycle
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+)
+
+// Firing is one transition that people are notified of.
+type Firing struct {
+	// Transition is Overdue, Escalated, Reminder or Repeated.
+	Transition v1alpha1.Transition
+	// Level is the number of the escalation step, counted from 1; 0 for the other transitions.
+	Level int32
+	// Detail distinguishes reminders and repetitions; see outbox.Identity.
+	Detail string
+	// Notify lists the providers to notify.
+	Notify []v1alpha1.NotifyTarget
+}
+
+// Decision says which phase a WorkItem should have now, and what follows from that.
+type Decision struct {
+	// Phase is the phase that the item should have.
+	Phase v1alpha1.WorkItemPhase
+	// Occurrence and Level are the values of occurrence and escalationLevel that belong to it.
+	Occurrence, Level int32
+	// OverdueTime is the due time that passed when the latest occurrence began; nil if there
+	// was none.
+	OverdueTime *metav1.Time
+	// Taken tells whether somebody has the item.
+	Taken bool
+	// AcknowledgedPhase and AcknowledgementDigest are the values that belong to the status.
+	AcknowledgedPhase     v1alpha1.WorkItemPhase
+	AcknowledgementDigest string
+	// ReminderDueTime and ReminderStartTime are the values that belong to the status.
+	ReminderDueTime, ReminderStartTime *metav1.Time
+	// NotifyOccurrence is the latest occurrence that follows changes of notify and escalations.
+	NotifyOccurrence int32
+	// Fired are the transitions to commit, in order. It is empty if there are none.
+	Fired []Firing
+	// Added has the providers that were added to transitions that have already fired. They are
+	// notified now; see NotifyOccurrence.
+	Added []Firing
+	// NextAdded is when Added will have more; zero if that is not a matter of time.
+	NextAdded time.Time
+	// Changed tells whether phase, occurrence or level differ from the committed ones.
+	Changed bool
+	// NextCheck is when the decision will change; zero if time alone changes nothing.
+	NextCheck time.Time
+}
+
+// sooner makes sure that the decision is made again at t, or before that.
+func (d *Decision) sooner(t time.Time) {
+	if !t.IsZero() && (d.NextCheck.IsZero() || t.Before(d.NextCheck)) {
+		d.NextCheck = t
+	}
+}
+
+// Pressing tells whether the decision is to be committed before anything else is done: people are notified
+// of something, or of nothing more for now.
+func (d *Decision) Pressing(item *v1alpha1.WorkItem) bool {
+	return d.Changed || len(d.Fired)+len(d.Added) > 0 || d.Taken != outbox.Taken(item)
+}
+
+// Evaluate decides which phase an item should have at the time now.
+func Evaluate(item *v1alpha1.WorkItem, now time.Time) Decision {
+	st := &item.Status
+	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
+	remember(&d, item)
+	wanted, due := item.Spec.Wanted(), item.Spec.DueAt()
+	switch {
+	case wanted == v1alpha1.StateCompleted:
+		d.Phase = v1alpha1.PhaseCompleted
+	case wanted == v1alpha1.StateCancelled:
+		d.Phase = v1alpha1.PhaseCancelled
+	case due == nil:
+		d.Phase = v1alpha1.PhaseOpen
+	case now.Before(due.Time) && !missed(item):
+		d.Phase, d.NextCheck = v1alpha1.PhaseOpen, due.Time
+	default:
+		becomeOverdue(&d, item, now)
+	}
+	if d.Phase == v1alpha1.PhaseOpen {
+		take(&d, item, now)
+	}
+	remind(&d, item, now)
+	d.Changed = d.Phase != st.Phase || d.Level != st.EscalationLevel || d.Occurrence != st.Occurrence
+	return d
+}
+
+// becomeOverdue begins an occurrence, unless one is going on. Unless somebody has the item, escalations
+// and repetitions follow.
+func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
+	due := item.Spec.DueAt().Time
+	d.Phase = v1alpha1.PhaseOverdue
+	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Occurrence < 1 || missedAgain(item) {
+		d.Occurrence = min(d.Occurrence, math.MaxInt32-1) + 1
+		d.Level = 0
+		d.OverdueTime = nil
+		d.NotifyOccurrence = d.Occurrence
+		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
+	} else if d.NotifyOccurrence == d.Occurrence {
+		d.Added, d.NextAdded = added(item, now)
+	}
+	if d.OverdueTime == nil {
+		d.OverdueTime = &metav1.Time{Time: due}
+	}
+	if take(d, item, now); !d.Taken {
+		escalate(d, item, now)
+		repeat(d, item, now)
+	}
+}
+
+// escalate fires every escalation step whose time has come. After a long outage of the operator these may
+// be several at once, so that nobody is left out.
+func escalate(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
+	due := item.Spec.DueAt().Time
+	steps, heard := item.Spec.Escalations, heardOfSteps(item, d)
+	for int(d.Level) < len(steps) {
+		step := steps[d.Level]
+		at := due.Add(step.After.Duration)
+		if now.Before(at) {
+			d.sooner(at)
+			return
+		}
+		d.Level++
+		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionEscalated, Level: d.Level, Notify: unheard(steps[:d.Level], heard)})
+	}
+}
+
+// heardOfSteps counts for each provider how many escalation steps of the decision's occurrence
+// it was notified of, or will be. A notification that was given up does not count, because it
+// may not have arrived.
+func heardOfSteps(item *v1alpha1.WorkItem, d *Decision) map[string]int {
+	heard := map[string]int{}
+	for _, in := range item.Status.Notifications {
+		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionEscalated &&
+			in.Phase != v1alpha1.NotificationDeadLettered && in.Reason != v1alpha1.ReasonGivenUp {
+			heard[in.ProviderName]++
+		}
+	}
+	for _, more := range d.Added {
+		for _, target := range more.Notify {
+			if more.Transition == v1alpha1.TransitionEscalated {
+				heard[target.ProviderName]++
+			}
+		}
+	}
+	return heard
+}
+
+// unheard returns the providers to notify of the last one of some steps: those that were
+// notified of fewer steps than name them. If a step is inserted before one that has fired, the
+// latter gets another number and fires again. A provider that was notified of it must not be
+// notified again. unheard adds the providers that it returns to heard.
+func unheard(steps []v1alpha1.EscalationStep, heard map[string]int) []v1alpha1.NotifyTarget {
+	var out []v1alpha1.NotifyTarget
+	for _, target := range steps[len(steps)-1].Notify {
+		names := 0
+		for _, step := range steps {
+			if slices.ContainsFunc(step.Notify, func(t v1alpha1.NotifyTarget) bool { return t.ProviderName == target.ProviderName }) {
+				names++
+			}
+		}
+		if heard[target.ProviderName] < names {
+			heard[target.ProviderName]++
+			out = append(out, target)
+		}
+	}
+	return out
+}
+
+// added returns the providers that were added to the transitions of the latest occurrence and
+// were not notified yet. A provider that was notified of any step of the occurrence is not
+// notified of another one in this way. An inserted step can take the place of one that has
+// fired. If its own time has not come, it waits until next.
+func added(item *v1alpha1.WorkItem, now time.Time) (out []Firing, next time.Time) {
+	escalated := map[string]bool{}
+	told := map[string]bool{}
+	for _, in := range item.Status.Notifications {
+		switch {
+		case in.Occurrence != item.Status.Occurrence:
+		case in.Transition == v1alpha1.TransitionEscalated:
+			escalated[in.ProviderName] = true
+		case in.Transition == v1alpha1.TransitionOverdue:
+			told[in.ProviderName] = true
+		}
+	}
+	look := func(transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget, heard map[string]bool) {
+		var more []v1alpha1.NotifyTarget
+		for _, target := range targets {
+			if !heard[target.ProviderName] {
+				heard[target.ProviderName] = true
+				more = append(more, target)
+			}
+		}
+		if len(more) > 0 {
+			out = append(out, Firing{Transition: transition, Level: level, Notify: more})
+		}
+	}
+	look(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, told)
+	for i, step := range outbox.FiredSteps(item) {
+		if at := item.Spec.DueAt().Add(step.After.Duration); now.Before(at) {
+			return out, at // The steps are in order.
+		}
+		look(v1alpha1.TransitionEscalated, int32(i)+1, step.Notify, escalated)
+	}
+	return out, time.Time{}
+}
+
+// missed tells whether another replica has already committed that this due time has passed. So
+// a replica whose clock is behind does not open the item again.
+func missed(item *v1alpha1.WorkItem) bool {
+	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.Spec.DueAt())
+}
+
+// missedAgain tells whether a due time has passed that was set after the item had become
+// overdue. Then the item was open in between, although nobody looked.
+func missedAgain(item *v1alpha1.WorkItem) bool {
+	since := item.Status.OccurrenceTime
+	return since != nil && item.Spec.DueAt().After(since.Time)
+}
+
+// Active tells whether the item still has to be done. Otherwise no outbox is created and
+// nothing is sent.
+func Active(item *v1alpha1.WorkItem) bool {
+	return item.Spec.Wanted() == v1alpha1.StateActive
+}

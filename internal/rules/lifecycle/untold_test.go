@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// now is when the tests of Listen listen: five minutes after the transition.
+var now = noon.Add(5 * time.Minute)
+
+// missed is an item that became overdue at noon, with one notification in this phase.
+func missed(phase v1alpha1.NotificationPhase) *v1alpha1.WorkItem {
+	obj := item().Due(noon).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(noon).Obj()
+	obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, 0, 1, "hook", phase)}
+	return obj
+}
+
+// wait is one notification for the provider hook that has waited since noon.
+func wait(obstacle lifecycle.Obstacle) []lifecycle.Wait {
+	return []lifecycle.Wait{{Provider: "hook", Obstacle: obstacle, Since: noon}}
+}
+
+func TestListen(t *testing.T) {
+	t.Parallel()
+	open := missed(v1alpha1.NotificationPending)
+	outbox := func() *wrappers.Outbox { return outboxOf(open, open.Status.Notifications[0]) }
+	hook := func() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
+	refused := missed(v1alpha1.NotificationRecorded)
+	refused.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue}}
+	taken := missed(v1alpha1.NotificationDeadLettered)
+	taken.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
+	repeated := missed(v1alpha1.NotificationDeadLettered)
+	repeated.Status.Notifications = append(repeated.Status.Notifications, intentOf(repeated, v1alpha1.TransitionRepeated, 0, 1, "hook", v1alpha1.NotificationSent))
+	two := missed(v1alpha1.NotificationPending)
+	two.Status.Notifications = append(two.Status.Notifications, intentOf(two, v1alpha1.TransitionOverdue, 0, 1, "pager", v1alpha1.NotificationHeld))
+	completed := missed(v1alpha1.NotificationPending)
+	completed.Spec.State = v1alpha1.StateCompleted
+	late := item().Due(noon.Add(-time.Hour)).Phase(v1alpha1.PhaseOpen).Obj()
+	late.CreationTimestamp = metav1.Time{Time: noon}
+	quietUntil := func(to string) *v1alpha1.NotificationProvider {
+		p := hook().Obj()
+		wrappers.Quiet("11:00", to)(p)
+		return p
+	}
+
+	unshared := missed(v1alpha1.NotificationRecorded)
+	unshared.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonProviderNotFound}}
+
+	for name, c := range map[string]struct {
+		item     *v1alpha1.WorkItem
+		outbox   *wrappers.Outbox
+		provider *v1alpha1.NotificationProvider
+		want     lifecycle.Silence
+	}{
+		"not due":                       {item: item().Due(now.Add(time.Second)).Phase(v1alpha1.PhaseOpen).Obj()},
+		"due, and nobody noticed":       {item: late, want: lifecycle.Silence{Untold: lifecycle.ObstacleNotRecorded, Waits: wait(lifecycle.ObstacleNotRecorded)}},
+		"due, and nobody to notify":     {item: wrappers.MakeWorkItem("a", "ops").Due(noon).Phase(v1alpha1.PhaseOpen).Obj()},
+		"completed":                     {item: completed, outbox: outbox(), provider: hook().Obj()},
+		"sent":                          {item: missed(v1alpha1.NotificationSent)},
+		"sent, but not reported yet":    {item: open, outbox: outbox().Phase(v1alpha1.OutboxSent), provider: hook().Obj()},
+		"given up":                      {item: missed(v1alpha1.NotificationDeadLettered), want: lifecycle.Silence{Untold: lifecycle.ObstacleDeadLettered}},
+		"given up, but somebody has it": {item: taken},
+		"given up, but told since":      {item: repeated},
+		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstacleHeld, Waits: wait(lifecycle.ObstaclePending)}},
+		"no provider":                   {item: open, want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderNotFound, Waits: wait(lifecycle.ObstacleProviderNotFound)}},
+		"the provider is not shared":    {item: unshared, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderNotFound, Waits: wait(lifecycle.ObstacleProviderNotFound)}},
+		"no outbox is allowed":          {item: refused, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstacleRefused, Waits: wait(lifecycle.ObstacleRefused)}},
+		"no outbox yet":                 {item: open, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)}},
+		"no attempt yet":                {item: open, outbox: outbox(), provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)}},
+		"attempts fail": {
+			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Obj(),
+			want: lifecycle.Silence{Untold: lifecycle.ObstacleAttemptFailed, Waits: wait(lifecycle.ObstacleAttemptFailed)},
+		},
+		"the claim is refused": {
+			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused), provider: hook().Obj(),
+			want: lifecycle.Silence{Untold: lifecycle.ObstacleRefused, Waits: wait(lifecycle.ObstacleRefused)},
+		},
+		"the provider is not ready": {
+			item: open, outbox: outbox(), provider: hook().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "").Obj(),
+			want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderNotReady, Waits: wait(lifecycle.ObstacleProviderNotReady)},
+		},
+		"the provider is suspended": {
+			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Suspend().Obj(),
+			want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderSuspended, Waits: wait(lifecycle.ObstacleProviderSuspended)},
+		},
+		"it is quiet": {
+			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:06"),
+			want: lifecycle.Silence{Untold: lifecycle.ObstacleQuietHours, Waits: wait(lifecycle.ObstacleQuietHours)},
+		},
+		"it was quiet, and nobody has sent it since": {
+			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
+			want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)},
+		},
+		"it was quiet after an attempt, and nobody has repeated it since": {
+			item: open, outbox: outbox().Attempts(2, noon).Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
+			want: lifecycle.Silence{Untold: lifecycle.ObstacleAttemptFailed, Waits: wait(lifecycle.ObstacleAttemptFailed)},
+		},
+		"it was quiet, until somebody changed that": {
+			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: hook().Obj(),
+			want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			around := lifecycle.Surroundings{
+				Outbox: func(name string) *v1alpha1.NotificationOutbox {
+					if c.outbox == nil || name != c.outbox.Obj().Name {
+						return nil
+					}
+					return c.outbox.Obj()
+				},
+				Provider: func(string) *v1alpha1.NotificationProvider { return c.provider },
+			}
+			if diff := cmp.Diff(c.want, lifecycle.Listen(c.item, around, now)); diff != "" {
+				t.Errorf("-want +got:\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
+	t.Parallel()
+	obj := missed(v1alpha1.NotificationPending)
+	replayed := outboxOf(obj, obj.Status.Notifications[0]).Obj()
+	at := now.Add(-time.Minute)
+	replayed.Status.Decision = &v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Time: &metav1.Time{Time: at}}
+	got := lifecycle.Listen(obj, lifecycle.Surroundings{
+		Outbox:   func(string) *v1alpha1.NotificationOutbox { return replayed },
+		Provider: func(string) *v1alpha1.NotificationProvider { return wrappers.MakeProvider("hook", "ops").Obj() },
+	}, now)
+	if len(got.Waits) != 1 || !got.Waits[0].Since.Equal(at) {
+		t.Errorf("it waits %+v, want since %s", got.Waits, at)
+	}
+}

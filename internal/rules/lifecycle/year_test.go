@@ -1,0 +1,287 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+var (
+	yearItems = flag.Int("year.items", 30, "how many items live through a year")
+	yearSeed  = flag.Uint64("year.seed", 0, "the seed of the first item; 0 draws one")
+)
+
+// year is how many minutes a simulated year has.
+const year = 365 * 1440
+
+// A year in the life of random items: whatever people answer, and however long the operator is away, everybody
+// is told exactly what a second implementation says, which looks at every minute and knows nothing of
+// the first one.
+func TestYear(t *testing.T) {
+	t.Parallel()
+	first := *yearSeed
+	if first == 0 {
+		first = rand.Uint64()
+	}
+	messages := 0
+	for i := range *yearItems {
+		seed := first + uint64(i)
+		want, got, story := live(t, rand.New(rand.NewPCG(seed, 0)))
+		messages += len(want)
+		if diff := cmp.Diff(lines(want), lines(got)); diff != "" {
+			t.Fatalf("item with -year.seed=%d -year.items=1 (-want +got):\n%s\nwhat people wanted:\n%s", seed, diff, strings.Join(story, "\n"))
+		}
+	}
+	t.Logf("%d items from -year.seed=%d on: %d messages", *yearItems, first, messages)
+	if messages == 0 {
+		t.Error("nobody was told anything")
+	}
+}
+
+func lines(said []heard) []string {
+	var out []string
+	for _, m := range said {
+		out = append(out, m.String())
+	}
+	slices.Sort(out)
+	return out
+}
+
+// live lets an item live in both implementations.
+func live(t *testing.T, rnd *rand.Rand) (want, got []heard, story []string) {
+	t.Helper()
+	p := &plain{wish: draw(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
+	usual := p.due
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Obj(), "team", "boss", pager)
+	w.hears = map[string]lifecycle.Hearing{pager: lifecycle.HearsEach}
+	if p.quiet {
+		w.spec(team).Spec.Quiet = wrappers.MakeProvider(team, "ops").With(wrappers.Quiet("20:00", "07:00")).Obj().Spec.Quiet
+	}
+	w.item.UID = "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10"
+	answers := answersOf(rnd)
+	awayFrom, awayUntil := -1, -1
+	if rnd.IntN(3) == 0 {
+		awayFrom = rnd.IntN(year)
+		awayUntil = awayFrom + rnd.IntN(40*1440)
+	}
+	wake := 0
+	for now := range year {
+		answered := len(answers) > 0 && answers[0] == now
+		if answered {
+			answers = answers[1:]
+			answer(rnd, p, now, usual)
+		}
+		if now == 0 || answered {
+			specify(w.item, &p.wish)
+			story = append(story, heard{minute: now, what: fmt.Sprintf("%+v", p.wish)}.String())
+			wake = now
+		}
+		if now >= awayFrom && now < awayUntil {
+			continue
+		}
+		p.look(now)
+		if wake >= 0 && now >= wake || now == awayUntil {
+			w.now = minute(now)
+			said, next := w.work(t)
+			for _, m := range said {
+				m.minute = now
+				got = append(got, m)
+			}
+			w.collect()
+			wake = -1
+			if !next.IsZero() {
+				wake = int(next.Sub(minute(0)) / time.Minute)
+			}
+		}
+	}
+	return p.said, got, append(story, fmt.Sprintf("the operator was away from day %d to day %d", awayFrom/1440, awayUntil/1440))
+}
+
+func minute(n int) time.Time {
+	return time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(n) * time.Minute)
+}
+
+// draw draws what people want of an item.
+func draw(rnd *rand.Rand) wish {
+	some := func() []string {
+		all := []string{"team", "boss", pager}
+		rnd.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+		return all[:1+rnd.IntN(2)]
+	}
+	w := wish{notify: some(), due: 1 + rnd.IntN(year), every: []int{0, 0, 1440, 240, 7 * 1440}[rnd.IntN(5)]}
+	for _, before := range []int{30 * 1440, 7 * 1440, 1440, 36 * 60, 5} {
+		if rnd.IntN(2) == 0 {
+			w.reminders = append(w.reminders, before)
+		}
+	}
+	// How quiet hours delay steps has tests of its own.
+	if w.quiet = rnd.IntN(2) == 0; w.quiet {
+		return w
+	}
+	after := 0
+	for range rnd.IntN(3) {
+		after += 1 + rnd.IntN(3*1440)
+		w.steps = append(w.steps, step{after: after, notify: some()})
+	}
+	return w
+}
+
+// answersOf draws the minutes in which people do something.
+func answersOf(rnd *rand.Rand) []int {
+	var at []int
+	for range rnd.IntN(12) {
+		at = append(at, 1+rnd.IntN(year-1))
+	}
+	slices.Sort(at)
+	return slices.Compact(at)
+}
+
+// answer is what a person does with an item, as they see it. usual is a due time that comes back.
+func answer(rnd *rand.Rand, p *plain, now, usual int) {
+	switch rnd.IntN(9) {
+	case 0:
+		p.done = true
+	case 1, 2:
+		p.done, p.due = false, max(1, now+rnd.IntN(90*1440)-5*1440)
+	case 3:
+		p.snoozed = now + rnd.IntN(10*1440)
+	case 4:
+		p.snoozed = 0
+	case 5:
+		p.done, p.due = false, usual
+	case 6:
+		p.done = !p.done
+	default:
+		p.ack = ack{occurrence: p.occurrence, overdue: p.overdue, due: p.due}
+		if !p.overdue {
+			p.ack.occurrence++
+		}
+		if rnd.IntN(2) == 0 {
+			p.ack.until = now + 1 + rnd.IntN(5*1440)
+		}
+	}
+}
+
+// specify writes what people want into a spec.
+func specify(item *v1alpha1.WorkItem, w *wish) {
+	item.Generation++
+	item.Spec = v1alpha1.WorkItemSpec{Title: "Renew", Notify: told(w.notify...), State: v1alpha1.StateActive}
+	at := func(n int) *metav1.Time {
+		if n == 0 {
+			return nil
+		}
+		return &metav1.Time{Time: minute(n)}
+	}
+	item.Spec.DueTime, item.Spec.SnoozedUntil = at(w.due), at(w.snoozed)
+	if w.done {
+		item.Spec.State = v1alpha1.StateCompleted
+	}
+	if w.every > 0 {
+		item.Spec.RepeatEvery = fmt.Sprintf("%dm", w.every)
+	}
+	for _, before := range w.reminders {
+		item.Spec.Reminders = append(item.Spec.Reminders, v1alpha1.Reminder{Before: fmt.Sprintf("%dm", before)})
+	}
+	for _, s := range w.steps {
+		item.Spec.Escalations = append(item.Spec.Escalations, v1alpha1.EscalationStep{
+			After: metav1.Duration{Duration: time.Duration(s.after) * time.Minute}, Notify: told(s.notify...),
+		})
+	}
+	if a := w.ack; a.occurrence > 0 {
+		phase := v1alpha1.PhaseOpen
+		if a.overdue {
+			phase = v1alpha1.PhaseOverdue
+		}
+		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{UID: item.UID, Occurrence: int32(a.occurrence), Phase: phase, Until: at(a.until), DueTime: at(a.due)}
+	}
+}
+
+// work makes passes until nothing is left to do, and sends what is to be sent. It returns what was sent, and
+// when there is more to do; zero if never.
+func (w *world) work(t *testing.T) (said []heard, next time.Time) {
+	t.Helper()
+	before := w.item
+	for range 20 {
+		before = w.item
+		w.pass(t)
+		busy := w.item != before
+		next = w.decide().NextCheck
+		for _, in := range w.item.Status.Notifications {
+			ob := w.outboxes[in.OutboxName]
+			if ob == nil || outbox.Finished(&ob.Status) {
+				continue
+			}
+			f := outbox.Facts{Outbox: ob, Item: w.item, Confirmed: true, Provider: w.spec(in.ProviderName), Now: w.now}
+			f.Quiet = outbox.QuietHours(w.item, f.Provider, w.spec)
+			d := outbox.Decide(f)
+			switch d.Action {
+			case outbox.Attempt:
+				if w.away {
+					continue
+				}
+				w.end(in.OutboxName, v1alpha1.OutboxSent)
+				w.outboxes[in.OutboxName].Status.Attempts = 1
+				w.ring(&in)
+				said = append(said, heard{provider: in.ProviderName, what: what(&in)})
+				busy = true
+			case outbox.End:
+				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
+				w.outboxes[in.OutboxName].Status = outbox.Ended(ob, f.Provider, nil, d, w.now)
+				busy = true
+			case outbox.HoldUp:
+				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
+				w.outboxes[in.OutboxName].Status = outbox.Waiting(ob, f.Provider, d, w.now)
+			case outbox.Wait:
+			case outbox.Nothing, outbox.Confirm, outbox.Collect, outbox.Resolve:
+				t.Fatalf("%s: %+v", in.OutboxName, d)
+			}
+			if !d.At.IsZero() && (next.IsZero() || d.At.Before(next)) {
+				next = d.At
+			}
+		}
+		w.dispatch()
+		if !busy && !w.reportAt.After(w.now) {
+			return said, next
+		}
+		if !busy {
+			w.now = w.reportAt // Within the same minute.
+		}
+	}
+	t.Fatalf("the passes at %s do not end: %+v\n%s", w.now, w.item.Status, cmp.Diff(before.Status, w.item.Status))
+	return nil, next
+}
+
+// spec is a provider. One that has an incident for each message hears of its end.
+func (w *world) spec(name string) *v1alpha1.NotificationProvider {
+	if w.specs[name] == nil {
+		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
+		if w.hears[name] == lifecycle.HearsEach {
+			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
+		}
+	}
+	return w.specs[name]
+}
+
+// what is the part of an intent's key that says what it is about; of a reminder, without the due time.
+func what(in *v1alpha1.Intent) string {
+	if before, _, ok := outbox.Reminded(in); ok {
+		return fmt.Sprintf("Reminder-%d:%d", before/time.Minute, in.Occurrence)
+	}
+	_, key, _ := strings.Cut(in.IdempotencyKey, ":status:")
+	return key[:strings.LastIndex(key, ":")]
+}

@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+)
+
+// corrected is a provider that was made and corrected at these times; zero is never.
+func corrected(made, at time.Time) *v1alpha1.NotificationProvider {
+	p := hook().Obj()
+	p.CreationTimestamp = metav1.Time{Time: made}
+	if !at.IsZero() {
+		p.Status.Correction = &v1alpha1.ProviderCorrection{Time: stampOf(at)}
+	}
+	return p
+}
+
+// A correction is later than the last one even if this replica's clock is behind.
+func TestNextCorrectionIsLater(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		provider *v1alpha1.NotificationProvider
+		now      time.Time
+		want     time.Time
+	}{
+		"the first":                      {corrected(noon, time.Time{}), noon.Add(time.Hour), noon.Add(time.Hour)},
+		"not before it was noticed":      {corrected(noon, time.Time{}), noon.Add(time.Hour + time.Millisecond), noon.Add(time.Hour + time.Second)},
+		"two within a second":            {corrected(noon, noon.Add(time.Hour)), noon.Add(time.Hour), noon.Add(time.Hour + time.Second)},
+		"by a clock that is behind":      {corrected(noon, noon.Add(time.Hour)), noon, noon.Add(time.Hour + time.Second)},
+		"before the API server's clock":  {corrected(noon, time.Time{}), noon.Add(-time.Hour), noon.Add(time.Second)},
+		"of a provider of no known time": {corrected(time.Time{}, time.Time{}), noon, noon},
+	} {
+		if got := outbox.NextCorrection(tc.provider, tc.now); !got.Time.Equal(tc.want) {
+			t.Errorf("%s: %s, want %s", name, got, tc.want)
+		}
+	}
+}
+
+// What was tried before the last correction is due at once, whatever it waits for, and only
+// once: then it knows of that correction.
+func TestWhatWasTriedBeforeACorrectionIsDue(t *testing.T) {
+	t.Parallel()
+	before := corrected(noon.Add(-time.Hour), time.Time{})
+	after := corrected(noon.Add(-time.Hour), noon.Add(time.Minute))
+	item, _, _ := pair(before)
+	ob, start := running(before, 1)
+	ob.Status = outbox.Settle(ob, before, start, httpcall.FromStatus(429), noon, noon)
+	ob.Status.NextAttemptTime = stampOf(noon.Add(8 * time.Minute))
+	now := noon.Add(time.Minute)
+	act := func(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) outbox.Action {
+		return outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: p, Now: now}).Action
+	}
+	if got := act(ob, before); got != outbox.Wait {
+		t.Errorf("without a correction: action %d, want to wait", got)
+	}
+	if got := act(ob, after); got != outbox.Attempt {
+		t.Errorf("after a correction: action %d, want to send", got)
+	}
+	old := ob.DeepCopy()
+	old.Status.ObservedCorrectionTime = nil // An older version wrote it.
+	if act(old, before) != outbox.Wait || act(old, after) != outbox.Attempt {
+		t.Error("what an older version tried is judged by when it did")
+	}
+	again := ob.DeepCopy()
+	again.Status = outbox.Settle(ob, after, outbox.Started{Number: 2, Holder: "a", At: now}, httpcall.FromStatus(429), now, now)
+	again.Status.NextAttemptTime = stampOf(noon.Add(8 * time.Minute))
+	if got := act(again, after); got != outbox.Wait {
+		t.Errorf("refused again: action %d, want to wait", got)
+	}
+	if got := act(again, before); got != outbox.Wait {
+		t.Errorf("with a provider from an old cache: action %d, want to wait", got)
+	}
+}
+
+// A correction ends every pause of before, and none of a call that knew of it.
+func TestACorrectionEndsAPause(t *testing.T) {
+	t.Parallel()
+	before := corrected(noon.Add(-time.Hour), time.Time{})
+	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))
+	for _, status := range []int{401, 410} {
+		pause := outbox.PauseAfter(httpcall.FromStatus(status), before, "", noon)
+		if !outbox.PauseInForce(pause, before, noon) || outbox.PauseInForce(pause, after, noon) {
+			t.Errorf("%d: a correction does not end the pause", status)
+		}
+		late := outbox.PauseAfter(httpcall.FromStatus(status), after, "", noon)
+		if !outbox.PauseInForce(late, after, noon) {
+			t.Errorf("%d: a pause ends for a correction that it knew", status)
+		}
+		if outbox.StrongerPause(pause, late) != late || outbox.StrongerPause(late, pause) != late {
+			t.Errorf("%d: an answer of before the correction outweighs one of after it", status)
+		}
+	}
+}

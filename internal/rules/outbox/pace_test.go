@@ -1,0 +1,395 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// limiter is a receiver that takes only so many calls.
+type limiter interface {
+	take(now time.Time) bool
+	done()
+}
+
+// fixedWindow takes n calls in each second of its clock.
+type fixedWindow struct {
+	n, taken int
+	second   int64
+}
+
+func (f *fixedWindow) take(now time.Time) bool {
+	if now.Unix() != f.second {
+		f.second, f.taken = now.Unix(), 0
+	}
+	f.taken++
+	return f.taken <= f.n
+}
+
+func (f *fixedWindow) done() {}
+
+// slidingWindow takes n calls in any second.
+type slidingWindow struct {
+	n     int
+	taken []time.Time
+}
+
+func (s *slidingWindow) take(now time.Time) bool {
+	for len(s.taken) > 0 && now.Sub(s.taken[0]) >= time.Second {
+		s.taken = s.taken[1:]
+	}
+	if len(s.taken) == s.n {
+		return false
+	}
+	s.taken = append(s.taken, now)
+	return true
+}
+
+func (s *slidingWindow) done() {}
+
+// tokenBucket takes a call for a token, of which it gets rate a second and holds burst.
+type tokenBucket struct {
+	rate, burst, tokens float64
+	last                time.Time
+}
+
+func (b *tokenBucket) take(now time.Time) bool {
+	b.tokens = min(b.burst, b.tokens+now.Sub(b.last).Seconds()*b.rate)
+	b.last = now
+	if b.tokens < 1 {
+		return false
+	}
+	b.tokens--
+	return true
+}
+
+func (b *tokenBucket) done() {}
+
+// atOnce works on n calls at the same time.
+type atOnce struct{ n, busy int }
+
+func (a *atOnce) take(time.Time) bool {
+	if a.busy == a.n {
+		return false
+	}
+	a.busy++
+	return true
+}
+
+func (a *atOnce) done() { a.busy-- }
+
+// flight is one call of a simulation.
+type flight struct {
+	by                       *sender
+	start, arrives, answered time.Time
+	arrived, taken           bool
+}
+
+// sender is a replica that obeys a Pace.
+type sender struct {
+	outbox.Pace
+	inFlight int
+	probe    *flight
+}
+
+func (s *sender) may(now time.Time) bool {
+	return s.inFlight < 16 && !now.Before(s.Next()) && (!s.Probing() || s.probe == nil)
+}
+
+// world is a simulated receiver with the replicas that call it.
+type world struct {
+	limiter
+	senders        []*sender
+	latency, work  time.Duration
+	flights        []*flight
+	waiting, taken int
+	refused        int
+	// busiest is how many calls were under way at once at the most.
+	busiest int
+}
+
+// run sends n notifications and says how long that took. They become due at 100 a second.
+func (w *world) run(n int, seed uint64) time.Duration {
+	random := rand.New(rand.NewPCG(seed, 1))
+	start := time.Unix(1000, random.Int64N(int64(time.Second)))
+	due := 0
+	for now := start; ; now = now.Add(time.Millisecond) {
+		for ; due < min(n, int(now.Sub(start)/(10*time.Millisecond))+1); due++ {
+			w.waiting++
+		}
+		for i := range w.senders {
+			s := w.senders[(i+int(now.UnixMilli()))%len(w.senders)]
+			for w.waiting > 0 && s.may(now) {
+				w.call(s, now, time.Duration(random.Int64N(int64(10*time.Millisecond))))
+			}
+		}
+		w.tick(now)
+		if w.taken == n {
+			return now.Sub(start)
+		}
+	}
+}
+
+func (w *world) call(s *sender, now time.Time, late time.Duration) {
+	f := &flight{by: s, start: now, arrives: now.Add(w.latency/2 + late)}
+	w.flights = append(w.flights, f)
+	w.waiting--
+	s.inFlight++
+	w.busiest = max(w.busiest, len(w.flights))
+	if s.Probing() {
+		s.probe = f
+	}
+	s.Call(now)
+}
+
+// tick has calls arrive and answers come back.
+func (w *world) tick(now time.Time) {
+	var left []*flight
+	for _, f := range w.flights {
+		if !f.arrived && !now.Before(f.arrives) {
+			f.arrived, f.taken = true, w.take(now)
+			f.answered = now.Add(w.latency / 2)
+			if f.taken {
+				f.answered = f.answered.Add(w.work)
+			}
+		}
+		if !f.arrived || now.Before(f.answered) {
+			left = append(left, f)
+			continue
+		}
+		w.end(f, now)
+	}
+	w.flights = left
+}
+
+func (w *world) end(f *flight, now time.Time) {
+	f.by.inFlight--
+	if f.by.probe == f {
+		f.by.probe = nil
+	}
+	if f.taken {
+		w.done()
+		w.taken++
+		f.by.Answered(f.start, now, true)
+		return
+	}
+	w.refused++
+	w.waiting++
+	f.by.Refused(f.start, now, time.Second)
+	for _, s := range w.senders {
+		s.Told(now, now.Add(time.Second))
+	}
+}
+
+// What a receiver takes is used, and few calls are refused, whatever way it counts.
+func TestPaceFollowsWhatAReceiverTakes(t *testing.T) {
+	t.Parallel()
+	window := func(n int) limiter { return &fixedWindow{n: n} }
+	sliding := func(n int) limiter { return &slidingWindow{n: n} }
+	bucket := func(n int) limiter { return &tokenBucket{rate: float64(n), burst: float64(n)} }
+	for _, tc := range []struct {
+		name           string
+		limiter        func(int) limiter
+		rate, n        int
+		latency        time.Duration
+		senders        int
+		least, refused float64
+	}{
+		{"window", window, 5, 300, 20 * time.Millisecond, 1, 0.9, 0.05},
+		{"window", window, 5, 3000, 200 * time.Millisecond, 1, 0.9, 0.05},
+		{"window", window, 50, 3000, 20 * time.Millisecond, 1, 0.88, 0.05},
+		{"sliding", sliding, 5, 300, 20 * time.Millisecond, 1, 0.9, 0.05},
+		{"sliding", sliding, 5, 3000, 200 * time.Millisecond, 1, 0.9, 0.05},
+		{"sliding", sliding, 50, 3000, 20 * time.Millisecond, 1, 0.9, 0.05},
+		{"bucket", bucket, 5, 300, 20 * time.Millisecond, 1, 0.9, 0.05},
+		{"bucket", bucket, 5, 3000, 200 * time.Millisecond, 1, 0.9, 0.05},
+		{"bucket", bucket, 50, 3000, 20 * time.Millisecond, 1, 0.9, 0.05},
+		{"window", window, 5, 3000, 20 * time.Millisecond, 2, 0.9, 0.05},
+		{"window", window, 50, 3000, 20 * time.Millisecond, 2, 0.85, 0.05},
+		{"sliding", sliding, 5, 3000, 20 * time.Millisecond, 2, 0.9, 0.05},
+		{"bucket", bucket, 50, 3000, 20 * time.Millisecond, 2, 0.9, 0.05},
+	} {
+		t.Run(fmt.Sprintf("%s of %d a second, %d by %d, %s", tc.name, tc.rate, tc.n, tc.senders, tc.latency), func(t *testing.T) {
+			t.Parallel()
+			for seed := range uint64(2) {
+				w := &world{limiter: tc.limiter(tc.rate), latency: tc.latency, work: 5 * time.Millisecond}
+				for range tc.senders {
+					w.senders = append(w.senders, &sender{})
+				}
+				took := w.run(tc.n, seed)
+				part := float64(tc.n) / took.Seconds() / float64(tc.rate)
+				refused := float64(w.refused) / float64(w.refused+tc.n)
+				t.Logf("%.2f of the rate, %.1f %% refused", part, 100*refused)
+				if part < tc.least || refused > tc.refused {
+					t.Errorf("%.2f of what the receiver takes, with %.1f %% refused", part, 100*refused)
+				}
+			}
+		})
+	}
+}
+
+// A receiver that works on so many calls at once is another thing than one that counts them
+// by time. The pace finds it, too, though only by trying.
+func TestPaceFindsWhatAReceiverDoesAtOnce(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		n, atOnce, rate int
+		work            time.Duration
+		least           float64
+	}{{3000, 2, 5, 380 * time.Millisecond, 0.75}, {6000, 5, 41, 100 * time.Millisecond, 0.7}} {
+		t.Run(fmt.Sprintf("%d for %s", tc.atOnce, tc.work), func(t *testing.T) {
+			t.Parallel()
+			w := &world{limiter: &atOnce{n: tc.atOnce}, latency: 20 * time.Millisecond, work: tc.work, senders: []*sender{{}}}
+			took := w.run(tc.n, 1)
+			part, refused := float64(tc.n)/took.Seconds()/float64(tc.rate), float64(w.refused)/float64(w.refused+tc.n)
+			t.Logf("%.2f of the rate, %.1f %% refused", part, 100*refused)
+			if part < tc.least || refused > 0.05 {
+				t.Errorf("%.2f of what the receiver takes, with %.1f %% refused", part, 100*refused)
+			}
+		})
+	}
+}
+
+// As long as nothing is refused nothing is held back.
+func TestPaceIsNoLimitWithoutARefusal(t *testing.T) {
+	t.Parallel()
+	w := &world{limiter: &atOnce{n: 1000}, latency: 200 * time.Millisecond, senders: []*sender{{}}}
+	took := w.run(1000, 1)
+	// They become due at 100 a second, of which 16 at once with 200 ms each leave 80.
+	if w.refused > 0 || w.busiest != 16 || took > 15*time.Second {
+		t.Errorf("%d refused, %d at once, %s", w.refused, w.busiest, took)
+	}
+	var p outbox.Pace
+	for range 1000 {
+		p.Call(noon)
+		p.Answered(noon, noon, true)
+	}
+	if p.Limited() || p.Probing() || p.Next().After(noon) || p.Spacing(noon) != 0 {
+		t.Errorf("a limit without a refusal: %+v", p)
+	}
+}
+
+// limited is a Pace after five accepted calls and a refusal at noon.
+func limited() *outbox.Pace {
+	p := &outbox.Pace{}
+	for range 5 {
+		p.Call(noon)
+		p.Answered(noon, noon, true)
+	}
+	p.Refused(noon, noon, time.Second)
+	return p
+}
+
+func TestPaceProbesBeforeItGoesOn(t *testing.T) {
+	t.Parallel()
+	p := limited()
+	p.Refused(noon, noon.Add(time.Millisecond), time.Second) // Calls of the same burst say nothing new.
+	p.Answered(noon, noon.Add(time.Millisecond), true)
+	if end := noon.Add(time.Second); !p.Probing() || !p.Next().Equal(end) || p.Refusals != 1 {
+		t.Fatalf("after a refusal: probing %t, next %s, %d refusals", p.Probing(), p.Next(), p.Refusals)
+	}
+	probe := p.Next()
+	p.Refused(probe, probe, 3*time.Second)
+	if end := probe.Add(3 * time.Second); !p.Probing() || !p.Next().Equal(end) || p.Refusals != 2 {
+		t.Fatalf("after a refused probe: probing %t, next %s, %d refusals", p.Probing(), p.Next(), p.Refusals)
+	}
+	probe = p.Next()
+	p.Answered(probe, probe, true)
+	if spacing := p.Spacing(probe); p.Probing() || spacing < 150*time.Millisecond || spacing > 250*time.Millisecond || !p.Next().Equal(probe.Add(spacing)) {
+		t.Errorf("after the probe: probing %t, spacing %s, next %s after it", p.Probing(), spacing, p.Next().Sub(probe))
+	}
+	p.Refused(noon, probe.Add(time.Millisecond), time.Second)
+	if p.Probing() {
+		t.Error("a call of before the probe says that there is a limit")
+	}
+}
+
+// A provider that wants to be left alone for long, and has taken few calls before, is not left
+// alone for as long again after the call that probes.
+func TestPaceGoesOnSoonAfterALongHold(t *testing.T) {
+	t.Parallel()
+	for taken := range 3 {
+		var p outbox.Pace
+		for range taken {
+			p.Call(noon)
+			p.Answered(noon, noon, true)
+		}
+		p.Refused(noon, noon, 10*time.Minute)
+		probe := p.Next()
+		p.Call(probe)
+		p.Answered(probe, probe, true)
+		last := probe
+		for n := range 5 {
+			next := p.Next()
+			if gap := next.Sub(last); gap > 12*time.Second {
+				t.Errorf("with %d calls taken before, call %d after the probe waits %s", taken, n+1, gap)
+			}
+			p.Call(next)
+			p.Answered(next, next, true)
+			last = next
+		}
+	}
+}
+
+func TestPaceForgetsALimit(t *testing.T) {
+	t.Parallel()
+	p := limited()
+	probe := p.Next()
+	p.Answered(probe, probe, true)
+	p.Call(probe.Add(9 * time.Minute))
+	if !p.Limited() {
+		t.Error("forgotten after nine minutes")
+	}
+	p.Call(probe.Add(11 * time.Minute))
+	if p.Limited() {
+		t.Error("remembered after eleven minutes")
+	}
+}
+
+func TestPaceIsLiftedAndTold(t *testing.T) {
+	t.Parallel()
+	p := limited()
+	p.Lift(noon.Add(100 * time.Millisecond))
+	if !p.Probing() || p.Next().After(noon.Add(100*time.Millisecond)) {
+		t.Errorf("a lifted hold: probing %t, next %s", p.Probing(), p.Next())
+	}
+	var other outbox.Pace
+	other.Told(noon, noon) // It is over already.
+	if other.Limited() {
+		t.Error("limited by a pause that is over")
+	}
+	other.Told(noon, noon.Add(time.Minute))
+	other.Told(noon, noon.Add(time.Hour)) // It finds out for itself.
+	if !other.Probing() || !other.Next().Equal(noon.Add(time.Minute)) {
+		t.Errorf("what another process was told: probing %t, next %s", other.Probing(), other.Next())
+	}
+}
+
+func TestHoldAfter(t *testing.T) {
+	t.Parallel()
+	policy := wrappers.MakeProvider("hook", "ops").Retry(time.Hour, time.Second, time.Minute).Obj().Spec.Retry
+	answer := func(status int, after time.Duration) outcome.Result {
+		res := httpcall.FromStatus(status)
+		res.RetryAfter = after
+		return res
+	}
+	for want, res := range map[time.Duration]outcome.Result{
+		0:               answer(503, time.Minute),
+		time.Second:     answer(429, 0),
+		7 * time.Second: answer(429, 7*time.Second),
+		time.Minute:     answer(429, time.Hour),
+	} {
+		if got := outbox.HoldAfter(policy, res); got != want {
+			t.Errorf("after %d with Retry-After %s: %s, want %s", res.HTTPStatus, res.RetryAfter, got, want)
+		}
+	}
+}

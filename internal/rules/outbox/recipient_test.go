@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// addressed is an outbox of an item of payments, whose provider has a channel for them.
+func addressed() outbox.Facts {
+	provider := wrappers.MakeProvider("ops", "default").Obj()
+	provider.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments", "ada": "U1"}
+	item, _, ob := pair(provider)
+	item.Spec.Assignee = "payments"
+	return outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon}
+}
+
+// gone is the answer for a channel that does not exist.
+func gone(apart bool) outcome.Result {
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, Message: "channel_not_found", Apart: apart}
+}
+
+// attempt makes one, and returns what is recorded of it.
+func attempt(f *outbox.Facts, res outcome.Result) outcome.Result {
+	to := outbox.RecipientNow(*f)
+	st, start := outbox.Begin(f.Outbox, f.Provider, nil, "a", f.Now)
+	f.Outbox.Status, start.Recipient = st, to
+	res = outbox.Rerouted(res, to, f.Item, f.Provider)
+	f.Outbox.Status = outbox.Settle(f.Outbox, f.Provider, start, res, f.Now, f.Now.Add(time.Minute))
+	return res
+}
+
+func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
+	t.Parallel()
+	f := addressed()
+	expect := func(when string, want v1alpha1.Recipient) {
+		t.Helper()
+		if got := outbox.RecipientNow(f); got != want {
+			t.Errorf("%s: %q, want %q", when, got, want)
+		}
+	}
+	expect("at first", "#payments")
+	f.Item.Spec.Assignee = "ada"
+	expect("with another assignee", "U1")
+	f.Item.Spec.Assignee = "Ada"
+	expect("with one who is not listed", "")
+	f.Item.Spec.Assignee = "payments"
+
+	// A call in doubt is repeated as it was.
+	attempt(&f, outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, Apart: true})
+	expect("after a timeout", "#payments")
+	res := attempt(&f, gone(true))
+	expect("after a refusal", "")
+	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Correct spec.recipients of the provider ops, or the service: channel_not_found") {
+		t.Errorf("got %+v", res)
+	}
+	if st := &f.Outbox.Status; outbox.Finished(st) || outbox.Suspect(st) || st.ExcusedSince != nil || outbox.RefusedLast(st) ||
+		outbox.PauseAfter(res, f.Provider, "", f.Now) != nil || outbox.Refusal(res, 2) != "" {
+		t.Errorf("the notification or the provider is at fault: %+v", st)
+	}
+	f.Provider.Spec.Recipients["payments"] = "#money"
+	expect("after a correction", "#money")
+}
+
+func TestOnlyAFinalRefusalOfTheRecipientIsRerouted(t *testing.T) {
+	t.Parallel()
+	for name, res := range map[string]outcome.Result{
+		"the usual recipient": gone(false),
+		"not now":             {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable, Apart: true},
+		"in doubt":            {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, Apart: true},
+	} {
+		f := addressed()
+		if got := outbox.Rerouted(res, "#payments", f.Item, f.Provider); !reflect.DeepEqual(got, res) {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+// What a Cleared needs to know: to whom the message went that it takes back.
+func TestWhoWasTold(t *testing.T) {
+	t.Parallel()
+	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
+	f := addressed()
+	attempt(&f, accepted)
+	if got := outbox.ToldTo(f.Outbox); got != "#payments" {
+		t.Errorf("got %q", got)
+	}
+	f = addressed()
+	attempt(&f, gone(true))
+	attempt(&f, accepted)
+	if got := outbox.ToldTo(f.Outbox); got != "" {
+		t.Errorf("got %q after a refusal", got)
+	}
+	// The process died in the first call.
+	f = addressed()
+	f.Outbox.Status = outbox.Ended(f.Outbox, f.Provider, &outbox.Lost{Holder: "b", Recipient: "#payments"}, outbox.Decision{Phase: v1alpha1.OutboxHeld}, noon)
+	if got := outbox.ToldTo(f.Outbox); got != "#payments" {
+		t.Errorf("got %q after a crash", got)
+	}
+
+	f.Outbox.Spec.Transition, f.Outbox.Spec.Payload.Recipient = v1alpha1.TransitionCleared, "#former"
+	if got := outbox.RecipientNow(f); got != "#former" {
+		t.Errorf("a Cleared goes to %q", got)
+	}
+}
+
+// A message in another channel does not show that the usual one is there again.
+func TestWhatAnAcceptedCallVouchesFor(t *testing.T) {
+	t.Parallel()
+	for reason, want := range map[string]bool{
+		outcome.ReasonEndpointNotFound: false, outcome.ReasonForbidden: false,
+		outcome.ReasonUnauthorized: true, v1alpha1.ReasonRefusesAll: true, v1alpha1.ReasonTimesOut: true,
+	} {
+		last := &v1alpha1.ProviderPause{Reason: reason}
+		if got := outbox.Vouches(outcome.Result{Apart: true}, last); got != want || !outbox.Vouches(outcome.Result{}, last) {
+			t.Errorf("%s: %t", reason, got)
+		}
+	}
+}

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestProviderKey(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]types.NamespacedName{
+		"pager":          {Namespace: "team-a", Name: "pager"},
+		"platform/pager": {Namespace: "platform", Name: "pager"},
+		"team-a/pager":   {Namespace: "team-a", Name: "pager"},
+	} {
+		if got := outbox.ProviderKey("team-a", name); got != want || outbox.Borrowed("team-a", name) != (want.Namespace == "platform") {
+			t.Errorf("%s is %s, want %s", name, got, want)
+		}
+	}
+}
+
+func TestShares(t *testing.T) {
+	t.Parallel()
+	product := map[string]string{"tier": "product", "kubernetes.io/metadata.name": "team-a"}
+	must := func(key string, operator metav1.LabelSelectorOperator, values ...v1alpha1.LabelValue) *v1alpha1.Selector {
+		return &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: key, Operator: operator, Values: values}}}
+	}
+	for name, tc := range map[string]struct {
+		selector *v1alpha1.Selector
+		want     bool
+	}{
+		"with nobody":                       {nil, false},
+		"by a selector that lost its label": {&v1alpha1.Selector{}, false},
+		"by an empty map":                   {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{}}, false},
+		"by a label":                        {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "product"}}, true},
+		"by another value":                  {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "test"}}, false},
+		"with all namespaces":               {must("kubernetes.io/metadata.name", metav1.LabelSelectorOpExists), true},
+		"with all but some":                 {must("tier", metav1.LabelSelectorOpNotIn, "test"), true},
+		"with a namespace by its name":      {must("kubernetes.io/metadata.name", metav1.LabelSelectorOpIn, "team-b", "team-a"), true},
+		"by a key that cannot be":           {must("no key", metav1.LabelSelectorOpDoesNotExist), false},
+	} {
+		p := wrappers.MakeProvider("pager", "platform").Obj()
+		if tc.selector != nil {
+			p.Spec.SharedWith = &v1alpha1.Sharing{NamespaceSelector: tc.selector}
+		}
+		if got := outbox.Shares(p, product); got != tc.want {
+			t.Errorf("shared %s: %t, want %t", name, got, tc.want)
+		}
+	}
+}
+
+// The longest key of a shared provider fits into every header and field that has it.
+func TestTheLongestKeyOfASharedProvider(t *testing.T) {
+	t.Parallel()
+	label := "x23456789012345678901234567890123456789012345678901234567890123"
+	id := outbox.Identity{
+		WorkItemUID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10", Transition: v1alpha1.TransitionReminder, Detail: "314496000-253402300799",
+		Occurrence: 2147483647, Provider: label + "/" + label,
+	}
+	if n := len(id.Key()); n != 224 {
+		t.Errorf("the longest key has %d characters, want 224", n)
+	}
+}

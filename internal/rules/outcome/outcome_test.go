@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outcome_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+func TestResultsWithoutAnAnswer(t *testing.T) {
+	t.Parallel()
+	cases := map[string]struct{ got, want outcome.Result }{
+		"not sent": {
+			got:  outcome.NotSent(outcome.ReasonTLSFailed, "m"),
+			want: outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: "TLSFailed", Message: "m"},
+		},
+		"unanswered": {
+			got:  outcome.Unanswered(outcome.ReasonConnectionLost, "m"),
+			want: outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "ConnectionLost", Message: "m"},
+		},
+		"unsendable": {
+			got:  outcome.Unsendable("m"),
+			want: outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: "InvalidMessage", Message: "m"},
+		},
+	}
+	for name, tc := range cases {
+		if diff := cmp.Diff(tc.want, tc.got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}

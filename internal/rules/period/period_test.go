@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+)
+
+func TestOf_ReadsPeriods(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	for text, want := range map[string]time.Duration{
+		"1m":        time.Minute,
+		"90m":       90 * time.Minute,
+		"36h":       36 * time.Hour,
+		"30d":       30 * day,
+		"2w":        14 * day,
+		"1d12h":     36 * time.Hour,
+		"1w2d3h4m":  9*day + 3*time.Hour + 4*time.Minute,
+		"0d5m":      5 * time.Minute,
+		"007d":      7 * day,
+		"520w":      520 * 7 * day,
+		"3640d":     520 * 7 * day,
+		"87360h":    520 * 7 * day,
+		"5241600m":  520 * 7 * day,
+		"519w6d24h": 520 * 7 * day,
+	} {
+		if got, err := period.Of(text); err != nil || got != want {
+			t.Errorf("%s: got %s and %v, want %s", text, got, err, want)
+		}
+	}
+}
+
+func TestOf_SaysWhatIsWrong(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"":             "it is empty",
+		"30":           "write 30m, 30h, 30d or 30w",
+		"-1d":          "no sign",
+		"1.5d":         "whole numbers",
+		"1,5d":         "whole numbers",
+		"12h1d":        "the longest first",
+		"1d1d":         "each unit once",
+		"90s":          "no seconds",
+		"1h30m10s":     "no seconds",
+		"1d 12h":       "without blanks",
+		" 1d":          "without blanks",
+		"1d\n":         "without blanks",
+		"30D":          "weeks (w), days (d)",
+		"1M":           "weeks (w), days (d)",
+		"2y":           "weeks (w), days (d)",
+		"soon":         "such as 30d",
+		"٣d":           "such as 30d",
+		"0m":           "the shortest period is 1m",
+		"0w0d":         "the shortest period is 1m",
+		"520w1m":       "the longest period is 520w",
+		"1000w":        "the longest period is 520w",
+		"99999999999d": "the longest period is 520w",
+	} {
+		if got, err := period.Of(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %s and %v, want %q", text, got, err, want)
+		}
+	}
+}

@@ -1,0 +1,560 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"html"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr/testr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+var keys = signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
+
+// site is the page with an API server that has one item. It runs in a bubble, whose time stands still unless
+// everybody waits.
+type site struct {
+	*testing.T
+
+	client  client.WithWatch
+	handler http.Handler
+	grant   signedlink.Grant
+	// fault is asked before and after each request to the API server.
+	fault func(verb string, after bool) error
+	// writes counts those that the API server took.
+	writes int
+}
+
+// inBubble runs a test with an item that became overdue an hour ago.
+func inBubble(t *testing.T, test func(s *site), changes ...wrappers.ItemChange) {
+	t.Helper()
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		now := time.Now()
+		item := wrappers.MakeWorkItem("approve", "ops").Due(now.Add(-time.Hour)).Notify("pager").
+			Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(now.Add(-time.Hour)).With(changes...).Obj()
+		s := &site{T: t, fault: func(string, bool) error { return nil }}
+		s.start(item)
+		test(s)
+	})
+}
+
+func (s *site) start(item *v1alpha1.WorkItem) {
+	scheme := runtime.NewScheme()
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		s.Fatal(err)
+	}
+	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(item).WithStatusSubresource(item).Build()
+	api := interceptor.NewClient(s.client, interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+			return errors.Join(s.fault("get", false), c.Get(ctx, key, obj, opts...), s.fault("get", true))
+		},
+		Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+			if err := s.fault("patch", false); err != nil {
+				return err
+			}
+			if err := c.Patch(ctx, obj, patch, opts...); err != nil {
+				return err
+			}
+			s.writes++
+			obj.SetGeneration(obj.GetGeneration() + 1)
+			return errors.Join(c.Update(ctx, obj), s.fault("patch", true))
+		},
+	})
+	s.grant = signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now()}
+	server := answers.Server{Options: answers.Options{
+		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: api, Writer: api, Clock: clock.RealClock{}, Log: testr.New(s.T),
+	}}
+	s.handler = server.Handler()
+}
+
+// item is what the API server has.
+func (s *site) item() *v1alpha1.WorkItem {
+	s.Helper()
+	item := &v1alpha1.WorkItem{}
+	if err := s.client.Get(s.Context(), client.ObjectKey{Namespace: s.grant.Namespace, Name: s.grant.Name}, item); err != nil {
+		s.Fatal(err)
+	}
+	return item
+}
+
+func (s *site) request(method, token string, form url.Values, headers ...string) (status int, page string) {
+	s.Helper()
+	req := httptest.NewRequestWithContext(s.Context(), method, "https://workitems.example.com/a/"+token, strings.NewReader(form.Encode()))
+	if method == http.MethodPost {
+		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+		req.Header.Set("Sec-Fetch-Site", "same-origin")
+	}
+	for i := 0; i < len(headers); i += 2 {
+		req.Header.Set(headers[i], headers[i+1])
+	}
+	w := httptest.NewRecorder()
+	s.handler.ServeHTTP(w, req)
+	for name, want := range map[string]string{"Referrer-Policy": "no-referrer", "Cache-Control": "no-store", "X-Robots-Tag": "noindex, nofollow", "Set-Cookie": ""} {
+		if got := w.Header().Get(name); got != want {
+			s.Errorf("the header %s is %q", name, got)
+		}
+	}
+	if policy := w.Header().Get("Content-Security-Policy"); !strings.HasPrefix(policy, "default-src 'none';") {
+		s.Errorf("the policy is %q", policy)
+	}
+	return w.Code, html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(w.Body.String(), "") + w.Body.String())
+}
+
+// open opens the link, and returns the seal of the form.
+func (s *site) open() (seal string) {
+	s.Helper()
+	status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+	found := regexp.MustCompile(`name="seal" value="([^"]+)"`).FindStringSubmatch(page)
+	if status != http.StatusOK || found == nil {
+		s.Fatalf("got %d, %s", status, page)
+	}
+	return found[1]
+}
+
+// answer sends the form of an opened page.
+func (s *site) answer(seal, kind string, more ...string) (status int, page string) {
+	s.Helper()
+	form := url.Values{"seal": {seal}, "answer": {kind}}
+	for i := 0; i < len(more); i += 2 {
+		form.Set(more[i], more[i+1])
+	}
+	return s.request(http.MethodPost, s.grant.Token(keys), form)
+}
+
+// says expects a page with a status and a text.
+func (s *site) says(status int, page string, wantStatus int, want string) {
+	s.Helper()
+	if status != wantStatus || !strings.Contains(page, want) {
+		s.Errorf("got %d, want %d with %q:\n%s", status, wantStatus, want, page)
+	}
+}
+
+func TestOpeningALinkChangesNothing(t *testing.T) {
+	inBubble(t, func(s *site) {
+		before := s.item()
+		for _, method := range []string{http.MethodGet, http.MethodHead, http.MethodPut} {
+			s.request(method, s.grant.Token(keys), url.Values{"answer": {"done"}})
+		}
+		if after := s.item(); s.writes != 0 || after.ResourceVersion != before.ResourceVersion {
+			s.Errorf("%d writes", s.writes)
+		}
+	})
+}
+
+func TestSomebodyHasIt(t *testing.T) {
+	inBubble(t, func(s *site) {
+		status, page := s.answer(s.open(), "have", "name", " Ada\x00 ", "note", "waiting for\r\nthe CA ")
+		s.says(status, page, http.StatusOK, "you have it, and nobody else is called for now")
+		s.says(status, page, http.StatusOK, "Somebody with the message to pager has it since")
+		item := s.item()
+		now := metav1.Time{Time: time.Now()}
+		if ack := item.Spec.Acknowledgement; ack == nil || ack.By != "link:pager" || ack.Note != "Ada: waiting for\nthe CA" || ack.UID != item.UID ||
+			ack.Occurrence != 1 || ack.Phase != v1alpha1.PhaseOverdue || !ack.Time.Equal(&now) || !ack.DueTime.Equal(item.Spec.DueTime) || ack.Until != nil {
+			s.Errorf("got %+v", ack)
+		}
+	})
+}
+
+// Browsers without scripts show times as they come: in the zone that the Deployment has. Tests beside this one would see it, too.
+func TestTimesAreInTheZoneOfTheProcess(t *testing.T) {
+	before := time.Local
+	t.Cleanup(func() { time.Local = before })
+	time.Local = time.FixedZone("IST", 19_800)
+	now := time.Now().Truncate(time.Hour)
+	s := &site{T: t, fault: func(string, bool) error { return nil }}
+	s.start(wrappers.MakeWorkItem("approve", "ops").Due(now).Notify("pager").Escalate(24*time.Hour, "boss").Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(now).Obj())
+	status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+	s.says(status, page, http.StatusOK, "Due "+now.Format("Monday, 2 January 2006, 15:04")+" IST")
+	s.says(status, page, http.StatusOK, "Tomorrow, 09:00 IST")
+	if strings.Contains(page, " UTC") {
+		s.Errorf("the page has another zone, too:\n%s", page)
+	}
+}
+
+// Whoever reloads the page sends the answer again, perhaps on the next day.
+func TestAnAnswerThatIsSentAgainDoesNotHideTheNews(t *testing.T) {
+	t.Parallel()
+	for _, kind := range []string{"have", "hour"} {
+		t.Run(kind, func(t *testing.T) {
+			inBubble(t, func(s *site) {
+				seal := s.open()
+				status, page := s.answer(seal, kind)
+				s.says(status, page, http.StatusOK, "Your answer was written")
+				item := s.item()
+				item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ben", DueTime: item.Spec.DueTime}
+				if err := s.client.Update(s.Context(), item); err != nil {
+					s.Fatal(err)
+				}
+				status, page = s.answer(seal, kind)
+				s.says(status, page, http.StatusOK, "This is done: ben said so")
+				if s.writes != 1 {
+					s.Errorf("%d writes", s.writes)
+				}
+			})
+		})
+	}
+}
+
+func TestSomebodyIsDone(t *testing.T) {
+	inBubble(t, func(s *site) {
+		seal := s.open()
+		for range 2 { // A double click.
+			status, page := s.answer(seal, "done", "note", "4.2 is out")
+			s.says(status, page, http.StatusOK, "this is done")
+			time.Sleep(time.Second)
+		}
+		if done := s.item().Spec.Completion; s.writes != 1 || s.item().Spec.State != v1alpha1.StateCompleted || done.By != "link:pager" || done.Note != "4.2 is out" ||
+			!done.DueTime.Equal(s.item().Spec.DueTime) {
+			s.Errorf("%d writes, %+v", s.writes, done)
+		}
+		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+		s.says(status, page, http.StatusGone, "This is done: somebody with the message to pager said so")
+	})
+}
+
+func TestSomebodyPutsItOff(t *testing.T) {
+	t.Parallel()
+	for kind, want := range map[string]time.Time{
+		"hour": time.Date(2000, 1, 1, 1, 0, 0, 0, time.UTC), "tomorrow": time.Date(2000, 1, 2, 8, 0, 0, 0, time.UTC), "week": time.Date(2000, 1, 8, 0, 0, 0, 0, time.UTC),
+	} {
+		t.Run(kind, func(t *testing.T) {
+			inBubble(t, func(s *site) {
+				seal := s.open()
+				for range 2 {
+					status, page := s.answer(seal, kind, "zone", "Europe/Berlin", "name", "Ada")
+					s.says(status, page, http.StatusOK, "this is put off until "+want.Format("Monday, 2 January 2006, 15:04 MST"))
+				}
+				spec := s.item().Spec
+				if !spec.SnoozedUntil.Time.Equal(want) || s.writes != 1 || spec.State != v1alpha1.StateActive {
+					s.Errorf("%d writes, until %s", s.writes, spec.SnoozedUntil)
+				}
+				// The words have no other place. This holds in the snooze alone, which is before the next occurrence.
+				if ack := spec.Acknowledgement; ack.Note != "Ada" || !ack.Until.Time.Equal(want) || ack.Occurrence != 2 || ack.Phase != v1alpha1.PhaseOpen {
+					s.Errorf("got %+v", ack)
+				}
+				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+				s.says(status, page, http.StatusGone, "This was put off until")
+			})
+		})
+	}
+}
+
+// A reminder has a link for the occurrence to come, which holds until that is over.
+func TestTheLinkOfAReminder(t *testing.T) {
+	tomorrow := func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(48 * time.Hour)}
+		item.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOpen}
+	}
+	inBubble(t, func(s *site) {
+		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+		if strings.Contains(page, `value="hour"`) || !strings.Contains(page, `value="week"`) {
+			s.Error("it offers a snooze that ends before the item is due, or none")
+		}
+		seal := s.open()
+		status, page := s.answer(seal, "hour")
+		s.says(status, page, http.StatusConflict, "Your answer was not written: this is not due before Monday, 3 January 2000, 00:00 UTC. Choose a later time.")
+		status, page = s.answer(seal, "have")
+		s.says(status, page, http.StatusOK, "If it is not done by Monday, 3 January 2000, 00:00 UTC, people are told all the same")
+		if ack := s.item().Spec.Acknowledgement; ack.Phase != v1alpha1.PhaseOpen || ack.Occurrence != 1 {
+			s.Errorf("got %+v", ack)
+		}
+		seal = s.open()
+		time.Sleep(49 * time.Hour)
+		status, page = s.answer(seal, "have", "name", "Bob")
+		s.says(status, page, http.StatusConflict, "this has changed since you opened the page") // It is overdue now.
+		status, page = s.answer(s.open(), "done")
+		s.says(status, page, http.StatusOK, "this is done")
+	}, tomorrow)
+}
+
+// A reminder's link stands for the occurrence to come, and there is none without a due time.
+func TestTheLinkOfAReminderWithoutADate(t *testing.T) {
+	inBubble(t, func(s *site) {
+		seal := s.open()
+		item := s.item()
+		item.Spec.DueTime = nil
+		if err := s.client.Update(s.Context(), item); err != nil {
+			s.Fatal(err)
+		}
+		for _, answer := range []string{"week", "have"} {
+			status, page := s.answer(seal, answer)
+			s.says(status, page, http.StatusConflict, "This has no due time any more.")
+		}
+	}, func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
+		item.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOpen}
+	})
+}
+
+// After a reminder of one date, its link does not answer for the next one.
+func TestTheLinkOfAReminderEndsWithItsDate(t *testing.T) {
+	inBubble(t, func(s *site) {
+		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+		s.says(status, page, http.StatusOK, "I have it")
+		seal := s.open()
+		time.Sleep(time.Minute)
+		item := s.item()
+		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(90 * 24 * time.Hour)}
+		if err := s.client.Update(s.Context(), item); err != nil {
+			s.Fatal(err)
+		}
+		status, page = s.answer(seal, "done")
+		s.says(status, page, http.StatusConflict, "The date was moved: this is due")
+	}, func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(20 * 24 * time.Hour)}
+		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
+		item.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOpen, ReminderDueTime: item.Spec.DueTime, ReminderStartTime: &metav1.Time{Time: time.Now()}}
+	})
+}
+
+// The page names everybody who will be told: an occurrence to come fires each step, also those that fired in an
+// earlier one, those at the due time, and several at one time.
+func TestWhoIsToldIfNobodyAnswers(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		change wrappers.ItemChange
+		want   []string
+	}{
+		"a reminder of the next date": {func(i *v1alpha1.WorkItem) {
+			i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
+			i.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOpen, EscalationLevel: 3}
+		}, []string{"pager", "team", "boss", "director"}},
+		"one step has fired": {func(i *v1alpha1.WorkItem) {
+			i.Spec.DueTime = &metav1.Time{Time: time.Now()}
+			i.Status.OverdueTime, i.Status.EscalationLevel = i.Spec.DueTime, 1
+		}, []string{"boss", "director"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(s *site) {
+				_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+				var got []string
+				for _, found := range regexp.MustCompile(`<strong>([a-z]+)</strong> will be told`).FindAllStringSubmatch(page, -1) {
+					got = append(got, found[1])
+				}
+				if !slices.Equal(got, tc.want) {
+					s.Errorf("the page names %v, want %v:\n%s", got, tc.want, page)
+				}
+			}, wrappers.Escalate(0, "team"), wrappers.Escalate(time.Hour, "boss"), wrappers.Escalate(time.Hour, "director"), tc.change)
+		})
+	}
+}
+
+// Two people put an item off, and one of them says why: that is not lost behind a word of thanks.
+func TestANoteIsNotLost(t *testing.T) {
+	inBubble(t, func(s *site) {
+		seal := s.open()
+		status, page := s.answer(seal, "hour")
+		s.says(status, page, http.StatusOK, "this is put off until")
+		status, page = s.answer(seal, "hour", "note", "waiting for the authority")
+		s.says(status, page, http.StatusConflict, "Your answer was not written")
+	})
+}
+
+func TestWhatHappenedMeanwhile(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		change func(*v1alpha1.WorkItem)
+		// opened and answered are what the page says when it is opened, and when a form comes that was opened before.
+		opened, answered string
+	}{
+		"completed": {func(i *v1alpha1.WorkItem) {
+			i.Spec.State, i.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ada@example.com", Note: "4.2\nis out"}
+		}, "This is done: ada@example.com said so (4.2 is out).", "Your answer was not written. There"},
+		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This was cancelled.", "Your answer was not written. There"},
+		"snoozed": {
+			func(i *v1alpha1.WorkItem) { i.Spec.SnoozedUntil = &metav1.Time{Time: time.Now().Add(time.Minute)} },
+			"This was put off until Saturday, 1 January 2000, 00:01 UTC.", "Your answer was not written. There will be another message then.",
+		},
+		"moved": {
+			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
+			"The date was moved: this is due Saturday, 1 January 2000, 01:00 UTC.", "Your answer was not written. There will be another message then.",
+		},
+		"overdue again":             {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is of an earlier message", "Open the link in the latest message"},
+		"another item of that name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This work item was deleted.", "This work item was deleted."},
+		"without a due time":        {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This has no due time any more.", "This has no due time any more."},
+		"taken": {func(i *v1alpha1.WorkItem) {
+			i.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "bob@example.com", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+		}, "", "somebody else has answered meanwhile"},
+		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "this has changed since you opened the page"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(s *site) {
+				seal := s.open()
+				item := s.item()
+				tc.change(item)
+				item.Generation, item.ResourceVersion = 2, ""
+				if err := errors.Join(s.client.Delete(s.Context(), s.item()), s.client.Create(s.Context(), item)); err != nil {
+					s.Fatal(err)
+				}
+				status, page := s.answer(seal, "have", "name", "Ada", "note", "me")
+				s.says(status, page, http.StatusConflict, tc.answered)
+				status, page = s.request(http.MethodGet, s.grant.Token(keys), nil)
+				if tc.opened != "" {
+					s.says(status, page, http.StatusGone, tc.opened)
+				} else {
+					s.says(status, page, http.StatusOK, "I have it")
+				}
+				if s.writes > 0 {
+					s.Errorf("%d writes", s.writes)
+				}
+			})
+		})
+	}
+}
+
+func TestLinksAndFormsThatAreNoGood(t *testing.T) {
+	inBubble(t, func(s *site) {
+		token, seal := s.grant.Token(keys), s.open()
+		other := s.grant
+		other.Name = "another"
+		form := url.Values{"seal": {seal}, "answer": {"done"}}
+		with := func(name, value string) url.Values {
+			changed := url.Values{"seal": {seal}, "answer": {"done"}}
+			changed.Set(name, value)
+			return changed
+		}
+		for name, tc := range map[string]struct {
+			method, token string
+			form          url.Values
+			headers       []string
+			status        int
+			says          string
+		}{
+			"cut off":                     {"GET", token[:len(token)-3], nil, nil, 404, "The link is not complete"},
+			"none":                        {"GET", "", nil, nil, 404, "There is no page here"},
+			"of an item that is gone":     {"GET", other.Token(keys), nil, nil, 410, "This work item was deleted."},
+			"a method for programs":       {"DELETE", token, nil, nil, 405, "nothing else"},
+			"sent to a link that is none": {"POST", token + "x", form, nil, 404, "The link is not complete"},
+			"from another site":           {"POST", token, form, []string{"Sec-Fetch-Site", "cross-site"}, 403, "It came from a page of another site"},
+			"from a neighbour":            {"POST", token, form, []string{"Sec-Fetch-Site", "same-site"}, 403, "It came from a page of another site"},
+			"from another site, in an old browser": {
+				"POST", token, form, []string{"Sec-Fetch-Site", "", "Origin", "https://evil.example.com"}, 403, "It came from a page of another site",
+			},
+			"without a seal":            {"POST", token, with("seal", ""), nil, 403, "It did not come from the page of this link"},
+			"with the seal of another":  {"POST", token, with("seal", "1.Overdue.0."+other.Seal("1.Overdue.0", keys)), nil, 403, "It did not come from the page of this link"},
+			"with a seal that was made": {"POST", token, with("seal", "9"+seal), nil, 403, "It did not come from the page of this link"},
+			"without an answer":         {"POST", token, with("answer", "cancel"), nil, 400, "It does not say what it is"},
+			"with a long name":          {"POST", token, with("name", strings.Repeat("ä", 101)), nil, 400, "The name or the note is too long"},
+			"with a long note":          {"POST", token, with("note", strings.Repeat("ä", 2001)), nil, 400, "The name or the note is too long"},
+			"with a very long note":     {"POST", token, with("note", strings.Repeat("ä", 20000)), nil, 400, "It is too long"},
+		} {
+			status, page := s.request(tc.method, tc.token, tc.form, tc.headers...)
+			if status != tc.status || !strings.Contains(page, tc.says) || strings.Contains(page, "Title of approve") {
+				s.Errorf("%s: got %d, want %d with %q:\n%s", name, status, tc.status, tc.says, page)
+			}
+		}
+		if s.writes > 0 || s.item().Generation != 1 {
+			s.Errorf("%d writes", s.writes)
+		}
+		// Browsers that do not say where a form comes from send this, because the page has no referrer.
+		status, page := s.request("POST", token, form, "Sec-Fetch-Site", "", "Origin", "null")
+		s.says(status, page, http.StatusOK, "this is done")
+		time.Sleep(signedlink.Lifetime)
+		status, page = s.request("GET", token, nil)
+		s.says(status, page, http.StatusGone, "A link can be used for 30 days.")
+	})
+}
+
+// Whatever is lost on the way, the answer is written once, or the page says that it was not.
+func TestAnAnswerIsWrittenOnceOrNot(t *testing.T) {
+	t.Parallel()
+	for _, kind := range []string{"have", "done", "hour"} {
+		for _, verb := range []string{"get", "patch"} {
+			for _, after := range []bool{false, true} {
+				for _, times := range []int{1, 2, 1000} {
+					t.Run(fmt.Sprintf("%s: %d times %s, after it: %t", kind, times, verb, after), func(t *testing.T) {
+						inBubble(t, func(s *site) {
+							seal, left := s.open(), times
+							s.fault = func(v string, a bool) error {
+								if v != verb || a != after || left == 0 {
+									return nil
+								}
+								left--
+								return errors.New("connection lost")
+							}
+							status, page := s.answer(seal, kind, "name", "Ada")
+							switch {
+							case times < 1000:
+								s.says(status, page, http.StatusOK, "Your answer was written")
+							case verb == "get":
+								s.says(status, page, http.StatusServiceUnavailable, "This answer was not written")
+							case after: // It was, and was found.
+								s.says(status, page, http.StatusOK, "Your answer was written")
+							default:
+								s.says(status, page, http.StatusServiceUnavailable, "This answer may not have been written")
+							}
+							if want := map[bool]int{true: 1}[status == http.StatusOK]; s.writes != want {
+								s.Errorf("%d writes, and the page has the status %d", s.writes, status)
+							}
+							left = 0
+							status, page = s.answer(seal, kind, "name", "Ada")
+							s.says(status, page, http.StatusOK, "Your answer was written")
+							if s.writes != 1 {
+								s.Errorf("%d writes after another try", s.writes)
+							}
+						})
+					})
+				}
+			}
+		}
+	}
+}
+
+// A link that is opened again and again holds up only few others, and asks the API server for nothing then.
+func TestTooManyRequests(t *testing.T) {
+	inBubble(t, func(s *site) {
+		reads := 0
+		s.fault = func(verb string, after bool) error {
+			if verb == "get" && !after {
+				reads++
+			}
+			return nil
+		}
+		refused := 0
+		for range 1000 {
+			if status, _ := s.request(http.MethodGet, s.grant.Token(keys), nil); status == http.StatusTooManyRequests {
+				refused++
+			}
+		}
+		if reads > 100 || refused+reads != 1000 {
+			s.Errorf("%d of 1000 requests were refused, and %d reached the API server", refused, reads)
+		}
+		served := 0
+		for i := range 100 {
+			other := s.grant
+			other.Occurrence = int32(i) + 2
+			if status, _ := s.request(http.MethodGet, other.Token(keys), nil); status != http.StatusTooManyRequests {
+				served++
+			}
+		}
+		if served < 90 {
+			s.Errorf("%d of 100 other links work", served)
+		}
+		time.Sleep(time.Minute)
+		s.open()
+	})
+}

@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/go-logr/logr"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+)
+
+const (
+	// wireTimeout is how long a request may take to arrive.
+	wireTimeout = 15 * time.Second
+	idleTimeout = time.Minute
+	maxHeader   = 16 << 10
+)
+
+// Options are what a Server needs.
+type Options struct {
+	// Address is the address to listen on.
+	Address string
+	// Keys reads the keys that sign links.
+	Keys func() (signedlink.Keys, error)
+	// Reader reads items from the API server, and Writer writes answers.
+	Reader client.Reader
+	Writer client.Writer
+	Clock  clock.WithTicker
+	Log    logr.Logger
+}
+
+// Server serves the page. Any number of replicas can run.
+type Server struct{ Options }
+
+// NeedLeaderElection tells the manager that every replica serves.
+func (s *Server) NeedLeaderElection() bool { return false }
+
+// Handler serves the page without a server of its own.
+func (s *Server) Handler() http.Handler {
+	return &handler{
+		desk: desk{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limits: newLimits(s.Clock),
+	}
+}
+
+// Start serves until ctx ends, and then finishes what has begun.
+func (s *Server) Start(ctx context.Context) error {
+	if _, err := s.Keys(); err != nil {
+		s.Log.Error(err, "Links cannot be read until this is corrected")
+	}
+	for _, outcome := range []string{shown, answered, turnedDown, unavailable} {
+		metrics.AnswerRequests(outcome) // A rate misses the first request of a series that begins with it.
+	}
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
+	if err != nil {
+		return fmt.Errorf("listening for answers: %w", err)
+	}
+	server := &http.Server{
+		Handler:           s.Handler(),
+		ReadHeaderTimeout: wireTimeout, ReadTimeout: wireTimeout, WriteTimeout: wireTimeout + writeTimeout, IdleTimeout: idleTimeout,
+		MaxHeaderBytes: maxHeader,
+	}
+	stopped := make(chan struct{})
+	go func() {
+		defer close(stopped)
+		<-ctx.Done()
+		bounded, stop := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
+		defer stop()
+		_ = server.Shutdown(bounded)
+	}()
+	s.Log.Info("Serving the page for answers", "address", listener.Addr().String())
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return fmt.Errorf("serving the page for answers: %w", err)
+	}
+	<-stopped
+	return nil
+}

@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// maxTold is how many notifications a page lists.
+const maxTold = 20
+
+// view is the page of an item, without a form.
+func view(item *v1alpha1.WorkItem, now time.Time) ui.Item {
+	spec, saw := &item.Spec, sightOf(item, now)
+	p := ui.Item{
+		Title: spec.Title, State: "Not due yet", Description: strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(spec.Description)),
+		Place: item.Namespace + "/" + item.Name, Ahead: ahead(item, now), Told: told(item),
+	}
+	if saw.phase == v1alpha1.PhaseOverdue {
+		p.State, p.Late = "Overdue", true
+	}
+	if spec.DueTime != nil {
+		p.Due = spec.DueTime.Local()
+	}
+	if until := spec.SnoozedUntil; until != nil && until.After(now) {
+		p.State, p.Snoozed = "Put off", until.Local()
+	}
+	for _, fact := range []ui.Fact{{Name: "Assignee", Value: spec.Assignee}, {Name: "Priority", Value: string(spec.Priority)}} {
+		if fact.Value != "" {
+			p.Facts = append(p.Facts, fact)
+		}
+	}
+	for _, l := range spec.Links {
+		title := strings.TrimSpace(l.Title)
+		if title == "" {
+			title = l.URL
+		}
+		p.Links = append(p.Links, ui.Link{Title: title, URL: l.URL})
+	}
+	if ack := spec.Acknowledgement; saw.taken {
+		name := nameOf(ack.By)
+		p.Holder = &ui.Holder{Who: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
+		if name == ack.By {
+			p.Holder.Who = name // It is a name, and stays as it is.
+		}
+		if ack.Time != nil {
+			p.Holder.Since = ack.Time.Local()
+		}
+		if ack.Until != nil {
+			p.Holder.Until = ack.Until.Local()
+		}
+	}
+	return p
+}
+
+// news is what people are told of an item.
+var news = map[v1alpha1.Transition]string{
+	v1alpha1.TransitionReminder: "due soon", v1alpha1.TransitionOverdue: "overdue",
+	v1alpha1.TransitionEscalated: "still overdue", v1alpha1.TransitionRepeated: "still overdue",
+}
+
+// told are the notifications that reached somebody or are to, the latest first.
+func told(item *v1alpha1.WorkItem) []ui.Event {
+	problems := map[v1alpha1.NotificationPhase]string{
+		v1alpha1.NotificationRecorded: "on its way", v1alpha1.NotificationPending: "on its way",
+		v1alpha1.NotificationHeld: "may not have arrived", v1alpha1.NotificationDeadLettered: "has not arrived",
+	}
+	var out []ui.Event
+	for _, in := range slices.Backward(item.Status.Notifications) {
+		what, ok := news[in.Transition]
+		if !ok || in.Phase == v1alpha1.NotificationSuperseded || in.TransitionTime == nil {
+			continue
+		}
+		out = append(out, ui.Event{At: in.TransitionTime.Local(), Who: in.ProviderName, What: "was told that it is " + what, Problem: problems[in.Phase]})
+	}
+	slices.SortStableFunc(out, func(a, b ui.Event) int { return b.At.Compare(a.At) })
+	return out[:min(len(out), maxTold)]
+}
+
+// ahead says who is told what if nobody answers. The rules by which the operator decides say what comes
+// first; the steps of the escalations follow.
+func ahead(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
+	next, at := lifecycle.Outlook(item, now)
+	if at.IsZero() {
+		return nil
+	}
+	out := []ui.Event{upcoming(at, next.Transition, next.Notify)}
+	due := item.Spec.DueAt()
+	fired := 0 // An occurrence that is to begin fires each step.
+	switch next.Transition {
+	case v1alpha1.TransitionReminder:
+		out = append(out, upcoming(due.Time, v1alpha1.TransitionOverdue, item.Spec.Notify))
+	case v1alpha1.TransitionEscalated:
+		fired = int(next.Level)
+	case v1alpha1.TransitionRepeated:
+		fired = len(outbox.FiredSteps(item))
+	case v1alpha1.TransitionOverdue, v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
+	}
+	for _, step := range item.Spec.Escalations[fired:] {
+		out = append(out, upcoming(due.Add(step.After.Duration), v1alpha1.TransitionEscalated, step.Notify))
+	}
+	if every, err := period.Of(item.Spec.RepeatEvery); err == nil && every > 0 {
+		out = append(out, ui.Event{What: "Whoever was told last is told again every " + length(every) + "."})
+	}
+	return out
+}
+
+func upcoming(at time.Time, what v1alpha1.Transition, targets []v1alpha1.NotifyTarget) ui.Event {
+	if len(targets) == 0 {
+		return ui.Event{At: at.Local(), What: "It is " + news[what] + ", and nobody is told."}
+	}
+	var names []string
+	for _, target := range targets {
+		names = append(names, target.ProviderName)
+	}
+	return ui.Event{At: at.Local(), Who: strings.Join(names, ", "), What: "will be told that it is " + news[what]}
+}
+
+// length is a period in words: day, 2 days, 90 minutes.
+func length(d time.Duration) string {
+	unit, of := "minute", time.Minute
+	switch {
+	case d%(24*time.Hour) == 0:
+		unit, of = "day", 24*time.Hour
+	case d%time.Hour == 0:
+		unit, of = "hour", time.Hour
+	}
+	if d == of {
+		return unit
+	}
+	return strconv.Itoa(int(d/of)) + " " + unit + "s"
+}

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package signedlink_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+)
+
+var (
+	noon   = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+	secret = strings.Repeat("k", 32)
+	keys   = signedlink.Keys{{Secret: []byte(secret)}}
+	grant  = signedlink.Grant{
+		Namespace: "ops", Name: "approve-release", UID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10", Occurrence: 2, Provider: "platform/pager", Since: noon,
+	}
+)
+
+const address = "https://workitems.example.com"
+
+func TestATokenSaysWhatItIsGoodFor(t *testing.T) {
+	t.Parallel()
+	got, err := signedlink.Read(grant.Token(keys), keys)
+	if err != nil || got != grant {
+		t.Errorf("got %+v, %v", got, err)
+	}
+	if got.Expired(noon.Add(signedlink.Lifetime-time.Second)) || !got.Expired(noon.Add(signedlink.Lifetime)) {
+		t.Error("it does not expire after 30 days")
+	}
+}
+
+// Whoever has one link, or reads an outbox, can make no other link.
+func TestNoOtherTokenIsValid(t *testing.T) {
+	t.Parallel()
+	token := grant.Token(keys)
+	frozen := strings.TrimPrefix(grant.Frozen(address), address+"/a/")
+	other := grant
+	other.Name = "approve-payment"
+	forged := other.Token(keys)
+	wrong := map[string]string{
+		"": "", "frozen": frozen, "of another item": forged[:len(forged)-24] + token[len(token)-24:], "longer": token + "A", "signature alone": token[len(token)-24:],
+		"in other letters": strings.ToUpper(token), "a seal": token[:len(token)-24] + grant.Seal("", keys),
+	}
+	for cut := range token {
+		wrong["cut off at "+token[:cut]] = token[:cut]
+	}
+	for name, text := range wrong {
+		if got, err := signedlink.Read(text, keys); !errors.Is(err, signedlink.ErrInvalid) || got != (signedlink.Grant{}) {
+			t.Errorf("%s: got %+v, %v", name, got, err)
+		}
+	}
+	if _, err := signedlink.Read(token, nil); !errors.Is(err, signedlink.ErrInvalid) {
+		t.Errorf("without keys: %v", err)
+	}
+}
+
+// A receiver that keeps keys compares the bytes of each attempt.
+func TestEveryAttemptSendsTheSameLinkThroughARotation(t *testing.T) {
+	t.Parallel()
+	frozen := []byte(`{"url":"` + grant.Frozen(address+"/") + `","again":"` + grant.Frozen(address) + `"}`)
+	dir := fstest.MapFS{"key": {Data: []byte(secret + "\n")}, "..data": {Data: []byte("no key")}}
+	read := func() signedlink.Keys {
+		t.Helper()
+		found, err := signedlink.ReadKeys(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return found
+	}
+	first := string(grant.Sign(frozen, read()))
+	if want := `{"url":"` + address + "/a/" + grant.Token(keys) + `"`; !strings.HasPrefix(first, want) || len(first) != len(frozen) || strings.Contains(first, "xxx") {
+		t.Fatalf("got %s, want %s", first, want)
+	}
+	dir["2026-12-02"] = &fstest.MapFile{Data: []byte(strings.Repeat("n", 32))}
+	if again := string(grant.Sign(frozen, read())); again != first {
+		t.Errorf("after a key was added it is\n%s, and was\n%s", again, first)
+	}
+	later := grant
+	later.Since = noon.Add(24 * time.Hour)
+	token := later.Token(read())
+	if got, err := signedlink.Read(token, read()); err != nil || got != later || token == later.Token(keys) {
+		t.Errorf("the new key does not sign what comes after its day: %+v, %v", got, err)
+	}
+	if got, err := signedlink.Read(grant.Token(keys), read()); err != nil || got != grant {
+		t.Errorf("the earlier link is %+v, %v", got, err)
+	}
+	delete(dir, "key")
+	if _, err := signedlink.Read(grant.Token(keys), read()); !errors.Is(err, signedlink.ErrInvalid) {
+		t.Errorf("the earlier link without its key: %v", err)
+	}
+}
+
+func TestABodyWithoutTheLinkStaysAsItIs(t *testing.T) {
+	t.Parallel()
+	other := grant
+	other.Occurrence++
+	body := []byte(other.Frozen(address))
+	if got := grant.Sign(body, keys); string(got) != string(body) {
+		t.Errorf("got %s", got)
+	}
+	if got := other.Sign(body, nil); string(got) != string(body) {
+		t.Errorf("without keys: got %s", got)
+	}
+}
+
+// What a receiver answers is kept in the outbox, and may repeat what it was sent.
+func TestAnswersOfReceiversDoNotShowASignature(t *testing.T) {
+	t.Parallel()
+	token := grant.Token(keys)
+	signature := token[len(token)-24:]
+	said := `400 "` + address + "/a/" + token + `" and ` + token
+	for cut := len(said) - 23; cut <= len(said); cut++ {
+		got := grant.Hide(said[:cut])
+		if strings.Contains(got, signature[:1]+signature[1:4]) || strings.Count(got, "[REDACTED]") != 2 {
+			t.Errorf("got %s", got)
+		}
+	}
+	if got := grant.Hide("503 busy"); got != "503 busy" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestWhatKeysMustBe(t *testing.T) {
+	t.Parallel()
+	good := &fstest.MapFile{Data: []byte(secret)}
+	for says, dir := range map[string]fstest.MapFS{
+		"there is no key":                          {"..data": good},
+		`"new" for links must be called key, or`:   {"key": good, "new": good},
+		`"key" for links has 3 characters`:         {"key": {Data: []byte("abc\n")}},
+		`"2026-12-02" for links has 0 characters:`: {"key": good, "2026-12-02": {}},
+	} {
+		right := 0
+		for name, file := range dir {
+			if name == "key" && file == good {
+				right++ // One wrong key does not break the links of the others.
+			}
+		}
+		if found, err := signedlink.ReadKeys(dir); err == nil || len(found) != right || !strings.Contains(err.Error(), says) {
+			t.Errorf("got %v, %v; want %d and %q", found, err, right, says)
+		}
+	}
+}
+
+func TestTokenIn(t *testing.T) {
+	t.Parallel()
+	for path, want := range map[string]string{"/a/abc": "abc", "/duties/items/a/abc": "abc", "/": "", "/a": "", "/a/": "", "/favicon.ico": ""} {
+		if got := signedlink.TokenIn(path); got != want {
+			t.Errorf("%s: got %q", path, got)
+		}
+	}
+}

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ui_test
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// livePages are the pages that follow the cluster, with everything that they can have.
+func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
+	advice := ui.Advice{Why: text, Next: text, Do: text, Command: text}
+	process := ui.Process{Letter: "A", Colour: 1, Name: text}
+	return map[string]interface{ Write(w io.Writer) error }{
+		"board": ui.Board{
+			Place: text, Sum: text, Old: text, Rest: text, Parts: []ui.Part{{Name: text, Count: 1, None: text}, {Name: text, Count: 2, More: text, Rows: []ui.Row{{
+				Link: "items/ops/a", Title: text, Place: text, Priority: text, Due: text, At: noon, Late: true, Holder: text, Assignee: text, Next: text, Told: text, Trouble: true,
+			}}}},
+		},
+		"notice": ui.LiveNotice{Title: text, Says: ui.Sentence{Before: text}, Do: text, Board: "../../"},
+		"delivery": ui.Delivery{
+			Board: "../../", State: text, Late: true, Due: noon, Since: text, Title: text, Place: text, Old: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,
+			Processes: []ui.Process{process}, More: text, Unread: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Strips: []ui.Strip{{
+				Provider: text, State: text, Kind: "good", Says: text, Repeated: true, Taken: true, Holds: []ui.Hold{{Process: process, X: "3.00%", Width: "9.00%"}},
+				Marks: []ui.Mark{{X: "3.00%", Kind: "good", Sign: "✓"}}, Gaps: []ui.Gap{{X: "9.00%", Length: text}},
+				Calls: []ui.Call{{Process: process, Kind: "good", Sign: "✓", At: noon, Says: text}}, Notes: []string{text}, Advice: &advice,
+			}}}},
+		},
+	}
+}
+
+func sheet(t *testing.T, name, text string) string {
+	t.Helper()
+	var b strings.Builder
+	if err := livePages(text)[name].Write(&b); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func TestThePolicyFitsPagesThatFollowTheCluster(t *testing.T) {
+	t.Parallel()
+	for name := range livePages("") {
+		text := sheet(t, name, "x")
+		for _, tag := range []string{"style", "script"} {
+			found := regexp.MustCompile(`(?s)<`+tag+`>(.*?)</`+tag+`>`).FindAllStringSubmatch(text, -1)
+			if len(found) != 2 {
+				t.Errorf("%s has %d elements %s", name, len(found), tag)
+			}
+			for _, f := range found {
+				sum := sha256.Sum256([]byte(f[1]))
+				if want := "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"; !strings.Contains(ui.LivePolicy, want) {
+					t.Errorf("%s: the policy %s lacks the %s %s", name, ui.LivePolicy, tag, want)
+				}
+			}
+		}
+		if found := regexp.MustCompile(`(?i)\s(on\w+|style|src)=`).FindString(text); found != "" {
+			t.Errorf("%s has %s, which the policy forbids", name, found)
+		}
+	}
+}
+
+func TestUsersTextsAreTextInPagesThatFollowTheCluster(t *testing.T) {
+	t.Parallel()
+	for name := range livePages("") {
+		want := shape(t, sheet(t, name, "x"))
+		for _, text := range []string{`</style></title><script>alert(1)</script>`, `"><b onclick='a'>`, `{{.Title}}</svg><a href=//evil.example>`, "' x=\"1\""} {
+			if got := shape(t, sheet(t, name, text)); got != want {
+				t.Errorf("%s with %s is\n%s\nwant\n%s", name, text, got, want)
+			}
+		}
+	}
+}

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ui_test
+
+import (
+	_ "embed"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/test/util/browser"
+	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
+)
+
+// faults is a script that gives what somebody cannot read, reach or understand on a page.
+//
+//go:embed testdata/faults.js
+var faults string
+
+// document is a page.
+type document = interface{ Write(w io.Writer) error }
+
+// open starts a browser.
+func open(t *testing.T) *browser.Browser {
+	t.Helper()
+	path, ok := browser.Find()
+	if !ok {
+		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
+	}
+	window, err := browser.Start(t.Context(), path, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(window.Close)
+	return window
+}
+
+// Everybody can read each page: on a phone, with large letters, and in the dark.
+func TestEverybodyCanReadThePages(t *testing.T) {
+	t.Parallel()
+	window := open(t)
+	pages := livePages("A text that is as long as people write them when nobody stops them, with a_word_that_is_longer_than_any_line_of_a_phone_has_room_for")
+	for _, good := range []bool{false, true} {
+		item := full("Renew the certificate")
+		item.Late, item.News.Good = !good, good
+		pages[fmt.Sprintf("item, good: %t", good)] = item
+		pages[fmt.Sprintf("notice, good: %t", good)] = ui.Notice{Title: "It is done", Says: ui.Sentence{Before: "It was done at", At: noon}, Do: "Nothing", Good: good}
+	}
+	for name, sheet := range pages {
+		address, _ := serve(t, sheet)
+		must(t, window.Look(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address))
+		for _, view := range []browser.View{{Width: 320, Scale: 1}, {Width: 640, Scale: 2, Dark: true}, {Width: 1280, Scale: 1}} {
+			view.Zone = "Asia/Kolkata"
+			var found []string
+			must(t, window.Look(view), window.Evaluate(faults, &found))
+			if len(found) > 0 {
+				t.Errorf("%s, %+v:\n%s", name, view, strings.Join(found, "\n"))
+			}
+		}
+	}
+}
+
+// serve serves a page, and then whatever is in its place.
+func serve(t *testing.T, sheet document) (address string, replace func(document)) {
+	t.Helper()
+	var mu sync.Mutex
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		mu.Lock()
+		defer mu.Unlock()
+		w.Header().Set("Content-Security-Policy", ui.LivePolicy)
+		_ = sheet.Write(w)
+	}))
+	t.Cleanup(server.Close)
+	return server.URL, func(next document) {
+		if next == nil {
+			server.Close()
+			return
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		sheet = next
+	}
+}
+
+func must(t *testing.T, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Whoever reads the board by keyboard stays where they are while it changes, and sees when it does not any more.
+func TestTheBoardFollowsTheClusterInPlace(t *testing.T) {
+	t.Parallel()
+	window := open(t)
+	board := func(sum string, items ...string) ui.Board {
+		part := ui.Part{Name: "Overdue"}
+		for _, item := range items {
+			part.Rows = append(part.Rows, ui.Row{Link: item, Title: item, At: noon})
+		}
+		return ui.Board{Sum: sum, Parts: []ui.Part{part}}
+	}
+	address, replace := serve(t, board("1 is overdue", "mine"))
+	await := func(what string) {
+		t.Helper()
+		must(t, window.Evaluate("new Promise(seen => { const look = () => "+what+" ? seen() : setTimeout(look, 50); look(); })", nil))
+	}
+	must(t, window.Look(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
+	await(`document.activeElement.id === "mine"`)
+	replace(board("40 are overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
+	await(`document.querySelector("h1").innerText === "40 are overdue" && document.title.startsWith("40")`)
+	await(`document.activeElement.id === "mine" && document.activeElement.closest("li").querySelector("time").innerText.includes("17:30")`)
+	must(t, window.Evaluate("scrollTo(0, document.body.scrollHeight)", nil))
+	replace(nil)
+	await(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
+}

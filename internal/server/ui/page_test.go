@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ui_test
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/net/html"
+
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+
+// full is an item with everything that a page can have, and each text as bad as it gets.
+func full(text string) ui.Item {
+	return ui.Item{
+		News: &ui.News{Says: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, Snoozed: noon,
+		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
+		Holder: &ui.Holder{Who: text, Since: noon, Until: noon, Note: text},
+		Form:   &ui.Form{Seal: "1.Open", Name: text, Note: text, Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}}},
+		Ahead:  []ui.Event{{What: text}}, Told: []ui.Event{{At: noon, Who: text, What: text, Problem: text}}, Place: "ops/" + text,
+	}
+}
+
+func written(t *testing.T, item ui.Item) string {
+	t.Helper()
+	var b strings.Builder
+	if err := item.Write(&b); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+// The policy lets run and apply what is in the page, and nothing else.
+func TestThePolicyFitsThePage(t *testing.T) {
+	t.Parallel()
+	text := written(t, full("x"))
+	for _, tag := range []string{"style", "script"} {
+		found := regexp.MustCompile(`(?s)<`+tag+`>(.*?)</`+tag+`>`).FindAllStringSubmatch(text, -1)
+		if len(found) != 1 || len(found[0][1]) < 100 {
+			t.Fatalf("the page has %d elements %s", len(found), tag)
+		}
+		sum := sha256.Sum256([]byte(found[0][1]))
+		if want := tag + "-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"; !strings.Contains(ui.Policy, want) {
+			t.Errorf("the policy %s lacks %s", ui.Policy, want)
+		}
+	}
+	if found := regexp.MustCompile(`(?i)\s(on\w+|style|src)=`).FindString(text); found != "" {
+		t.Errorf("the page has %s, which the policy forbids", found)
+	}
+}
+
+// Whatever users write adds no element and no attribute to a page.
+func TestUsersTextsAreText(t *testing.T) {
+	t.Parallel()
+	want := shape(t, written(t, full("x")))
+	for _, text := range []string{
+		`</style></title><script>alert(1)</script><img src=x onerror=alert(1)>`, `"><b onclick='a'>`, `{{.Form.Seal}} </textarea><form action=//evil.example>`, "&lt;b&gt; \u202e",
+	} {
+		got := written(t, full(text))
+		if shaped := shape(t, got); shaped != want {
+			t.Errorf("%s: the page is\n%s\nwant\n%s", text, shaped, want)
+		}
+	}
+	if got := written(t, ui.Item{Title: "a", Links: []ui.Link{{Title: "b", URL: "javascript:alert(1)"}}}); strings.Contains(got, "javascript:") {
+		t.Error("a link runs a script")
+	}
+}
+
+// shape is the tree of a page without its texts and the values of attributes.
+func shape(t *testing.T, text string) string {
+	t.Helper()
+	root, err := html.Parse(strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	for node := range root.Descendants() {
+		if node.Type == html.ElementNode {
+			b.WriteString("<" + node.Data)
+			for _, a := range node.Attr {
+				b.WriteString(" " + a.Key)
+			}
+			b.WriteString(">")
+		}
+	}
+	return b.String()
+}
+
+// Screen readers and phones need these; a page without scripts names the zone of each time.
+func TestAPageSaysWhatItIs(t *testing.T) {
+	t.Parallel()
+	text := written(t, full("x"))
+	for _, part := range []string{
+		`<html lang="en">`, `name="viewport"`, `<title>x: x</title>`, `<h1 dir="auto">`, `role="status"`, `<legend>`, `<label>Your name<input`,
+		`<time datetime="2026-12-01T12:00:00Z">Tuesday, 1 December 2026, 12:00 UTC</time>`, `<span class="zone"> UTC</span>`,
+	} {
+		if !strings.Contains(text, part) {
+			t.Errorf("the page lacks %s", part)
+		}
+	}
+	var b strings.Builder
+	if err := (ui.Notice{Title: "Gone", Says: ui.Sentence{Before: "It was deleted."}, Do: "Nothing."}).Write(&b); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(b.String(), `role="status">It was deleted.</p>`) || strings.Contains(b.String(), "<form") {
+		t.Errorf("got %s", b.String())
+	}
+}

@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package metrics has every metric of the operator. The values of labels come from fixed lists,
+// or name a provider or a namespace. A label never has a value without bound, such as an item
+// or a URL.
+package metrics
+
+import (
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
+)
+
+// CountWithin is how long a scrape of the metrics may wait for the cache.
+const CountWithin = 5 * time.Second
+
+// sinceDue are the buckets of times that begin with a due time.
+var sinceDue = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400}
+
+var (
+	transitions = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "workitem_transitions_total",
+		Help: "Transitions of WorkItems that were committed: Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, Completed or Cancelled.",
+	}, []string{"transition"})
+	conflicts = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "workitem_transition_conflicts_total",
+		Help: "Status writes that conflicted with another write and were tried again, by kind.",
+	}, []string{"kind"})
+	attempts = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "workitem_notification_attempts_total",
+		Help: "Attempts to send a notification, by provider, outcome and reason. Counted when the outcome is recorded.",
+	}, []string{"namespace", "provider", "outcome", "reason"})
+	finished = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "workitem_notifications_finished_total",
+		Help: "Notifications that have ended, by provider and phase.",
+	}, []string{"namespace", "provider", "phase"})
+	claims = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "workitem_claims_total",
+		Help: "Attempts to claim a NotificationOutbox, by result.",
+	}, []string{"result"})
+	delay = prometheus.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "workitem_transition_to_sent_seconds",
+		Help:    "Time from the transition of a WorkItem until the provider accepted the notification.",
+		Buckets: []float64{.05, .1, .25, .5, 1, 2.5, 5, 10, 30, 60, 300, 1800, 7200, 86400},
+	}, []string{"namespace", "provider"})
+	dueToCall = prometheus.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "workitem_due_to_call_seconds",
+		Help:    "Time from the due time of a WorkItem until the first call that tells the provider of it.",
+		Buckets: sinceDue,
+	}, []string{"namespace", "provider"})
+	dueToAccepted = prometheus.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "workitem_due_to_accepted_seconds",
+		Help:    "Time from the due time of a WorkItem until the provider accepted the notification.",
+		Buckets: sinceDue,
+	}, []string{"namespace", "provider"})
+	inFlight = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "workitem_notification_calls_in_flight",
+		Help: "Calls to providers that this replica is making now.",
+	}, []string{"namespace", "provider"})
+	breakerOpen = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "workitem_provider_breaker_open",
+		Help: "Whether this replica's circuit breaker for a provider is open or probing: 1 if it is, 0 if not.",
+	}, []string{"namespace", "provider"})
+	late = prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "workitem_late_results_total",
+		Help: "Outcomes that were not recorded, because another replica had taken over the NotificationOutbox.",
+	})
+	answerRequests = prometheus.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "workitem_answer_request_seconds",
+		Help:    "How long requests to the page for answers took, by outcome: shown, answered, refused or unavailable.",
+		Buckets: []float64{.01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
+	}, []string{"outcome"})
+	missingRights = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "workitem_missing_rights",
+		Help: "Permissions that this replica needs but does not have, by namespace. An empty namespace means the whole cluster.",
+	}, []string{"namespace"})
+	controllerInfo = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "workitem_controller_info",
+		Help: "The controllers that this replica runs. The value is always 1.",
+	}, []string{"controller"})
+	buildInfo = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "workitem_build_info",
+		Help: "The build of this replica, in the labels. The value is always 1.",
+	}, []string{"version", "commit", "goversion", "platform"})
+)
+
+// Register adds every metric of the operator to a registry, except Outboxes, Untold and Planner,
+// which need a cache.
+func Register(registry prometheus.Registerer) error {
+	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, delay, dueToCall, dueToAccepted, inFlight, breakerOpen, late, answerRequests, missingRights, controllerInfo, buildInfo} {
+		if err := registry.Register(c); err != nil {
+			return err
+		}
+	}
+	build := version.Get()
+	buildInfo.WithLabelValues(build.Version, build.Commit, build.GoVersion, build.Platform).Set(1)
+	return nil
+}
+
+// Transition counts a committed transition.
+func Transition(to string) { transitions.WithLabelValues(to).Inc() }
+
+// Conflict counts a status write that conflicted with another write.
+func Conflict(kind string) { conflicts.WithLabelValues(kind).Inc() }
+
+// Attempt counts an attempt whose outcome was recorded.
+func Attempt(namespace, provider, outcome, reason string) {
+	attempts.WithLabelValues(namespace, provider, outcome, reason).Inc()
+}
+
+// Finished counts a notification that ended in a phase.
+func Finished(namespace, provider, phase string) {
+	finished.WithLabelValues(namespace, provider, phase).Inc()
+}
+
+// Sent observes how long a notification took from its transition to its acceptance.
+func Sent(namespace, provider string, took time.Duration) {
+	delay.WithLabelValues(namespace, provider).Observe(took.Seconds())
+}
+
+// Called observes how long after the due time the first call to a provider was made.
+func Called(namespace, provider string, late time.Duration) {
+	dueToCall.WithLabelValues(namespace, provider).Observe(late.Seconds())
+}
+
+// Accepted observes how long after the due time a provider accepted the notification.
+func Accepted(namespace, provider string, late time.Duration) {
+	dueToAccepted.WithLabelValues(namespace, provider).Observe(late.Seconds())
+}
+
+// Runs records which controllers this process runs.
+func Runs(controllers []string) {
+	for _, controller := range controllers {
+		controllerInfo.WithLabelValues(controller).Set(1)
+	}
+}
+
+// Claim counts an attempt to claim an outbox. result is created, renewed, takenOver, lost or
+// preempted.
+func Claim(result string) { claims.WithLabelValues(result).Inc() }
+
+// InFlight changes the number of calls that this replica is making to a provider.
+func InFlight(namespace, provider string, change float64) {
+	inFlight.WithLabelValues(namespace, provider).Add(change)
+}
+
+// BreakerOpen records whether the circuit breaker of a provider is open.
+func BreakerOpen(namespace, provider string, open bool) {
+	value := 0.0
+	if open {
+		value = 1
+	}
+	breakerOpen.WithLabelValues(namespace, provider).Set(value)
+}
+
+// ForgetProvider removes the metrics of a provider that was deleted, so that they do not add up where
+// namespaces come and go. The number of its calls in flight stays: they may still end.
+func ForgetProvider(namespace, provider string) {
+	own := prometheus.Labels{"namespace": namespace, "provider": provider}
+	borrowed := prometheus.Labels{"provider": namespace + "/" + provider}
+	for _, vector := range []*prometheus.MetricVec{
+		attempts.MetricVec, finished.MetricVec, delay.MetricVec, dueToCall.MetricVec, dueToAccepted.MetricVec, breakerOpen.MetricVec,
+	} {
+		vector.DeletePartialMatch(own)
+		vector.DeletePartialMatch(borrowed)
+	}
+}
+
+// LateResult counts an outcome that came too late to be recorded.
+func LateResult() { late.Inc() }
+
+// AnswerRequests observes how many seconds requests to the page for answers took that had an outcome. Series
+// exist from the first call on.
+func AnswerRequests(outcome string) prometheus.Observer {
+	return answerRequests.WithLabelValues(outcome)
+}
+
+// MissingRights records how many permissions this process lacks in a namespace; empty for the
+// whole cluster.
+func MissingRights(namespace string, n int) {
+	missingRights.WithLabelValues(namespace).Set(float64(n))
+}

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package tracing
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+func TestTheEnvironmentTurnsTracesOn(t *testing.T) {
+	const url, protocol = "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_PROTOCOL"
+	for name, tc := range map[string]struct {
+		env   map[string]string
+		on    bool
+		wrong string
+	}{
+		"nothing":              {},
+		"a sampler alone":      {env: map[string]string{"OTEL_TRACES_SAMPLER": "always_on"}},
+		"an endpoint":          {env: map[string]string{url: "http://collector:4318"}, on: true},
+		"one for traces":       {env: map[string]string{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "http://collector:4318/v1/traces"}, on: true},
+		"the exporter":         {env: map[string]string{"OTEL_TRACES_EXPORTER": "otlp"}, on: true},
+		"no exporter":          {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "none"}},
+		"another exporter":     {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "zipkin"}, wrong: "OTEL_TRACES_EXPORTER"},
+		"no SDK":               {env: map[string]string{url: "http://collector:4318", "OTEL_SDK_DISABLED": "true"}},
+		"gRPC":                 {env: map[string]string{url: "http://collector:4317", protocol: "grpc"}, wrong: protocol},
+		"gRPC, not for traces": {env: map[string]string{url: "http://collector:4318", protocol: "grpc", "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL": "http/protobuf"}, on: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for key, value := range tc.env {
+				t.Setenv(key, value)
+			}
+			on, err := wanted()
+			if on != tc.on || (err != nil) != (tc.wrong != "") || err != nil && !strings.Contains(err.Error(), tc.wrong) {
+				t.Errorf("on is %t, and the error %v", on, err)
+			}
+		})
+	}
+}
+
+func TestTheURLOfTheCollector(t *testing.T) {
+	const all, traces = "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"
+	for name, tc := range map[string]struct {
+		env  map[string]string
+		want string
+	}{
+		"none":            {want: "http://localhost:4318/v1/traces"},
+		"for all signals": {env: map[string]string{all: "https://collector/otlp/"}, want: "https://collector/otlp/v1/traces"},
+		"for traces":      {env: map[string]string{all: "https://collector", traces: "http://traces:4318/in"}, want: "http://traces:4318/in"},
+		"no URL":          {env: map[string]string{all: "collector:4318"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for key, value := range tc.env {
+				t.Setenv(key, value)
+			}
+			got, err := parseEndpoint()
+			if (err != nil) != (tc.want == "") || err == nil && got.String() != tc.want {
+				t.Errorf("got %v, %v", got, err)
+			}
+		})
+	}
+}
+
+func TestWrongVariablesAreNamedAndNotShown(t *testing.T) {
+	for name, value := range map[string]string{
+		"OTEL_EXPORTER_OTLP_ENDPOINT":           "hunter2",
+		"OTEL_EXPORTER_OTLP_HEADERS":            "hunter2",
+		"OTEL_EXPORTER_OTLP_TIMEOUT":            "10s",
+		"OTEL_EXPORTER_OTLP_CERTIFICATE":        "/nowhere",
+		"OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE": "/nowhere",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv(name, value)
+			t.Setenv("OTEL_TRACES_EXPORTER", "otlp")
+			if _, err := Start(t.Context(), Process{}); err == nil || !strings.Contains(err.Error(), name) || strings.Contains(err.Error(), "hunter2") {
+				t.Errorf("got %v", err)
+			}
+		})
+	}
+}
+
+// Whoever sends no traces pays nothing for them.
+func TestOffCostsNothing(t *testing.T) {
+	ob := &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{IdempotencyKey: "work-item:1:status:Overdue:1:ops"}}
+	item, fired := &v1alpha1.WorkItem{}, []v1alpha1.Intent{{IdempotencyKey: ob.Spec.IdempotencyKey}}
+	ctx, now := t.Context(), time.Unix(1796115600, 0)
+	allocations := testing.AllocsPerRun(100, func() {
+		Committed(ctx, item, fired, now, now)
+		Outbox(ctx, ob, true)()
+		Abandoned(ob, ob)
+		inCall, attempt := Begin(ctx, ob, 1, now, now)
+		attempt.Answered(outcome.Result{})
+		attempt.Recorded()
+		if inCall != ctx {
+			t.Error("the context of a call has changed")
+		}
+	})
+	if allocations != 0 || ob.Annotations != nil {
+		t.Errorf("there are %v allocations and the annotations %v", allocations, ob.Annotations)
+	}
+}

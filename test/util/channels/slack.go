@@ -1,0 +1,303 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package channels
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"html"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+)
+
+// Workspace is a workspace in Slack as far as posting goes. It keeps to what Slack publishes of
+// chat.postMessage, incoming webhooks and rich text.
+type Workspace struct {
+	// URL is where it is. Below it are the Web API, at /api/, and the incoming webhook of the first
+	// channel, at /services/T0/B0/secret.
+	URL string
+	// Channels are those that it has. Use Change to touch them while somebody posts.
+	Channels []*Channel
+
+	// Now is the clock.
+	Now func() time.Time
+
+	mu sync.Mutex
+}
+
+// Channel is one with a bot in it, unless it says otherwise.
+type Channel struct {
+	ID, Name                 string
+	Archived, Closed, Locked bool
+	// Posts are the messages in their order.
+	Posts []Post
+	last  time.Time
+}
+
+// Post is a message as people see it.
+type Post struct {
+	// Notification is what a phone shows.
+	Notification string
+	// Text is what the channel shows; a due time in braces, a link as text and address.
+	Text string
+	Time string
+	// Thread is the time of the message that it replies to; Shown tells that the channel sees it.
+	Thread string
+	Shown  bool
+	// Notified are the people whom the message mentions.
+	Notified []string
+	// Buttons are the pages that its buttons open, by what stands on them.
+	Buttons map[string]string
+}
+
+// Token is that of the bot.
+const Token = "xoxb-0123456789-abcdefghijkl"
+
+// NewWorkspace opens a workspace on a server. The endpoint is that of chat.postMessage.
+func NewWorkspace(server *deliverytest.Server, now func() time.Time, channels ...*Channel) (*Workspace, *deliverytest.Endpoint) {
+	w := &Workspace{URL: server.URL(), Channels: channels, Now: now}
+	server.Endpoint("/services/T0/B0/secret", deliverytest.None, w.webhook)
+	return w, server.Endpoint("/api/chat.postMessage", deliverytest.None, w.PostMessage)
+}
+
+// Change changes the workspace as people do, or looks at it, while nobody posts.
+func (w *Workspace) Change(how func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	how()
+}
+
+// request has the documented arguments that posting here uses.
+type request struct {
+	Channel        string `json:"channel"`
+	ThreadTS       string `json:"thread_ts"`
+	ReplyBroadcast bool   `json:"reply_broadcast"`
+	Text           string `json:"text"`
+	Mrkdwn         *bool  `json:"mrkdwn"`
+	UnfurlLinks    *bool  `json:"unfurl_links"`
+	UnfurlMedia    *bool  `json:"unfurl_media"`
+	Blocks         []struct {
+		Type     string    `json:"type"`
+		Elements []element `json:"elements"`
+		// Text is that of a section, which may have markup.
+		Text struct{ Type, Text string } `json:"text"`
+	} `json:"blocks"`
+	// Attachments may have buttons that open pages, and tell nobody.
+	Attachments []struct {
+		Fallback string `json:"fallback"`
+		Actions  []struct{ Type, Text, URL, Style string }
+	} `json:"attachments"`
+}
+
+type element struct {
+	Type      string          `json:"type"`
+	Text      string          `json:"text"`
+	URL       string          `json:"url"`
+	Timestamp json.Number     `json:"timestamp"`
+	Format    string          `json:"format"`
+	Fallback  string          `json:"fallback"`
+	Style     map[string]bool `json:"style"`
+	Elements  []element       `json:"elements"`
+}
+
+// PostMessage is the method chat.postMessage of the Web API.
+func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	fail := func(code string) deliverytest.Answer {
+		return deliverytest.Answer{Body: `{"ok":false,"error":"` + code + `"}`}
+	}
+	if call.Header.Get("Authorization") != "Bearer "+Token {
+		return fail("invalid_auth")
+	}
+	req, err := parse(call.Body)
+	if err != nil {
+		return deliverytest.Answer{Body: fmt.Sprintf(`{"ok":false,"error":"invalid_blocks","response_metadata":{"messages":[%q]}}`, err)}
+	}
+	at := slices.IndexFunc(w.Channels, func(c *Channel) bool { return c.ID == req.Channel || "#"+c.Name == req.Channel })
+	if at < 0 {
+		return fail("channel_not_found")
+	}
+	c := w.Channels[at]
+	switch {
+	case c.Archived:
+		return fail("is_archived")
+	case c.Closed:
+		return fail("not_in_channel")
+	case c.Locked && req.ThreadTS != "":
+		return fail("restricted_action_thread_locked")
+	case w.Now().Sub(c.last) < time.Second:
+		return deliverytest.Answer{Status: 429, Header: http.Header{"Retry-After": {"30"}}, Body: `{"ok":false,"error":"ratelimited"}`}
+	}
+	p := w.post(c, req)
+	// The message comes back in full, with what Slack knows of the bot.
+	echo := string(call.Body) + strings.Repeat(" ", 20000)
+	return deliverytest.Answer{Body: fmt.Sprintf(`{"ok":true,"channel":%q,"ts":%q,"message":%s}`, c.ID, p.Time, echo)}
+}
+
+func (w *Workspace) webhook(call deliverytest.Call) deliverytest.Answer {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	req, err := parse(call.Body)
+	switch c := w.Channels[0]; {
+	case err != nil:
+		return deliverytest.Answer{Status: 400, Body: "invalid_payload"}
+	case c.Closed:
+		return deliverytest.Answer{Status: 404, Body: "no_service"}
+	case c.Archived:
+		return deliverytest.Answer{Status: 410, Body: "channel_is_archived"}
+	default:
+		w.post(c, req)
+		return deliverytest.Answer{Body: "ok"}
+	}
+}
+
+// post adds a message. Without the message that it replies to it stands in the channel.
+func (w *Workspace) post(c *Channel, req request) Post {
+	c.last = w.Now()
+	p := postOf(req)
+	p.Time, p.Shown = fmt.Sprintf("%d.%06d", c.last.Unix(), len(c.Posts)+1), true
+	if slices.ContainsFunc(c.Posts, func(parent Post) bool { return parent.Time == req.ThreadTS }) {
+		p.Thread, p.Shown = req.ThreadTS, req.ReplyBroadcast
+	}
+	c.Posts = append(c.Posts, p)
+	return p
+}
+
+// ReadPost is the message that a body makes, or an error if Slack refuses it.
+func ReadPost(body []byte) (Post, error) {
+	req, err := parse(body)
+	if err != nil {
+		return Post{}, err
+	}
+	p := postOf(req)
+	p.Thread = req.ThreadTS
+	return p, nil
+}
+
+// postOf is what people see of a message, wherever it stands.
+func postOf(req request) Post {
+	p := Post{Notification: html.UnescapeString(req.Text), Text: show(req)}
+	for _, block := range req.Blocks {
+		if id := personIn(block.Text.Text); id != "" {
+			p.Notified = append(p.Notified, id)
+		}
+	}
+	for _, attachment := range req.Attachments {
+		for _, action := range attachment.Actions {
+			if p.Buttons == nil {
+				p.Buttons = map[string]string{}
+			}
+			p.Buttons[action.Text] = action.URL
+		}
+	}
+	return p
+}
+
+// personIn is the person whom a text with markup mentions, if it does nothing else.
+func personIn(text string) string {
+	if found := regexp.MustCompile(`^<@([UW][A-Z0-9]+)>$`).FindStringSubmatch(text); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// parse reads a request, and refuses what Slack does.
+func parse(body []byte) (request, error) {
+	decoder := json.NewDecoder(bytes.NewReader(body))
+	decoder.DisallowUnknownFields()
+	var req request
+	if err := decoder.Decode(&req); err != nil {
+		return req, err
+	}
+	if strings.ContainsAny(req.Text, "<>") {
+		return req, errors.New("the text has control characters")
+	}
+	for _, flag := range []*bool{req.Mrkdwn, req.UnfurlLinks, req.UnfurlMedia} {
+		if flag == nil || *flag {
+			return req, errors.New("markup or previews of links are on, which is the default")
+		}
+	}
+	if len(req.Blocks) > 50 || len(body) > 13200 {
+		return req, errors.New("msg_blocks_too_long")
+	}
+	for _, block := range req.Blocks {
+		if block.Type == "section" && block.Text.Type == "mrkdwn" && personIn(block.Text.Text) != "" {
+			continue
+		}
+		if block.Type != "rich_text" || len(block.Elements) == 0 {
+			return req, fmt.Errorf("a block of type %q with %d elements", block.Type, len(block.Elements))
+		}
+		for _, part := range block.Elements {
+			if err := check(part); err != nil {
+				return req, err
+			}
+		}
+	}
+	for _, attachment := range req.Attachments {
+		if attachment.Fallback == "" || len(attachment.Actions) == 0 || len(attachment.Actions) > 5 {
+			return req, fmt.Errorf("an incomplete attachment %+v", attachment)
+		}
+		for _, action := range attachment.Actions {
+			if u, err := url.Parse(action.URL); action.Type != "button" || action.Text == "" || err != nil || u.Host == "" {
+				return req, fmt.Errorf("an incomplete button %+v", action)
+			}
+		}
+	}
+	return req, nil
+}
+
+func check(part element) error {
+	allowed := []string{"text", "link", "date"}
+	switch part.Type {
+	case "rich_text_section":
+	case "rich_text_preformatted":
+		allowed = []string{"text", "link"}
+	default:
+		return fmt.Errorf("an element of type %q", part.Type)
+	}
+	if len(part.Elements) == 0 {
+		return errors.New("an empty element")
+	}
+	for _, e := range part.Elements {
+		_, err := e.Timestamp.Int64()
+		switch {
+		case !slices.Contains(allowed, e.Type):
+			return fmt.Errorf("%q within %q", e.Type, part.Type)
+		case e.Type == "text" && e.Text == "", e.Type == "link" && e.URL == "", e.Type == "date" && (err != nil || e.Format == ""):
+			return fmt.Errorf("an incomplete element %+v", e)
+		}
+	}
+	return nil
+}
+
+// show is what people see of a message.
+func show(req request) string {
+	var out strings.Builder
+	for _, block := range req.Blocks {
+		for _, part := range block.Elements {
+			for _, e := range part.Elements {
+				switch e.Type {
+				case "date":
+					out.WriteString("{" + e.Fallback + "}")
+				case "link":
+					out.WriteString(strings.TrimSpace(e.Text + " " + e.URL))
+				default:
+					out.WriteString(e.Text)
+				}
+			}
+			out.WriteString("\n")
+		}
+	}
+	return out.String()
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package framework
+
+import (
+	"context"
+	"path/filepath"
+	"testing"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
+)
+
+// Plane is an API server with its etcd of a test's own. It can be stopped or killed, and
+// started again on the same data.
+type Plane struct {
+	*launch.Plane
+	steady *launch.Proxy
+}
+
+// NewPlane starts an API server and an etcd. They are stopped at the end of the test.
+func NewPlane(t *testing.T) *Plane {
+	t.Helper()
+	ctx, stop := context.WithTimeout(t.Context(), startWithin)
+	defer stop()
+	plane, err := launch.StartPlane(ctx, launch.PlaneOptions{
+		Source: shared.root, Kubeconfig: filepath.Join(t.TempDir(), "kubeconfig"), DataDir: t.TempDir(), Logf: t.Logf,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Before the proxies: they are closed first.
+	t.Cleanup(func() {
+		if err := plane.Stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	return &Plane{Plane: plane, steady: openProxy(t, plane, "the test", NewJournal())}
+}
+
+// Config is how a client in the test's process reaches the API server, however often
+// that is started again.
+func (p *Plane) Config() *rest.Config { return p.steady.Config() }
+
+// New makes the world of a test, as New does, on this API server.
+func (p *Plane) New(t *testing.T) *Env {
+	t.Helper()
+	e := In(t, p.Config())
+	e.operateOn(p.Plane)
+	return e
+}
+
+// Proxy opens a proxy to the API server for a process. It is closed at the end of the test.
+func (e *Env) Proxy(name string) *launch.Proxy {
+	e.T.Helper()
+	return openProxy(e.T, e.plane, name, e.Journal)
+}
+
+func openProxy(t *testing.T, plane *launch.Plane, name string, journal *Journal) *launch.Proxy {
+	t.Helper()
+	p, err := plane.Proxy(name, journal.Add)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := p.Close(); err != nil {
+			t.Error("closing a proxy:", err)
+		}
+	})
+	return p
+}

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package framework
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
+)
+
+// TriggerFlag has a process serve the HTTP trigger on a free port.
+const TriggerFlag = "--trigger-bind-address=127.0.0.1:0"
+
+// Triggered has a manager serve the HTTP trigger on a free port.
+func Triggered() ManagerOption {
+	return func(c *managerConfig) { c.options.TriggerAddress = "127.0.0.1:0" }
+}
+
+// OnCall starts a manager that makes a pass when it is asked to, and then only: another
+// replica leads.
+func (e *Env) OnCall(opts ...ManagerOption) *Manager {
+	e.T.Helper()
+	return e.StartManager(append(opts, Following(), Triggered())...)
+}
+
+// TriggerCertificate has it show the certificate in a directory, as tls.crt and tls.key.
+func TriggerCertificate(dir string) ManagerOption {
+	return func(c *managerConfig) { c.options.TriggerCertDir = dir }
+}
+
+// serving finds the address in what a manager or a process logs.
+var serving = regexp.MustCompile(`Serving the trigger.*?(127\.0\.0\.1:\d+)`)
+
+// TriggerURL is where a pass of this manager is asked for.
+func (m *Manager) TriggerURL() string {
+	m.env.T.Helper()
+	return m.env.triggerURL(m.journal.String)
+}
+
+// TriggerURL is where a pass of this process is asked for.
+func (p *Process) TriggerURL() string {
+	p.env.T.Helper()
+	return p.env.triggerURL(func() string { return strings.Join(p.Log(), "\n") })
+}
+
+func (e *Env) triggerURL(log func() string) (url string) {
+	e.T.Helper()
+	e.Eventually("the trigger is served", Soon, func() error {
+		found := serving.FindStringSubmatch(log())
+		if found == nil {
+			return errors.New("it is not")
+		}
+		url = "https://" + found[1] + trigger.Path
+		return nil
+	})
+	return url
+}
+
+// MayProcess gives a ServiceAccount of the test's namespace the right to trigger passes in
+// that namespace.
+func (e *Env) MayProcess(account string) {
+	e.T.Helper()
+	e.Allow(account, rbacv1.PolicyRule{APIGroups: []string{"workitem.dev"}, Resources: []string{"workitems"}, Verbs: []string{trigger.Verb}})
+}
+
+// MayProcessNoMore takes the right away again.
+func (e *Env) MayProcessNoMore(account string) {
+	e.T.Helper()
+	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
+	if err := e.Client.Delete(e.T.Context(), binding); err != nil {
+		e.T.Fatal("taking a right away:", err)
+	}
+}

@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package stage plays the life of one WorkItem without an API server: the controllers'
+// own rules write every status, and a test says who acts and what a provider answers. So
+// the objects are those that a cluster would have.
+package stage
+
+import (
+	"slices"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// Operator is how the operator calls itself in managedFields.
+const Operator = "workitem-operator"
+
+// Stage is what there is in the namespace of the item, and the time.
+type Stage struct{ snapshot.Dossier }
+
+// New begins with an item that kubectl creates now, and with providers.
+func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.NotificationProvider) *Stage {
+	s := &Stage{snapshot.Dossier{Item: item, Now: now}}
+	item.CreationTimestamp = metav1.Time{Time: now}
+	s.Wrote(item, "kubectl-create", "", `{"f:spec":{"f:title":{},"f:dueTime":{},"f:state":{}}}`)
+	for _, p := range providers {
+		p.CreationTimestamp = metav1.Time{Time: now}
+		s.Providers = append(s.Providers, *p)
+	}
+	return s
+}
+
+// Wrote has a client own fields of an object, written now.
+func (s *Stage) Wrote(obj metav1.Object, manager, subresource, fields string) {
+	at := metav1.Time{Time: s.Now}
+	obj.SetManagedFields(append(obj.GetManagedFields(), metav1.ManagedFieldsEntry{
+		Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: subresource, Time: &at,
+		APIVersion: v1alpha1.GroupVersion.String(), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
+	}))
+}
+
+// Wait lets time pass.
+func (s *Stage) Wait(d time.Duration) *Stage {
+	s.Now = s.Now.Add(d)
+	return s
+}
+
+// Change has a user change the spec of the item.
+func (s *Stage) Change(change func(*v1alpha1.WorkItem)) *Stage {
+	change(s.Item)
+	s.Item.Generation++
+	return s
+}
+
+// Pass has the operator look at the item: it commits what is due, makes outboxes and
+// reports what became of them.
+func (s *Stage) Pass() *Stage {
+	for range 2 {
+		f := s.facts()
+		if plan := lifecycle.Next(f, lifecycle.Evaluate(s.Item, s.Now)); plan.Write {
+			s.Item.Status = plan.Status
+		}
+		for i := range s.Item.Status.Notifications {
+			in := &s.Item.Status.Notifications[i]
+			wanted := lifecycle.Active(s.Item) || in.Transition == v1alpha1.TransitionCleared
+			if outbox.Refers(in.Transition) {
+				wanted = wanted && lifecycle.Speakable(s.facts(), in)
+			}
+			if p := s.Provider(in.ProviderName); p != nil && lifecycle.Open(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
+				ob := wrappers.OutboxFrom(wrappers.Desired(s.Item, in, p)).Obj()
+				ob.CreationTimestamp = metav1.Time{Time: s.Now}
+				s.Outboxes = append(s.Outboxes, *ob)
+			}
+		}
+	}
+	s.Item.ManagedFields = slices.DeleteFunc(s.Item.ManagedFields, func(m metav1.ManagedFieldsEntry) bool { return m.Manager == Operator })
+	s.Wrote(s.Item, Operator, "status", `{"f:status":{}}`)
+	return s
+}
+
+func (s *Stage) facts() lifecycle.Facts {
+	f := lifecycle.Facts{
+		Item: s.Item, Now: s.Now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
+		Absent: map[string]bool{}, Missing: map[string]bool{}, Taken: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
+	}
+	for i := range s.Providers {
+		p := &s.Providers[i]
+		switch {
+		case provider.OpensIncidents(p):
+			f.Hears[p.Name] = lifecycle.HearsEach
+		case p.Spec.OnEnd == v1alpha1.EndTell:
+			f.Hears[p.Name] = lifecycle.HearsOnce
+		}
+	}
+	for i := range s.Item.Status.Notifications {
+		in := &s.Item.Status.Notifications[i]
+		ob := s.Outbox(in.OutboxName)
+		f.Missing[in.ProviderName] = s.Provider(in.ProviderName) == nil
+		f.Absent[in.OutboxName] = ob == nil
+		f.Taken[in.OutboxName] = ob != nil && !outbox.Genuine(ob, s.Item, in)
+		if ob != nil && !f.Taken[in.OutboxName] {
+			f.Outboxes[in.OutboxName] = ob
+		}
+	}
+	return f
+}
+
+// To is the last outbox for a provider.
+func (s *Stage) To(provider string) *v1alpha1.NotificationOutbox {
+	for i := len(s.Outboxes) - 1; i >= 0; i-- {
+		if s.Outboxes[i].Spec.ProviderName == provider {
+			return &s.Outboxes[i]
+		}
+	}
+	return nil
+}
+
+// Begin has a replica claim the outbox for a provider and begin a call.
+func (s *Stage) Begin(replica, provider string) outbox.Started {
+	ob, p := s.To(provider), s.Provider(provider)
+	duration := p.Spec.LeaseDuration.Duration
+	known := s.Claim(ob)
+	if known == nil {
+		lease := claim.New(ob, replica, duration, s.Now)
+		lease.CreationTimestamp = metav1.Time{Time: s.Now.Truncate(time.Second)}
+		s.Leases = append(s.Leases, *lease)
+		return outbox.Started{Number: 1, Holder: replica, At: s.Now}
+	}
+	lost := &outbox.Lost{Holder: claim.Holder(known), Since: &known.CreationTimestamp}
+	*known = *claim.TakenOver(known, ob, replica, duration, s.Now)
+	var started outbox.Started
+	ob.Status, started = outbox.Begin(ob, p, lost, replica, s.Now)
+	return started
+}
+
+// Call has a replica claim the outbox for a provider, call it and record what it answers
+// after a while.
+func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Duration) *Stage {
+	started := s.Begin(replica, provider)
+	s.Wait(took)
+	ob, p := s.To(provider), s.Provider(provider)
+	lease := s.Claim(ob)
+	end := lease.Spec.RenewTime.Add(claim.DurationOf(lease, time.Minute))
+	ob.Status = outbox.Settle(ob, p, started, res, s.Now, end)
+	if pause := outbox.PauseAfter(res, p, "", s.Now); pause != nil {
+		p.Status.Pause = pause
+	}
+	return s
+}
+
+// Dispatch has the dispatcher look at the outbox for a provider, and record what holds it
+// up or ends it without a call.
+func (s *Stage) Dispatch(provider string) *Stage {
+	ob, p := s.To(provider), s.Provider(provider)
+	f := outbox.Facts{Outbox: ob, Item: s.Item, Confirmed: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
+	switch d := outbox.Decide(f); d.Action {
+	case outbox.HoldUp:
+		ob.Status = outbox.Waiting(ob, p, d, s.Now)
+	case outbox.End:
+		ob.Status = outbox.Ended(ob, p, nil, d, s.Now)
+	case outbox.Nothing, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.Resolve:
+	}
+	return s
+}
+
+// Decide has a person decide on the outbox for a provider, and the operator carry it out.
+func (s *Stage) Decide(provider string, action v1alpha1.DecisionAction, reason, by string) *Stage {
+	ob := s.To(provider)
+	ob.Status = outbox.Decided(ob, s.Provider(provider), nil, outbox.Asked{Action: action, Reason: reason, By: by}, s.Now)
+	return s
+}
+
+// Collect removes the outboxes with their Leases.
+func (s *Stage) Collect() *Stage {
+	s.Outboxes, s.Leases = nil, []coordinationv1.Lease{}
+	return s
+}

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package wrappers
+
+import (
+	"strconv"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+)
+
+// Desired is the outbox of an item's intent as the operator makes it for a provider.
+func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, p *v1alpha1.NotificationProvider) *v1alpha1.NotificationOutbox {
+	payload, err := provider.Payload(p, message.Of(item, in))
+	if err != nil {
+		panic(err)
+	}
+	return outbox.Desired(item, in, payload)
+}
+
+// IdentityOf is the identity of an item's intent.
+func IdentityOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent) outbox.Identity {
+	detail := ""
+	if before, due, ok := outbox.Reminded(in); ok {
+		detail = outbox.ReminderDetail(before, due)
+	} else if number := outbox.NumberOf(in); number > 0 {
+		detail = strconv.Itoa(number)
+	}
+	return outbox.Identity{
+		WorkItemName: item.Name, WorkItemUID: item.UID,
+		Transition: in.Transition, Level: in.EscalationLevel,
+		Detail: detail, Occurrence: in.Occurrence, Provider: in.ProviderName,
+	}
+}

@@ -16,11 +16,13 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
 
@@ -63,10 +65,10 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	if err != nil {
 		return err
 	}
-	slot, wait := r.gates.take(f.Provider, newCandidate(f, rank), outbox.CallsAtOnce(f.Provider, last))
+	slot, wait := r.gates.take(f.Provider, newCandidate(f, rank), providerhealth.CallsAtOnce(f.Provider, last))
 	if slot == nil {
 		d := outbox.Until(f, f.Now.Add(wait))
-		d.Counting = !outbox.Probed(f.Provider, last) // Until a probe is accepted the provider may still be parked.
+		d.Counting = !providerhealth.Probed(f.Provider, last) // Until a probe is accepted the provider may still be parked.
 		return r.waitForSlot(ctx, f, d)
 	}
 	job, err := r.prepare(ctx, f, slot.reservation)
@@ -90,7 +92,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	} else {
 		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}
-	if outbox.Alone(f.Outbox, f.Provider, last) {
+	if providerhealth.Alone(f.Outbox, f.Provider, last) {
 		job.alone = f.Provider.Spec.SharedWith == nil || r.Pauses.AcceptedSince(f.Provider, f.Outbox.Status.LastAttempt.StartTime)
 		job.again = !job.alone
 	}
@@ -103,7 +105,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 // secretsFor says how old the Secrets may be that a call uses. After a correction of the
 // provider they must be read again.
 func secretsFor(f outbox.Facts) endpoint.Freshness {
-	if outbox.Corrected(&f.Outbox.Status, f.Provider) {
+	if providerhealth.Corrected(&f.Outbox.Status, f.Provider) {
 		return endpoint.Now
 	}
 	return endpoint.Recent
@@ -217,7 +219,7 @@ func (r *Reconciler) firstByProof(f outbox.Facts, held *holding) bool {
 }
 
 func untouched(ob *v1alpha1.NotificationOutbox) bool {
-	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !outbox.Finished(&ob.Status)
+	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !apiutil.Finished(&ob.Status)
 }
 
 // decideAgain reads a claimed outbox from the API server and decides anew: no cache may cause

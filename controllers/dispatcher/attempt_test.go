@@ -20,12 +20,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -76,7 +78,7 @@ func newWard(t *testing.T) *ward {
 	}
 	provider := wrappers.MakeProvider("ops", "ops").OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item := wrappers.MakeWorkItem("report", "ops").Notify("ops").Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
-	in := outbox.NewIntent(outbox.Identity{
+	in := intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	item.Status.Notifications = []v1alpha1.Intent{in}
@@ -240,7 +242,7 @@ func TestI10_WhoWaitsForAProbeWritesNothing(t *testing.T) {
 		if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 			t.Fatal(err)
 		}
-		f.Provider.Status.Pause = outbox.PauseAfter(res, f.Provider, "", f.Now)
+		f.Provider.Status.Pause = providerhealth.PauseAfter(res, f.Provider, "", f.Now)
 		time.Sleep(time.Until(f.Provider.Status.Pause.Until.Time))
 		f.Now = time.Now()
 		if probe, _ := r.gates.take(f.Provider, candidate{key: named("probe")}, 1); probe == nil {

@@ -11,9 +11,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // The actions that the Events of this package name.
@@ -35,7 +36,7 @@ func (r *Reconciler) announce(j *job, ob *v1alpha1.NotificationOutbox, res outco
 	}
 	lent := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
 	concernsOwner := lent || outcome.IsPartial(res.Reason)
-	isNew := !repeats(ob.Status.History) || outbox.Finished(&ob.Status)
+	isNew := !repeats(ob.Status.History) || apiutil.Finished(&ob.Status)
 	if (concernsOwner && isNew) || res.Reason == outcome.ReasonRecipientRefused {
 		// An outbox in another namespace omits the receiver's response, and a bad address must be
 		// corrected in the provider's spec.
@@ -52,7 +53,7 @@ func repeats(history []v1alpha1.Attempt) bool {
 
 // announceEnd reports that an outbox has ended; it does nothing if it has not.
 func (r *Reconciler) announceEnd(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
-	if outbox.Finished(&ob.Status) {
+	if apiutil.Finished(&ob.Status) {
 		metrics.Finished(ob.Namespace, ob.Spec.ProviderName, string(ob.Status.Phase))
 		r.eventEnd(ob, item)
 	}
@@ -72,7 +73,7 @@ func (r *Reconciler) eventEnd(ob *v1alpha1.NotificationOutbox, item *v1alpha1.Wo
 	if ob.Status.Phase == v1alpha1.OutboxDeadLettered || ob.Status.Phase == v1alpha1.OutboxHeld {
 		kind = corev1.EventTypeWarning
 	}
-	delivered := outbox.Delivered(&ob.Status)
+	delivered := apiutil.Delivered(&ob.Status)
 	r.Events.Eventf(ob, related(item), kind, string(ob.Status.Phase), actionDispatch,
 		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
@@ -127,7 +128,7 @@ func Outboxes(reader client.Reader) metrics.Outboxes {
 		for i := range list.Items {
 			ob := &list.Items[i]
 			phase := ob.Status.Phase
-			if !outbox.Finished(&ob.Status) {
+			if !apiutil.Finished(&ob.Status) {
 				phase = v1alpha1.OutboxPending
 			}
 			counts[metrics.Depth{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Phase: string(phase)}]++

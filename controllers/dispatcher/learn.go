@@ -9,27 +9,28 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // learn takes in what the answer to a call says about the provider. It returns the result to
 // record: the notification does not pay for what is the provider's fault.
 func (r *Reconciler) learn(j *job, res outcome.Result, now time.Time) outcome.Result {
 	if res.Class == outcome.Accepted {
-		if outbox.Vouches(res, r.Pauses.Known(j.provider)) {
+		if providerhealth.Vouches(res, r.Pauses.Known(j.provider)) {
 			r.Pauses.Accepted(j.provider, j.start.At)
 		}
 		return res
 	}
 	res = outbox.Rerouted(res, j.start.Recipient, j.item, j.provider)
 	var pause *v1alpha1.ProviderPause
-	if refusal := outbox.Refusal(res, j.start.Number); refusal == "" {
-		pause = outbox.PauseAfter(res, j.provider, j.secrets, now)
+	if refusal := providerhealth.Refusal(res, j.start.Number); refusal == "" {
+		pause = providerhealth.PauseAfter(res, j.provider, j.secrets, now)
 	} else {
-		refused := outbox.Refused{Provider: j.provider, Secrets: j.secrets, Last: r.Pauses.Known(j.provider), Alone: j.alone, Again: j.again, Now: now}
+		refused := providerhealth.Refused{Provider: j.provider, Secrets: j.secrets, Last: r.Pauses.Known(j.provider), Alone: j.alone, Again: j.again, Now: now}
 		if !j.alone {
 			refused.Streak = r.Pauses.Refused(j.provider, refusal, j.outbox)
 		}
-		res, pause = outbox.Blame(res, refused)
+		res, pause = providerhealth.Blame(res, refused)
 	}
 	if pause != nil && !j.slot.othersAccepted(res) {
 		r.Pauses.Set(j.provider, pause, now)
@@ -41,16 +42,16 @@ func (r *Reconciler) learn(j *job, res outcome.Result, now time.Time) outcome.Re
 // part of the calls.
 func (r *Reconciler) overhear(f outbox.Facts) {
 	last := f.Outbox.Status.LastAttempt
-	if f.Provider == nil || !outbox.Suspect(&f.Outbox.Status) && !outbox.Doubted(f) || last.Holder == r.Identity ||
-		outbox.Corrected(&f.Outbox.Status, f.Provider) || r.Pauses.Known(f.Provider) != nil {
+	if f.Provider == nil || !providerhealth.Suspect(&f.Outbox.Status) && !outbox.Doubted(f) || last.Holder == r.Identity ||
+		providerhealth.Corrected(&f.Outbox.Status, f.Provider) || r.Pauses.Known(f.Provider) != nil {
 		return
 	}
 	if f.Provider.Spec.SharedWith != nil && r.Pauses.AcceptedSince(f.Provider, last.StartTime) {
 		return
 	}
-	res := outbox.RefusedForGood(last)
-	_, pause := outbox.Blame(res, outbox.Refused{
-		Provider: f.Provider, Streak: r.Pauses.Refused(f.Provider, outbox.Refusal(res, last.Number), f.Outbox), Now: f.Now,
+	res := providerhealth.RefusedForGood(last)
+	_, pause := providerhealth.Blame(res, providerhealth.Refused{
+		Provider: f.Provider, Streak: r.Pauses.Refused(f.Provider, providerhealth.Refusal(res, last.Number), f.Outbox), Now: f.Now,
 	})
 	if pause != nil {
 		r.Pauses.Set(f.Provider, pause, f.Now)

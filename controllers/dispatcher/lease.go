@@ -20,10 +20,11 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 const (
@@ -279,7 +280,7 @@ func (r *Reconciler) handOver(ctx context.Context) {
 // callsNobody tells whether an outbox is not finished, and no call that this process made for
 // it may still have an effect. If the cache does not show the last call yet, that is not known.
 func (r *Reconciler) callsNobody(ob *v1alpha1.NotificationOutbox) bool {
-	return !outbox.Finished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
+	return !apiutil.Finished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
 }
 
 // handOverOne shortens the claim on an outbox, if this process holds it.

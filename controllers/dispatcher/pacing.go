@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // Where calls are spaced, each is prepared before its turn, because it takes some requests to the
@@ -24,7 +24,7 @@ const (
 
 // pacing is what a gate knows of the limit of its provider. The mutex of the gates guards it.
 type pacing struct {
-	pace *outbox.Pace
+	pace *ratelimit.Pace
 	// limit is how many calls may be under way at once.
 	limit int
 	// preparing is how many slots are taken by outboxes whose call is not begun.
@@ -39,7 +39,7 @@ type pacing struct {
 
 // paced is the part of a slot that has to do with the pace of its provider.
 type paced struct {
-	pace *outbox.Pace
+	pace *ratelimit.Pace
 	// refusals is how many there were when the slot was given.
 	refusals int
 	// given is when that was.
@@ -204,7 +204,7 @@ func (s *slot) outdated() bool { return s.pace.Refusals != s.refusals }
 // answered adapts the pace to the answer to a call.
 func (s *slot) answered(res outcome.Result) {
 	now := s.gates.clock.Now()
-	if hold := outbox.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
+	if hold := ratelimit.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
 		s.pace.Refused(s.start, now, hold)
 	} else {
 		s.pace.Answered(s.start, now, res.Class == outcome.Accepted)

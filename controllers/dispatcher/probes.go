@@ -14,8 +14,9 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // probeWithin is how long an outbox has to try a parked provider before another one is chosen.
@@ -45,7 +46,7 @@ type probe struct {
 func (r *Reconciler) leaveToProbe(ctx context.Context, f outbox.Facts, pause *v1alpha1.ProviderPause) time.Duration {
 	r.probes.mu.Lock()
 	defer r.probes.mu.Unlock()
-	if !outbox.Probed(f.Provider, pause) {
+	if !providerhealth.Probed(f.Provider, pause) {
 		delete(r.probes.of, f.Provider.UID)
 		return 0
 	}

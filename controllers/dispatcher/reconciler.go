@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -179,7 +180,7 @@ func (r *Reconciler) gather(ctx context.Context, ob *v1alpha1.NotificationOutbox
 		return f, err
 	}
 	if provider == nil || provider.DeletionTimestamp != nil {
-		f.Unshared = outbox.Borrowed(ob.Namespace, ob.Spec.ProviderName) && r.Providers.Unreadable(ob.Namespace)
+		f.Unshared = apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName) && r.Providers.Unreadable(ob.Namespace)
 		return f, nil
 	}
 	f.Provider = provider

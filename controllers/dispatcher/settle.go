@@ -17,7 +17,9 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // wait leaves an outbox alone until its time comes. Meanwhile the guarantee that the outbox
@@ -84,10 +86,10 @@ const disputeFor = 30 * time.Second
 
 // disputed is how long to leave the status of an outbox alone because of that.
 func (r *Reconciler) disputed(f outbox.Facts) time.Duration {
-	switch reason := outbox.Delivered(&f.Outbox.Status).Reason; {
+	switch reason := apiutil.Delivered(&f.Outbox.Status).Reason; {
 	case reason == v1alpha1.ReasonNotRequested:
-	case reason == v1alpha1.ReasonSecretInvalid && outbox.IsMisreportedAsInvalid(f.Provider):
-	case reason == v1alpha1.ReasonProviderNotFound && f.Provider != nil && outbox.Borrowed(f.Outbox.Namespace, f.Outbox.Spec.ProviderName):
+	case reason == v1alpha1.ReasonSecretInvalid && providerhealth.IsMisreportedAsInvalid(f.Provider):
+	case reason == v1alpha1.ReasonProviderNotFound && f.Provider != nil && apiutil.Borrowed(f.Outbox.Namespace, f.Outbox.Spec.ProviderName):
 	default:
 		return 0
 	}

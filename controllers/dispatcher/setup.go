@@ -20,10 +20,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -99,7 +101,7 @@ func (r *Reconciler) alive() predicate.Predicate {
 // the slots of their provider first.
 func (r *Reconciler) urgent() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
-		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !outbox.Finished(&ob.Status) {
+		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.Finished(&ob.Status) {
 			kube.Ask(q, ob, r.urgency(ctx, ob))
 		}
 	}}
@@ -142,7 +144,7 @@ var matters = predicate.Funcs{
 		old, ok := e.ObjectOld.(*v1alpha1.WorkItem)
 		item, also := e.ObjectNew.(*v1alpha1.WorkItem)
 		return !ok || !also || outbox.AnswerChanged(&old.Spec, &item.Spec) || old.Status.Phase != item.Status.Phase || old.Status.Occurrence != item.Status.Occurrence ||
-			old.Status.EscalationLevel != item.Status.EscalationLevel || outbox.Taken(old) != outbox.Taken(item) ||
+			old.Status.EscalationLevel != item.Status.EscalationLevel || intent.Taken(old) != intent.Taken(item) ||
 			(old.DeletionTimestamp == nil) != (item.DeletionTimestamp == nil) ||
 			!equality.Semantic.DeepEqual(old.Status.Notifications, item.Status.Notifications)
 	},
@@ -156,7 +158,7 @@ func itemName(obj client.Object) []string {
 }
 
 func unfinishedFor(obj client.Object) []string {
-	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !outbox.Finished(&ob.Status) {
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.Finished(&ob.Status) {
 		return sharing.Indexed([]string{ob.Spec.ProviderName})
 	}
 	return nil

@@ -15,9 +15,10 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 const (
@@ -86,7 +87,7 @@ type slot struct {
 
 // take takes a slot for an outbox. Without one it returns how long to wait; the outbox is
 // woken earlier if a slot comes free. limit is how many calls may be in flight at once, as
-// outbox.CallsAtOnce says.
+// providerhealth.CallsAtOnce says.
 func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit int) (s *slot, wait time.Duration) {
 	g.mu.Lock()
 	gt := g.gate(provider)
@@ -192,14 +193,14 @@ func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
 		gt.limiter = g.getLimiter(provider.UID)
 		gt.limiter.limit = *limit
 	}
-	corrected := outbox.LastCorrection(provider)
+	corrected := providerhealth.LastCorrection(provider)
 	if ok && gt.generation == provider.Generation && gt.corrected.Equal(corrected) {
 		return gt
 	}
 	if ok && gt.generation == provider.Generation {
 		gt.pace.Lift(g.clock.Now())
 	} else {
-		gt.pacing = pacing{pace: &outbox.Pace{}, alarm: gt.alarm, limit: gt.limit}
+		gt.pacing = pacing{pace: &ratelimit.Pace{}, alarm: gt.alarm, limit: gt.limit}
 	}
 	gt.generation, gt.corrected = provider.Generation, corrected
 	gt.breaker = g.breaker(gt, provider)
@@ -223,15 +224,15 @@ func (g *gates) sweep() {
 }
 
 func (g *gates) breaker(gt *gate, provider *v1alpha1.NotificationProvider) *gobreaker.TwoStepCircuitBreaker[struct{}] {
-	open := outbox.Break(provider.Spec.Retry)
+	open := providerhealth.Break(provider.Spec.Retry)
 	return gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
 		Name:        provider.Namespace + "/" + provider.Name,
 		MaxRequests: 1,
 		Timeout:     open,
-		ReadyToTrip: func(c gobreaker.Counts) bool { return c.ConsecutiveFailures >= outbox.TripAfter },
+		ReadyToTrip: func(c gobreaker.Counts) bool { return c.ConsecutiveFailures >= providerhealth.TripAfter },
 		IsExcluded:  func(err error) bool { return errors.Is(err, errNoVerdict) },
 		OnStateChange: func(_ string, _, to gobreaker.State) {
-			if gt.generation != provider.Generation || !gt.corrected.Equal(outbox.LastCorrection(provider)) {
+			if gt.generation != provider.Generation || !gt.corrected.Equal(providerhealth.LastCorrection(provider)) {
 				return // The call was made before the correction.
 			}
 			metrics.BreakerOpen(provider.Namespace, provider.Name, to != gobreaker.StateClosed)

@@ -15,9 +15,9 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -73,7 +73,7 @@ func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, li
 // trip opens the breaker by as many failures as it takes.
 func (b *bench) trip(provider *v1alpha1.NotificationProvider) {
 	b.t.Helper()
-	for range outbox.TripAfter {
+	for range providerhealth.TripAfter {
 		b.must(provider, "trip", 99).done(unwell)
 	}
 }
@@ -254,16 +254,16 @@ func TestFault39_BreakerLetsOneProbeThrough(t *testing.T) {
 	for name, tc := range map[string]struct {
 		longest, open time.Duration
 	}{
-		"the default":          {10 * time.Minute, outbox.LongestBreak},
+		"the default":          {10 * time.Minute, providerhealth.LongestBreak},
 		"a short maxBackoff":   {5 * time.Second, 5 * time.Second},
-		"a shorter maxBackoff": {100 * time.Millisecond, outbox.ShortestBreak},
+		"a shorter maxBackoff": {100 * time.Millisecond, providerhealth.ShortestBreak},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
 				b := newBench(t)
 				provider := wrappers.MakeProvider("hook", "ops").Retry(time.Hour, 100*time.Millisecond, tc.longest).Obj()
-				for range outbox.TripAfter - 1 {
+				for range providerhealth.TripAfter - 1 {
 					b.must(provider, "a", 9).done(unwell)
 				}
 				b.must(provider, "a", 9).done(well) // Nine are not ten in a row.
@@ -307,16 +307,16 @@ func TestAnUnusedSlotIsNoVerdict(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				b := newBench(t)
 				provider := wrappers.MakeProvider("hook", "ops").Obj()
-				for range 3 * outbox.TripAfter {
+				for range 3 * providerhealth.TripAfter {
 					leave(b.must(provider, "a", 9))
 				}
-				for range outbox.TripAfter - 1 {
+				for range providerhealth.TripAfter - 1 {
 					b.must(provider, "a", 9).done(unwell)
 				}
 				leave(b.must(provider, "a", 9)) // Does not end the row of failures either.
 				b.must(provider, "a", 9).done(unwell)
 				b.mustNot(provider, "a", 9)
-				time.Sleep(outbox.LongestBreak + time.Millisecond)
+				time.Sleep(providerhealth.LongestBreak + time.Millisecond)
 				for range 5 {
 					leave(b.must(provider, "probe", 9))
 				}
@@ -337,7 +337,7 @@ func TestFault39_ChangeOfSpecClosesTheBreaker(t *testing.T) {
 		b := newBench(t)
 		provider := wrappers.MakeProvider("hook", "ops")
 		var old []*slot
-		for range outbox.TripAfter {
+		for range providerhealth.TripAfter {
 			old = append(old, b.must(provider.Obj(), "old", 99))
 		}
 		b.trip(provider.Obj())

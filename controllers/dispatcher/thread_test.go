@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -40,7 +41,7 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 				t.Errorf("the first message belongs to %q", got)
 			}
 
-			in := outbox.NewIntent(outbox.Identity{
+			in := intent.NewIntent(intent.Identity{
 				WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: v1alpha1.TransitionEscalated, Level: 1,
 				Occurrence: tc.occurrence, Provider: "ops",
 			}, time.Now())
@@ -69,7 +70,7 @@ func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
 	}
 	escalate := func(level int32) {
 		t.Helper()
-		in := outbox.NewIntent(outbox.Identity{
+		in := intent.NewIntent(intent.Identity{
 			WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: v1alpha1.TransitionEscalated, Level: level,
 			Occurrence: 1, Provider: "ops",
 		}, f.Now)

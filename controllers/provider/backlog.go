@@ -17,9 +17,9 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 const (
@@ -75,7 +75,7 @@ func (b *backlog) look(ctx context.Context) error {
 	counts, now := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}, b.clock.Now()
 	for i := range outboxes.Items {
 		ob := &outboxes.Items[i]
-		if outbox.Finished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < waitsAfter {
+		if apiutil.Finished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < waitsAfter {
 			continue
 		}
 		key, uses := b.used(ctx, ob)
@@ -117,13 +117,13 @@ func (b *backlog) look(ctx context.Context) error {
 // used is the provider of an outbox. An outbox of another namespace does not wait for one that is not shared
 // with it.
 func (b *backlog) used(ctx context.Context, ob *v1alpha1.NotificationOutbox) (key types.NamespacedName, uses bool) {
-	if outbox.Borrowed(ob.Namespace, ob.Spec.ProviderName) {
+	if apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName) {
 		p, err := b.providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
 		uses = err == nil && p != nil
 	} else {
 		uses = true
 	}
-	return outbox.ProviderKey(ob.Namespace, ob.Spec.ProviderName), uses
+	return apiutil.ProviderKey(ob.Namespace, ob.Spec.ProviderName), uses
 }
 
 // waiting is what the status of a provider has to say.

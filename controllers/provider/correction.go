@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // maxRetryNow is how many bytes of the annotation workitem.dev/retry-now are stored.
@@ -29,7 +29,7 @@ func observe(f Facts) *v1alpha1.ProviderCorrection {
 	// A call has already used these Secrets and was refused, so they do not correct anything.
 	tried := f.Pause != nil && f.Pause.Generation == seen.Generation && f.Pause.Secrets == seen.Secrets
 	if seen.Generation != last.Generation || seen.RetryNow != last.RetryNow || (seen.Secrets != last.Secrets && !tried) {
-		seen.Time = outbox.NextCorrection(f.Provider, f.Now)
+		seen.Time = providerhealth.NextCorrection(f.Provider, f.Now)
 	}
 	return seen
 }

@@ -26,12 +26,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	providers "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders,verbs=list;watch
@@ -169,7 +169,7 @@ func (r *Reconciler) lostRace(ctx context.Context, provider *v1alpha1.Notificati
 // otherwise never.
 func (r *Reconciler) wake(provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus) ctrl.Result {
 	pause, result := status.Pause, ctrl.Result{}
-	parked := pause != nil && outbox.Parking(pause)
+	parked := pause != nil && providerhealth.Parking(pause)
 	lacking := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
 	if lacking || (endpoint.HasSecrets(provider) && (parked || r.pauses.Retrying(provider.UID))) {
 		result.RequeueAfter = r.poll(provider.UID, facts.Now)

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
@@ -60,10 +61,10 @@ func lasts(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 	}
 	corrected := f.Provider.DeepCopy()
 	corrected.Status.Correction = correction
-	if outbox.Parking(f.Pause) {
-		return !outbox.Outdated(f.Pause, corrected)
+	if providerhealth.Parking(f.Pause) {
+		return !providerhealth.Outdated(f.Pause, corrected)
 	}
-	return outbox.PauseInForce(f.Pause, corrected, f.Now)
+	return providerhealth.PauseInForce(f.Pause, corrected, f.Now)
 }
 
 // readiness returns the condition Ready. If it is False, kind is the condition that comes with
@@ -83,7 +84,7 @@ func readiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, 
 			return ready, v1alpha1.ConditionReconciling
 		}
 		return ready, v1alpha1.ConditionStalled
-	case pause != nil && outbox.Parking(pause):
+	case pause != nil && providerhealth.Parking(pause):
 		ready.Reason, ready.Message = pause.Reason, pause.Message
 		return ready, v1alpha1.ConditionStalled
 	}

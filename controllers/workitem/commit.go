@@ -20,6 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -87,11 +89,11 @@ func (p *pass) materialise(ctx context.Context) error {
 
 // wanted tells whether an open intent is to get its outbox now.
 func (p *pass) wanted(in *v1alpha1.Intent) bool {
-	if outbox.Refers(in.Transition) && !lifecycle.Speakable(p.facts, in) {
+	if intent.Refers(in.Transition) && !lifecycle.Speakable(p.facts, in) {
 		return false
 	}
 	return in.Transition == v1alpha1.TransitionCleared ||
-		lifecycle.Active(p.item) && !outbox.Overtaken(p.item, in.Occurrence) && outbox.Withheld(p.item, in) == ""
+		lifecycle.Active(p.item) && !intent.Overtaken(p.item, in.Occurrence) && intent.Withheld(p.item, in) == ""
 }
 
 // create makes the outbox of an intent, unless it exists.
@@ -158,15 +160,15 @@ func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
 // replyTo is what the provider calls the first of those that went there.
 func (p *pass) tell(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, told v1alpha1.Recipient) {
 	event = message.Of(item, in)
-	if !outbox.Refers(in.Transition) {
+	if !intent.Refers(in.Transition) {
 		if grant, ok := signedlink.OfIntent(item, in); ok && p.answerURL != "" {
 			event.Data.AnswerURL = grant.Frozen(p.answerURL)
 		}
 		return event, "", ""
 	}
-	for _, earlier := range outbox.About(item.Status.Notifications, in) {
+	for _, earlier := range intent.About(item.Status.Notifications, in) {
 		ob := p.facts.Outboxes[earlier.OutboxName]
-		if ob != nil && !outbox.Arrived(ob) {
+		if ob != nil && !apiutil.Arrived(ob) {
 			continue
 		}
 		if in.Transition == v1alpha1.TransitionAcknowledged {
@@ -199,7 +201,7 @@ func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkIt
 	if live.UID != p.item.UID || live.DeletionTimestamp != nil || in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(live) {
 		return nil, nil
 	}
-	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.Open(now.Phase) || outbox.Withheld(live, now) != "" {
+	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.Open(now.Phase) || intent.Withheld(live, now) != "" {
 		return nil, nil
 	}
 	return live, nil

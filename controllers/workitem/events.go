@@ -15,8 +15,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -71,7 +71,7 @@ func (p *pass) eventSaidAgain(item *v1alpha1.WorkItem, f lifecycle.Firing) {
 
 // eventTaken tells that somebody has the item, or does not have it any more.
 func (p *pass) eventTaken(before, after *v1alpha1.WorkItem) {
-	was, now := outbox.Taken(before), outbox.Taken(after)
+	was, now := intent.Taken(before), intent.Taken(after)
 	switch {
 	case now && !was:
 		metrics.Transition(string(v1alpha1.TransitionAcknowledged))

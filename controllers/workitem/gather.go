@@ -13,6 +13,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -100,7 +102,7 @@ func (p *pass) lookForProviders(ctx context.Context) error {
 	wanted := map[string]bool{}
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if lifecycle.Open(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && outbox.Withheld(p.item, in) == "" {
+		if lifecycle.Open(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && intent.Withheld(p.item, in) == "" {
 			wanted[in.ProviderName] = true
 		}
 	}
@@ -118,7 +120,7 @@ func (p *pass) lookForProviders(ctx context.Context) error {
 		}
 		if provider == nil {
 			p.facts.Missing[name] = true
-			p.facts.Unshared = p.facts.Unshared || outbox.Borrowed(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace)
+			p.facts.Unshared = p.facts.Unshared || apiutil.Borrowed(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace)
 		}
 	}
 	return nil

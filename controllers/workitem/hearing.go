@@ -10,8 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // decide evaluates the item. What follows may depend on how providers hear of later changes.
@@ -19,7 +19,7 @@ func (p *pass) decide(ctx context.Context) error {
 	d := lifecycle.Evaluate(p.item, p.now)
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if d.Taken || !outbox.HoldsIn(p.item, d.Phase, d.Occurrence, in) {
+		if d.Taken || !intent.HoldsIn(p.item, d.Phase, d.Occurrence, in) {
 			if err := p.askHearing(ctx, in.ProviderName, p.facts.Outboxes[in.OutboxName]); err != nil {
 				return err
 			}

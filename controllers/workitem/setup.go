@@ -23,8 +23,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -106,7 +106,7 @@ var tells = predicate.Funcs{
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
 		ob, also := e.ObjectNew.(*v1alpha1.NotificationOutbox)
 		return !ok || !also || old.UID != ob.UID || old.Status.Phase != ob.Status.Phase ||
-			outbox.Finished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts
+			apiutil.Finished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts
 	},
 }
 

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -38,7 +38,7 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			if c != nil && c.Reason == v1alpha1.ReasonNotTold {
 				out.MissingProvider[item.Namespace]++
 			}
-			silence := lifecycle.Listen(item, around.of(ctx, item), now)
+			silence := diagnosis.Listen(item, around.of(ctx, item), now)
 			if silence.Untold != "" {
 				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(silence.Untold)}]++
 			}
@@ -64,16 +64,16 @@ type surroundings struct {
 }
 
 // of returns what is around an item. Whether a provider of another namespace is shared with its own, the item says.
-func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) lifecycle.Surroundings {
-	return lifecycle.Surroundings{
+func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Surroundings {
+	return diagnosis.Surroundings{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {
 			s.list(ctx)
 			return s.outboxes[types.NamespacedName{Namespace: item.Namespace, Name: name}]
 		},
 		Provider: func(name string) *v1alpha1.NotificationProvider {
 			s.list(ctx)
-			provider := s.providers[outbox.ProviderKey(item.Namespace, name)]
-			if provider == nil || !outbox.Borrowed(item.Namespace, name) {
+			provider := s.providers[apiutil.ProviderKey(item.Namespace, name)]
+			if provider == nil || !apiutil.Borrowed(item.Namespace, name) {
 				return provider
 			}
 			missing := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)

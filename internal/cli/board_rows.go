@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -108,8 +108,8 @@ func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) ui.Part {
 }
 
 // troubles are those of which a person has to know.
-var troubles = []explain.Notice{
-	explain.NoticeDeadLettered, explain.NoticeHeld, explain.NoticeSuspended, explain.NoticeWaiting, explain.NoticeRetrying,
+var troubles = []diagnosis.Notice{
+	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
 }
 
 func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
@@ -130,15 +130,15 @@ func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
 	if what, next := b.ahead(item); what != "" {
 		out.Next = "Next " + what + " " + b.relative(next)
 	}
-	notice := explain.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
+	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
 		return get[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
 	})
-	for _, n := range explain.Notices {
-		if n.Notice == notice && notice != explain.NoticeNotDue {
+	for _, n := range diagnosis.Notices {
+		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
 			out.Told = capital(n.Means)
 		}
 	}
-	if notice == explain.NoticeNobody {
+	if notice == diagnosis.NoticeNobody {
 		out.Told = "Nobody is told"
 	}
 	out.Trouble = slices.Contains(troubles, notice)

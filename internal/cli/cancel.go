@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 func newCancelCommand(f *factory) *cobra.Command {
@@ -38,7 +38,7 @@ then never is, not even after "reopen". Providers with "onEnd: Tell", such as Pa
 		return f.changeItems(cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
 			item.Spec.State = v1alpha1.StateCancelled
 			result := deed{what: "cancelled"}
-			if outbox.IsWithdrawnBySource(item) {
+			if intent.IsWithdrawnBySource(item) {
 				result.note = "was withdrawn by its source and reopens if the date returns; cancel it again then"
 				result.skipped = result.note
 			}

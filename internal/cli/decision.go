@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -176,7 +177,7 @@ func (d *decision) became(q *question) (end string, settled bool, err error) {
 
 // delivered is what an outbox says of its delivery.
 func delivered(ob *v1alpha1.NotificationOutbox) (reason, words string) {
-	c := outbox.Delivered(&ob.Status)
+	c := apiutil.Delivered(&ob.Status)
 	return c.Reason, cmp.Or(c.Message, c.Reason, "it is on its way")
 }
 

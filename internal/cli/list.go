@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -66,7 +66,7 @@ each.
 // notices explains the words below NOTIFIED.
 func notices() string {
 	var text strings.Builder
-	for _, n := range explain.Notices {
+	for _, n := range diagnosis.Notices {
 		fmt.Fprintf(&text, "  %-13s %s\n", n.Notice, n.Means)
 	}
 	return strings.TrimSuffix(text.String(), "\n")
@@ -131,7 +131,7 @@ func (f *factory) itemTable(waiting *waitingOutboxes) *table {
 			}
 			return []any{
 				item.Name, orNone(item.Status.Phase), orNone(item.Spec.Priority), f.due(item), f.next(item),
-				orNone(item.Spec.Assignee), f.hasIt(item), orNone(explain.Notified(item, waiting.of(item))), f.age(item.CreationTimestamp),
+				orNone(item.Spec.Assignee), f.hasIt(item), orNone(diagnosis.Notified(item, waiting.of(item))), f.age(item.CreationTimestamp),
 				timestamp(item.Spec.DueTime), timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 			}
 		},

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 func newOutboxCommand(f *factory) *cobra.Command {
@@ -96,7 +96,7 @@ func (f *factory) outboxTable() *table {
 			if !ok {
 				return nil
 			}
-			c := outbox.Delivered(&ob.Status)
+			c := apiutil.Delivered(&ob.Status)
 			return []any{
 				ob.Name, string(phaseOf(ob)), orNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), f.relative(ob.Status.NextAttemptTime),
 				f.age(ob.CreationTimestamp), orNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, orNone(c.Message),

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -77,7 +77,7 @@ func newItem(namespace, name string, due time.Time, provider string) *v1alpha1.W
 // keyOf is the key of the notification that the first occurrence of an item has for its
 // provider.
 func keyOf(item *v1alpha1.WorkItem) string {
-	return outbox.Identity{
+	return intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1,
 		Provider: item.Spec.Notify[0].ProviderName,
 	}.Key()

@@ -7,8 +7,8 @@ import (
 	"cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -121,9 +121,9 @@ func (e edit) String() string {
 }
 
 // identity is what the rules make the name and key of a slot from.
-func (c *config) identity(k int) outbox.Identity {
+func (c *config) identity(k int) intent.Identity {
 	s := c.slots[k]
-	id := outbox.Identity{
+	id := intent.Identity{
 		WorkItemName: itemNames[s.item], WorkItemUID: itemUIDs[s.item],
 		Transition: s.about(), Occurrence: s.occurrence, Provider: s.provider,
 	}

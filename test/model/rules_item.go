@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -35,7 +36,7 @@ type itemInfo struct {
 
 func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.Active(item), taken: outbox.Taken(item), matters: string(item.Spec.State)}
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.Active(item), taken: intent.Taken(item), matters: string(item.Spec.State)}
 	if info.taken {
 		info.matters += ",taken"
 	}
@@ -47,7 +48,7 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 		if lifecycle.Open(in.Phase) {
 			info.open |= 1 << k
 		}
-		if outbox.Withheld(item, &in) != "" {
+		if intent.Withheld(item, &in) != "" {
 			info.withheld |= 1 << k
 		}
 		info.matters += "," + in.OutboxName + string(in.Phase) + in.Reason
@@ -194,11 +195,11 @@ func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
 		if !lifecycle.Open(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.Taken[in.OutboxName] || f.Missing[in.ProviderName] ||
-			r.off != clearedLast && outbox.Refers(in.Transition) && !lifecycle.Speakable(f, &in) {
+			r.off != clearedLast && intent.Refers(in.Transition) && !lifecycle.Speakable(f, &in) {
 			continue
 		}
 		if in.Transition == v1alpha1.TransitionCleared ||
-			lifecycle.Active(f.Item) && !outbox.Overtaken(f.Item, in.Occurrence) && outbox.Withheld(f.Item, &in) == "" {
+			lifecycle.Active(f.Item) && !intent.Overtaken(f.Item, in.Occurrence) && intent.Withheld(f.Item, &in) == "" {
 			mask |= 1 << r.slotOf(in.OutboxName)
 		}
 	}

@@ -12,16 +12,18 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // boxInfo is what the model needs to know of the content of an outbox.
 type boxInfo struct {
 	phase              v1alpha1.OutboxPhase
 	reason             string
-	finished, arrived  bool // See outbox.Arrived.
+	finished, arrived  bool // See apiutil.Arrived.
 	attempts, number   uint8
 	holder             who
 	outcome            v1alpha1.AttemptOutcome
@@ -41,7 +43,7 @@ func outboxUID(k int) types.UID { return types.UID("outbox-" + strconv.Itoa(k+1)
 func (r *rules) aboutBox(ob *v1alpha1.NotificationOutbox) boxInfo {
 	st := &ob.Status
 	info := boxInfo{
-		phase: st.Phase, finished: outbox.Finished(st), arrived: outbox.Arrived(ob), attempts: uint8(st.Attempts), decided: st.Decision != nil, scheduled: st.NextAttemptTime != nil,
+		phase: st.Phase, finished: apiutil.Finished(st), arrived: apiutil.Arrived(ob), attempts: uint8(st.Attempts), decided: st.Decision != nil, scheduled: st.NextAttemptTime != nil,
 		annotated: ob.Annotations[v1alpha1.AnnotationDecision] != "", guarantee: st.Guarantee,
 		words: r.words.put(ob.Spec.IdempotencyKey + " " + ob.Spec.Payload.Body),
 	}
@@ -172,7 +174,7 @@ func (r *rules) verdict(q verdictKey) verdict {
 	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), Confirmed: q.confirmed, Now: local(q.now, q.skew)}
 	if q.provided {
 		f.Provider = r.providers[q.slot]
-		if p := r.pauses.get(q.pause); outbox.PauseInForce(p, f.Provider, f.Now) {
+		if p := r.pauses.get(q.pause); providerhealth.PauseInForce(p, f.Provider, f.Now) {
 			f.Pause = p
 		}
 	}
@@ -183,7 +185,7 @@ func (r *rules) verdict(q verdictKey) verdict {
 	}
 	d := outbox.Decide(asked)
 	v := verdict{action: d.Action, at: global(d.At, q.skew), end: ending{d.Phase, d.Reason}}
-	if r.off == reportFirst && d.Action == outbox.Nothing && outbox.Finished(&f.Outbox.Status) {
+	if r.off == reportFirst && d.Action == outbox.Nothing && apiutil.Finished(&f.Outbox.Status) {
 		unreported := asked
 		unreported.Item = nil
 		d = outbox.Decide(unreported)
@@ -330,13 +332,13 @@ func (r *rules) standing(box id, num uint8, holder who) outbox.Position {
 func (r *rules) pauseAfter(known id, res result, k int, start, now instant, skew int) id {
 	out, t := r.outcome(res), local(now, skew)
 	before := r.pauses.get(known)
-	if !outbox.PauseInForce(before, r.providers[k], t) {
+	if !providerhealth.PauseInForce(before, r.providers[k], t) {
 		before = nil
 	}
 	pause := before
-	if after := outbox.PauseAfter(out, r.providers[k], "", t); after != nil {
-		pause = outbox.StrongerPause(before, after)
-	} else if out.Class == outcome.Accepted && outbox.ClearsPause(before, local(start, skew)) {
+	if after := providerhealth.PauseAfter(out, r.providers[k], "", t); after != nil {
+		pause = providerhealth.StrongerPause(before, after)
+	} else if out.Class == outcome.Accepted && providerhealth.ClearsPause(before, local(start, skew)) {
 		pause = nil
 	}
 	if pause == nil {

@@ -123,7 +123,7 @@ mutations:
     protects: [I3]
     mechanism: the name of an outbox follows from its intent
     change: the name of an outbox depends on the time too
-    file: internal/rules/outbox/identity.go
+    file: internal/rules/intent/identity.go
     old: sum := sha256.Sum256([]byte(id.Key()))
     new: sum := sha256.Sum256([]byte(id.Key() + time.Now().String()))
     package: ./internal/rules/outbox
@@ -164,7 +164,7 @@ mutations:
     mechanism: the bytes of an outbox are compared with their digest
     change: the digest of an outbox is not looked at
     file: internal/rules/outbox/identity.go
-    old: Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+    old: apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
     package: ./internal/rules/outbox
     tests: ^TestI3_Genuine$
@@ -547,8 +547,8 @@ mutations:
     mechanism: an orderly stop hands a claim over only if no call under it may have had an effect
     change: it hands over every claim on an outbox that is not finished
     file: controllers/dispatcher/lease.go
-    old: return !outbox.Finished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
-    new: return !outbox.Finished(&ob.Status)
+    old: return !apiutil.Finished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
+    new: return !apiutil.Finished(&ob.Status)
     package: ./test/integration/delivery
     tests: ^TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous$
 
@@ -651,8 +651,8 @@ mutations:
     mechanism: who waits for another notification's probe goes on being excused, and writes nothing
     change: the time of each counts again while one probes
     file: controllers/dispatcher/attempt.go
-    old: d.Counting = !outbox.Probed(f.Provider, last)
-    new: d.Counting = !outbox.Probed(f.Provider, nil)
+    old: d.Counting = !providerhealth.Probed(f.Provider, last)
+    new: d.Counting = !providerhealth.Probed(f.Provider, nil)
     package: ./controllers/dispatcher
     tests: ^TestI10_WhoWaitsForAProbeWritesNothing$
 
@@ -670,7 +670,7 @@ mutations:
     protects: [I9]
     mechanism: Retry-After is obeyed
     change: a provider's wish to be left alone is dropped
-    file: internal/rules/outbox/schedule.go
+    file: internal/rules/ratelimit/adaptive.go
     old: return min(max(wish, 0), policy.MaxBackoff.Duration)
     new: return min(max(wish, 0), policy.MaxBackoff.Duration, 0)
     package: ./internal/rules/outbox
@@ -681,8 +681,8 @@ mutations:
     mechanism: a notification of an item that was completed is Superseded
     change: the notification of a completed item is sent
     file: internal/rules/outbox/decide.go
-    old: 'case ItemEnd(f.Item) != "":'
-    new: 'case ItemEnd(f.Item) == "none":'
+    old: 'case intent.ItemEnd(f.Item) != "":'
+    new: 'case intent.ItemEnd(f.Item) == "none":'
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -690,7 +690,7 @@ mutations:
     protects: [I9]
     mechanism: nothing is said of an item that was put off after it had become overdue
     change: a snooze silences nothing
-    file: internal/rules/outbox/answers.go
+    file: internal/rules/intent/item.go
     old: return until != nil && began != nil && until.After(began.Time)
     new: return until != nil && began != nil && until.After(began.Time) && false
     package: ./internal/rules/lifecycle
@@ -700,8 +700,8 @@ mutations:
     protects: [I10]
     mechanism: what was superseded comes back only if no attempt may have arrived
     change: it comes back in any case
-    file: internal/rules/outbox/answers.go
-    old: st.Phase != v1alpha1.OutboxSuperseded || Arrived(f.Outbox) || f.Item == nil
+    file: internal/rules/outbox/revive.go
+    old: st.Phase != v1alpha1.OutboxSuperseded || apiutil.Arrived(f.Outbox) || f.Item == nil
     new: st.Phase != v1alpha1.OutboxSuperseded || f.Item == nil
     package: ./internal/rules/lifecycle
     tests: ^TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles$
@@ -710,7 +710,7 @@ mutations:
     protects: [I9, I10]
     mechanism: an outbox is collected only after its end was reported
     change: an outbox is collected when its time is up
-    file: internal/rules/outbox/decide.go
+    file: internal/rules/outbox/collect.go
     old: if f.Item != nil && !reported(f.Item, f.Outbox) {
     new: if f.Item != nil && f.Now.IsZero() && !reported(f.Item, f.Outbox) {
     package: ./internal/rules/outbox
@@ -732,11 +732,11 @@ mutations:
     change: the time to live begins with the provider's answer, however late that is recorded
     file: internal/rules/outbox/record.go
     old: |-
-      if Finished(&st) {
-      		st.FinishedTime = stamp(now)
+      if apiutil.Finished(&st) {
+      		st.FinishedTime = apiutil.Stamp(now)
     new: |-
-      if Finished(&st) && now.IsZero() {
-      		st.FinishedTime = stamp(now)
+      if apiutil.Finished(&st) && now.IsZero() {
+      		st.FinishedTime = apiutil.Stamp(now)
     package: ./internal/rules/outbox
     tests: ^TestI10_AnEndIsKeptFromWhenItIsRecorded$
 
@@ -776,7 +776,7 @@ mutations:
     protects: [I3, I10]
     mechanism: a reminder belongs to its due time
     change: its key has the length alone
-    file: internal/rules/outbox/ahead.go
+    file: internal/rules/intent/identity.go
     old: strconv.FormatInt(due.Unix(), 10)
     new: strconv.FormatInt(due.Unix()*0, 10)
     package: ./internal/rules/lifecycle
@@ -786,7 +786,7 @@ mutations:
     protects: [I3]
     mechanism: notifications of one transition that may come several times have a key each
     change: they have the same key
-    file: internal/rules/outbox/identity.go
+    file: internal/rules/intent/identity.go
     old: return string(id.Transition) + "-" + id.Detail
     new: return string(id.Transition)
     package: ./internal/rules/outbox
@@ -796,7 +796,7 @@ mutations:
     protects: [I10]
     mechanism: at most one reminder or repetition waits for a provider that is away
     change: it hears them all when it is back
-    file: internal/rules/outbox/ahead.go
+    file: internal/rules/intent/evaluate.go
     old: other.Phase != v1alpha1.NotificationSuperseded {
     new: other.Phase == "" {
     package: ./internal/rules/lifecycle
@@ -817,7 +817,7 @@ mutations:
     mechanism: an acknowledgement holds in the occurrence that it names
     change: it holds in every occurrence, and nobody hears of the later ones
     file: internal/rules/lifecycle/ahead.go
-    old: '!outbox.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
+    old: '!intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
     new: ack.Occurrence == 0 && occurrence > 0 ||
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_HoldsForWhatItNames$
@@ -846,7 +846,7 @@ mutations:
     protects: [I9]
     mechanism: a step that waits is not sent while somebody has the item
     change: it is sent all the same
-    file: internal/rules/outbox/ahead.go
+    file: internal/rules/intent/evaluate.go
     old: if taken && in.Occurrence == item.Status.Occurrence ||
     new: if taken && in.Occurrence == 0 ||
     package: ./internal/rules/lifecycle
@@ -857,7 +857,7 @@ mutations:
     mechanism: an acknowledgement leaves alone what is cleared
     change: it goes to incidents that are resolved
     file: internal/rules/lifecycle/acknowledge.go
-    old: '|| outbox.IsCleared(intents, &in) ||'
+    old: '|| intent.IsCleared(intents, &in) ||'
     new: '||'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledged_StopsWhatRings$
@@ -866,7 +866,7 @@ mutations:
     protects: [I9]
     mechanism: a reminder that was cleared is not sent any more
     change: it is sent when its due time comes back, and nothing clears it again
-    file: internal/rules/outbox/ahead.go
+    file: internal/rules/intent/evaluate.go
     old: ', IsCleared(item.Status.Notifications, in):'
     new: ':'
     package: ./internal/rules/lifecycle
@@ -897,7 +897,7 @@ mutations:
     mechanism: each Cleared of an occurrence has a number of its own
     change: a later one has the key of the first, and its incident stays open
     file: internal/rules/lifecycle/clear.go
-    old: number = max(number, outbox.NumberOf(other)+1)
+    old: number = max(number, intent.NumberOf(other)+1)
     new: number = max(number, 1)
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins$

@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -48,10 +48,10 @@ func TestASharedProviderBesideTheReleasedManager(t *testing.T) {
 		t.Errorf("the provider was called %d times with %d keys, want %d and %d", calls, keys, items, items)
 	}
 	env.EventuallyOutbox(env.OutboxOf("waits", waits).Name, "held up", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
-		return outbox.Delivered(&ob.Status).Reason != ""
+		return apiutil.Delivered(&ob.Status).Reason != ""
 	})
 	checkCalm(t, env, old, present)
-	if ob := env.OutboxOf("waits", waits); outbox.Finished(&ob.Status) {
+	if ob := env.OutboxOf("waits", waits); apiutil.Finished(&ob.Status) {
 		t.Errorf("what waits has ended as %s", ob.Status.Phase)
 	}
 	platform.ChangeProvider("suspended", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })

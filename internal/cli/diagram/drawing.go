@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -178,10 +178,10 @@ func (m *draftsman) step(strips []*strip) ui.Step {
 // occasion says in words on what occasion people are told.
 func occasion(in *v1alpha1.Intent) string {
 	name := string(in.Transition)
-	number := strconv.Itoa(outbox.NumberOf(in))
+	number := strconv.Itoa(intent.NumberOf(in))
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
-		if before, _, ok := outbox.Reminded(in); ok {
+		if before, _, ok := intent.Reminded(in); ok {
 			return "Reminder " + snapshot.Length(before) + " before"
 		}
 	case v1alpha1.TransitionEscalated:

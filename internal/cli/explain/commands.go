@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // The kinds as commands name them: a short name may be another definition's.
@@ -59,6 +59,6 @@ func (e explainer) markSent(ob *v1alpha1.NotificationOutbox) string {
 func (e explainer) anew() string { return e.plugin("snooze " + e.Item.Name + " --for 1m") }
 
 func (e explainer) showProvider(name string) string {
-	key := outbox.ProviderKey(e.Item.Namespace, name)
+	key := apiutil.ProviderKey(e.Item.Namespace, name)
 	return "kubectl -n " + key.Namespace + " describe " + providers + " " + key.Name
 }

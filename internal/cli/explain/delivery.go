@@ -9,10 +9,12 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // delivery is the answer for a notification that has an outbox.
@@ -27,10 +29,10 @@ func (e explainer) delivery(ob *v1alpha1.NotificationOutbox) Answer {
 func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
 	f := outbox.Facts{Outbox: ob, Item: e.Item, Confirmed: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
 	f.Quiet = outbox.QuietHours(e.Item, f.Provider, e.Provider)
-	if p := f.Provider; p != nil && outbox.PauseInForce(p.Status.Pause, p, e.Now) {
+	if p := f.Provider; p != nil && providerhealth.PauseInForce(p.Status.Pause, p, e.Now) {
 		f.Pause = p.Status.Pause
 	}
-	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && outbox.Finished(&ob.Status) {
+	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.Finished(&ob.Status) {
 		return e.finished(ob)
 	}
 	if lease := e.Claim(ob); e.borrowed(ob.Spec.ProviderName) && (lease == nil || !running(ob)) {
@@ -146,7 +148,7 @@ func (e explainer) recipient(ob *v1alpha1.NotificationOutbox) string {
 
 // delivered is what the condition Delivered says.
 func delivered(ob *v1alpha1.NotificationOutbox) (reason, words string) {
-	c := outbox.Delivered(&ob.Status)
+	c := apiutil.Delivered(&ob.Status)
 	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
 }
 

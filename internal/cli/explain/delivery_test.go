@@ -14,9 +14,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -62,7 +64,7 @@ func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
 		s.Wait(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}}
 		ob := s.To("hook")
 		ob.Status = outbox.MarkRateLimited(ob, s.Now)
-		if got := outbox.Delivered(&ob.Status).Reason; got != reason {
+		if got := apiutil.Delivered(&ob.Status).Reason; got != reason {
 			t.Errorf("Delivered has the reason %s, want %s", got, reason)
 		}
 		if got := answer(t, explain.Of(&s.Dossier), first); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {
@@ -71,7 +73,7 @@ func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
 		if got := fmt.Sprint(timeline.Of(&s.Dossier)); !strings.Contains(got, v1alpha1.ReasonWaitingForRateLimit) {
 			t.Errorf("%s: the timeline is %s", reason, got)
 		}
-		if got := explain.Notified(s.Item, s.Outbox); got != explain.NoticePending {
+		if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticePending {
 			t.Errorf("%s: the list shows %s", reason, got)
 		}
 	}

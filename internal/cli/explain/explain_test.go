@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
@@ -648,22 +649,22 @@ func TestUser12_TheAdviceIsWhatHelps(t *testing.T) {
 
 func TestUser27_OneWordSaysWhoWasTold(t *testing.T) {
 	t.Parallel()
-	for want, s := range map[explain.Notice]*stage.Stage{
-		"":                         stage.New(noon, renew().Obj()),
-		explain.NoticeNotDue:       stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass(),
-		explain.NoticeNobody:       stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Pass(),
-		explain.NoticePending:      late(hook().Obj()),
-		explain.NoticeRetrying:     late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(503), 0),
-		explain.NoticeWaiting:      late(),
-		explain.NoticeQuiet:        late(hook().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
-		explain.NoticeSuspended:    late(hook().Suspend().Obj()).Dispatch("hook"),
-		explain.NoticeHeld:         late(hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
-		explain.NoticeDeadLettered: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0),
-		explain.NoticeSent:         late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass(),
-		explain.NoticeSuperseded: late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
+	for want, s := range map[diagnosis.Notice]*stage.Stage{
+		"":                           stage.New(noon, renew().Obj()),
+		diagnosis.NoticeNotDue:       stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass(),
+		diagnosis.NoticeNobody:       stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Pass(),
+		diagnosis.NoticePending:      late(hook().Obj()),
+		diagnosis.NoticeRetrying:     late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(503), 0),
+		diagnosis.NoticeWaiting:      late(),
+		diagnosis.NoticeQuiet:        late(hook().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
+		diagnosis.NoticeSuspended:    late(hook().Suspend().Obj()).Dispatch("hook"),
+		diagnosis.NoticeHeld:         late(hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
+		diagnosis.NoticeDeadLettered: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0),
+		diagnosis.NoticeSent:         late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass(),
+		diagnosis.NoticeSuperseded: late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
 			Dispatch("hook").Pass(),
 	} {
-		if got := explain.Notified(s.Item, s.Outbox); got != want {
+		if got := diagnosis.Notified(s.Item, s.Outbox); got != want {
 			t.Errorf("it says %q, want %q", got, want)
 		}
 	}

@@ -10,13 +10,14 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // intent is the answer for one notification of the item.
 func (e explainer) intent(in *v1alpha1.Intent) Answer {
-	if outbox.IsDeferredByAcknowledgement(&e.Item.Status, in) && outbox.Taken(e.Item) {
+	if intent.IsDeferredByAcknowledgement(&e.Item.Status, in) && intent.Taken(e.Item) {
 		return Answer{
 			Notification: snapshot.Label(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
 			Why:  "The item was acknowledged before its source withdrew and restored it. Its incidents stay resolved for now.",
@@ -60,7 +61,7 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 			Why:   "It is about " + strings.Join(e.unfinished(in), ", ") + ", and must not come first.",
 			Next:  "It is sent when that has ended, unless " + in.ProviderName + " never heard of it.", Do: "Nothing.",
 		}
-	case in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(e.Item) || outbox.Withheld(e.Item, in) != "":
+	case in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(e.Item) || intent.Withheld(e.Item, in) != "":
 		return e.withheld(in)
 	case e.lacks(in.ProviderName):
 		return e.noProvider(in.ProviderName)
@@ -90,11 +91,11 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 
 // unfinished are the notifications that have to end before one that is about them.
 func (e explainer) unfinished(in *v1alpha1.Intent) []string {
-	if !outbox.Refers(in.Transition) {
+	if !intent.Refers(in.Transition) {
 		return nil
 	}
 	var names []string
-	for _, earlier := range outbox.About(e.Item.Status.Notifications, in) {
+	for _, earlier := range intent.About(e.Item.Status.Notifications, in) {
 		if lifecycle.Open(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
 			names = append(names, snapshot.Label(earlier.IdempotencyKey))
 		}
@@ -121,7 +122,7 @@ func (e explainer) withheld(in *v1alpha1.Intent) Answer {
 		State: State(v1alpha1.NotificationSuperseded), Why: "The item ended before the notification had an outbox.",
 		Next: "The operator records that it is not sent.", Do: "Nothing.",
 	}
-	switch outbox.Withheld(e.Item, in) {
+	switch intent.Withheld(e.Item, in) {
 	case v1alpha1.ReasonSnoozed:
 		a.Why = "The item was put off before the notification had an outbox."
 	case v1alpha1.ReasonNoLongerNotified:

@@ -12,8 +12,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
@@ -40,7 +40,7 @@ func (e explainer) item() Answer {
 		return e.overdue(decision)
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
 	}
-	if outbox.IsWithdrawnBySource(item) {
+	if intent.IsWithdrawnBySource(item) {
 		return Answer{
 			State: State(item.Status.Phase),
 			Why:   "The item's source withdrew it: " + item.Annotations[v1alpha1.AnnotationObject] + " was deleted, is no longer selected or has no date.",
@@ -211,7 +211,7 @@ func (e explainer) overdue(d lifecycle.Decision) Answer {
 	if at.IsZero() {
 		return a
 	}
-	steps := e.Item.Spec.Escalations[len(outbox.FiredSteps(e.Item)):]
+	steps := e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]
 	var words []string
 	if again := e.again(); again != "" {
 		words = append(words, again)
@@ -262,7 +262,7 @@ func (e explainer) typeOf(name string) v1alpha1.ProviderType {
 
 // again says who hears once more that the item is overdue; empty if nobody does.
 func (e explainer) again() string {
-	next, at := e.aheadOf(func(spec *v1alpha1.WorkItemSpec) { spec.Escalations = outbox.FiredSteps(e.Item) })
+	next, at := e.aheadOf(func(spec *v1alpha1.WorkItemSpec) { spec.Escalations = intent.FiredSteps(e.Item) })
 	if next.Transition != v1alpha1.TransitionRepeated {
 		return ""
 	}

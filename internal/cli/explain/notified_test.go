@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -21,7 +21,7 @@ import (
 // kubectl get shows the condition Notified, and the list of the plugin a word for the same.
 func TestListAndConditionAgree(t *testing.T) {
 	t.Parallel()
-	status := map[explain.Notice]metav1.ConditionStatus{explain.NoticeSent: metav1.ConditionTrue, explain.NoticeNobody: metav1.ConditionUnknown}
+	status := map[diagnosis.Notice]metav1.ConditionStatus{diagnosis.NoticeSent: metav1.ConditionTrue, diagnosis.NoticeNobody: metav1.ConditionUnknown}
 	done := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }
 	reminded := func() *stage.Stage {
 		item := renew().Obj()
@@ -31,17 +31,17 @@ func TestListAndConditionAgree(t *testing.T) {
 	}
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
-		want  explain.Notice
+		want  diagnosis.Notice
 	}{
-		"reminded":                    {reminded(), explain.NoticeNotDue},
-		"reminded, and then done":     {reminded().Change(done).Pass().Call(here, "hook", httpcall.FromStatus(200), 0).Pass(), explain.NoticeNobody},
-		"done before it was due":      {stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass().Change(done).Pass(), explain.NoticeNobody},
-		"done late":                   {late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Change(done).Pass(), explain.NoticeSent},
-		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), hook().Obj()).Pass(), explain.NoticeNotDue},
-		"names nobody any more":       {late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Pass(), explain.NoticeNobody},
+		"reminded":                    {reminded(), diagnosis.NoticeNotDue},
+		"reminded, and then done":     {reminded().Change(done).Pass().Call(here, "hook", httpcall.FromStatus(200), 0).Pass(), diagnosis.NoticeNobody},
+		"done before it was due":      {stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass().Change(done).Pass(), diagnosis.NoticeNobody},
+		"done late":                   {late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Change(done).Pass(), diagnosis.NoticeSent},
+		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), hook().Obj()).Pass(), diagnosis.NoticeNotDue},
+		"names nobody any more":       {late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Pass(), diagnosis.NoticeNobody},
 	} {
 		want := cmp.Or(status[tc.want], metav1.ConditionFalse)
-		got := explain.Notified(tc.stage.Item, tc.stage.Outbox)
+		got := diagnosis.Notified(tc.stage.Item, tc.stage.Outbox)
 		if c := meta.FindStatusCondition(tc.stage.Item.Status.Conditions, v1alpha1.ConditionNotified); got != tc.want || c == nil || c.Status != want {
 			t.Errorf("%s: the list says %s, and the condition is %+v; want %s and %s", name, got, c, tc.want, want)
 		}

@@ -13,9 +13,11 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // ready is the answer for what a replica may take up now: one calls already, or something
@@ -54,7 +56,7 @@ func running(ob *v1alpha1.NotificationOutbox) bool {
 	if last == nil && ob.Status.NextAttemptTime != nil {
 		return false // The claim did not lead to a request.
 	}
-	return !outbox.Finished(&ob.Status) && (last == nil || last.Outcome == "")
+	return !apiutil.Finished(&ob.Status) && (last == nil || last.Outcome == "")
 }
 
 func (e explainer) explainRateLimit(f outbox.Facts) Answer {
@@ -76,7 +78,7 @@ func (e explainer) explainRateLimit(f outbox.Facts) Answer {
 
 // crowded is the answer when no replica makes another call to a provider for now.
 func (e explainer) crowded(p *v1alpha1.NotificationProvider) (Answer, bool) {
-	if who, n := e.busiest(p); n >= outbox.CallsAtOnce(p, p.Status.Pause) {
+	if who, n := e.busiest(p); n >= providerhealth.CallsAtOnce(p, p.Status.Pause) {
 		return Answer{
 			State: SlotsFull,
 			Why:   who + " has " + strconv.Itoa(n) + " calls to " + p.Name + " under way, and makes no more at once (maxInFlight).",
@@ -85,7 +87,7 @@ func (e explainer) crowded(p *v1alpha1.NotificationProvider) (Answer, bool) {
 		}, true
 	}
 	who, until, failures := e.broken(p)
-	if failures < outbox.TripAfter {
+	if failures < providerhealth.TripAfter {
 		return Answer{}, false
 	}
 	return Answer{
@@ -221,12 +223,12 @@ func (e explainer) broken(p *v1alpha1.NotificationProvider) (who string, until t
 	}
 	_, answered := p.Spec.AnswerTimeout()
 	for holder, n := range row {
-		if e.Now.Sub(last[holder]) > outbox.Break(p.Spec.Retry)+answered+patience {
+		if e.Now.Sub(last[holder]) > providerhealth.Break(p.Spec.Retry)+answered+patience {
 			continue // It has not tried again since, so it is gone.
 		}
 		if n > failures || (n == failures && holder < who) {
 			who, failures = holder, n
 		}
 	}
-	return snapshot.Replica(who), last[who].Add(outbox.Break(p.Spec.Retry)), failures
+	return snapshot.Replica(who), last[who].Add(providerhealth.Break(p.Spec.Retry)), failures
 }

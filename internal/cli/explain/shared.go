@@ -10,12 +10,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // borrowed tells whether a provider belongs to another namespace. It is not read, even by those who may: only the
 // operator knows whether it is shared, and what it recorded is what everybody sees.
-func (e explainer) borrowed(name string) bool { return outbox.Borrowed(e.Item.Namespace, name) }
+func (e explainer) borrowed(name string) bool { return apiutil.Borrowed(e.Item.Namespace, name) }
 
 // lacks tells whether the item's namespace has no provider of a name that it may use, as far as that is known.
 func (e explainer) lacks(name string) bool {
@@ -31,7 +32,7 @@ func (e explainer) lacks(name string) bool {
 // notShared is the answer for a provider of another namespace that this one may not use. Whether it exists makes no
 // difference.
 func (e explainer) notShared(name string) Answer {
-	owner := outbox.ProviderKey(e.Item.Namespace, name).Namespace
+	owner := apiutil.ProviderKey(e.Item.Namespace, name).Namespace
 	return Answer{
 		State:   State(v1alpha1.ReasonProviderNotFound),
 		Why:     "No NotificationProvider " + name + " is shared with the namespace " + e.Item.Namespace + ".",
@@ -51,6 +52,6 @@ func (e explainer) lent(ob *v1alpha1.NotificationOutbox) Answer {
 	if outbox.IsRateLimited(&ob.Status) {
 		a.State, a.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
 	}
-	a.Do = "If it takes long, ask the people of the namespace " + outbox.ProviderKey(ob.Namespace, name).Namespace + "."
+	a.Do = "If it takes long, ask the people of the namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
 	return a
 }

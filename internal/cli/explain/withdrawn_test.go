@@ -14,8 +14,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 func TestAWithdrawnAndRestoredItemIsExplained(t *testing.T) {
@@ -32,12 +33,12 @@ func TestAWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 
 	s.Change(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateActive
-		item.Annotations = map[string]string{v1alpha1.AnnotationResumedOccurrences: outbox.FormatResumedOccurrences(item, 1, 2)}
+		item.Annotations = map[string]string{v1alpha1.AnnotationResumedOccurrences: intent.FormatResumedOccurrences(item, 1, 2)}
 	}).Pass().Dispatch("hook").Pass()
 	if got := fmt.Sprint(explain.Of(&s.Dossier)); !strings.Contains(got, "sent when the acknowledgement ends") {
 		t.Errorf("restored: %s", got)
 	}
-	if got := explain.Notified(s.Item, s.Outbox); got != explain.NoticeSuperseded {
+	if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticeSuperseded {
 		t.Errorf("NOTIFIED is %s", got)
 	}
 	if next, at := lifecycle.Outlook(s.Item, s.Now); next.Transition != v1alpha1.TransitionOverdue || !at.Equal(until) {

@@ -21,8 +21,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // Dossier is what is known of one item.
@@ -86,7 +87,7 @@ func (d *Dossier) Outbox(name string) *v1alpha1.NotificationOutbox {
 func (d *Dossier) Provider(name string) *v1alpha1.NotificationProvider {
 	for i := range d.Providers {
 		p := &d.Providers[i]
-		if outbox.ProviderKey(p.Namespace, name) == (types.NamespacedName{Namespace: p.Namespace, Name: p.Name}) && p.DeletionTimestamp == nil {
+		if apiutil.ProviderKey(p.Namespace, name) == (types.NamespacedName{Namespace: p.Namespace, Name: p.Name}) && p.DeletionTimestamp == nil {
 			return &d.Providers[i]
 		}
 	}
@@ -118,7 +119,7 @@ func Label(key string) string {
 	if len(parts) < 6 {
 		return key // No outbox of the operator has such a key.
 	}
-	if before, due, ok := outbox.Reminded(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
+	if before, due, ok := intent.Reminded(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
 		return parts[5] + "/reminder-" + Length(before) + "-" + due.Format("20060102T1504")
 	}
 	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]

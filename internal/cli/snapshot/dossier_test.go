@@ -12,7 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -67,12 +67,12 @@ func TestReplicaTellsStartsApart(t *testing.T) {
 
 func TestLabelsAreDistinct(t *testing.T) {
 	t.Parallel()
-	for want, id := range map[string]outbox.Identity{
+	for want, id := range map[string]intent.Identity{
 		"hook/overdue-2":     {Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook"},
 		"hook/escalated-3-1": {Transition: v1alpha1.TransitionEscalated, Level: 3, Occurrence: 1, Provider: "hook"},
 		"hook/cleared-2-1":   {Transition: v1alpha1.TransitionCleared, Detail: "2", Occurrence: 1, Provider: "hook"},
 		"hook/reminder-36h-20270301T0900": {
-			Transition: v1alpha1.TransitionReminder, Detail: outbox.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)), Occurrence: 1, Provider: "hook",
+			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)), Occurrence: 1, Provider: "hook",
 		},
 	} {
 		if got := snapshot.Label(id.Key()); got != want {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -40,11 +41,11 @@ func (t *teller) reminders() {
 		}
 		told[of] = true
 		f := Fact{Time: *at, What: What(in.Transition), Source: source}
-		switch before, due, reminder := outbox.Reminded(&in); {
+		switch before, due, reminder := intent.Reminded(&in); {
 		case reminder:
 			f.Detail = snapshot.Length(before) + " before the due time " + clock(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
-			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(outbox.NumberOf(&in))
+			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(intent.NumberOf(&in))
 		default:
 			return
 		}

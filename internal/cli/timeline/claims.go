@@ -10,8 +10,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // claims tells who held the claim, one after the other. The Lease knows the last holder
@@ -36,7 +36,7 @@ func (t *teller) claims(ob *v1alpha1.NotificationOutbox, about string) {
 		first.By = all[0].Holder
 	case takeovers > 0:
 		first.By = ""
-	case len(all) == 0 && !outbox.Finished(&ob.Status):
+	case len(all) == 0 && !apiutil.Finished(&ob.Status):
 		first.Detail = "an attempt may be in flight: the first one is recorded when it has ended"
 	}
 	t.tell(first)

@@ -13,6 +13,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -32,8 +34,8 @@ func (t *teller) intent(in *v1alpha1.Intent) {
 		Time: at, What: Intent, Notification: snapshot.Label(in.IdempotencyKey), Source: t.ofItem("status.notifications"),
 		Detail: "committed with the transition; key " + in.IdempotencyKey,
 	}
-	if outbox.Refers(in.Transition) {
-		for _, earlier := range outbox.About(t.Item.Status.Notifications, in) {
+	if intent.Refers(in.Transition) {
+		for _, earlier := range intent.About(t.Item.Status.Notifications, in) {
 			f.Detail += "; about " + snapshot.Label(earlier.IdempotencyKey)
 		}
 	}
@@ -104,12 +106,12 @@ func (t *teller) decision(ob *v1alpha1.NotificationOutbox, about string) {
 func (t *teller) end(ob *v1alpha1.NotificationOutbox, about string) {
 	st := &ob.Status
 	f := Fact{Notification: about, Source: ofOutbox(ob, "status.phase")}
-	c := outbox.Delivered(st)
+	c := apiutil.Delivered(st)
 	if outbox.IsRateLimited(st) {
 		c = *meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReconciling)
 	}
 	switch {
-	case !outbox.Finished(st):
+	case !apiutil.Finished(st):
 		if c.Reason == "" || c.Reason == v1alpha1.ReasonAttemptRunning || c.Reason == v1alpha1.ReasonReplayed ||
 			(st.LastAttempt != nil && c.Reason == st.LastAttempt.Reason) {
 			return // The last attempt or a person's decision says it.
@@ -151,11 +153,11 @@ func written(ob *v1alpha1.NotificationOutbox) time.Time {
 // end, or of the last attempt.
 func (t *teller) guarantee(ob *v1alpha1.NotificationOutbox, about string) {
 	st := &ob.Status
-	if st.Attempts == 0 && (outbox.Finished(st) || t.Claim(ob) == nil) {
+	if st.Attempts == 0 && (apiutil.Finished(st) || t.Claim(ob) == nil) {
 		return // Nobody was ever called.
 	}
 	at := firstOf(st.FinishedTime, &ob.CreationTimestamp).Time
-	if last := st.LastAttempt; last != nil && !outbox.Finished(st) {
+	if last := st.LastAttempt; last != nil && !apiutil.Finished(st) {
 		at = firstOf(last.FinishTime, last.StartTime, &ob.CreationTimestamp).Time
 	}
 	provider := t.Provider(ob.Spec.ProviderName)

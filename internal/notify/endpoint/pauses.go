@@ -13,7 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // Pauses remembers the pauses that this replica learned of from the answers of
@@ -71,10 +71,10 @@ func (p *Pauses) Set(provider *v1alpha1.NotificationProvider, pause *v1alpha1.Pr
 		return // The call was begun before the spec changed, and says nothing about it.
 	}
 	known := p.known(provider)
-	if !outbox.PauseInForce(known, provider, now) {
+	if !providerhealth.PauseInForce(known, provider, now) {
 		known = nil
 	}
-	stronger := outbox.StrongerPause(known, pause)
+	stronger := providerhealth.StrongerPause(known, pause)
 	if stronger == pause {
 		p.learned[provider.UID] = learned{pause: pause, over: provider.Status.Pause, generation: provider.Generation}
 	}
@@ -92,7 +92,7 @@ func (p *Pauses) Accepted(provider *v1alpha1.NotificationProvider, start time.Ti
 	if start.After(p.accepted[provider.UID]) {
 		p.accepted[provider.UID] = start
 	}
-	ends := p.learned[provider.UID].generation <= provider.Generation && outbox.ClearsPause(p.known(provider), start)
+	ends := p.learned[provider.UID].generation <= provider.Generation && providerhealth.ClearsPause(p.known(provider), start)
 	if ends {
 		p.learned[provider.UID] = learned{acceptedAt: start, generation: provider.Generation}
 	}
@@ -126,9 +126,9 @@ func (p *Pauses) Written(provider *v1alpha1.NotificationProvider, pause *v1alpha
 // was learned, or a stronger one.
 func (l *learned) saidBy(pause *v1alpha1.ProviderPause) bool {
 	if l.pause == nil {
-		return !outbox.ClearsPause(pause, l.acceptedAt)
+		return !providerhealth.ClearsPause(pause, l.acceptedAt)
 	}
-	return l.pause == pause || (pause != nil && outbox.StrongerPause(pause, l.pause) == pause)
+	return l.pause == pause || (pause != nil && providerhealth.StrongerPause(pause, l.pause) == pause)
 }
 
 // Known is the last pause of a provider, whether it is over or not: the one that this
@@ -144,7 +144,7 @@ func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.Provid
 	if !ok {
 		return provider.Status.Pause
 	}
-	if l.generation < provider.Generation || (l.pause != nil && outbox.Outdated(l.pause, provider)) || (l.written != "" && !kube.Older(provider.ResourceVersion, l.written)) {
+	if l.generation < provider.Generation || (l.pause != nil && providerhealth.Outdated(l.pause, provider)) || (l.written != "" && !kube.Older(provider.ResourceVersion, l.written)) {
 		delete(p.learned, provider.UID)
 		return provider.Status.Pause
 	}
@@ -152,8 +152,8 @@ func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.Provid
 	case l.pause != nil && equality.Semantic.DeepEqual(said, l.over):
 		return l.pause
 	case l.pause != nil:
-		return outbox.StrongerPause(l.pause, said)
-	case outbox.ClearsPause(said, l.acceptedAt):
+		return providerhealth.StrongerPause(l.pause, said)
+	case providerhealth.ClearsPause(said, l.acceptedAt):
 		return nil
 	default:
 		return said
@@ -163,7 +163,7 @@ func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.Provid
 // InForce is the pause that keeps a provider from being called now; nil if there
 // is none.
 func (p *Pauses) InForce(provider *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderPause {
-	if pause := p.Known(provider); outbox.PauseInForce(pause, provider, now) {
+	if pause := p.Known(provider); providerhealth.PauseInForce(pause, provider, now) {
 		return pause
 	}
 	return nil

@@ -9,27 +9,27 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // streak is the row of calls of this replica that a provider has refused since its last
 // correction.
 type streak struct {
-	outbox.Streak
+	providerhealth.Streak
 	corrected time.Time
 }
 
 // Refused notes that a provider refused a call, and returns the row of refusals that the call
 // belongs to. A call from before the last correction of the provider does not count.
-func (p *Pauses) Refused(provider *v1alpha1.NotificationProvider, refusal string, ob *v1alpha1.NotificationOutbox) outbox.Streak {
+func (p *Pauses) Refused(provider *v1alpha1.NotificationProvider, refusal string, ob *v1alpha1.NotificationOutbox) providerhealth.Streak {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	known, corrected := p.streaks[provider.UID], time.Time{}
-	if last := outbox.LastCorrection(provider); last != nil {
+	if last := providerhealth.LastCorrection(provider); last != nil {
 		corrected = last.Time
 	}
 	if corrected.Before(known.corrected) {
-		return outbox.Streak{}.With(refusal, ob.UID).From(ob.Namespace)
+		return providerhealth.Streak{}.With(refusal, ob.UID).From(ob.Namespace)
 	}
 	if known.corrected.Before(corrected) {
 		known = streak{}

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // Providers finds providers in the cache. It is safe for concurrent use.
@@ -38,7 +38,7 @@ func New(reader client.Reader, namespaces *Namespaces, watched []string) *Provid
 // Find returns the provider that the items of a namespace mean by a name; nil if there is none that they
 // may use. The error is ErrNotYet as long as it is not known with whom others share.
 func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
-	key := outbox.ProviderKey(namespace, name)
+	key := apiutil.ProviderKey(namespace, name)
 	borrowed := key.Namespace != namespace
 	var labels map[string]string
 	if borrowed {
@@ -53,7 +53,7 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 		}
 	}
 	provider, err := p.Lent(ctx, namespace, name)
-	if err != nil || provider == nil || borrowed && !outbox.Shares(provider, labels) {
+	if err != nil || provider == nil || borrowed && !apiutil.Shares(provider, labels) {
 		return nil, err
 	}
 	return provider, nil
@@ -62,7 +62,7 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 // Lent returns the provider that has been notified of an item of a namespace under a name, whether or not it is
 // still shared; nil if it does not exist.
 func (p *Providers) Lent(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
-	key := outbox.ProviderKey(namespace, name)
+	key := apiutil.ProviderKey(namespace, name)
 	if key.Namespace != namespace && !p.watches(key.Namespace) {
 		return nil, nil
 	}

@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // Change is an item as it is, and as it has to be.
@@ -132,7 +132,7 @@ func answersPrevious(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		_, due, reminder := outbox.Reminded(&in)
+		_, due, reminder := intent.Reminded(&in)
 		return reminder && due.Unix() == item.Spec.DueTime.Unix()
 	})
 }

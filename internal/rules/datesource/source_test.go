@@ -16,7 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // source is one with an expression for the due time.
@@ -263,9 +263,9 @@ func TestNext(t *testing.T) {
 	}
 	moved := func(item *v1alpha1.WorkItem) { item.Annotations[v1alpha1.AnnotationPreviousDate] = first }
 	reminded := func(item *v1alpha1.WorkItem) {
-		in := outbox.NewIntent(outbox.Identity{
+		in := intent.NewIntent(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: "1", Transition: v1alpha1.TransitionReminder, Occurrence: 1, Provider: "ops",
-			Detail: outbox.ReminderDetail(time.Hour, item.Spec.DueTime.Time),
+			Detail: intent.ReminderDetail(time.Hour, item.Spec.DueTime.Time),
 		}, time.Unix(0, 0))
 		item.Status.Notifications = []v1alpha1.Intent{in}
 	}

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // withdrawnRetention is how long a withdrawn item is kept in case its date returns.
@@ -24,7 +24,7 @@ func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return to
 }
 
-// isWithdrawn is for items of a source. Unlike outbox.IsWithdrawnBySource, it includes items that an earlier release
+// isWithdrawn is for items of a source. Unlike intent.IsWithdrawnBySource, it includes items that an earlier release
 // withdrew without setting AnnotationWithdrawnDate.
 func isWithdrawn(item *v1alpha1.WorkItem) bool {
 	return item.Spec.State == v1alpha1.StateCancelled && !hasDate(item)
@@ -57,11 +57,11 @@ func carryAcknowledgement(item *v1alpha1.WorkItem, hasDateReturned bool) {
 	st, ack := &item.Status, item.Spec.Acknowledgement
 	isSameDeadline := st.OccurrenceTime != nil && !st.OccurrenceTime.Before(item.Spec.DueAt())
 	wasInterrupted := hasDateReturned && st.Phase == v1alpha1.PhaseCancelled
-	wasAcknowledged := ack != nil && outbox.IsSameOverduePeriod(item, ack.Occurrence, st.Occurrence)
+	wasAcknowledged := ack != nil && intent.IsSameOverduePeriod(item, ack.Occurrence, st.Occurrence)
 	switch {
 	case isSameDeadline && wasInterrupted && wasAcknowledged:
-		item.Annotations[v1alpha1.AnnotationResumedOccurrences] = outbox.FormatResumedOccurrences(item, ack.Occurrence, st.Occurrence+1)
-	case !isSameDeadline && outbox.IsSameOverduePeriod(item, st.Occurrence, st.Occurrence+1):
+		item.Annotations[v1alpha1.AnnotationResumedOccurrences] = intent.FormatResumedOccurrences(item, ack.Occurrence, st.Occurrence+1)
+	case !isSameDeadline && intent.IsSameOverduePeriod(item, st.Occurrence, st.Occurrence+1):
 		delete(item.Annotations, v1alpha1.AnnotationResumedOccurrences)
 	}
 }

@@ -13,7 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
@@ -24,7 +25,7 @@ func remind(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		return
 	}
 	d.ReminderDueTime, d.ReminderStartTime = item.Status.ReminderDueTime, item.Status.ReminderStartTime
-	due := outbox.DueToRemind(item)
+	due := intent.DueToRemind(item)
 	if due == nil || !Active(item) {
 		return
 	}
@@ -46,9 +47,9 @@ func remind(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if reminder == nil || d.Taken || reminded(item, d, before) {
 		return
 	}
-	if targets := outbox.Reminds(item, reminder); len(targets) > 0 {
+	if targets := intent.Reminds(item, reminder); len(targets) > 0 {
 		d.Fired = append(d.Fired, Firing{
-			Transition: v1alpha1.TransitionReminder, Detail: outbox.ReminderDetail(before, due.Time), Notify: targets,
+			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(before, due.Time), Notify: targets,
 		})
 	}
 }
@@ -77,7 +78,7 @@ func nearest(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1a
 // reminded tells whether a reminder of the same due time was sent that was at least as near to it.
 func reminded(item *v1alpha1.WorkItem, d *Decision, before time.Duration) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		length, due, ok := outbox.Reminded(&in)
+		length, due, ok := intent.Reminded(&in)
 		return ok && due.Unix() == d.ReminderDueTime.Unix() && length <= before
 	})
 }
@@ -89,7 +90,7 @@ func take(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if d.Phase == v1alpha1.PhaseOpen {
 		occurrence++
 	}
-	if ack == nil || !outbox.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || ack.UID != "" && ack.UID != item.UID {
+	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || ack.UID != "" && ack.UID != item.UID {
 		return
 	}
 	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.Spec.DueTime) {
@@ -124,7 +125,7 @@ func remember(d *Decision, item *v1alpha1.WorkItem) {
 
 func digestOf(ack *v1alpha1.Acknowledgement) string {
 	said, _ := json.Marshal(ack) // It has nothing that cannot be encoded.
-	return outbox.Digest(string(said))
+	return apiutil.Digest(string(said))
 }
 
 // repeat notifies those again who were notified last, if the time for that has come since. Missed
@@ -148,14 +149,14 @@ func repeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		if in.Occurrence != d.Occurrence || in.Transition == v1alpha1.TransitionReminder || outbox.Refers(in.Transition) {
+		if in.Occurrence != d.Occurrence || in.Transition == v1alpha1.TransitionReminder || intent.Refers(in.Transition) {
 			continue
 		}
 		if at := in.TransitionTime; at != nil && at.After(since) {
 			since = at.Time
 		}
 		if in.Transition == v1alpha1.TransitionRepeated {
-			number = max(number, outbox.NumberOf(in))
+			number = max(number, intent.NumberOf(in))
 		}
 	}
 	targets := item.Spec.Notify
@@ -199,7 +200,7 @@ func (d Decision) Heed(item *v1alpha1.WorkItem, hears map[string]Hearing) Decisi
 func ringing(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {
 	all, last := item.Status.Notifications, ""
 	for _, in := range all {
-		if in.Occurrence == occurrence && in.ProviderName == provider && !outbox.Refers(in.Transition) &&
+		if in.Occurrence == occurrence && in.ProviderName == provider && !intent.Refers(in.Transition) &&
 			in.Transition != v1alpha1.TransitionReminder && !inVain(item, &in) {
 			last = in.OutboxName
 		}
@@ -214,7 +215,7 @@ func ringing(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {
 // abandoned is needed by nobody.
 func inVain(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if in.Phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonAbandoned {
-		return !outbox.Revisable(in.Reason) || !outbox.Listed(item, in)
+		return !intent.Revisable(in.Reason) || !intent.Listed(item, in)
 	}
 	return in.Phase == v1alpha1.NotificationDeadLettered
 }

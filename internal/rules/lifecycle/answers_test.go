@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -190,7 +191,7 @@ func (w *world) attempt(provider string) {
 func (w *world) refuse(provider string) {
 	to := wrappers.MakeProvider(provider, "ops").Obj()
 	for name, ob := range w.outboxes {
-		if ob.Spec.ProviderName != provider || outbox.Finished(&ob.Status) {
+		if ob.Spec.ProviderName != provider || apiutil.Finished(&ob.Status) {
 			continue
 		}
 		ob = ob.DeepCopy()
@@ -371,7 +372,7 @@ func TestUser05_ASnoozeIsSilent(t *testing.T) {
 		t.Errorf("the snooze is over: occurrence %d, overdue since %s", st.Occurrence, st.OverdueTime)
 	}
 	for _, ob := range w.outboxes {
-		if ob.Spec.Occurrence == 1 && ob.Spec.ProviderName == "b" && !outbox.Finished(&ob.Status) {
+		if ob.Spec.Occurrence == 1 && ob.Spec.ProviderName == "b" && !apiutil.Finished(&ob.Status) {
 			t.Error("b hears of both occurrences")
 		}
 	}

@@ -8,7 +8,8 @@ import (
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // Hearing says how a provider hears that an item is not overdue any more.
@@ -48,7 +49,7 @@ func withClearings(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.In
 	}
 	for i := range intents {
 		in := intents[i]
-		if outbox.Refers(in.Transition) || outbox.HoldsIn(f.Item, d.Phase, d.Occurrence, &in) {
+		if intent.Refers(in.Transition) || intent.HoldsIn(f.Item, d.Phase, d.Occurrence, &in) {
 			continue
 		}
 		if hearing := f.Hears[in.ProviderName]; hearing.ofEnd() && clearable(f, &in, hearing, intents) {
@@ -62,8 +63,8 @@ func withClearings(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.In
 // not going to yet.
 func clearable(f Facts, in *v1alpha1.Intent, hearing Hearing, intents []v1alpha1.Intent) bool {
 	undone := false // By an older version.
-	for _, c := range outbox.ClearingsOf(intents, in.OutboxName) {
-		if undone = c.Phase == v1alpha1.NotificationSuperseded && outbox.Revisable(c.Reason); !undone {
+	for _, c := range intent.ClearingsOf(intents, in.OutboxName) {
+		if undone = c.Phase == v1alpha1.NotificationSuperseded && intent.Revisable(c.Reason); !undone {
 			return false
 		}
 	}
@@ -88,10 +89,10 @@ func referring(f Facts, transition v1alpha1.Transition, in *v1alpha1.Intent, int
 	for i := range intents {
 		other := &intents[i]
 		if other.Transition == transition && other.ProviderName == in.ProviderName && other.Occurrence == in.Occurrence {
-			number = max(number, outbox.NumberOf(other)+1)
+			number = max(number, intent.NumberOf(other)+1)
 		}
 	}
-	return outbox.NewIntent(outbox.Identity{
+	return intent.NewIntent(intent.Identity{
 		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
 		Occurrence: in.Occurrence, Provider: in.ProviderName,
 	}, f.Now)
@@ -104,7 +105,7 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 		return v1alpha1.ClearCompleted
 	case d.Phase == v1alpha1.PhaseCancelled:
 		return v1alpha1.ClearCancelled
-	case outbox.Snoozed(item), item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.Spec.DueAt()):
+	case intent.Snoozed(item), item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.Spec.DueAt()):
 		return v1alpha1.ClearSnoozed
 	}
 	return v1alpha1.ClearRescheduled
@@ -122,7 +123,7 @@ func relink(f Facts, d Decision, c *v1alpha1.Intent, intents []v1alpha1.Intent) 
 	}
 	for i := range intents {
 		in := &intents[i]
-		free := !outbox.Refers(in.Transition) && in.ProviderName == c.ProviderName && in.Occurrence == c.Occurrence
+		free := !intent.Refers(in.Transition) && in.ProviderName == c.ProviderName && in.Occurrence == c.Occurrence
 		for j := range intents {
 			free = free && (intents[j].Cleared == nil || intents[j].Cleared.OutboxName != in.OutboxName)
 		}
@@ -140,9 +141,9 @@ func weigh(f Facts, d Decision, c *v1alpha1.Intent, intents []v1alpha1.Intent) {
 	if f.Outboxes[c.OutboxName] != nil {
 		return
 	}
-	about := outbox.About(intents, c)
+	about := intent.About(intents, c)
 	arrived, ended := settled(f, about)
-	holds := slices.ContainsFunc(about, func(in *v1alpha1.Intent) bool { return outbox.HoldsIn(f.Item, d.Phase, d.Occurrence, in) })
+	holds := slices.ContainsFunc(about, func(in *v1alpha1.Intent) bool { return intent.HoldsIn(f.Item, d.Phase, d.Occurrence, in) })
 	wanted := !holds
 	if c.Transition == v1alpha1.TransitionAcknowledged {
 		wanted = holds && d.Taken
@@ -161,7 +162,7 @@ func weigh(f Facts, d Decision, c *v1alpha1.Intent, intents []v1alpha1.Intent) {
 // Speakable tells whether a Cleared or an Acknowledged may be sent: everything that it is about has
 // ended, and the provider may know of it.
 func Speakable(f Facts, in *v1alpha1.Intent) bool {
-	arrived, ended := settled(f, outbox.About(f.Item.Status.Notifications, in))
+	arrived, ended := settled(f, intent.About(f.Item.Status.Notifications, in))
 	return arrived && ended
 }
 
@@ -180,7 +181,7 @@ func settled(f Facts, about []*v1alpha1.Intent) (arrived, ended bool) {
 func fate(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) (arrived, ended bool) {
 	phase := PhaseOf(in, ob)
 	if ob != nil {
-		return outbox.Arrived(ob), !Open(phase)
+		return apiutil.Arrived(ob), !Open(phase)
 	}
 	return !Open(phase) && (phase != v1alpha1.NotificationSuperseded || in.Reason == v1alpha1.ReasonGivenUp), !Open(phase)
 }
@@ -188,20 +189,20 @@ func fate(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) (arrived, ended 
 // awaited tells whether a Cleared that has not ended is about an intent, or will be once this occurrence has
 // ended.
 func awaited(f Facts, in *v1alpha1.Intent, intents []v1alpha1.Intent) bool {
-	if outbox.Refers(in.Transition) {
+	if intent.Refers(in.Transition) {
 		return false
 	}
 	if f.Hears[in.ProviderName].ofEnd() && endsNow(f, in) {
 		return true
 	}
-	clearings := slices.Concat(outbox.ClearingsOf(f.Item.Status.Notifications, in.OutboxName), outbox.ClearingsOf(intents, in.OutboxName))
+	clearings := slices.Concat(intent.ClearingsOf(f.Item.Status.Notifications, in.OutboxName), intent.ClearingsOf(intents, in.OutboxName))
 	return slices.ContainsFunc(clearings, func(c *v1alpha1.Intent) bool { return Open(c.Phase) })
 }
 
 // endsNow tells, of an intent that does not hold any more, whether it did until now.
 func endsNow(f Facts, in *v1alpha1.Intent) bool {
 	st := &f.Item.Status
-	if _, due, ok := outbox.Reminded(in); ok && st.Phase == v1alpha1.PhaseOpen {
+	if _, due, ok := intent.Reminded(in); ok && st.Phase == v1alpha1.PhaseOpen {
 		return in.Occurrence == st.Occurrence+1 && (st.ReminderDueTime == nil || st.ReminderDueTime.Unix() == due.Unix())
 	}
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == in.Occurrence

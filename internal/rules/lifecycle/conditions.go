@@ -13,7 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // maxMessage is the longest message of a condition.
@@ -129,7 +130,7 @@ func missingCondition(st *v1alpha1.WorkItemStatus, f Facts) (c metav1.Condition,
 func withSharing(c metav1.Condition, st *v1alpha1.WorkItemStatus, f Facts, names []string) metav1.Condition {
 	old := meta.FindStatusCondition(st.Conditions, c.Type)
 	if old == nil || old.Message != c.Message || old.ObservedGeneration != f.Item.Generation {
-		c.Message += outbox.SharingAdvice(f.Item.Namespace, f.Unshared, names...)
+		c.Message += apiutil.SharingAdvice(f.Item.Namespace, f.Unshared, names...)
 	}
 	return c
 }
@@ -173,8 +174,8 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) metav1.Condition {
 // Counts tells whether a notification says if those were notified who have to hear that the item is overdue.
 // Those of earlier occurrences do not, nor reminders, nor what nobody misses.
 func Counts(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
-	return in.Occurrence == st.Occurrence && in.Transition != v1alpha1.TransitionReminder && !outbox.Refers(in.Transition) &&
-		(in.Phase != v1alpha1.NotificationSuperseded || !needlessFor(in.Reason) || outbox.IsDeferredByAcknowledgement(st, in))
+	return in.Occurrence == st.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.Refers(in.Transition) &&
+		(in.Phase != v1alpha1.NotificationSuperseded || !needlessFor(in.Reason) || intent.IsDeferredByAcknowledgement(st, in))
 }
 
 // notifiedCondition returns the condition Notified, which sums up the notifications of the

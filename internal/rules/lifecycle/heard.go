@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // Heard tells whether everybody has heard of the end of an item, so that it may be deleted. All notifications
@@ -15,6 +15,6 @@ import (
 // incident would stay open that nobody can resolve by a replay any more.
 func Heard(st *v1alpha1.WorkItemStatus) bool {
 	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
-		return Open(in.Phase) || outbox.MayLeaveIncidentOpen(&in)
+		return Open(in.Phase) || intent.MayLeaveIncidentOpen(&in)
 	})
 }

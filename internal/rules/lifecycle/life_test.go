@@ -17,6 +17,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -70,7 +72,7 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	}
 	for _, in := range w.item.Status.Notifications {
 		// The reconciler asks no provider that does not have to hear anything now.
-		if hearing, known := w.hears[in.ProviderName]; known && (d.Taken || !outbox.HoldsIn(w.item, d.Phase, d.Occurrence, &in)) {
+		if hearing, known := w.hears[in.ProviderName]; known && (d.Taken || !intent.HoldsIn(w.item, d.Phase, d.Occurrence, &in)) {
 			f.Hears[in.ProviderName] = hearing
 		}
 		if ob := w.outboxes[in.OutboxName]; ob != nil {
@@ -122,9 +124,9 @@ func (w *world) decide() lifecycle.Decision {
 func (w *world) materialise(t fataler) {
 	f := w.facts(w.decide())
 	for _, in := range w.item.Status.Notifications {
-		refers := outbox.Refers(in.Transition)
-		if !lifecycle.Open(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || outbox.Withheld(w.item, &in) != "" ||
-			refers && !lifecycle.Speakable(f, &in) || !refers && (!lifecycle.Active(w.item) || outbox.Overtaken(w.item, in.Occurrence)) {
+		refers := intent.Refers(in.Transition)
+		if !lifecycle.Open(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.Withheld(w.item, &in) != "" ||
+			refers && !lifecycle.Speakable(f, &in) || !refers && (!lifecycle.Active(w.item) || intent.Overtaken(w.item, in.Occurrence)) {
 			continue
 		}
 		if w.collected[in.OutboxName] {
@@ -161,7 +163,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 		if old[name] {
 			continue
 		}
-		if !outbox.Refers(in.Transition) {
+		if !intent.Refers(in.Transition) {
 			fresh++
 		}
 		if w.recorded[name] {
@@ -233,7 +235,7 @@ func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
 func (w *world) collect() {
 	for name, ob := range w.outboxes {
 		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.spec(ob.Spec.ProviderName), Confirmed: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
-		if outbox.Finished(&ob.Status) && !outbox.Revives(f) && outbox.Decide(f).Action == outbox.Collect {
+		if apiutil.Finished(&ob.Status) && !outbox.Revives(f) && outbox.Decide(f).Action == outbox.Collect {
 			delete(w.outboxes, name)
 			w.collected[name] = !neverTried(ob)
 		}
@@ -244,7 +246,7 @@ func (w *world) collect() {
 // anything was attempted. Such a one may be made again once it is collected.
 func neverTried(ob *v1alpha1.NotificationOutbox) bool {
 	c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
-	return ob.Status.Attempts == 0 && c != nil && outbox.Revisable(c.Reason)
+	return ob.Status.Attempts == 0 && c != nil && intent.Revisable(c.Reason)
 }
 
 // dispatch ends what the dispatcher would end by itself, and opens again what it would.
@@ -350,7 +352,7 @@ func TestLifeOfAnItem(t *testing.T) {
 			"an end": func(t *rapid.T) {
 				var open []string
 				for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
-					if !outbox.Finished(&w.outboxes[name].Status) {
+					if !apiutil.Finished(&w.outboxes[name].Status) {
 						open = append(open, name)
 					}
 				}
@@ -453,8 +455,8 @@ func TestNotificationsStayBounded(t *testing.T) {
 	}{
 		"delivered":                {"p0", func(w *world) { w.endAll(v1alpha1.OutboxSent) }, 6},
 		"held":                     {"p0", func(w *world) { w.endAll(v1alpha1.OutboxHeld) }, 6},
-		"the provider never comes": {"never", func(*world) {}, 3 * (outbox.MaxOccurrencesBehind + 1)},
-		"the provider hangs":       {"p0", func(*world) {}, 3 * (outbox.MaxOccurrencesBehind + 2)},
+		"the provider never comes": {"never", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 1)},
+		"the provider hangs":       {"p0", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 2)},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -492,7 +494,7 @@ func TestNotificationsStayBounded(t *testing.T) {
 
 func (w *world) endAll(phase v1alpha1.OutboxPhase) {
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
-		if !outbox.Finished(&w.outboxes[name].Status) {
+		if !apiutil.Finished(&w.outboxes[name].Status) {
 			w.end(name, phase)
 		}
 	}

@@ -11,13 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func intentOf(obj *v1alpha1.WorkItem, transition v1alpha1.Transition, level, occurrence int32, provider string, phase v1alpha1.NotificationPhase) v1alpha1.Intent {
-	in := outbox.NewIntent(outbox.Identity{
+	in := intent.NewIntent(intent.Identity{
 		WorkItemName: obj.Name, WorkItemUID: obj.UID, Transition: transition, Level: level, Occurrence: occurrence, Provider: provider,
 	}, noon)
 	in.Phase = phase
@@ -361,10 +361,10 @@ func TestWithdrawnIntentsDoNotComeBack(t *testing.T) {
 		base.Spec.State = v1alpha1.StateActive
 		base = settled(t, base, f)
 		former := base.Status.Notifications[0]
-		if former.Reason != reason || !outbox.Withdrawn(&former) {
+		if former.Reason != reason || !intent.Withdrawn(&former) {
 			t.Errorf("%s, then active: %+v", state, former)
 		}
-		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || outbox.Withdrawn(&base.Status.Notifications[1]) {
+		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || intent.Withdrawn(&base.Status.Notifications[1]) {
 			t.Errorf("%s, then active: %v", state, names(base.Status))
 		}
 		f.Outboxes, f.Absent = nil, map[string]bool{former.OutboxName: true}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // changes bounds how many times are tried at which a decision changes. Few of them tell nobody anything:
@@ -36,7 +36,7 @@ func Foresee(item *v1alpha1.WorkItem, hears map[string]Hearing, now time.Time) (
 func Outlook(item *v1alpha1.WorkItem, now time.Time) (Firing, time.Time) {
 	d := Evaluate(item, now)
 	isDeferred := d.Taken && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		return outbox.IsDeferredByAcknowledgement(&item.Status, &in)
+		return intent.IsDeferredByAcknowledgement(&item.Status, &in)
 	})
 	for range changes {
 		at := d.NextCheck

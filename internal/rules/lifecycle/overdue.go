@@ -20,7 +20,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // Firing is one transition that people are notified of.
@@ -29,7 +29,7 @@ type Firing struct {
 	Transition v1alpha1.Transition
 	// Level is the number of the escalation step, counted from 1; 0 for the other transitions.
 	Level int32
-	// Detail distinguishes reminders and repetitions; see outbox.Identity.
+	// Detail distinguishes reminders and repetitions; see intent.Identity.
 	Detail string
 	// Notify lists the providers to notify.
 	Notify []v1alpha1.NotifyTarget
@@ -76,7 +76,7 @@ func (d *Decision) sooner(t time.Time) {
 // Pressing tells whether the decision is to be committed before anything else is done: people are notified
 // of something, or of nothing more for now.
 func (d *Decision) Pressing(item *v1alpha1.WorkItem) bool {
-	return d.Changed || len(d.Fired)+len(d.Added) > 0 || d.Taken != outbox.Taken(item)
+	return d.Changed || len(d.Fired)+len(d.Added) > 0 || d.Taken != intent.Taken(item)
 }
 
 // Evaluate decides which phase an item should have at the time now.
@@ -216,7 +216,7 @@ func added(item *v1alpha1.WorkItem, now time.Time) (out []Firing, next time.Time
 		}
 	}
 	look(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, told)
-	for i, step := range outbox.FiredSteps(item) {
+	for i, step := range intent.FiredSteps(item) {
 		if at := item.Spec.DueAt().Add(step.After.Duration); now.Before(at) {
 			return out, at // The steps are in order.
 		}
@@ -242,4 +242,14 @@ func missedAgain(item *v1alpha1.WorkItem) bool {
 // nothing is sent.
 func Active(item *v1alpha1.WorkItem) bool {
 	return item.Spec.Wanted() == v1alpha1.StateActive
+}
+
+// Unrecorded tells whether an item is due and no replica has recorded that, and since when. An item that was
+// made after its due time is due since then.
+func Unrecorded(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
+	due := item.Spec.DueAt()
+	if due == nil || now.Before(due.Time) || !Active(item) || item.Status.Phase == v1alpha1.PhaseOverdue && !missedAgain(item) {
+		return time.Time{}, false
+	}
+	return intent.DueSince(item, due.Time), true
 }

@@ -12,7 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // ReportWithin is how long the end of a notification may wait, so that it is reported in one
@@ -86,7 +87,7 @@ func reportAt(f Facts) (at time.Time, ends bool) {
 		if Open(phase) {
 			open = true
 		}
-		if phase == in.Phase && !outbox.Tried(&f.Item.Status, in, ob) || (Open(phase) && Open(in.Phase)) {
+		if phase == in.Phase && !intent.Tried(&f.Item.Status, in, ob) || (Open(phase) && Open(in.Phase)) {
 			continue
 		}
 		if due := reportDue(ob, f.Now); !ends || due.Before(at) {
@@ -120,7 +121,7 @@ func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.Noti
 	switch {
 	case ob == nil:
 		return in.Phase
-	case outbox.Finished(&ob.Status):
+	case apiutil.Finished(&ob.Status):
 		return v1alpha1.NotificationPhase(ob.Status.Phase)
 	default:
 		return v1alpha1.NotificationPending
@@ -174,7 +175,7 @@ func intents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 	for _, in := range f.Item.Status.Notifications {
 		if fold {
 			bringUpToDate(&in, f.Outboxes[in.OutboxName])
-			if outbox.Tried(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, &in, f.Outboxes[in.OutboxName]) {
+			if intent.Tried(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, &in, f.Outboxes[in.OutboxName]) {
 				in.Reason = v1alpha1.ReasonGivenUp
 			}
 		}
@@ -203,7 +204,7 @@ func withFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 			occurrence++ // The one to come.
 		}
 		for _, target := range fired.Notify {
-			in := outbox.NewIntent(outbox.Identity{
+			in := intent.NewIntent(intent.Identity{
 				WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID,
 				Transition: fired.Transition, Level: fired.Level, Detail: fired.Detail,
 				Occurrence: occurrence, Provider: target.ProviderName,
@@ -221,7 +222,7 @@ func withFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 // needless.
 func outdate(intents []v1alpha1.Intent) {
 	for i := range intents {
-		if in := &intents[i]; Open(in.Phase) && in.Reason == "" && outbox.MadeNeedless(intents, in) {
+		if in := &intents[i]; Open(in.Phase) && in.Reason == "" && intent.MadeNeedless(intents, in) {
 			in.Reason = v1alpha1.ReasonOutdated
 		}
 	}
@@ -231,16 +232,16 @@ func outdate(intents []v1alpha1.Intent) {
 // completed, cancelled, snoozed or acknowledged, or no longer names the provider.
 func withdraw(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision) {
 	toCome := in.Occurrence > d.Occurrence
-	if !Open(in.Phase) || in.Transition == v1alpha1.TransitionCleared || outbox.Withdrawn(in) && d.Phase != v1alpha1.PhaseOverdue && !toCome {
+	if !Open(in.Phase) || in.Transition == v1alpha1.TransitionCleared || intent.Withdrawn(in) && d.Phase != v1alpha1.PhaseOverdue && !toCome {
 		return
 	}
-	in.Reason = cmp.Or(outbox.ItemEnd(item), outbox.WithheldIf(item, in, d.Taken))
+	in.Reason = cmp.Or(intent.ItemEnd(item), intent.WithheldIf(item, in, d.Taken))
 }
 
-// Returns tells whether a superseded intent is to be sent after all; see outbox.ComesBack. If
+// Returns tells whether a superseded intent is to be sent after all; see intent.ComesBack. If
 // it has an outbox, the dispatcher opens that again.
 func Returns(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return in.Phase == v1alpha1.NotificationSuperseded && outbox.Revisable(in.Reason) && outbox.ComesBack(item, in)
+	return in.Phase == v1alpha1.NotificationSuperseded && intent.Revisable(in.Reason) && intent.ComesBack(item, in)
 }
 
 func bringUpToDate(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
@@ -270,7 +271,7 @@ func needless(f Facts, d Decision, in *v1alpha1.Intent) string {
 	if !Open(in.Phase) || !f.Absent[in.OutboxName] || in.Transition == v1alpha1.TransitionCleared {
 		return ""
 	}
-	if in.Reason == "" && d.Occurrence-in.Occurrence >= outbox.MaxOccurrencesBehind {
+	if in.Reason == "" && d.Occurrence-in.Occurrence >= intent.MaxOccurrencesBehind {
 		return v1alpha1.ReasonOvertaken
 	}
 	return in.Reason // Set by withdraw.

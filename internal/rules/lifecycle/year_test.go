@@ -16,6 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -223,7 +225,7 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 		next = w.decide().NextCheck
 		for _, in := range w.item.Status.Notifications {
 			ob := w.outboxes[in.OutboxName]
-			if ob == nil || outbox.Finished(&ob.Status) {
+			if ob == nil || apiutil.Finished(&ob.Status) {
 				continue
 			}
 			f := outbox.Facts{Outbox: ob, Item: w.item, Confirmed: true, Provider: w.spec(in.ProviderName), Now: w.now}
@@ -279,7 +281,7 @@ func (w *world) spec(name string) *v1alpha1.NotificationProvider {
 
 // what is the part of an intent's key that says what it is about; of a reminder, without the due time.
 func what(in *v1alpha1.Intent) string {
-	if before, _, ok := outbox.Reminded(in); ok {
+	if before, _, ok := intent.Reminded(in); ok {
 		return fmt.Sprintf("Reminder-%d:%d", before/time.Minute, in.Occurrence)
 	}
 	_, key, _ := strings.Cut(in.IdempotencyKey, ":status:")

@@ -18,8 +18,9 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -34,7 +35,7 @@ const maxBody = 20000
 func overdue() (*v1alpha1.WorkItem, *v1alpha1.Intent) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
-	in := outbox.NewIntent(outbox.Identity{
+	in := intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook",
 	}, noon)
 	return item, &in
@@ -227,7 +228,7 @@ func TestFault06_SameInputSameBytes(t *testing.T) {
 		item.Spec.Description = rapid.StringN(0, 4096, -1).Draw(t, "description")
 		first, b := rendered(t, item, in)
 		second, _ := rendered(t, item.DeepCopy(), in.DeepCopy())
-		if first != second || outbox.Digest(first) != outbox.Digest(second) {
+		if first != second || apiutil.Digest(first) != apiutil.Digest(second) {
 			t.Fatal("two renders differ")
 		}
 		if len(first) > maxBody {
@@ -247,7 +248,7 @@ func FuzzRender(f *testing.F) {
 		// Admission bounds what is longer.
 		title, assignee = firstRunes(title, 256), firstRunes(assignee, 253)
 		item := wrappers.MakeWorkItem("renew", "ops").Title(title).Description(description).Assignee(assignee).Due(noon).Obj()
-		in := outbox.NewIntent(outbox.Identity{
+		in := intent.NewIntent(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionEscalated, Level: level, Occurrence: occurrence, Provider: "p",
 		}, noon)
 		raw, b := rendered(t, item, &in)

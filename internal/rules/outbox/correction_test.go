@@ -10,8 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // corrected is a provider that was made and corrected at these times; zero is never.
@@ -39,7 +40,7 @@ func TestNextCorrectionIsLater(t *testing.T) {
 		"before the API server's clock":  {corrected(noon, time.Time{}), noon.Add(-time.Hour), noon.Add(time.Second)},
 		"of a provider of no known time": {corrected(time.Time{}, time.Time{}), noon, noon},
 	} {
-		if got := outbox.NextCorrection(tc.provider, tc.now); !got.Time.Equal(tc.want) {
+		if got := providerhealth.NextCorrection(tc.provider, tc.now); !got.Time.Equal(tc.want) {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
 		}
 	}
@@ -87,15 +88,15 @@ func TestACorrectionEndsAPause(t *testing.T) {
 	before := corrected(noon.Add(-time.Hour), time.Time{})
 	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))
 	for _, status := range []int{401, 410} {
-		pause := outbox.PauseAfter(httpcall.FromStatus(status), before, "", noon)
-		if !outbox.PauseInForce(pause, before, noon) || outbox.PauseInForce(pause, after, noon) {
+		pause := providerhealth.PauseAfter(httpcall.FromStatus(status), before, "", noon)
+		if !providerhealth.PauseInForce(pause, before, noon) || providerhealth.PauseInForce(pause, after, noon) {
 			t.Errorf("%d: a correction does not end the pause", status)
 		}
-		late := outbox.PauseAfter(httpcall.FromStatus(status), after, "", noon)
-		if !outbox.PauseInForce(late, after, noon) {
+		late := providerhealth.PauseAfter(httpcall.FromStatus(status), after, "", noon)
+		if !providerhealth.PauseInForce(late, after, noon) {
 			t.Errorf("%d: a pause ends for a correction that it knew", status)
 		}
-		if outbox.StrongerPause(pause, late) != late || outbox.StrongerPause(late, pause) != late {
+		if providerhealth.StrongerPause(pause, late) != late || providerhealth.StrongerPause(late, pause) != late {
 			t.Errorf("%d: an answer of before the correction outweighs one of after it", status)
 		}
 	}

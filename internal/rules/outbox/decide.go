@@ -10,12 +10,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
-
-// MaxOccurrencesBehind is the number of later occurrences after which a notification that could
-// not be sent is dropped. It bounds status.notifications of an item that becomes overdue again
-// and again while a provider is away.
-const MaxOccurrencesBehind = 8
 
 // Action is what to do about an outbox.
 type Action int
@@ -84,12 +82,6 @@ type Decision struct {
 	Message string
 }
 
-// Finished tells whether an outbox has ended. It is not sent any more unless a person replays
-// it.
-func Finished(st *v1alpha1.NotificationOutboxStatus) bool {
-	return st.Phase != "" && st.Phase != v1alpha1.OutboxPending
-}
-
 // Decide says what to do about an outbox. The order of the questions is the policy: first what
 // ends an outbox, then what holds it up, then what sends it.
 func Decide(f Facts) Decision {
@@ -99,7 +91,7 @@ func Decide(f Facts) Decision {
 		return Decision{Action: Nothing}
 	case f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "":
 		return Decision{Action: Resolve}
-	case Finished(st):
+	case apiutil.Finished(st):
 		return collect(f)
 	}
 	for _, question := range []func(Facts) (Decision, bool){vouched, needed, awake, ready, inTime, undisturbed, due} {
@@ -108,60 +100,6 @@ func Decide(f Facts) Decision {
 		}
 	}
 	return Decision{Action: Attempt}
-}
-
-// collect says when a finished outbox may be deleted: once the item reports its end, and its
-// time is up. The design note on collection has the reasons. A Held outbox waits for a person,
-// however long that takes.
-func collect(f Facts) Decision {
-	st := &f.Outbox.Status
-	if st.Phase == v1alpha1.OutboxHeld {
-		return Decision{Action: Wait, At: SoonerWindowEnd(st, f.Provider, f.Now.Add(time.Hour), f.Now)}
-	}
-	if st.FinishedTime == nil {
-		return Decision{Action: Nothing}
-	}
-	if at, revives := revival(f); revives && f.Now.Before(at) {
-		return Decision{Action: Wait, At: at}
-	}
-	if f.Item != nil && !reported(f.Item, f.Outbox) {
-		return Decision{Action: Nothing}
-	}
-	if awaitsClearing(f) || awaitsReturn(f) {
-		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
-	}
-	ttl := DefaultTTL
-	if f.Provider != nil {
-		ttl = f.Provider.Spec.TTLAfterFinished.Duration
-	}
-	at := st.FinishedTime.Add(max(ttl, MinTTL))
-	if f.Now.Before(at) {
-		// A change of the provider does not wake a finished outbox, so look once an hour.
-		return Decision{Action: Wait, At: earlier(at, f.Now.Add(time.Hour))}
-	}
-	if !f.Confirmed {
-		return Decision{Action: Confirm}
-	}
-	return Decision{Action: Collect, At: at}
-}
-
-// DefaultTTL is how long a finished outbox is kept if its provider does not exist.
-const DefaultTTL = 168 * time.Hour
-
-// MinTTL is the shortest time for which a finished outbox is kept. Replicas with an old cache
-// rely on it.
-const MinTTL = 10 * time.Minute
-
-func earlier(a, b time.Time) time.Time {
-	if b.Before(a) {
-		return b
-	}
-	return a
-}
-
-func reported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
-	in := item.Status.Notification(ob.Name)
-	return in == nil || in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !Tried(&item.Status, in, ob)
 }
 
 // vouched asks whether the item has an intent for the outbox (I2). After a counted attempt the
@@ -198,7 +136,7 @@ func vouched(f Facts) (Decision, bool) {
 // counted tells whether an attempt was made after a check of the intent. A lost holder proves
 // nothing: it may have claimed the outbox only to end it.
 func counted(st *v1alpha1.NotificationOutboxStatus) bool {
-	return st.Attempts > 1 || (st.Attempts == 1 && lastReason(st) != v1alpha1.ReasonHolderLost)
+	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastReason(st) != v1alpha1.ReasonHolderLost)
 }
 
 const notRequested = "no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it"
@@ -210,15 +148,15 @@ func needed(f Facts) (Decision, bool) {
 		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
 	case f.Outbox.Spec.Transition == v1alpha1.TransitionCleared:
 		return Decision{}, false // What was said before stays wrong until this is said.
-	case ItemEnd(f.Item) != "":
-		return endAs(v1alpha1.OutboxSuperseded, ItemEnd(f.Item)), true
-	case Overtaken(f.Item, f.Outbox.Spec.Occurrence):
+	case intent.ItemEnd(f.Item) != "":
+		return endAs(v1alpha1.OutboxSuperseded, intent.ItemEnd(f.Item)), true
+	case intent.Overtaken(f.Item, f.Outbox.Spec.Occurrence):
 		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	case f.Outbox.Spec.Transition == v1alpha1.TransitionReminder, f.Outbox.Spec.Transition == v1alpha1.TransitionAcknowledged:
 		return whileItHolds(f)
-	case Snoozed(f.Item):
+	case intent.Snoozed(f.Item):
 		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonSnoozed), true
-	case (tellsEnd(f.Provider) || Delivered(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours) && !goesOn(&f.Item.Status, f.Outbox.Spec.Occurrence):
+	case (tellsEnd(f.Provider) || apiutil.Delivered(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours) && !intent.GoesOn(&f.Item.Status, f.Outbox.Spec.Occurrence):
 		// Otherwise it might be sent after the Cleared, and its incident would stay open. What quiet hours
 		// delay may be days old.
 		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonNotOverdue), true
@@ -227,9 +165,9 @@ func needed(f Facts) (Decision, bool) {
 	if in == nil {
 		return Decision{}, false
 	}
-	reason := unwanted(f.Item, in, Taken(f.Item))
+	reason := intent.Unwanted(f.Item, in, intent.Taken(f.Item))
 	if reason == "" && f.Outbox.Status.Decision == nil {
-		reason = lapsed(f.Item, in)
+		reason = intent.Lapsed(f.Item, in)
 	}
 	return endAs(v1alpha1.OutboxSuperseded, reason), reason != ""
 }
@@ -240,10 +178,10 @@ func needed(f Facts) (Decision, bool) {
 func whileItHolds(f Facts) (Decision, bool) {
 	in := f.Item.Status.Notification(f.Outbox.Name)
 	if in == nil || f.Outbox.Status.Decision != nil && in.Transition == v1alpha1.TransitionReminder &&
-		(!tellsEnd(f.Provider) || holdsNow(f.Item, in) && !IsCleared(f.Item.Status.Notifications, in)) {
+		(!tellsEnd(f.Provider) || intent.HoldsNow(f.Item, in) && !intent.IsCleared(f.Item.Status.Notifications, in)) {
 		return Decision{}, false
 	}
-	reason := Withheld(f.Item, in)
+	reason := intent.Withheld(f.Item, in)
 	return endAs(v1alpha1.OutboxSuperseded, reason), reason != ""
 }
 
@@ -254,18 +192,6 @@ func awake(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	return Decision{Action: Wait, At: until.Time}, true
-}
-
-// Withdrawn tells whether an intent was open when its item was completed or cancelled. Once
-// that is committed, the intent is not sent any more, even if the item becomes active again.
-func Withdrawn(in *v1alpha1.Intent) bool {
-	return itemEnded(in.Reason)
-}
-
-// Overtaken tells whether so many later occurrences have begun that nobody needs to hear of
-// this one.
-func Overtaken(item *v1alpha1.WorkItem, occurrence int32) bool {
-	return item.Status.Occurrence-occurrence >= MaxOccurrencesBehind
 }
 
 // ready asks whether the provider may be called at all.
@@ -280,16 +206,16 @@ func ready(f Facts) (Decision, bool) {
 		return heldUp(v1alpha1.ReasonFormatMismatch, "the body was rendered for a provider of type "+string(f.Outbox.Spec.Payload.Format)+", and "+name+" is now of type "+string(p.Spec.Type)), true
 	}
 	if c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Status == metav1.ConditionFalse &&
-		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !IsMisreportedAsInvalid(p) {
+		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
 		return heldUp(c.Reason, NotReady(f.Outbox, c.Reason, c.Message)), true
 	}
-	if pause := f.Pause; pause != nil && Parking(pause) && !Insisted(&f.Outbox.Status, pause) {
+	if pause := f.Pause; pause != nil && providerhealth.Parking(pause) && !Insisted(&f.Outbox.Status, pause) {
 		if parked(&f.Outbox.Status) {
 			// The last attempt says why, and the time already does not count.
-			return Decision{Action: Wait, At: SoonerWindowEnd(&f.Outbox.Status, p, timeOf(pause.Until), f.Now)}, true
+			return Decision{Action: Wait, At: SoonerWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
 		}
 		d := heldUp(v1alpha1.ReasonProviderNotReady, "the NotificationProvider "+name+" is not Ready: "+pause.Reason)
-		d.At = timeOf(pause.Until)
+		d.At = apiutil.TimeOf(pause.Until)
 		return d, true
 	}
 	return Decision{}, false
@@ -300,8 +226,8 @@ func ready(f Facts) (Decision, bool) {
 func lacking(f Facts) Decision {
 	name := f.Outbox.Spec.ProviderName
 	d := heldUp(v1alpha1.ReasonProviderNotFound, "waiting for the NotificationProvider "+name+" to be created")
-	if Delivered(&f.Outbox.Status).Message != d.Message {
-		d.Message += SharingAdvice(f.Outbox.Namespace, f.Unshared, name)
+	if apiutil.Delivered(&f.Outbox.Status).Message != d.Message {
+		d.Message += apiutil.SharingAdvice(f.Outbox.Namespace, f.Unshared, name)
 	}
 	return d
 }
@@ -310,15 +236,15 @@ func lacking(f Facts) Decision {
 // Then the notification is used to try the provider, unless the endpoint is gone. The two times
 // may come from different clocks. That can cost one more call, or a longer wait.
 func Insisted(st *v1alpha1.NotificationOutboxStatus, pause *v1alpha1.ProviderPause) bool {
-	return pause.Until != nil && Delivered(st).Reason == v1alpha1.ReasonReplayed && st.Decision != nil &&
-		!timeOf(st.Decision.Time).Before(timeOf(pause.Since))
+	return pause.Until != nil && apiutil.Delivered(st).Reason == v1alpha1.ReasonReplayed && st.Decision != nil &&
+		!apiutil.TimeOf(st.Decision.Time).Before(apiutil.TimeOf(pause.Since))
 }
 
 // parked tells whether an outbox waits for its provider because of its own last attempt. Then
 // everything is already recorded.
 func parked(st *v1alpha1.NotificationOutboxStatus) bool {
-	last := lastReason(st)
-	return st.ExcusedSince != nil && last != "" && (ParkingReason(last) || Delivered(st).Reason == last)
+	last := apiutil.LastReason(st)
+	return st.ExcusedSince != nil && last != "" && (providerhealth.ParkingReason(last) || apiutil.Delivered(st).Reason == last)
 }
 
 // isConfigurationProblem reports whether a provider is not Ready because of its spec or a Secret. The
@@ -335,14 +261,14 @@ func isConfigurationProblem(reason string) bool {
 // the last outcome.
 func inTime(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
-	if Suspect(st) && !Corrected(st, f.Provider) {
-		at := st.LastAttempt.FinishTime.Add(suspectFor)
+	if providerhealth.Suspect(st) && !providerhealth.Corrected(st, f.Provider) {
+		at := st.LastAttempt.FinishTime.Add(providerhealth.SuspectFor)
 		if f.Now.Before(at) {
 			return Decision{Action: Wait, At: at}, true
 		}
 		if !f.RefusesAll { // Otherwise it is tried again, like those that were refused after it.
 			d := endAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
-			d.Message = Delivered(st).Message
+			d.Message = apiutil.Delivered(st).Message
 			return d, true
 		}
 	}
@@ -383,36 +309,13 @@ func Until(f Facts, at time.Time) Decision {
 func NextAttempt(f Facts) time.Time {
 	st := &f.Outbox.Status
 	at := f.Now
-	if st.NextAttemptTime != nil && st.NextAttemptTime.After(at) && !parked(st) && !Corrected(st, f.Provider) {
+	if st.NextAttemptTime != nil && st.NextAttemptTime.After(at) && !parked(st) && !providerhealth.Corrected(st, f.Provider) {
 		at = st.NextAttemptTime.Time
 	}
-	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!Parking(p) || !Insisted(st, p)) {
+	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!providerhealth.Parking(p) || !Insisted(st, p)) {
 		at = p.Until.Time
 	}
 	return at
-}
-
-func timeOf(t *metav1.Time) time.Time {
-	if t == nil {
-		return time.Time{}
-	}
-	return t.Time
-}
-
-func lastReason(st *v1alpha1.NotificationOutboxStatus) string {
-	if st.LastAttempt == nil {
-		return ""
-	}
-	return st.LastAttempt.Reason
-}
-
-// Delivered is the condition Delivered of an outbox; the zero value, which has no reason, if
-// there is none.
-func Delivered(st *v1alpha1.NotificationOutboxStatus) metav1.Condition {
-	if c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered); c != nil {
-		return *c
-	}
-	return metav1.Condition{}
 }
 
 // endAs is the decision to end an outbox without a call.

@@ -12,9 +12,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -116,7 +119,7 @@ func TestDecide(t *testing.T) {
 		"I2: an object that contradicts itself is never sent": {
 			func(s *scene) {
 				ob := s.outbox.Obj()
-				ob.Spec.PayloadDigest = outbox.Digest("other")
+				ob.Spec.PayloadDigest = apiutil.Digest("other")
 				s.outbox = wrappers.OutboxFrom(ob)
 			}, held(v1alpha1.ReasonNotRequested),
 		},
@@ -372,7 +375,7 @@ func TestI5_Finished(t *testing.T) {
 	for phase, want := range map[v1alpha1.OutboxPhase]bool{
 		"": false, v1alpha1.OutboxPending: false, v1alpha1.OutboxSent: true, v1alpha1.OutboxDeadLettered: true, v1alpha1.OutboxHeld: true, v1alpha1.OutboxSuperseded: true,
 	} {
-		if got := outbox.Finished(&v1alpha1.NotificationOutboxStatus{Phase: phase}); got != want {
+		if got := apiutil.Finished(&v1alpha1.NotificationOutboxStatus{Phase: phase}); got != want {
 			t.Errorf("%q: %t, want %t", phase, got, want)
 		}
 	}
@@ -405,7 +408,7 @@ func TestPauses(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := outbox.PauseAfter(tc.res, provider, "s@1", noon)
+			got := providerhealth.PauseAfter(tc.res, provider, "s@1", noon)
 			if tc.want != nil {
 				tc.want.Generation, tc.want.Since, tc.want.Secrets = 3, at(0), "s@1"
 			}
@@ -423,7 +426,7 @@ func TestPauses(t *testing.T) {
 		"none": {nil, noon, false}, "in force": {pause, noon, true}, "over": {pause, noon.Add(time.Second), false},
 		"of another spec": {&v1alpha1.ProviderPause{Generation: 2}, noon, false}, "without end": {&v1alpha1.ProviderPause{Generation: 3}, noon.Add(1e6 * time.Hour), true},
 	} {
-		if got := outbox.PauseInForce(tc.pause, provider, tc.now); got != tc.want {
+		if got := providerhealth.PauseInForce(tc.pause, provider, tc.now); got != tc.want {
 			t.Errorf("%s: in force %t, want %t", name, got, tc.want)
 		}
 	}
@@ -449,10 +452,10 @@ func TestStrongerPause(t *testing.T) {
 		"nothing before nothing":           {nil, nil},
 		"a newer spec before a longer one": {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
 	} {
-		if got := outbox.StrongerPause(tc.strong, tc.weak); got != tc.strong {
+		if got := providerhealth.StrongerPause(tc.strong, tc.weak); got != tc.strong {
 			t.Errorf("%s: %+v", name, got)
 		}
-		if got := outbox.StrongerPause(tc.weak, tc.strong); got != tc.strong {
+		if got := providerhealth.StrongerPause(tc.weak, tc.strong); got != tc.strong {
 			t.Errorf("%s, the other way round: %+v", name, got)
 		}
 	}
@@ -463,7 +466,7 @@ func TestStrongerPause(t *testing.T) {
 func TestClearsPause(t *testing.T) {
 	t.Parallel()
 	answered := noon.Add(900 * time.Millisecond)
-	parked := outbox.PauseAfter(httpcall.FromStatus(401), hook().Obj(), "", answered)
+	parked := providerhealth.PauseAfter(httpcall.FromStatus(401), hook().Obj(), "", answered)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
 		start time.Time
@@ -477,7 +480,7 @@ func TestClearsPause(t *testing.T) {
 		"an endpoint that is gone":    {&v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}, answered.Add(time.Hour), false},
 		"one that does not say since": {&v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden}, noon, true},
 	} {
-		if got := outbox.ClearsPause(tc.pause, tc.start); got != tc.want {
+		if got := providerhealth.ClearsPause(tc.pause, tc.start); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)
 		}
 	}
@@ -490,9 +493,9 @@ func TestReplay_OpensNoIncidentThatNobodyResolves(t *testing.T) {
 	due := noon.Add(time.Hour)
 	item := wrappers.MakeWorkItem("renew", "ops").Due(due).Notify("pager").Phase(v1alpha1.PhaseOpen).Obj()
 	item.Spec.Reminders = []v1alpha1.Reminder{{Before: "2h"}}
-	in := outbox.NewIntent(outbox.Identity{
+	in := intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionReminder,
-		Detail: outbox.ReminderDetail(2*time.Hour, due), Occurrence: 1, Provider: "pager",
+		Detail: intent.ReminderDetail(2*time.Hour, due), Occurrence: 1, Provider: "pager",
 	}, noon)
 	item.Status.Notifications = []v1alpha1.Intent{in}
 	pager := wrappers.MakeProvider("pager", "ops").Obj()

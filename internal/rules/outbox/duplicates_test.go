@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -42,7 +42,7 @@ func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
 		}
 		s := stageOverdue(p)
 		st := &s.To("hook").Status
-		for !outbox.Finished(st) && st.Attempts < unlimited {
+		for !apiutil.Finished(st) && st.Attempts < unlimited {
 			s.Call("a", "hook", tc.result, time.Second)
 		}
 		if st.Attempts != tc.want {
@@ -52,7 +52,7 @@ func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
 			continue
 		}
 		s.Decide("hook", v1alpha1.DecisionReplay, "not seen", "ada").Call("a", "hook", tc.result, time.Second)
-		if st.Phase != v1alpha1.OutboxHeld || outbox.Delivered(st).Reason != v1alpha1.ReasonDuplicateLimitReached {
+		if st.Phase != v1alpha1.OutboxHeld || apiutil.Delivered(st).Reason != v1alpha1.ReasonDuplicateLimitReached {
 			t.Errorf("%s: after a replay the status is %+v", name, st)
 		}
 	}

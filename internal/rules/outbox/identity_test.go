@@ -15,6 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -35,8 +36,8 @@ func genSubdomain(t *rapid.T, label string) string {
 	return s
 }
 
-func genIdentity(t *rapid.T) outbox.Identity {
-	id := outbox.Identity{
+func genIdentity(t *rapid.T) intent.Identity {
+	id := intent.Identity{
 		WorkItemName: genSubdomain(t, "name"),
 		WorkItemUID:  types.UID(rapid.StringMatching(`[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}`).Draw(t, "uid")),
 		Transition:   v1alpha1.TransitionOverdue,
@@ -78,9 +79,9 @@ func TestI3_WhatComesSeveralTimesHasAKeyEachTime(t *testing.T) {
 	t.Parallel()
 	due := time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)
 	keys, names := map[string]bool{}, map[string]bool{}
-	details := []string{"1", "2", "11", outbox.ReminderDetail(time.Hour, due), outbox.ReminderDetail(2*time.Hour, due), outbox.ReminderDetail(time.Hour, due.Add(time.Second))}
+	details := []string{"1", "2", "11", intent.ReminderDetail(time.Hour, due), intent.ReminderDetail(2*time.Hour, due), intent.ReminderDetail(time.Hour, due.Add(time.Second))}
 	for _, detail := range details {
-		id := outbox.Identity{WorkItemName: "renew", WorkItemUID: "5d0c3a52", Transition: v1alpha1.TransitionReminder, Detail: detail, Occurrence: 1, Provider: "ops"}
+		id := intent.Identity{WorkItemName: "renew", WorkItemUID: "5d0c3a52", Transition: v1alpha1.TransitionReminder, Detail: detail, Occurrence: 1, Provider: "ops"}
 		keys[id.Key()], names[id.Name()] = true, true
 	}
 	if len(keys) != len(details) || len(names) != len(details) {
@@ -91,14 +92,14 @@ func TestI3_WhatComesSeveralTimesHasAKeyEachTime(t *testing.T) {
 // Everything that tells two notifications apart changes the key and the name.
 func TestI3_NamesAndKeysAreDistinct(t *testing.T) {
 	t.Parallel()
-	names, keys := map[string]outbox.Identity{}, map[string]outbox.Identity{}
+	names, keys := map[string]intent.Identity{}, map[string]intent.Identity{}
 	long := strings.Repeat("a", 253)
 	for _, name := range []string{"a", "a-overdue-1", "a.b", long, long[:252] + "b"} {
 		for _, uid := range []types.UID{wrappers.UID("x"), wrappers.UID("y")} {
 			for _, provider := range []string{"p", "p-1", "1", strings.Repeat("p", 63)} {
 				for level := range int32(9) {
 					for _, occurrence := range []int32{1, 2, 11, 2147483647} {
-						id := outbox.Identity{WorkItemName: name, WorkItemUID: uid + types.UID(name[:1]+name[len(name)-1:]), Transition: v1alpha1.TransitionOverdue, Level: level, Occurrence: occurrence, Provider: provider}
+						id := intent.Identity{WorkItemName: name, WorkItemUID: uid + types.UID(name[:1]+name[len(name)-1:]), Transition: v1alpha1.TransitionOverdue, Level: level, Occurrence: occurrence, Provider: provider}
 						if level > 0 {
 							id.Transition = v1alpha1.TransitionEscalated
 						}
@@ -120,7 +121,7 @@ func TestI3_NamesAndKeysAreDistinct(t *testing.T) {
 // The formats that dashboards and providers rely on.
 func TestI3_KeyFormatIsFixed(t *testing.T) {
 	t.Parallel()
-	id := outbox.Identity{
+	id := intent.Identity{
 		WorkItemName: "renew-ingress-certificate", WorkItemUID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10",
 		Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops-webhook",
 	}
@@ -149,7 +150,7 @@ func TestFault06_KeyHasNoTime(t *testing.T) {
 		if !format.MatchString(id.Key()) {
 			t.Fatalf("key %q", id.Key())
 		}
-		early, late := outbox.NewIntent(id, noon), outbox.NewIntent(id, noon.Add(time.Duration(rapid.Int64Range(1, 1e18).Draw(t, "later"))))
+		early, late := intent.NewIntent(id, noon), intent.NewIntent(id, noon.Add(time.Duration(rapid.Int64Range(1, 1e18).Draw(t, "later"))))
 		if early.IdempotencyKey != late.IdempotencyKey || early.OutboxName != late.OutboxName {
 			t.Fatalf("the key depends on the time: %s, %s", early.IdempotencyKey, late.IdempotencyKey)
 		}
@@ -160,7 +161,7 @@ func TestFault06_KeyHasNoTime(t *testing.T) {
 func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
-	in := outbox.NewIntent(outbox.Identity{
+	in := intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook",
 	}, noon)
 	item.Status.Notifications = []v1alpha1.Intent{in}
@@ -240,7 +241,7 @@ func TestFault09_DesiredHasAFixedName(t *testing.T) {
 	if ob.GenerateName != "" || ob.Name != in.OutboxName || ob.Namespace != item.Namespace {
 		t.Errorf("name %q, generateName %q in %q", ob.Name, ob.GenerateName, ob.Namespace)
 	}
-	if id, want := outbox.OfOutbox(ob), wrappers.IdentityOf(item, in); id != want {
+	if id, want := intent.OfOutbox(ob), wrappers.IdentityOf(item, in); id != want {
 		t.Errorf("the outbox is of %+v, its intent of %+v", id, want)
 	}
 	if !regexp.MustCompile(`^sha256:[0-9a-f]{64}$`).MatchString(ob.Spec.PayloadDigest) {

@@ -11,9 +11,10 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
 // claimTime is how long a claim holds in a life.
@@ -70,7 +71,7 @@ func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 	if len(st.History) > outbox.MaxHistory || (st.LastAttempt != nil && st.LastAttempt.Number != st.Attempts) {
 		t.Fatalf("%d in history, last attempt %+v of %d", len(st.History), st.LastAttempt, st.Attempts)
 	}
-	if outbox.Finished(&st) != (st.FinishedTime != nil) || (outbox.Finished(&st) && st.NextAttemptTime != nil) {
+	if apiutil.Finished(&st) != (st.FinishedTime != nil) || (apiutil.Finished(&st) && st.NextAttemptTime != nil) {
 		t.Fatalf("phase %s, finished %s, next %s", st.Phase, st.FinishedTime, st.NextAttemptTime)
 	}
 	if st.FirstAttemptTime != nil && !st.FirstAttemptTime.Time.Equal(l.first.Truncate(time.Second)) {
@@ -103,7 +104,7 @@ func (l *life) acquire(self string) (lost *outbox.Lost, created, ok bool) {
 // reconcile is what one process does about the outbox.
 func (l *life) reconcile(t *rapid.T, self string) {
 	d := l.decide(l.outbox)
-	if outbox.Finished(&l.outbox.Status) && d.Action != outbox.Wait && d.Action != outbox.Nothing && d.Action != outbox.Collect {
+	if apiutil.Finished(&l.outbox.Status) && d.Action != outbox.Wait && d.Action != outbox.Nothing && d.Action != outbox.Collect {
 		t.Fatalf("I5: %s and yet %+v", l.outbox.Status.Phase, d)
 	}
 	switch d.Action {

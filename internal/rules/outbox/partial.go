@@ -5,6 +5,7 @@ package outbox
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -26,11 +27,11 @@ func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, i
 	if res.Recipients == nil {
 		return
 	}
-	st.Recipients, st.Receipt = nil, clip(res.Receipt, 1024)
+	st.Recipients, st.Receipt = nil, apiutil.Clip(res.Receipt, 1024)
 	for _, r := range res.Recipients {
 		stored := v1alpha1.RecipientStatus{ID: r.ID, State: v1alpha1.RecipientState(r.State)}
 		if !isCrossNamespace {
-			stored.Address, stored.Message = clip(r.Address, 320), clip(r.Message, 256)
+			stored.Address, stored.Message = apiutil.Clip(r.Address, 320), apiutil.Clip(r.Message, 256)
 		}
 		st.Recipients = append(st.Recipients, stored)
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
@@ -33,7 +34,7 @@ func TestProgressSurvivesATakeoverAndEndsAsPartiallyDelivered(t *testing.T) {
 	}
 	ob := s.Wait(24 * time.Hour).Dispatch("hook").To("hook")
 	if !slices.Equal(outbox.ReadProgress(&ob.Status), stage.PartialResult(outcome.RecipientDeferred).Recipients) ||
-		outbox.Delivered(&ob.Status).Reason != outcome.ReasonPartiallyDelivered || !outbox.Arrived(ob) {
+		apiutil.Delivered(&ob.Status).Reason != outcome.ReasonPartiallyDelivered || !apiutil.Arrived(ob) {
 		t.Errorf("the status is %+v", ob.Status)
 	}
 }

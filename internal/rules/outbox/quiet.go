@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
@@ -38,7 +40,7 @@ func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider
 // whether it is still needed after them. What refers to earlier notifications goes out at any time, because
 // it may end something that rings; so does the retry of an attempt that may have reached the provider.
 func undisturbed(f Facts) (Decision, bool) {
-	if Refers(f.Outbox.Spec.Transition) || inDoubt(f) {
+	if intent.Refers(f.Outbox.Spec.Transition) || inDoubt(f) {
 		return Decision{}, false
 	}
 	until, waits := quietUntil(f)
@@ -49,7 +51,7 @@ func undisturbed(f Facts) (Decision, bool) {
 		d := heldUp(v1alpha1.ReasonQuietHours, "quiet hours delay it until "+until.UTC().Format(time.RFC3339))
 		d.At = until
 		return d, true
-	case Delivered(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:
+	case apiutil.Delivered(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:
 		return outdone(f)
 	}
 	return Decision{}, false
@@ -63,19 +65,19 @@ func outdone(f Facts) (Decision, bool) {
 	all := f.Item.Status.Notifications
 	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == f.Outbox.Name })
 	for _, in := range slices.Backward(all[own+1:]) {
-		if in.ProviderName != f.Outbox.Spec.ProviderName || Refers(in.Transition) {
+		if in.ProviderName != f.Outbox.Spec.ProviderName || intent.Refers(in.Transition) {
 			continue
 		}
 		switch in.Phase {
 		case v1alpha1.NotificationSent, v1alpha1.NotificationHeld:
 			return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
-			if lacks := f.Lacking != nil && f.Lacking(in.OutboxName); lacks && f.Now.Sub(timeOf(in.TransitionTime)) > time.Minute {
+			if lacks := f.Lacking != nil && f.Lacking(in.OutboxName); lacks && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
 				continue // Something keeps it from being made, for who knows how long.
 			} else if lacks {
 				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
 			}
-			if Withheld(f.Item, &in) == "" && !turn(f, timeOf(in.TransitionTime)).After(f.Now) {
+			if intent.Withheld(f.Item, &in) == "" && !turn(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
 				return Decision{Action: Wait, Reason: v1alpha1.ReasonOutdated}, true
 			}
 		case v1alpha1.NotificationSuperseded, v1alpha1.NotificationDeadLettered:
@@ -154,7 +156,7 @@ func turn(f Facts, committed time.Time) time.Time {
 		if now.told.IsZero() {
 			now = step{began, told}
 		}
-		now = step{earlier(now.began, began), earlier(now.told, told)}
+		now = step{apiutil.Earlier(now.began, began), apiutil.Earlier(now.told, told)}
 	}
 	return own
 }

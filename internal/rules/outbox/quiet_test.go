@@ -13,9 +13,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -54,7 +56,7 @@ func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32,
 		if transition == v1alpha1.TransitionRepeated || transition == v1alpha1.TransitionCleared {
 			detail = "1"
 		}
-		in := outbox.NewIntent(outbox.Identity{
+		in := intent.NewIntent(intent.Identity{
 			WorkItemName: n.item.Name, WorkItemUID: n.item.UID, Transition: transition, Level: level, Detail: detail, Occurrence: 1, Provider: name,
 		}, now)
 		n.item.Status.Notifications = append(n.item.Status.Notifications, in)
@@ -68,7 +70,7 @@ func (n *night) pass(now time.Time) {
 		p := n.providers[ob.Spec.ProviderName]
 		f := outbox.Facts{Outbox: ob, Item: n.item, Confirmed: true, Provider: p, Now: now}
 		f.Quiet = outbox.QuietHours(n.item, p, func(name string) *v1alpha1.NotificationProvider { return n.providers[name] })
-		if outbox.Finished(&ob.Status) {
+		if apiutil.Finished(&ob.Status) {
 			continue
 		}
 		switch d := outbox.Decide(f); d.Action {

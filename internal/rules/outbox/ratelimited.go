@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // IsRateLimited reports whether an outbox is recorded as waiting for the rate limit of its provider.
@@ -26,8 +27,8 @@ func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.No
 	message := "waiting for the rate limit of the NotificationProvider " + ob.Spec.ProviderName
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
 	// Decide depends on these reasons.
-	before := Delivered(&ob.Status)
-	isFromAttempt := before.Reason != "" && before.Reason == lastReason(&st)
+	before := apiutil.Delivered(&ob.Status)
+	isFromAttempt := before.Reason != "" && before.Reason == apiutil.LastReason(&st)
 	if isFromAttempt || before.Reason == v1alpha1.ReasonQuietHours || before.Reason == v1alpha1.ReasonReplayed {
 		meta.SetStatusCondition(&st.Conditions, before)
 	}

@@ -56,9 +56,3 @@ func Rerouted(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem
 		provider.Name + ", or the service: " + res.Message
 	return res
 }
-
-// Vouches tells whether an accepted call shows that a provider can be called again. What went to a
-// recipient of its own does not show that the usual one is there. last is as in Refused.
-func Vouches(res outcome.Result, last *v1alpha1.ProviderPause) bool {
-	return !res.Apart || last == nil || last.Reason != outcome.ReasonEndpointNotFound && last.Reason != outcome.ReasonForbidden
-}

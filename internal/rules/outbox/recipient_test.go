@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -63,8 +65,8 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Correct spec.recipients of the provider ops, or the service: channel_not_found") {
 		t.Errorf("got %+v", res)
 	}
-	if st := &f.Outbox.Status; outbox.Finished(st) || outbox.Suspect(st) || st.ExcusedSince != nil || outbox.RefusedLast(st) ||
-		outbox.PauseAfter(res, f.Provider, "", f.Now) != nil || outbox.Refusal(res, 2) != "" {
+	if st := &f.Outbox.Status; apiutil.Finished(st) || providerhealth.Suspect(st) || st.ExcusedSince != nil || outbox.RefusedLast(st) ||
+		providerhealth.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.Refusal(res, 2) != "" {
 		t.Errorf("the notification or the provider is at fault: %+v", st)
 	}
 	f.Provider.Spec.Recipients["payments"] = "#money"
@@ -121,7 +123,7 @@ func TestWhatAnAcceptedCallVouchesFor(t *testing.T) {
 		outcome.ReasonUnauthorized: true, v1alpha1.ReasonRefusesAll: true, v1alpha1.ReasonTimesOut: true,
 	} {
 		last := &v1alpha1.ProviderPause{Reason: reason}
-		if got := outbox.Vouches(outcome.Result{Apart: true}, last); got != want || !outbox.Vouches(outcome.Result{}, last) {
+		if got := providerhealth.Vouches(outcome.Result{Apart: true}, last); got != want || !providerhealth.Vouches(outcome.Result{}, last) {
 			t.Errorf("%s: %t", reason, got)
 		}
 	}

@@ -12,7 +12,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // MaxHistory is the number of finished attempts that an outbox keeps.
@@ -49,14 +51,14 @@ type Lost struct {
 func Begin(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *Lost, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, Started) {
 	st := Abandoned(ob, lost)
 	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = stamp(now)
+		st.FirstAttemptTime = apiutil.Stamp(now)
 	}
 	countRetries(&st, now)
 	start := Started{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
 	st.Attempts = start.Number
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = nil
-	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: stamp(now)}
+	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: apiutil.Stamp(now)}
 	st.Guarantee = GuaranteeNow(&st, provider, now)
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAttemptRunning, "an attempt is in flight", ob.Generation, now)
 	return st, start
@@ -66,7 +68,7 @@ func Begin(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvi
 // not count towards the deadline.
 func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.RetryStartTime == nil {
-		st.RetryStartTime = stamp(now)
+		st.RetryStartTime = apiutil.Stamp(now)
 		st.ExcusedSeconds = 0
 	} else if st.ExcusedSince != nil {
 		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
@@ -88,15 +90,15 @@ func Abandoned(ob *v1alpha1.NotificationOutbox, lost *Lost) v1alpha1.Notificatio
 		remember(&st, a)
 	case st.Attempts == 0 && lost != nil && st.NextAttemptTime == nil:
 		a := v1alpha1.Attempt{
-			Number: 1, Holder: clip(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
+			Number: 1, Holder: apiutil.Clip(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
 			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: words,
 		}
 		st.Attempts = 1
 		if lost.Since != nil {
-			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = stamp(lost.Since.Time), stamp(lost.Since.Time), 0
+			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Stamp(lost.Since.Time), apiutil.Stamp(lost.Since.Time), 0
 			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
 				// It was held up before that attempt, and may have been again since.
-				st.ExcusedSince = stamp(lost.Since.Time)
+				st.ExcusedSince = apiutil.Stamp(lost.Since.Time)
 			}
 		}
 		remember(&st, a)
@@ -120,33 +122,33 @@ func remember(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 // before that.
 func Settle(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start Started, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
-	borrowed := Borrowed(ob.Namespace, ob.Spec.ProviderName)
+	borrowed := apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName)
 	if borrowed {
 		res = discreet(res)
 	}
 	res = stopIfProgressIsLost(&st, res)
 	recordProgress(&st, res, borrowed)
 	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = stamp(start.At)
+		st.FirstAttemptTime = apiutil.Stamp(start.At)
 	}
 	if st.RetryStartTime == nil {
 		countRetries(&st, start.At)
 	}
 	st.Attempts = start.Number
 	st.NextAttemptTime = nil
-	st.ObservedCorrectionTime = LastCorrection(provider)
+	st.ObservedCorrectionTime = providerhealth.LastCorrection(provider)
 	// The provider may have received the request after its window for the key had ended. Only
 	// an answer within the window proves that it still knew the key.
 	st.Guarantee = GuaranteeNow(&st, provider, now)
 	remember(&st, attemptOf(start, res, now))
-	words := clip(res.Message, 1024)
+	words := apiutil.Clip(res.Message, 1024)
 	switch {
 	case res.IsComplete():
-		st.SentTime, st.Receipt = stamp(now), clip(res.Receipt, 1024)
+		st.SentTime, st.Receipt = apiutil.Stamp(now), apiutil.Clip(res.Receipt, 1024)
 		finish(&st, v1alpha1.OutboxSent, provider, now)
 		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, words, ob.Generation, now)
-	case res.Follow == outcome.FollowRetry && refusedForGood(res.Reason):
-		st.Phase = v1alpha1.OutboxPending // It is a suspect for suspectFor.
+	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
+		st.Phase = v1alpha1.OutboxPending // It is a suspect for SuspectFor.
 		setDelivered(&st, metav1.ConditionFalse, res.Reason, words+endAdvice(ob, res), ob.Generation, now)
 	case res.Follow == outcome.FollowHold:
 		finish(&st, v1alpha1.OutboxHeld, provider, now)
@@ -163,7 +165,7 @@ func Settle(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProv
 	default:
 		st.Phase = v1alpha1.OutboxPending
 		schedule(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
-		if timedOut(res) && !borrowed {
+		if providerhealth.TimedOut(res) && !borrowed {
 			words += slowAdvice(provider)
 		}
 		setDelivered(&st, metav1.ConditionFalse, res.Reason, words, ob.Generation, now)
@@ -181,7 +183,7 @@ func KeptBack(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationPr
 	if st.Attempts > 0 {
 		st = Settle(ob, provider, start, res, now, now)
 	}
-	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, stamp(now)
+	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.Stamp(now)
 	setDelivered(&st, metav1.ConditionFalse, res.Reason, res.Message, ob.Generation, now)
 	return st
 }
@@ -190,8 +192,8 @@ func KeptBack(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationPr
 // its time to be kept begins now, however long ago the provider answered: nobody could see the
 // end before.
 func Recorded(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
-	if Finished(&st) {
-		st.FinishedTime = stamp(now)
+	if apiutil.Finished(&st) {
+		st.FinishedTime = apiutil.Stamp(now)
 	}
 	return st
 }
@@ -199,8 +201,8 @@ func Recorded(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.Noti
 // attemptOf returns the record of an attempt that has ended.
 func attemptOf(start Started, res outcome.Result, now time.Time) v1alpha1.Attempt {
 	a := v1alpha1.Attempt{
-		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: stamp(start.At), FinishTime: stamp(now),
-		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: clip(res.Reason, 128), Message: clip(res.Message, 2048),
+		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Stamp(start.At), FinishTime: apiutil.Stamp(now),
+		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Clip(res.Reason, 128), Message: apiutil.Clip(res.Message, 2048),
 	}
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
 		a.HTTPStatus = int32(res.HTTPStatus)
@@ -215,7 +217,7 @@ func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, p
 	if st.Attempts > 0 && st.Guarantee == "" {
 		st.Guarantee = GuaranteeNow(st, provider, now)
 	}
-	st.FinishedTime = stamp(now)
+	st.FinishedTime = apiutil.Stamp(now)
 	st.NextAttemptTime = nil
 	st.ExcusedSince = nil
 }
@@ -251,7 +253,7 @@ func Waiting(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationPro
 		st.Guarantee = GuaranteeNow(&st, provider, now)
 		switch {
 		case excuses(d.Reason) && st.ExcusedSince == nil:
-			st.ExcusedSince = stamp(now)
+			st.ExcusedSince = apiutil.Stamp(now)
 		case !excuses(d.Reason) && st.RetryStartTime != nil:
 			countRetries(&st, now)
 		}
@@ -272,7 +274,7 @@ func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.Condition
 	st.ObservedGeneration = generation
 	c := metav1.Condition{
 		Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: message,
-		ObservedGeneration: generation, LastTransitionTime: *stamp(now),
+		ObservedGeneration: generation, LastTransitionTime: *apiutil.Stamp(now),
 	}
 	meta.SetStatusCondition(&st.Conditions, c)
 	c.Status = metav1.ConditionTrue
@@ -301,7 +303,7 @@ func waitsFor(phase v1alpha1.OutboxPhase, reason string) string {
 // Refreshed returns the status with the guarantee that holds now. changed tells whether it
 // differs from the recorded one. An outbox has a guarantee from its first attempt on (I11).
 func Refreshed(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
-	open := !Finished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
+	open := !apiutil.Finished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
 	if !open || ob.Status.Guarantee == "" || provider == nil {
 		return ob.Status, false
 	}
@@ -322,7 +324,7 @@ func Resumed(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.Notifi
 	}
 	st = *ob.Status.DeepCopy()
 	if parked(&st) || st.NextAttemptTime == nil {
-		st.NextAttemptTime = stamp(now) // It was due as soon as the provider could be called, which is now.
+		st.NextAttemptTime = apiutil.Stamp(now) // It was due as soon as the provider could be called, which is now.
 	}
 	countRetries(&st, now)
 	return st, true
@@ -350,7 +352,7 @@ func Standing(ob *v1alpha1.NotificationOutbox, start Started) Position {
 	switch {
 	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost:
 		return AlreadySettled
-	case Finished(&ob.Status):
+	case apiutil.Finished(&ob.Status):
 		return TooLate
 	case last == nil && ob.Status.Attempts == 0 && start.Number == 1:
 		return StillRunning

@@ -18,9 +18,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
 // running is an outbox whose n-th attempt is begun by "a" at noon.
@@ -497,7 +498,7 @@ func TestArrivedKnowsForgottenAttempts(t *testing.T) {
 				ob.Status, start = outbox.Begin(ob, provider, nil, "a", noon)
 			}
 		}
-		if got := outbox.Arrived(ob); got != tc.want {
+		if got := apiutil.Arrived(ob); got != tc.want {
 			t.Errorf("%s: %t after %d attempts", name, got, ob.Status.Attempts)
 		}
 	}

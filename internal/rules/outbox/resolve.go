@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // Asked is a person's decision, as the annotations of an outbox say it.
@@ -38,8 +39,8 @@ const (
 func AskedOf(ob *v1alpha1.NotificationOutbox) Asked {
 	a := Asked{
 		Action: v1alpha1.DecisionAction(ob.Annotations[v1alpha1.AnnotationDecision]),
-		Reason: clip(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionReason]), 1024),
-		By:     clip(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionBy]), 253),
+		Reason: apiutil.Clip(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionReason]), 1024),
+		By:     apiutil.Clip(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionBy]), 253),
 	}
 	if a.By == "" {
 		a.By = annotator(ob)
@@ -84,9 +85,9 @@ func judgeReplay(ob *v1alpha1.NotificationOutbox, asked Asked) (verdict Verdict,
 	switch {
 	case st.Phase == v1alpha1.OutboxHeld, st.Phase == v1alpha1.OutboxDeadLettered:
 		return CarryOut, ""
-	case carriedOut(ob, asked) && (Finished(st) || st.NextAttemptTime.Equal(st.Decision.Time)):
+	case carriedOut(ob, asked) && (apiutil.Finished(st) || st.NextAttemptTime.Equal(st.Decision.Time)):
 		return Done, "" // It has ended since, or was not tried since.
-	case !Finished(st) && (counted(st) || Delivered(st).Reason == v1alpha1.ReasonProviderNotReady):
+	case !apiutil.Finished(st) && (counted(st) || apiutil.Delivered(st).Reason == v1alpha1.ReasonProviderNotReady):
 		return CarryOut, ""
 	}
 	return Refuse, "only an outbox that is Held or DeadLettered can be replayed, or one that waits for its next attempt"
@@ -97,7 +98,7 @@ func judgeReplay(ob *v1alpha1.NotificationOutbox, asked Asked) (verdict Verdict,
 // due needs no claim: the attempt itself waits for it.
 func NeedsClaim(ob *v1alpha1.NotificationOutbox, asked Asked) bool {
 	last := ob.Status.LastAttempt
-	return !Finished(&ob.Status) && (asked.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
+	return !apiutil.Finished(&ob.Status) && (asked.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
 }
 
 func carriedOut(ob *v1alpha1.NotificationOutbox, asked Asked) bool {
@@ -108,21 +109,21 @@ func carriedOut(ob *v1alpha1.NotificationOutbox, asked Asked) bool {
 // Decided returns the status after a person's decision was carried out.
 func Decided(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *Lost, asked Asked, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := Abandoned(ob, lost)
-	st.Decision = &v1alpha1.Decision{Action: asked.Action, Reason: asked.Reason, By: asked.By, Time: stamp(now)}
+	st.Decision = &v1alpha1.Decision{Action: asked.Action, Reason: asked.Reason, By: asked.By, Time: apiutil.Stamp(now)}
 	words := "by " + asked.By + ": " + asked.Reason
 	switch asked.Action {
 	case v1alpha1.DecisionReplay:
 		st.Phase = v1alpha1.OutboxPending
 		// The time for the next attempt distinguishes a replay from an attempt whose holder was
 		// lost. With onAmbiguous: Hold, the latter would be Held again.
-		st.FinishedTime, st.NextAttemptTime, st.ExcusedSince = nil, stamp(now), nil
-		st.RetryStartTime, st.ExcusedSeconds = stamp(now), 0
+		st.FinishedTime, st.NextAttemptTime, st.ExcusedSince = nil, apiutil.Stamp(now), nil
+		st.RetryStartTime, st.ExcusedSeconds = apiutil.Stamp(now), 0
 		requeueRejectedRecipients(&st)
 		st.Guarantee = GuaranteeNow(&st, provider, now)
 		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonReplayed, words, ob.Generation, now)
 	case v1alpha1.DecisionMarkSent:
 		finish(&st, v1alpha1.OutboxSent, provider, now)
-		st.SentTime = stamp(now)
+		st.SentTime = apiutil.Stamp(now)
 		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonMarkedSent, words, ob.Generation, now)
 	case v1alpha1.DecisionAbandon:
 		finish(&st, v1alpha1.OutboxSuperseded, provider, now)

@@ -12,9 +12,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -129,7 +130,7 @@ func TestAReplayTriesAParkedProvider(t *testing.T) {
 	decide := func(pause *v1alpha1.ProviderPause) outbox.Decision {
 		return outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon})
 	}
-	before := outbox.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(-time.Minute))
+	before := providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(-time.Minute))
 	ob.Status = outbox.Waiting(ob, provider, decide(before), noon)
 	if got, why := outbox.Judge(ob, asked); got != outbox.CarryOut {
 		t.Fatalf("verdict %d (%s), want to carry it out", got, why)
@@ -140,9 +141,9 @@ func TestAReplayTriesAParkedProvider(t *testing.T) {
 		want  outbox.Action
 	}{
 		"parked before": {before, outbox.Attempt},
-		"parked since":  {outbox.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.HoldUp},
-		"gone":          {outbox.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.HoldUp},
-		"a limit":       {outbox.PauseAfter(httpcall.FromAnswer(429, time.Minute), provider, "", noon), outbox.Wait},
+		"parked since":  {providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.HoldUp},
+		"gone":          {providerhealth.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.HoldUp},
+		"a limit":       {providerhealth.PauseAfter(httpcall.FromAnswer(429, time.Minute), provider, "", noon), outbox.Wait},
 	} {
 		if d := decide(tc.pause); d.Action != tc.want {
 			t.Errorf("%s: %+v, want action %d", name, d, tc.want)

@@ -9,7 +9,10 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // schedule sets the time of the next attempt.
@@ -17,32 +20,32 @@ func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alp
 	policy := provider.Spec.Retry
 	delay := Backoff(policy, key, st.Attempts)
 	switch {
-	case timedOut(res):
+	case providerhealth.TimedOut(res):
 		delay = max(delay, slowBackoff(policy, st.History))
 		if res.Follow == outcome.FollowPark {
-			st.ExcusedSince = stamp(now)
+			st.ExcusedSince = apiutil.Stamp(now)
 		}
 	case res.Follow == outcome.FollowPark:
 		delay = policy.MaxBackoff.Duration
-		st.ExcusedSince = stamp(now)
+		st.ExcusedSince = apiutil.Stamp(now)
 	case res.Follow == outcome.FollowClose:
-		st.ExcusedSince = stamp(now)
+		st.ExcusedSince = apiutil.Stamp(now)
 		return
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
-		delay = max(delay, RetryAfter(policy, res.RetryAfter))
+		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
 	}
 	at := now.Add(delay)
 	if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
 		at = claimEnds
 	}
-	st.NextAttemptTime = stampUp(at)
+	st.NextAttemptTime = apiutil.StampUp(at)
 }
 
 // slowBackoff is the shortest delay after calls that timed out in a row. It is four times as
 // long after each further one: a receiver that does its work and answers too late does that
 // work again each time.
 func slowBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
-	delay := firstPatience
+	delay := providerhealth.FirstPatience
 	for i := len(history) - 2; i >= 0 && history[i].Reason == outcome.ReasonTimeout; i-- {
 		delay *= 4
 	}
@@ -83,11 +86,6 @@ func fraction(key string, attempt int32) float64 {
 	x *= 0x94d049bb133111eb
 	x ^= x >> 31
 	return float64(x>>11) / (1 << 53)
-}
-
-// RetryAfter is the pause that a provider asks for, limited by the policy.
-func RetryAfter(policy v1alpha1.RetryPolicy, wish time.Duration) time.Duration {
-	return min(max(wish, 0), policy.MaxBackoff.Duration)
 }
 
 // maxExcused is a limit for excusedSeconds: a hundred years, which fit into a time.Duration.

@@ -14,9 +14,10 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 func policyOf(deadline, initial, longest time.Duration) v1alpha1.RetryPolicy {
@@ -150,7 +151,7 @@ func TestFault16_RetryAfterIsObeyedWithinReason(t *testing.T) {
 		"none": {0, 0}, "seven seconds": {7 * time.Second, 7 * time.Second}, "for ever": {math.MaxInt64, 10 * time.Minute},
 		"the longest": {10 * time.Minute, 10 * time.Minute}, "negative": {-time.Hour, 0}, "most negative": {math.MinInt64, 0},
 	} {
-		if got := outbox.RetryAfter(defaults, tc.wish); got != tc.want {
+		if got := ratelimit.RetryAfter(defaults, tc.wish); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
 		}
 	}

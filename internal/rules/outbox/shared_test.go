@@ -10,7 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -21,7 +22,7 @@ func TestProviderKey(t *testing.T) {
 		"platform/pager": {Namespace: "platform", Name: "pager"},
 		"team-a/pager":   {Namespace: "team-a", Name: "pager"},
 	} {
-		if got := outbox.ProviderKey("team-a", name); got != want || outbox.Borrowed("team-a", name) != (want.Namespace == "platform") {
+		if got := apiutil.ProviderKey("team-a", name); got != want || apiutil.Borrowed("team-a", name) != (want.Namespace == "platform") {
 			t.Errorf("%s is %s, want %s", name, got, want)
 		}
 	}
@@ -51,7 +52,7 @@ func TestShares(t *testing.T) {
 		if tc.selector != nil {
 			p.Spec.SharedWith = &v1alpha1.Sharing{NamespaceSelector: tc.selector}
 		}
-		if got := outbox.Shares(p, product); got != tc.want {
+		if got := apiutil.Shares(p, product); got != tc.want {
 			t.Errorf("shared %s: %t, want %t", name, got, tc.want)
 		}
 	}
@@ -61,7 +62,7 @@ func TestShares(t *testing.T) {
 func TestTheLongestKeyOfASharedProvider(t *testing.T) {
 	t.Parallel()
 	label := "x23456789012345678901234567890123456789012345678901234567890123"
-	id := outbox.Identity{
+	id := intent.Identity{
 		WorkItemUID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10", Transition: v1alpha1.TransitionReminder, Detail: "314496000-253402300799",
 		Occurrence: 2147483647, Provider: label + "/" + label,
 	}

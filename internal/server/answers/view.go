@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -103,7 +103,7 @@ func ahead(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	case v1alpha1.TransitionEscalated:
 		fired = int(next.Level)
 	case v1alpha1.TransitionRepeated:
-		fired = len(outbox.FiredSteps(item))
+		fired = len(intent.FiredSteps(item))
 	case v1alpha1.TransitionOverdue, v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
 	}
 	for _, step := range item.Spec.Escalations[fired:] {

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -69,7 +69,7 @@ func TestUser33_TheManifestsOfThePagesWorkAsTheyStand(t *testing.T) {
 func TestUser27_ThePageExplainsEachWordOfTheColumn(t *testing.T) {
 	t.Parallel()
 	page := itemsPage(t)
-	for _, n := range explain.Notices {
+	for _, n := range diagnosis.Notices {
 		if !strings.Contains(page, "| `"+string(n.Notice)+"` |") {
 			t.Errorf("the page does not explain %s", n.Notice)
 		}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -195,5 +195,5 @@ func TestUser08_AReplayTriesAProviderThatIsNotReady(t *testing.T) {
 
 // delivered is the condition Delivered of an outbox.
 func delivered(ob *v1alpha1.NotificationOutbox) metav1.Condition {
-	return outbox.Delivered(&ob.Status)
+	return apiutil.Delivered(&ob.Status)
 }

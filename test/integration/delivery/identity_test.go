@@ -13,7 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -21,7 +22,7 @@ import (
 
 // intentOf is the intent that an item is going to have for a provider.
 func intentOf(item *v1alpha1.WorkItem, occurrence int32, provider string) v1alpha1.Intent {
-	return outbox.NewIntent(outbox.Identity{
+	return intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: occurrence, Provider: provider,
 	}, time.Now())
 }
@@ -148,7 +149,7 @@ func TestI4_ARequestIsFrozenAtAdmission(t *testing.T) {
 	for what, change := range map[string]func(*v1alpha1.NotificationOutbox){
 		"key":      func(o *v1alpha1.NotificationOutbox) { o.Spec.IdempotencyKey += "x" },
 		"body":     func(o *v1alpha1.NotificationOutbox) { o.Spec.Payload.Body += " " },
-		"digest":   func(o *v1alpha1.NotificationOutbox) { o.Spec.PayloadDigest = outbox.Digest("another") },
+		"digest":   func(o *v1alpha1.NotificationOutbox) { o.Spec.PayloadDigest = apiutil.Digest("another") },
 		"provider": func(o *v1alpha1.NotificationOutbox) { o.Spec.ProviderName = "pager" },
 	} {
 		changed := env.GetOutbox(ob.Name)
@@ -176,7 +177,7 @@ func TestFault11_EveryAttemptSendsTheSameBytes(t *testing.T) {
 	sameRequest(t, calls)
 	wantCalls(t, provider, 3, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
-	if string(calls[0].Body) != ob.Spec.Payload.Body || outbox.Digest(string(calls[2].Body)) != ob.Spec.PayloadDigest {
+	if string(calls[0].Body) != ob.Spec.Payload.Body || apiutil.Digest(string(calls[2].Body)) != ob.Spec.PayloadDigest {
 		t.Errorf("what was sent is not what was recorded: %s", calls[0].Body)
 	}
 	for n, call := range calls {

@@ -15,7 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -61,7 +61,7 @@ func (o byKey) order(calls []deliverytest.Call) []string {
 type byKey map[string]string
 
 func (o byKey) add(item *v1alpha1.WorkItem, provider string) {
-	o[outbox.Identity{
+	o[intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: provider,
 	}.Key()] = item.Name
 }

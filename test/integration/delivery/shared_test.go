@@ -18,7 +18,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
@@ -100,7 +100,7 @@ func TestAProviderThatIsNotShared(t *testing.T) {
 	if !strings.Contains(said["none"], "must also be shared with this one") || len(team.Outboxes()) > 0 {
 		t.Errorf("%d outboxes, and it says %s", len(team.Outboxes()), said["none"])
 	}
-	lacking := metrics.Unheard{Namespace: team.Namespace, Priority: "Normal", Reason: string(lifecycle.ObstacleProviderNotFound)}
+	lacking := metrics.Unheard{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderNotFound)}
 	manager.EventuallyUntold("3 items lack their provider", func(now metrics.Silence) bool { return now.Items[lacking] == 3 })
 	sharedWith(team)
 	team.Reported("pager", v1alpha1.NotificationSent, 1)
@@ -122,7 +122,7 @@ func TestAProviderIsSharedNoLonger(t *testing.T) {
 		team.Item(name, wrappers.Notify(full))
 		ob := team.OutboxOf(name, full)
 		team.EventuallyOutbox(ob.Name, "it is suspended", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
-		suspended := metrics.Unheard{Namespace: team.Namespace, Priority: "Normal", Reason: string(lifecycle.ObstacleProviderSuspended)}
+		suspended := metrics.Unheard{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderSuspended)}
 		manager.EventuallyUntold("an item waits for it", func(now metrics.Silence) bool { return now.Items[suspended] == 1 })
 		if name == "withdrawn" {
 			platform.ChangeProvider(name, func(p *v1alpha1.NotificationProvider) { p.Spec.SharedWith = nil })

@@ -12,7 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -57,7 +57,7 @@ func TestMetricsSayWhoWasToldWhenAndWhoWasNot(t *testing.T) {
 		t.Errorf("%d first calls after %s, and %d accepted ones after %s; want one of each, in this order", calls, untilCall, accepted, untilAccepted)
 	}
 
-	for provider, reason := range map[string]lifecycle.Obstacle{"ghost": lifecycle.ObstacleProviderNotFound, "night": lifecycle.ObstacleProviderSuspended} {
+	for provider, reason := range map[string]diagnosis.Obstacle{"ghost": diagnosis.ObstacleProviderNotFound, "night": diagnosis.ObstacleProviderSuspended} {
 		manager.EventuallyUntold("an item and its notification wait for "+provider, func(now metrics.Silence) bool {
 			return now.Items[metrics.Unheard{Namespace: env.Namespace, Priority: "Normal", Reason: string(reason)}] == 1 &&
 				now.Oldest[metrics.Waiting{Namespace: env.Namespace, Provider: provider, Reason: string(reason)}] > 0

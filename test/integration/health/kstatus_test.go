@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -132,7 +132,7 @@ func TestHealth_OfAWorkItem(t *testing.T) {
 
 // outboxFor is the outbox that the operator would make for an item's first occurrence.
 func outboxFor(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
-	intent := outbox.NewIntent(outbox.Identity{
+	intent := intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	return wrappers.Desired(item, &intent, env.NewProvider("ops"))

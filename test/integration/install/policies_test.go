@@ -19,7 +19,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -93,7 +93,7 @@ func record(env *framework.Env) *v1alpha1.NotificationOutbox {
 
 // desired is the outbox for an item's first transition.
 func desired(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
-	in := outbox.NewIntent(outbox.Identity{
+	in := intent.NewIntent(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	return wrappers.Desired(item, &in, env.NewProvider("ops"))

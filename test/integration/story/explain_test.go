@@ -12,7 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -100,12 +101,12 @@ func TestExplain_SaysThatANameIsTaken(t *testing.T) {
 	env := framework.New(t)
 	env.Provider("ops", nil)
 	item := env.Item("report", wrappers.Notify("ops"))
-	identity := outbox.Identity{WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops"}
+	identity := intent.Identity{WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops"}
 	name := identity.Name()
 	other := item.DeepCopy()
 	other.UID = "11111111-2222-3333-4444-555555555555"
 	identity.WorkItemUID = other.UID
-	in := outbox.NewIntent(identity, time.Now())
+	in := intent.NewIntent(identity, time.Now())
 	squatter := wrappers.Desired(other, &in, env.NewProvider("ops"))
 	squatter.Name = name
 	env.Create(squatter)
@@ -119,10 +120,10 @@ func TestExplain_SaysThatTheCircuitBreakerIsOpen(t *testing.T) {
 	u := login(env, framework.Config())
 	endpoint := env.Provider("ops", status(503), slow)
 	env.StartManager()
-	for n := range outbox.TripAfter {
+	for n := range providerhealth.TripAfter {
 		env.Item(fmt.Sprintf("failed-%d", n), wrappers.Notify("ops"))
 	}
-	env.AwaitCalls(endpoint, outbox.TripAfter)
+	env.AwaitCalls(endpoint, providerhealth.TripAfter)
 	// One of them at a time probes the provider, every 15 seconds, and backs off then.
 	const waiting = 6
 	for n := range waiting {

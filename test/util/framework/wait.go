@@ -18,7 +18,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // The limits of waits. A test that passes never reaches one; they are long because
@@ -273,7 +273,7 @@ func InPhase(phase v1alpha1.OutboxPhase) func(*v1alpha1.NotificationOutbox) bool
 
 // DeliveredReason is the reason of an outbox's condition Delivered.
 func DeliveredReason(ob *v1alpha1.NotificationOutbox) string {
-	return outbox.Delivered(&ob.Status).Reason
+	return apiutil.Delivered(&ob.Status).Reason
 }
 
 // Because is whether the reason of an outbox's condition Delivered is this one.

@@ -17,9 +17,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -74,7 +76,7 @@ func (s *Stage) Pass() *Stage {
 		for i := range s.Item.Status.Notifications {
 			in := &s.Item.Status.Notifications[i]
 			wanted := lifecycle.Active(s.Item) || in.Transition == v1alpha1.TransitionCleared
-			if outbox.Refers(in.Transition) {
+			if intent.Refers(in.Transition) {
 				wanted = wanted && lifecycle.Speakable(s.facts(), in)
 			}
 			if p := s.Provider(in.ProviderName); p != nil && lifecycle.Open(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
@@ -153,7 +155,7 @@ func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Dur
 	lease := s.Claim(ob)
 	end := lease.Spec.RenewTime.Add(claim.DurationOf(lease, time.Minute))
 	ob.Status = outbox.Settle(ob, p, started, res, s.Now, end)
-	if pause := outbox.PauseAfter(res, p, "", s.Now); pause != nil {
+	if pause := providerhealth.PauseAfter(res, p, "", s.Now); pause != nil {
 		p.Status.Pause = pause
 	}
 	return s

@@ -7,9 +7,10 @@ import (
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 )
 
 // Desired is the outbox of an item's intent as the operator makes it for a provider.
@@ -22,14 +23,14 @@ func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, p *v1alpha1.Notificat
 }
 
 // IdentityOf is the identity of an item's intent.
-func IdentityOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent) outbox.Identity {
+func IdentityOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent) intent.Identity {
 	detail := ""
-	if before, due, ok := outbox.Reminded(in); ok {
-		detail = outbox.ReminderDetail(before, due)
-	} else if number := outbox.NumberOf(in); number > 0 {
+	if before, due, ok := intent.Reminded(in); ok {
+		detail = intent.ReminderDetail(before, due)
+	} else if number := intent.NumberOf(in); number > 0 {
 		detail = strconv.Itoa(number)
 	}
-	return outbox.Identity{
+	return intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID,
 		Transition: in.Transition, Level: in.EscalationLevel,
 		Detail: detail, Occurrence: in.Occurrence, Provider: in.ProviderName,

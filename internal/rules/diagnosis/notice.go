@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package explain
+package diagnosis
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -91,7 +92,7 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 // noticeOf says how one notification stands.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
 	phase := in.Phase
-	if ob != nil && lifecycle.Open(phase) && outbox.Finished(&ob.Status) {
+	if ob != nil && lifecycle.Open(phase) && apiutil.Finished(&ob.Status) {
 		phase = v1alpha1.NotificationPhase(ob.Status.Phase) // The item reports it in a moment.
 	}
 	switch phase {
@@ -118,7 +119,7 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 func onItsWay(ob *v1alpha1.NotificationOutbox) Notice {
 	st := &ob.Status
 	last := st.LastAttempt
-	switch reason, _ := delivered(ob); {
+	switch reason := apiutil.Delivered(st).Reason; {
 	case len(st.Conditions) == 0 || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonReplayed:
 		return NoticePending
 	case outbox.IsRateLimited(st) && (last == nil || reason != last.Reason):

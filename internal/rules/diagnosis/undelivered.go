@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package lifecycle
+package diagnosis
 
 import (
 	"slices"
@@ -11,6 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -81,7 +84,7 @@ func Listen(item *v1alpha1.WorkItem, around Surroundings, now time.Time) Silence
 	if item.DeletionTimestamp != nil {
 		return Silence{}
 	}
-	if since, late := unrecorded(item, now); late && len(item.Spec.Notify) > 0 {
+	if since, late := lifecycle.Unrecorded(item, now); late && len(item.Spec.Notify) > 0 {
 		out := Silence{Untold: ObstacleNotRecorded}
 		for _, target := range item.Spec.Notify {
 			out.Waits = append(out.Waits, Wait{Provider: target.ProviderName, Obstacle: ObstacleNotRecorded, Since: since})
@@ -99,11 +102,11 @@ func Listen(item *v1alpha1.WorkItem, around Surroundings, now time.Time) Silence
 		if !since.IsZero() {
 			out.Waits = append(out.Waits, Wait{Provider: in.ProviderName, Obstacle: obstacle, Since: since})
 		}
-		if in.Occurrence == item.Status.Occurrence && in.Transition != v1alpha1.TransitionReminder && !outbox.Refers(in.Transition) {
+		if in.Occurrence == item.Status.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.Refers(in.Transition) {
 			last[in.ProviderName] = obstacle
 		}
 	}
-	if item.Status.Phase != v1alpha1.PhaseOverdue || !Active(item) || outbox.Taken(item) {
+	if item.Status.Phase != v1alpha1.PhaseOverdue || !lifecycle.Active(item) || intent.Taken(item) {
 		return out
 	}
 	for _, obstacle := range last {
@@ -114,16 +117,6 @@ func Listen(item *v1alpha1.WorkItem, around Surroundings, now time.Time) Silence
 	return out
 }
 
-// unrecorded tells whether an item is due and no replica has recorded that, and since when. An item that was
-// made after its due time is due since then.
-func unrecorded(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
-	due := item.Spec.DueAt()
-	if due == nil || now.Before(due.Time) || !Active(item) || item.Status.Phase == v1alpha1.PhaseOverdue && !missedAgain(item) {
-		return time.Time{}, false
-	}
-	return outbox.DueSince(item, due.Time), true
-}
-
 // obstacleTo is what keeps a notification from its provider, and since when the notification waits. It is
 // empty for one that was sent or is not to be sent, and since is zero for one that has ended.
 func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Surroundings, now time.Time) (obstacle Obstacle, since time.Time) {
@@ -131,7 +124,7 @@ func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Surrounding
 		return "", time.Time{}
 	}
 	ob := around.Outbox(in.OutboxName)
-	switch phase := PhaseOf(in, ob); phase {
+	switch phase := lifecycle.PhaseOf(in, ob); phase {
 	case v1alpha1.NotificationDeadLettered, v1alpha1.NotificationHeld:
 		return Obstacle(phase), time.Time{}
 	case v1alpha1.NotificationSent, v1alpha1.NotificationSuperseded:
@@ -151,11 +144,11 @@ func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Surrounding
 // isToBeSent tells whether an open notification is to be sent now. What refers to earlier notifications has no
 // outbox before these have ended.
 func isToBeSent(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) bool {
-	if outbox.Refers(in.Transition) {
+	if intent.Refers(in.Transition) {
 		return ob != nil
 	}
 	asleep := in.Transition == v1alpha1.TransitionReminder && item.Spec.SnoozedUntil != nil && now.Before(item.Spec.SnoozedUntil.Time)
-	return Active(item) && !asleep && outbox.Withheld(item, in) == ""
+	return lifecycle.Active(item) && !asleep && intent.Withheld(item, in) == ""
 }
 
 // holdUp is what an open notification waits for. What the provider is now counts more than what its outbox
@@ -176,7 +169,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 	case ob == nil:
 		return ObstaclePending
 	}
-	switch outbox.Delivered(&ob.Status).Reason {
+	switch apiutil.Delivered(&ob.Status).Reason {
 	case v1alpha1.ReasonProviderNotFound:
 		return ObstacleProviderNotFound
 	case v1alpha1.ReasonClaimRefused, v1alpha1.ReasonNotRequested:
@@ -191,7 +184,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 		}
 	}
 	// A provider that fails must alert as such, even if its retries use up the rate limit.
-	hasFailed := ob.Status.Attempts > 0 && outbox.Delivered(&ob.Status).Reason != v1alpha1.ReasonReplayed
+	hasFailed := ob.Status.Attempts > 0 && apiutil.Delivered(&ob.Status).Reason != v1alpha1.ReasonReplayed
 	if outbox.IsRateLimited(&ob.Status) && !hasFailed {
 		return ObstacleRateLimited
 	}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox_test
+package ratelimit_test
 
 import (
 	"fmt"
@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -96,7 +96,7 @@ type flight struct {
 
 // sender is a replica that obeys a Pace.
 type sender struct {
-	outbox.Pace
+	ratelimit.Pace
 	inFlight int
 	probe    *flight
 }
@@ -268,7 +268,7 @@ func TestPaceIsNoLimitWithoutARefusal(t *testing.T) {
 	if w.refused > 0 || w.busiest != 16 || took > 15*time.Second {
 		t.Errorf("%d refused, %d at once, %s", w.refused, w.busiest, took)
 	}
-	var p outbox.Pace
+	var p ratelimit.Pace
 	for range 1000 {
 		p.Call(noon)
 		p.Answered(noon, noon, true)
@@ -279,8 +279,8 @@ func TestPaceIsNoLimitWithoutARefusal(t *testing.T) {
 }
 
 // limited is a Pace after five accepted calls and a refusal at noon.
-func limited() *outbox.Pace {
-	p := &outbox.Pace{}
+func limited() *ratelimit.Pace {
+	p := &ratelimit.Pace{}
 	for range 5 {
 		p.Call(noon)
 		p.Answered(noon, noon, true)
@@ -318,7 +318,7 @@ func TestPaceProbesBeforeItGoesOn(t *testing.T) {
 func TestPaceGoesOnSoonAfterALongHold(t *testing.T) {
 	t.Parallel()
 	for taken := range 3 {
-		var p outbox.Pace
+		var p ratelimit.Pace
 		for range taken {
 			p.Call(noon)
 			p.Answered(noon, noon, true)
@@ -362,7 +362,7 @@ func TestPaceIsLiftedAndTold(t *testing.T) {
 	if !p.Probing() || p.Next().After(noon.Add(100*time.Millisecond)) {
 		t.Errorf("a lifted hold: probing %t, next %s", p.Probing(), p.Next())
 	}
-	var other outbox.Pace
+	var other ratelimit.Pace
 	other.Told(noon, noon) // It is over already.
 	if other.Limited() {
 		t.Error("limited by a pause that is over")
@@ -388,7 +388,7 @@ func TestHoldAfter(t *testing.T) {
 		7 * time.Second: answer(429, 7*time.Second),
 		time.Minute:     answer(429, time.Hour),
 	} {
-		if got := outbox.HoldAfter(policy, res); got != want {
+		if got := ratelimit.HoldAfter(policy, res); got != want {
 			t.Errorf("after %d with Retry-After %s: %s, want %s", res.HTTPStatus, res.RetryAfter, got, want)
 		}
 	}

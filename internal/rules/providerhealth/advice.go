@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox
+package providerhealth
 
 import (
 	"cmp"
-	"strconv"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -42,7 +42,7 @@ func advised(answer, advice string, provider *v1alpha1.NotificationProvider) str
 	if advice != "" {
 		advice = "; " + advice
 	}
-	return clip(clip(answer, maxAnswer)+advice+nextSteps+"the provider or one of its Secrets changes. "+
+	return apiutil.Clip(apiutil.Clip(answer, maxAnswer)+advice+nextSteps+"the provider or one of its Secrets changes. "+
 		"If you corrected only the receiver, run: "+retryNow(provider), 2048)
 }
 
@@ -58,9 +58,6 @@ func retryNow(provider *v1alpha1.NotificationProvider) string {
 	return "kubectl -n " + provider.Namespace + " annotate notificationproviders.workitem.dev " + provider.Name + " --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
 }
 
-// plugin returns a command of the kubectl plugin for a namespace.
-func plugin(namespace, words string) string { return "kubectl workitem -n " + namespace + " " + words }
-
 // faultAdvice says what to do about a provider that fails different notifications in the same
 // way.
 func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string {
@@ -72,27 +69,7 @@ func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string 
 	if provider.Spec.SharedWith != nil {
 		others = ", and in other namespaces with --provider " + provider.Namespace + "/" + provider.Name
 	}
-	return "correct it until this succeeds: " + plugin(provider.Namespace, "provider test "+provider.Name) +
+	return "correct it until this succeeds: " + apiutil.Plugin(provider.Namespace, "provider test "+provider.Name) +
 		". Then send the notifications again that the operator has given up: " +
-		plugin(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason corrected") + others
-}
-
-// endAdvice says what to do about a notification that its provider refuses for good. It is
-// empty if the answer says enough.
-func endAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
-	if res.Reason != outcome.ReasonRefused {
-		return ""
-	}
-	shorter := ""
-	if res.HTTPStatus == outcome.StatusTooLarge {
-		shorter = "shorten the item's description and "
-	}
-	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes again, so the receiver must accept them first. To send another message, " +
-		shorter + `run "` + plugin(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again, and everybody is notified again`
-}
-
-// slowAdvice is for a call that got no answer in time.
-func slowAdvice(provider *v1alpha1.NotificationProvider) string {
-	field, _ := provider.Spec.AnswerTimeout()
-	return "; if the receiver needs more time, set a longer " + field + ", or have it answer before it does its work"
+		apiutil.Plugin(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason corrected") + others
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox
+package ratelimit
 
 import (
 	"math"
@@ -217,4 +217,9 @@ func (p *Pace) Lift(now time.Time) {
 	if p.refusal != nil && now.Before(p.refusal.until) {
 		p.refusal.until, p.next, p.heldUntil = now, now, now
 	}
+}
+
+// RetryAfter is the pause that a provider asks for, limited by the policy.
+func RetryAfter(policy v1alpha1.RetryPolicy, wish time.Duration) time.Duration {
+	return min(max(wish, 0), policy.MaxBackoff.Duration)
 }

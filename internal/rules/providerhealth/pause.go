@@ -1,14 +1,15 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox
+package providerhealth
 
 import (
-	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // ParkingReason tells whether a reason means that the provider or its receiver has to be
@@ -37,16 +38,16 @@ func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, sec
 	pause := newPause(res.Reason, res.Message, provider, secrets, now)
 	switch res.Follow {
 	case outcome.FollowPark:
-		pause.Until = stampUp(now.Add(provider.Spec.Retry.MaxBackoff.Duration))
+		pause.Until = apiutil.StampUp(now.Add(provider.Spec.Retry.MaxBackoff.Duration))
 		pause.Message = advised(res.Message, adviceFor(res), provider)
 	case outcome.FollowClose:
 		pause.Message = advised(res.Message, adviceFor(res), provider)
 	case outcome.FollowRetry:
-		wish := RetryAfter(provider.Spec.Retry, res.RetryAfter)
+		wish := ratelimit.RetryAfter(provider.Spec.Retry, res.RetryAfter)
 		if wish <= 0 || res.Class != outcome.Rejected {
 			return nil
 		}
-		pause.Until = stampUp(now.Add(wish))
+		pause.Until = apiutil.StampUp(now.Add(wish))
 	case outcome.FollowNone, outcome.FollowInsist, outcome.FollowDeadLetter, outcome.FollowHold:
 		return nil
 	}
@@ -55,7 +56,7 @@ func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, sec
 
 func newPause(reason, message string, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
 	return &v1alpha1.ProviderPause{
-		Reason: reason, Message: clip(message, 2048), Since: stamp(now),
+		Reason: reason, Message: apiutil.Clip(message, 2048), Since: apiutil.Stamp(now),
 		Generation: provider.Generation, Secrets: secrets, ObservedCorrectionTime: LastCorrection(provider),
 	}
 }
@@ -76,9 +77,9 @@ func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 			return b
 		}
 		return a
-	case timeOf(a.ObservedCorrectionTime).Before(timeOf(b.ObservedCorrectionTime)):
+	case apiutil.TimeOf(a.ObservedCorrectionTime).Before(apiutil.TimeOf(b.ObservedCorrectionTime)):
 		return b
-	case timeOf(b.ObservedCorrectionTime).Before(timeOf(a.ObservedCorrectionTime)):
+	case apiutil.TimeOf(b.ObservedCorrectionTime).Before(apiutil.TimeOf(a.ObservedCorrectionTime)):
 		return a
 	case weight(a) != weight(b):
 		if weight(b) > weight(a) {
@@ -113,12 +114,4 @@ func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
 		return true
 	}
 	return !start.Before(pause.Since.Add(time.Second))
-}
-
-// clip shortens a text to a number of bytes, without cutting a character in two.
-func clip(s string, limit int) string {
-	if len(s) <= limit {
-		return s
-	}
-	return strings.ToValidUTF8(s[:limit], "")
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox
+package providerhealth
 
 import (
 	"time"
@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // LastCorrection is when somebody last corrected a provider. Its creation counts as a
@@ -31,9 +32,9 @@ func LastCorrection(provider *v1alpha1.NotificationProvider) *metav1.Time {
 // NextCorrection is the time to store for a correction that is noticed now. It is always later
 // than the last one, even if this replica's clock is behind.
 func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
-	at := stampUp(now)
+	at := apiutil.StampUp(now)
 	if last := LastCorrection(provider); last != nil && !last.Before(at) {
-		at = stamp(last.Add(time.Second))
+		at = apiutil.Stamp(last.Add(time.Second))
 	}
 	return at
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package lifecycle_test
+package diagnosis_test
 
 import (
 	"testing"
@@ -11,9 +11,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
+
+var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 // now is when the tests of Listen listen: five minutes after the transition.
 var now = noon.Add(5 * time.Minute)
@@ -21,13 +24,13 @@ var now = noon.Add(5 * time.Minute)
 // missed is an item that became overdue at noon, with one notification in this phase.
 func missed(phase v1alpha1.NotificationPhase) *v1alpha1.WorkItem {
 	obj := item().Due(noon).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(noon).Obj()
-	obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, 0, 1, "hook", phase)}
+	obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, "hook", phase)}
 	return obj
 }
 
 // wait is one notification for the provider hook that has waited since noon.
-func wait(obstacle lifecycle.Obstacle) []lifecycle.Wait {
-	return []lifecycle.Wait{{Provider: "hook", Obstacle: obstacle, Since: noon}}
+func wait(obstacle diagnosis.Obstacle) []diagnosis.Wait {
+	return []diagnosis.Wait{{Provider: "hook", Obstacle: obstacle, Since: noon}}
 }
 
 func TestListen(t *testing.T) {
@@ -40,9 +43,9 @@ func TestListen(t *testing.T) {
 	taken := missed(v1alpha1.NotificationDeadLettered)
 	taken.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
 	repeated := missed(v1alpha1.NotificationDeadLettered)
-	repeated.Status.Notifications = append(repeated.Status.Notifications, intentOf(repeated, v1alpha1.TransitionRepeated, 0, 1, "hook", v1alpha1.NotificationSent))
+	repeated.Status.Notifications = append(repeated.Status.Notifications, intentOf(repeated, v1alpha1.TransitionRepeated, "hook", v1alpha1.NotificationSent))
 	two := missed(v1alpha1.NotificationPending)
-	two.Status.Notifications = append(two.Status.Notifications, intentOf(two, v1alpha1.TransitionOverdue, 0, 1, "pager", v1alpha1.NotificationHeld))
+	two.Status.Notifications = append(two.Status.Notifications, intentOf(two, v1alpha1.TransitionOverdue, "pager", v1alpha1.NotificationHeld))
 	completed := missed(v1alpha1.NotificationPending)
 	completed.Spec.State = v1alpha1.StateCompleted
 	late := item().Due(noon.Add(-time.Hour)).Phase(v1alpha1.PhaseOpen).Obj()
@@ -60,59 +63,59 @@ func TestListen(t *testing.T) {
 		item     *v1alpha1.WorkItem
 		outbox   *wrappers.Outbox
 		provider *v1alpha1.NotificationProvider
-		want     lifecycle.Silence
+		want     diagnosis.Silence
 	}{
 		"not due":                       {item: item().Due(now.Add(time.Second)).Phase(v1alpha1.PhaseOpen).Obj()},
-		"due, and nobody noticed":       {item: late, want: lifecycle.Silence{Untold: lifecycle.ObstacleNotRecorded, Waits: wait(lifecycle.ObstacleNotRecorded)}},
+		"due, and nobody noticed":       {item: late, want: diagnosis.Silence{Untold: diagnosis.ObstacleNotRecorded, Waits: wait(diagnosis.ObstacleNotRecorded)}},
 		"due, and nobody to notify":     {item: wrappers.MakeWorkItem("a", "ops").Due(noon).Phase(v1alpha1.PhaseOpen).Obj()},
 		"completed":                     {item: completed, outbox: outbox(), provider: hook().Obj()},
 		"sent":                          {item: missed(v1alpha1.NotificationSent)},
 		"sent, but not reported yet":    {item: open, outbox: outbox().Phase(v1alpha1.OutboxSent), provider: hook().Obj()},
-		"given up":                      {item: missed(v1alpha1.NotificationDeadLettered), want: lifecycle.Silence{Untold: lifecycle.ObstacleDeadLettered}},
+		"given up":                      {item: missed(v1alpha1.NotificationDeadLettered), want: diagnosis.Silence{Untold: diagnosis.ObstacleDeadLettered}},
 		"given up, but somebody has it": {item: taken},
 		"given up, but told since":      {item: repeated},
-		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstacleHeld, Waits: wait(lifecycle.ObstaclePending)}},
-		"no provider":                   {item: open, want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderNotFound, Waits: wait(lifecycle.ObstacleProviderNotFound)}},
-		"the provider is not shared":    {item: unshared, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderNotFound, Waits: wait(lifecycle.ObstacleProviderNotFound)}},
-		"no outbox is allowed":          {item: refused, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstacleRefused, Waits: wait(lifecycle.ObstacleRefused)}},
-		"no outbox yet":                 {item: open, provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)}},
-		"no attempt yet":                {item: open, outbox: outbox(), provider: hook().Obj(), want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)}},
+		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstacleHeld, Waits: wait(diagnosis.ObstaclePending)}},
+		"no provider":                   {item: open, want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
+		"the provider is not shared":    {item: unshared, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
+		"no outbox is allowed":          {item: refused, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)}},
+		"no outbox yet":                 {item: open, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
+		"no attempt yet":                {item: open, outbox: outbox(), provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
 		"attempts fail": {
 			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Obj(),
-			want: lifecycle.Silence{Untold: lifecycle.ObstacleAttemptFailed, Waits: wait(lifecycle.ObstacleAttemptFailed)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
 		},
 		"the claim is refused": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused), provider: hook().Obj(),
-			want: lifecycle.Silence{Untold: lifecycle.ObstacleRefused, Waits: wait(lifecycle.ObstacleRefused)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)},
 		},
 		"the provider is not ready": {
 			item: open, outbox: outbox(), provider: hook().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "").Obj(),
-			want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderNotReady, Waits: wait(lifecycle.ObstacleProviderNotReady)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderNotReady, Waits: wait(diagnosis.ObstacleProviderNotReady)},
 		},
 		"the provider is suspended": {
 			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Suspend().Obj(),
-			want: lifecycle.Silence{Untold: lifecycle.ObstacleProviderSuspended, Waits: wait(lifecycle.ObstacleProviderSuspended)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderSuspended, Waits: wait(diagnosis.ObstacleProviderSuspended)},
 		},
 		"it is quiet": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:06"),
-			want: lifecycle.Silence{Untold: lifecycle.ObstacleQuietHours, Waits: wait(lifecycle.ObstacleQuietHours)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstacleQuietHours, Waits: wait(diagnosis.ObstacleQuietHours)},
 		},
 		"it was quiet, and nobody has sent it since": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
-			want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
 		},
 		"it was quiet after an attempt, and nobody has repeated it since": {
 			item: open, outbox: outbox().Attempts(2, noon).Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
-			want: lifecycle.Silence{Untold: lifecycle.ObstacleAttemptFailed, Waits: wait(lifecycle.ObstacleAttemptFailed)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
 		},
 		"it was quiet, until somebody changed that": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: hook().Obj(),
-			want: lifecycle.Silence{Untold: lifecycle.ObstaclePending, Waits: wait(lifecycle.ObstaclePending)},
+			want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			around := lifecycle.Surroundings{
+			around := diagnosis.Surroundings{
 				Outbox: func(name string) *v1alpha1.NotificationOutbox {
 					if c.outbox == nil || name != c.outbox.Obj().Name {
 						return nil
@@ -121,7 +124,7 @@ func TestListen(t *testing.T) {
 				},
 				Provider: func(string) *v1alpha1.NotificationProvider { return c.provider },
 			}
-			if diff := cmp.Diff(c.want, lifecycle.Listen(c.item, around, now)); diff != "" {
+			if diff := cmp.Diff(c.want, diagnosis.Listen(c.item, around, now)); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
 		})
@@ -134,11 +137,23 @@ func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
 	replayed := outboxOf(obj, obj.Status.Notifications[0]).Obj()
 	at := now.Add(-time.Minute)
 	replayed.Status.Decision = &v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Time: &metav1.Time{Time: at}}
-	got := lifecycle.Listen(obj, lifecycle.Surroundings{
+	got := diagnosis.Listen(obj, diagnosis.Surroundings{
 		Outbox:   func(string) *v1alpha1.NotificationOutbox { return replayed },
 		Provider: func(string) *v1alpha1.NotificationProvider { return wrappers.MakeProvider("hook", "ops").Obj() },
 	}, now)
 	if len(got.Waits) != 1 || !got.Waits[0].Since.Equal(at) {
 		t.Errorf("it waits %+v, want since %s", got.Waits, at)
 	}
+}
+
+func item() *wrappers.WorkItem { return wrappers.MakeWorkItem("renew", "ops").Notify("hook") }
+
+func intentOf(obj *v1alpha1.WorkItem, transition v1alpha1.Transition, provider string, phase v1alpha1.NotificationPhase) v1alpha1.Intent {
+	in := intent.NewIntent(intent.Identity{WorkItemName: obj.Name, WorkItemUID: obj.UID, Transition: transition, Occurrence: 1, Provider: provider}, noon)
+	in.Phase = phase
+	return in
+}
+
+func outboxOf(obj *v1alpha1.WorkItem, in v1alpha1.Intent) *wrappers.Outbox {
+	return wrappers.OutboxFrom(wrappers.Desired(obj, &in, wrappers.MakeProvider(in.ProviderName, obj.Namespace).Obj()))
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox
+package providerhealth
 
 import (
 	"slices"
@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -18,18 +19,18 @@ import (
 // without accepting one in between, before the fault counts as the provider's.
 const InARow = 3
 
-// suspectFor is how long a notification that was refused for good waits before the operator
+// SuspectFor is how long a notification that was refused for good waits before the operator
 // gives it up. Notifications that are due together are refused together. If the provider turns
 // out to be at fault within this time, the first ones wait for its correction like all others.
-const suspectFor = 5 * time.Second
+const SuspectFor = 5 * time.Second
 
 // Suspect tells whether an outbox was refused for good, and it is not known yet whether the
 // notification or the provider is at fault. An outbox that is tried again for another reason
 // has a time for that, or is excused.
 func Suspect(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := st.LastAttempt
-	return !Finished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil &&
-		refusedForGood(last.Reason) && st.NextAttemptTime == nil && st.ExcusedSince == nil
+	return !apiutil.Finished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil &&
+		IsPermanentRejection(last.Reason) && st.NextAttemptTime == nil && st.ExcusedSince == nil
 }
 
 // RefusedForGood returns the result of the call that made an outbox a suspect, or doubted, as it was
@@ -45,7 +46,7 @@ func RefusedForGood(last *v1alpha1.Attempt) outcome.Result {
 	return res
 }
 
-func refusedForGood(reason string) bool {
+func IsPermanentRejection(reason string) bool {
 	return reason == outcome.ReasonRefused || reason == outcome.ReasonIdempotencyKeyConflict
 }
 
@@ -54,7 +55,7 @@ func refusedForGood(reason string) bool {
 // fault.
 func Refusal(res outcome.Result, attempt int32) string {
 	switch {
-	case timedOut(res):
+	case TimedOut(res):
 		return res.Reason
 	case res.Class != outcome.Rejected || !res.Answered():
 		return ""
@@ -68,8 +69,8 @@ func Refusal(res outcome.Result, attempt int32) string {
 	return ""
 }
 
-// timedOut tells whether a receiver got the request and did not answer in time.
-func timedOut(res outcome.Result) bool {
+// TimedOut tells whether a receiver got the request and did not answer in time.
+func TimedOut(res outcome.Result) bool {
 	return res.Class == outcome.Ambiguous && res.Reason == outcome.ReasonTimeout
 }
 
@@ -126,22 +127,13 @@ type Refused struct {
 	Now   time.Time
 }
 
-// Doubted tells whether a shared provider has just refused an outbox in a way that parks a provider or gives an
-// outbox up, and both go on because no other namespace was refused.
-func Doubted(f Facts) bool {
-	st := &f.Outbox.Status
-	last := st.LastAttempt
-	return f.Provider.Spec.SharedWith != nil && !Finished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && (ParkingReason(last.Reason) || refusedForGood(last.Reason)) &&
-		st.ExcusedSince == nil && last.FinishTime != nil && f.Now.Sub(last.FinishTime.Time) < suspectFor
-}
-
 // Alone tells whether the provider has accepted something since it refused an outbox. Then the
 // notification is at fault, and the refusal says nothing about the provider. Otherwise the
 // outbox would have ended, or the provider would still be parked. last is as in Refused. Of a shared provider
 // that is not certain: it may have gone on for other namespaces.
 func Alone(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, last *v1alpha1.ProviderPause) bool {
-	reason := lastReason(&ob.Status)
-	return last == nil && (ParkingReason(reason) || refusedForGood(reason)) && !Corrected(&ob.Status, provider)
+	reason := apiutil.LastReason(&ob.Status)
+	return last == nil && (ParkingReason(reason) || IsPermanentRejection(reason)) && !Corrected(&ob.Status, provider)
 }
 
 // Blame decides whether the notification or the provider is at fault for a refused call. It
@@ -168,7 +160,7 @@ func Blame(res outcome.Result, r Refused) (outcome.Result, *v1alpha1.ProviderPau
 		return res, PauseAfter(res, r.Provider, r.Secrets, r.Now)
 	}
 	reason := v1alpha1.ReasonRefusesAll
-	if timedOut(res) {
+	if TimedOut(res) {
 		reason = v1alpha1.ReasonTimesOut
 	}
 	again := r.Last != nil && r.Last.Reason == reason
@@ -193,11 +185,11 @@ func (r *Refused) oneTeam() bool {
 	return r.Provider.Spec.SharedWith != nil && len(r.Streak.Namespaces) < 2 && r.Last == nil
 }
 
-// firstPatience is the first pause of a provider that times out, and refusedPatience that of
+// FirstPatience is the first pause of a provider that times out, and refusedPatience that of
 // one that refuses notifications. The latter is shorter: a refusal costs the provider less, and
 // the next notification may show that the provider is not at fault.
 const (
-	firstPatience   = time.Minute
+	FirstPatience   = time.Minute
 	refusedPatience = 10 * time.Second
 )
 
@@ -206,7 +198,7 @@ const (
 func (r *Refused) patience(reason string) time.Duration {
 	least := refusedPatience
 	if reason == v1alpha1.ReasonTimesOut {
-		least = firstPatience
+		least = FirstPatience
 	}
 	last := time.Duration(0)
 	if r.Last != nil && r.Last.Reason == reason {
@@ -230,45 +222,15 @@ func (r *Refused) pause(reason string, res outcome.Result, patience time.Duratio
 		words = "it did not answer within " + field + " (" + limit.String() + ")"
 	}
 	p := newPause(reason, advised(words, faultAdvice(reason, r.Provider), r.Provider), r.Provider, r.Secrets, r.Now)
-	p.Until = stampUp(r.Now.Add(patience))
+	p.Until = apiutil.StampUp(r.Now.Add(patience))
 	if patience == 0 {
 		p.Until = p.Since
 	}
 	return p
 }
 
-// Probe returns the outbox with which a parked provider is tried next; nil if none is due. An
-// outbox that was never tried comes first, then the one whose last attempt is longest ago. So a
-// notification that is itself at fault does not block the others.
-func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, passed func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
-	var next *v1alpha1.NotificationOutbox
-	for i := range outboxes {
-		ob := &outboxes[i]
-		if Finished(&ob.Status) || Delivered(&ob.Status).Reason == v1alpha1.ReasonNotRequested || passed(ob) ||
-			NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}).After(now) {
-			continue
-		}
-		if next == nil || triedBefore(ob, next) {
-			next = ob
-		}
-	}
-	return next
-}
-
-// triedBefore tells whether the last attempt of a was earlier than that of b. If neither was
-// tried, the older outbox comes first, so that all replicas choose the same one.
-func triedBefore(a, b *v1alpha1.NotificationOutbox) bool {
-	at := func(ob *v1alpha1.NotificationOutbox) time.Time {
-		if last := ob.Status.LastAttempt; last != nil && last.StartTime != nil {
-			return last.StartTime.Time
-		}
-		return time.Time{}
-	}
-	if one, other := at(a), at(b); !one.Equal(other) {
-		return one.Before(other)
-	}
-	if !a.CreationTimestamp.Equal(&b.CreationTimestamp) {
-		return a.CreationTimestamp.Before(&b.CreationTimestamp)
-	}
-	return a.Name < b.Name
+// Vouches tells whether an accepted call shows that a provider can be called again. What went to a
+// recipient of its own does not show that the usual one is there. last is as in Refused.
+func Vouches(res outcome.Result, last *v1alpha1.ProviderPause) bool {
+	return !res.Apart || last == nil || last.Reason != outcome.ReasonEndpointNotFound && last.Reason != outcome.ReasonForbidden
 }

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package apiutil
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+func Earlier(a, b time.Time) time.Time {
+	if b.Before(a) {
+		return b
+	}
+	return a
+}
+
+func TimeOf(t *metav1.Time) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return t.Time
+}
+
+// Stamp returns a time as the API stores it: in UTC and whole seconds.
+func Stamp(t time.Time) *metav1.Time {
+	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
+}
+
+// StampUp is stamp for a time that must not become earlier: it rounds up.
+func StampUp(t time.Time) *metav1.Time {
+	return Stamp(t.Add(time.Second - time.Nanosecond))
+}

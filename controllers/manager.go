@@ -92,7 +92,7 @@ func metricsOptions(o options.Options) metricsserver.Options {
 // settled has the cache show what a provider's type decides in place of what its user wrote.
 func settled(obj any) (any, error) {
 	if p, ok := obj.(*v1alpha1.NotificationProvider); ok {
-		provider.Settle(p)
+		provider.ApplyDefaults(p)
 	}
 	return cache.TransformStripManagedFields()(obj)
 }

@@ -118,14 +118,14 @@ func progress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 		for _, step := range item.Spec.Escalations {
 			wanted += len(step.Notify)
 		}
-		if !lifecycle.Active(item) {
+		if !lifecycle.IsActive(item) {
 			done = done && string(item.Status.Phase) == string(item.Spec.State)
 			wanted = len(item.Status.Notifications)
 		}
 		notifications += wanted
 		ended := 0
 		for _, in := range item.Status.Notifications {
-			if !lifecycle.Open(in.Phase) {
+			if !lifecycle.IsPending(in.Phase) {
 				ended++
 			}
 		}

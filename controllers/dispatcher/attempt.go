@@ -59,7 +59,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 		// status. Until then this outbox is looked at again by itself.
 		r.Pauses.Check(f.Provider)
 		return r.holdUp(ctx, f, outbox.Decision{
-			Action: outbox.HoldUp, Reason: problem.Reason, Message: outbox.NotReady(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
+			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
 		})
 	}
 	if err != nil {
@@ -67,8 +67,8 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	}
 	slot, wait := r.gates.take(f.Provider, newCandidate(f, rank), providerhealth.CallsAtOnce(f.Provider, last))
 	if slot == nil {
-		d := outbox.Until(f, f.Now.Add(wait))
-		d.Counting = !providerhealth.Probed(f.Provider, last) // Until a probe is accepted the provider may still be parked.
+		d := outbox.WaitUntil(f, f.Now.Add(wait))
+		d.CountsTowardsDeadline = !providerhealth.Probed(f.Provider, last) // Until a probe is accepted the provider may still be parked.
 		return r.waitForSlot(ctx, f, d)
 	}
 	job, err := r.prepare(ctx, f, slot.reservation)
@@ -105,7 +105,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 // secretsFor says how old the Secrets may be that a call uses. After a correction of the
 // provider they must be read again.
 func secretsFor(f outbox.Facts) endpoint.Freshness {
-	if providerhealth.Corrected(&f.Outbox.Status, f.Provider) {
+	if providerhealth.IsFixedSinceAttempt(&f.Outbox.Status, f.Provider) {
 		return endpoint.Now
 	}
 	return endpoint.Recent
@@ -154,14 +154,14 @@ func (r *Reconciler) prepare(ctx context.Context, f outbox.Facts, reserved *rese
 		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
 			return nil, err
 		}
-		if d.Action == outbox.End {
+		if d.Action == outbox.Finish {
 			return nil, r.endHeld(ctx, f, held, d)
 		}
 		if d.Action != outbox.Attempt {
 			return nil, later{againRetry}
 		}
 	}
-	start := outbox.Started{Number: 1, Holder: r.Identity, At: f.Now}
+	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity, At: f.Now}
 	if held.created && untouched(f.Outbox) {
 		return r.newJob(f, held, start), nil // The created Lease is the record of a first attempt.
 	}
@@ -187,7 +187,7 @@ func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *reserv
 		return nil, err
 	}
 	if held.lost != nil {
-		held.lost.Recipient = outbox.RecipientNow(f)
+		held.lost.Recipient = outbox.CurrentRecipient(f)
 	}
 	if held.from != "" {
 		logf.FromContext(ctx).Info("Took over claim", "lease", klog.KObj(held.lease), "from", held.from, "leaseTransitions", ptr.Deref(held.lease.Spec.LeaseTransitions, 0))
@@ -199,7 +199,7 @@ func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *reserv
 // tried again.
 func (r *Reconciler) claimRefused(ctx context.Context, f outbox.Facts, refusal kube.Refusal) error {
 	return r.holdUp(ctx, f, outbox.Decision{
-		Action: outbox.HoldUp, Reason: v1alpha1.ReasonClaimRefused, Message: "the API server refuses the claim: " + refusal.Words, At: refusal.Until,
+		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: "the API server refuses the claim: " + refusal.Words, At: refusal.Until,
 	})
 }
 
@@ -219,7 +219,7 @@ func (r *Reconciler) firstByProof(f outbox.Facts, held *holding) bool {
 }
 
 func untouched(ob *v1alpha1.NotificationOutbox) bool {
-	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !apiutil.Finished(&ob.Status)
+	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !apiutil.IsFinished(&ob.Status)
 }
 
 // decideAgain reads a claimed outbox from the API server and decides anew: no cache may cause
@@ -230,7 +230,7 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *hold
 		return f, outbox.Decision{}, fmt.Errorf("reading outbox: %w", err)
 	}
 	if live.UID != f.Outbox.UID {
-		return f, outbox.Decision{Action: outbox.Nothing}, nil
+		return f, outbox.Decision{Action: outbox.Ignore}, nil
 	}
 	r.wrote(live)
 	if live.Status.Decision != nil {
@@ -246,7 +246,7 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *hold
 	f.Outbox = live
 	judged := live.DeepCopy()
 	if !r.unspent(live) {
-		judged.Status = outbox.Abandoned(live, held.lost)
+		judged.Status = outbox.RecordLostAttempt(live, held.lost)
 		tracing.Abandoned(live, judged)
 	}
 	asked := f
@@ -280,8 +280,8 @@ func (r *Reconciler) unspent(ob *v1alpha1.NotificationOutbox) bool {
 // uncalled is the attempt that a successor would count as lost although this process made no call:
 // the last one in the outbox, or the first one, of which the Lease is the record. lost is the former
 // holder whose attempt was never recorded.
-func (r *Reconciler) uncalled(ob *v1alpha1.NotificationOutbox, lost *outbox.Lost) (_ outbox.Started, ok bool) {
-	start := outbox.Started{Number: 1, Holder: r.Identity}
+func (r *Reconciler) uncalled(ob *v1alpha1.NotificationOutbox, lost *outbox.LostAttempt) (_ outbox.RunningAttempt, ok bool) {
+	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity}
 	if !r.unspent(ob) {
 		return start, untouched(ob) && lost == nil
 	}
@@ -297,9 +297,9 @@ func (r *Reconciler) uncalled(ob *v1alpha1.NotificationOutbox, lost *outbox.Lost
 // cannot record anything after that.
 func (r *Reconciler) begin(ctx context.Context, f outbox.Facts, held *holding) (*job, error) {
 	updated := f.Outbox.DeepCopy()
-	var start outbox.Started
-	updated.Status, start = outbox.Begin(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
-	updated.Status.LastAttempt.Recipient = outbox.RecipientNow(f)
+	var start outbox.RunningAttempt
+	updated.Status, start = outbox.BeginAttempt(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
+	updated.Status.LastAttempt.Recipient = outbox.CurrentRecipient(f)
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return nil, err
 	}
@@ -307,8 +307,8 @@ func (r *Reconciler) begin(ctx context.Context, f outbox.Facts, held *holding) (
 	return r.newJob(f, held, start), nil
 }
 
-func (r *Reconciler) newJob(f outbox.Facts, held *holding, start outbox.Started) *job {
-	start.Recipient = outbox.RecipientNow(f)
+func (r *Reconciler) newJob(f outbox.Facts, held *holding, start outbox.RunningAttempt) *job {
+	start.Recipient = outbox.CurrentRecipient(f)
 	return &job{
 		outbox: f.Outbox, item: f.Item, provider: f.Provider, held: held, start: start,
 		message: delivery.Message{

@@ -78,7 +78,7 @@ func newWard(t *testing.T) *ward {
 	}
 	provider := wrappers.MakeProvider("ops", "ops").OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item := wrappers.MakeWorkItem("report", "ops").Notify("ops").Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
-	in := intent.NewIntent(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	item.Status.Notifications = []v1alpha1.Intent{in}
@@ -157,7 +157,7 @@ func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
 				first := w.process("first")
 				f := w.facts(t, first)
 				if tc.counted {
-					f.Outbox.Status = outbox.Revived(f.Outbox, f.Now)
+					f.Outbox.Status = outbox.RecordRevival(f.Outbox, f.Now)
 					if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 						t.Fatal(err)
 					}
@@ -166,7 +166,7 @@ func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
 				act := first.attempt
 				if tc.ends {
 					act = func(ctx context.Context, f outbox.Facts) error {
-						return first.end(ctx, f, outbox.Decision{Action: outbox.End, Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonWorkItemCompleted})
+						return first.end(ctx, f, outbox.Decision{Action: outbox.Finish, Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonWorkItemCompleted})
 					}
 				}
 				if err := act(t.Context(), f); err == nil || w.fault != nil {
@@ -238,7 +238,7 @@ func TestI10_WhoWaitsForAProbeWritesNothing(t *testing.T) {
 		r := w.process("a")
 		f := w.facts(t, r)
 		res := httpcall.FromStatus(401)
-		f.Outbox.Status = outbox.Settle(f.Outbox, f.Provider, outbox.Started{Number: 1, Holder: "a", At: f.Now}, res, f.Now, f.Now)
+		f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", At: f.Now}, res, f.Now, f.Now)
 		if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 			t.Fatal(err)
 		}

@@ -17,11 +17,11 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
 
@@ -43,7 +43,7 @@ type job struct {
 	item     *v1alpha1.WorkItem
 	provider *v1alpha1.NotificationProvider
 	held     *holding
-	start    outbox.Started
+	start    outbox.RunningAttempt
 	message  delivery.Message
 	// began is when the pass began that prepared the attempt, and claimed when it was ready.
 	began, claimed time.Time
@@ -168,7 +168,7 @@ func (r *Reconciler) record(ctx context.Context, j *job, res outcome.Result, now
 // try again with; it returns nil if there is nothing left to do.
 func (r *Reconciler) recordOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox, res outcome.Result, now time.Time) (*v1alpha1.NotificationOutbox, error) {
 	updated := base.DeepCopy()
-	updated.Status = outbox.Recorded(outbox.Settle(base, j.provider, j.start, res, now, j.held.endsAt()), r.Clock.Now())
+	updated.Status = outbox.RestampFinish(outbox.RecordOutcome(base, j.provider, j.start, res, now, j.held.endsAt()), r.Clock.Now())
 	err := r.updateStatus(ctx, updated)
 	if apierrors.IsConflict(err) {
 		return r.rebase(ctx, j, res)
@@ -190,10 +190,10 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 	if live.UID != j.outbox.UID {
 		return nil, nil
 	}
-	switch outbox.Standing(live, j.start) {
+	switch outbox.StateOfAttempt(live, j.start) {
 	case outbox.StillRunning:
 		return live, nil
-	case outbox.AlreadySettled:
+	case outbox.AlreadyRecorded:
 		r.wrote(live)
 		r.announce(j, live, res)
 	case outbox.TooLate:
@@ -221,7 +221,7 @@ func (r *Reconciler) keepBack(ctx context.Context, j *job) {
 // recordOnce does.
 func (r *Reconciler) keepBackOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 	kept := base.DeepCopy()
-	kept.Status = outbox.KeptBack(base, j.provider, j.start, r.Clock.Now())
+	kept.Status = outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())
 	if err := r.updateStatus(ctx, kept); !apierrors.IsConflict(err) {
 		return nil, err
 	}
@@ -230,7 +230,7 @@ func (r *Reconciler) keepBackOnce(ctx context.Context, j *job, base *v1alpha1.No
 		return nil, err
 	}
 	known := live.Status.Attempts == 0 && live.Status.NextAttemptTime != nil
-	if live.UID != j.outbox.UID || known || outbox.Standing(live, j.start) != outbox.StillRunning {
+	if live.UID != j.outbox.UID || known || outbox.StateOfAttempt(live, j.start) != outbox.StillRunning {
 		return nil, nil
 	}
 	return live, nil

@@ -36,7 +36,7 @@ func (r *Reconciler) announce(j *job, ob *v1alpha1.NotificationOutbox, res outco
 	}
 	lent := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
 	concernsOwner := lent || outcome.IsPartial(res.Reason)
-	isNew := !repeats(ob.Status.History) || apiutil.Finished(&ob.Status)
+	isNew := !repeats(ob.Status.History) || apiutil.IsFinished(&ob.Status)
 	if (concernsOwner && isNew) || res.Reason == outcome.ReasonRecipientRefused {
 		// An outbox in another namespace omits the receiver's response, and a bad address must be
 		// corrected in the provider's spec.
@@ -53,7 +53,7 @@ func repeats(history []v1alpha1.Attempt) bool {
 
 // announceEnd reports that an outbox has ended; it does nothing if it has not.
 func (r *Reconciler) announceEnd(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
-	if apiutil.Finished(&ob.Status) {
+	if apiutil.IsFinished(&ob.Status) {
 		metrics.Finished(ob.Namespace, ob.Spec.ProviderName, string(ob.Status.Phase))
 		r.eventEnd(ob, item)
 	}
@@ -73,7 +73,7 @@ func (r *Reconciler) eventEnd(ob *v1alpha1.NotificationOutbox, item *v1alpha1.Wo
 	if ob.Status.Phase == v1alpha1.OutboxDeadLettered || ob.Status.Phase == v1alpha1.OutboxHeld {
 		kind = corev1.EventTypeWarning
 	}
-	delivered := apiutil.Delivered(&ob.Status)
+	delivered := apiutil.DeliveredCondition(&ob.Status)
 	r.Events.Eventf(ob, related(item), kind, string(ob.Status.Phase), actionDispatch,
 		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
@@ -105,13 +105,13 @@ func (r *Reconciler) eventLate(ob *v1alpha1.NotificationOutbox, j *job, res outc
 }
 
 // eventDecision reports a person's decision that was carried out.
-func (r *Reconciler) eventDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, asked outbox.Asked) {
+func (r *Reconciler) eventDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, asked outbox.ManualDecision) {
 	r.Events.Eventf(ob, related(item), corev1.EventTypeNormal, string(asked.Action), actionDecide,
 		"%s by %s: %s", asked.Action, asked.By, asked.Reason)
 }
 
 // eventRefused reports a person's decision that does not apply.
-func (r *Reconciler) eventRefused(ob *v1alpha1.NotificationOutbox, asked outbox.Asked, why string) {
+func (r *Reconciler) eventRefused(ob *v1alpha1.NotificationOutbox, asked outbox.ManualDecision, why string) {
 	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "%q by %s is refused: %s", asked.Action, asked.By, why)
 }
 
@@ -128,7 +128,7 @@ func Outboxes(reader client.Reader) metrics.Outboxes {
 		for i := range list.Items {
 			ob := &list.Items[i]
 			phase := ob.Status.Phase
-			if !apiutil.Finished(&ob.Status) {
+			if !apiutil.IsFinished(&ob.Status) {
 				phase = v1alpha1.OutboxPending
 			}
 			counts[metrics.Depth{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Phase: string(phase)}]++

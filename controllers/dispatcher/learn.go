@@ -21,7 +21,7 @@ func (r *Reconciler) learn(j *job, res outcome.Result, now time.Time) outcome.Re
 		}
 		return res
 	}
-	res = outbox.Rerouted(res, j.start.Recipient, j.item, j.provider)
+	res = outbox.RerouteRejection(res, j.start.Recipient, j.item, j.provider)
 	var pause *v1alpha1.ProviderPause
 	if refusal := providerhealth.Refusal(res, j.start.Number); refusal == "" {
 		pause = providerhealth.PauseAfter(res, j.provider, j.secrets, now)
@@ -43,7 +43,7 @@ func (r *Reconciler) learn(j *job, res outcome.Result, now time.Time) outcome.Re
 func (r *Reconciler) overhear(f outbox.Facts) {
 	last := f.Outbox.Status.LastAttempt
 	if f.Provider == nil || !providerhealth.Suspect(&f.Outbox.Status) && !outbox.Doubted(f) || last.Holder == r.Identity ||
-		providerhealth.Corrected(&f.Outbox.Status, f.Provider) || r.Pauses.Known(f.Provider) != nil {
+		providerhealth.IsFixedSinceAttempt(&f.Outbox.Status, f.Provider) || r.Pauses.Known(f.Provider) != nil {
 		return
 	}
 	if f.Provider.Spec.SharedWith != nil && r.Pauses.AcceptedSince(f.Provider, last.StartTime) {

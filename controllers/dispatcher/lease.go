@@ -61,7 +61,7 @@ type holding struct {
 	from string
 	// lost is the former holder whose attempt was never recorded; nil if there is
 	// none.
-	lost *outbox.Lost
+	lost *outbox.LostAttempt
 }
 
 func (h *holding) current() claim.Term {
@@ -144,7 +144,7 @@ func (c *claims) read(ctx context.Context, ob *v1alpha1.NotificationOutbox) (*co
 // lost is the process whose call was never recorded, as far as the Lease tells: its last
 // holder, unless that is this process and it made no call. A former takeover changes nothing
 // about that, because it may have failed before the outbox was written.
-func (c *claims) lost(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox, own ownCalls) *outbox.Lost {
+func (c *claims) lost(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox, own ownCalls) *outbox.LostAttempt {
 	if !claim.Owns(lease, ob.UID) {
 		return nil
 	}
@@ -157,7 +157,7 @@ func (c *claims) lost(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutb
 	}
 	// The first holder may have called as soon as the Lease existed. acquireTime is the
 	// last holder's.
-	return &outbox.Lost{Holder: who, Since: &metav1.Time{Time: lease.CreationTimestamp.Time}}
+	return &outbox.LostAttempt{Holder: who, Since: &metav1.Time{Time: lease.CreationTimestamp.Time}}
 }
 
 // create claims an outbox that has no Lease. If this process has seen a Lease of this very
@@ -174,7 +174,7 @@ func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d 
 	term := claim.NewTerm(start, d)
 	h := &holding{lease: lease, term: term, ends: start.Add(term.Duration), created: !known}
 	if known {
-		h.lost = &outbox.Lost{Holder: vanished.holder, Since: &metav1.Time{Time: vanished.created}}
+		h.lost = &outbox.LostAttempt{Holder: vanished.holder, Since: &metav1.Time{Time: vanished.created}}
 		// The Lease says that there was a holder before: this process may have to ask it again.
 		lease.Spec.LeaseTransitions = ptr.To[int32](1)
 	}
@@ -280,7 +280,7 @@ func (r *Reconciler) handOver(ctx context.Context) {
 // callsNobody tells whether an outbox is not finished, and no call that this process made for
 // it may still have an effect. If the cache does not show the last call yet, that is not known.
 func (r *Reconciler) callsNobody(ob *v1alpha1.NotificationOutbox) bool {
-	return !apiutil.Finished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
+	return !apiutil.IsFinished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
 }
 
 // handOverOne shortens the claim on an outbox, if this process holds it.
@@ -297,13 +297,13 @@ func (r *Reconciler) handOverOne(ctx context.Context, ob *v1alpha1.NotificationO
 
 // keepUncalled writes that no call came of a claim before the claim is handed over. Otherwise the
 // next holder would count a call whose outcome was lost (I8).
-func (r *Reconciler) keepUncalled(ctx context.Context, ob *v1alpha1.NotificationOutbox, start outbox.Started) error {
+func (r *Reconciler) keepUncalled(ctx context.Context, ob *v1alpha1.NotificationOutbox, start outbox.RunningAttempt) error {
 	f, err := r.gather(ctx, ob)
 	if err != nil || f.Provider == nil {
 		return err // Nobody calls without a provider. If it comes back, one attempt too many is counted.
 	}
 	kept := ob.DeepCopy()
-	kept.Status = outbox.KeptBack(ob, f.Provider, start, f.Now)
+	kept.Status = outbox.RecordAbort(ob, f.Provider, start, f.Now)
 	return r.updateStatus(ctx, kept)
 }
 

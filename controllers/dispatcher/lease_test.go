@@ -76,7 +76,7 @@ func TestI8_ATakeoverThatGetsNoFurtherForgetsNoAttempt(t *testing.T) {
 	if err != nil || again == nil {
 		t.Fatalf("the next try: %+v, %v", again, err)
 	}
-	st := outbox.Abandoned(ob, again.lost)
+	st := outbox.RecordLostAttempt(ob, again.lost)
 	if st.Attempts != 1 || st.LastAttempt == nil || st.LastAttempt.Outcome != v1alpha1.OutcomeAmbiguous {
 		t.Errorf("the attempt of the dead holder is forgotten: %d attempts, lost %+v", st.Attempts, again.lost)
 	}

@@ -54,7 +54,7 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		p := wrappers.MakeProvider("teams", "ops").Type(v1alpha1.ProviderMicrosoftTeams).Obj()
-		provider.Settle(p)
+		provider.ApplyDefaults(p)
 		replicas, start := []*bench{newBench(t), newBench(t), newBench(t)}, time.Now()
 		var sent []time.Duration
 		for n := 0; len(sent) < 40; n++ {

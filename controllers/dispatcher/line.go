@@ -42,7 +42,7 @@ func newCandidate(f outbox.Facts, rank int) candidate {
 	}
 	return candidate{
 		key: client.ObjectKeyFromObject(f.Outbox), rank: rank, urgency: urgencyOf(f.Item),
-		refused: outbox.RefusedLast(&f.Outbox.Status), since: outbox.WantedSince(f),
+		refused: outbox.WasLastAttemptRejected(&f.Outbox.Status), since: outbox.PendingSince(f),
 	}
 }
 

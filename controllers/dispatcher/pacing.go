@@ -24,7 +24,7 @@ const (
 
 // pacing is what a gate knows of the limit of its provider. The mutex of the gates guards it.
 type pacing struct {
-	pace *ratelimit.Pace
+	pace *ratelimit.Adaptive
 	// limit is how many calls may be under way at once.
 	limit int
 	// preparing is how many slots are taken by outboxes whose call is not begun.
@@ -39,7 +39,7 @@ type pacing struct {
 
 // paced is the part of a slot that has to do with the pace of its provider.
 type paced struct {
-	pace *ratelimit.Pace
+	pace *ratelimit.Adaptive
 	// refusals is how many there were when the slot was given.
 	refusals int
 	// given is when that was.

@@ -50,7 +50,7 @@ func (r *Reconciler) leaveToProbe(ctx context.Context, f outbox.Facts, pause *v1
 		delete(r.probes.of, f.Provider.UID)
 		return 0
 	}
-	if outbox.Insisted(&f.Outbox.Status, pause) {
+	if outbox.IsReplayedSincePause(&f.Outbox.Status, pause) {
 		return 0
 	}
 	p := r.probes.after(f.Provider.UID, pause.Since)

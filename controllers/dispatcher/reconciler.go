@@ -180,14 +180,14 @@ func (r *Reconciler) gather(ctx context.Context, ob *v1alpha1.NotificationOutbox
 		return f, err
 	}
 	if provider == nil || provider.DeletionTimestamp != nil {
-		f.Unshared = apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName) && r.Providers.Unreadable(ob.Namespace)
+		f.CannotReadNamespaces = apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) && r.Providers.Unreadable(ob.Namespace)
 		return f, nil
 	}
 	f.Provider = provider
 	f.Pause = r.gates.heard(provider, r.Pauses.InForce(provider, f.Now))
 	f.RefusesAll = r.Pauses.RefusesAll(provider)
 	f.Quiet = outbox.QuietHours(item, provider, r.provider(ctx, ob.Namespace))
-	f.Lacking = func(name string) bool {
+	f.IsOutboxMissing = func(name string) bool {
 		return apierrors.IsNotFound(r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, &v1alpha1.NotificationOutbox{}))
 	}
 	return f, nil
@@ -220,7 +220,7 @@ func (r *Reconciler) item(ctx context.Context, reader client.Reader, ob *v1alpha
 // noteRetry remembers whether the outbox waits for its next attempt. While it does, the
 // provider reconciler looks for a corrected Secret.
 func (r *Reconciler) noteRetry(f outbox.Facts, d outbox.Decision) {
-	if d.Action == outbox.Wait && d.Counting && f.Outbox.Status.LastAttempt != nil {
+	if d.Action == outbox.Wait && d.CountsTowardsDeadline && f.Outbox.Status.LastAttempt != nil {
 		r.memory.retries(f.Outbox, f.Provider)
 	} else {
 		r.memory.retries(f.Outbox, nil)
@@ -233,21 +233,21 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 		return r.revive(ctx, f)
 	}
 	switch d.Action {
-	case outbox.Nothing:
+	case outbox.Ignore:
 		return nil
 	case outbox.Wait:
 		return r.wait(ctx, f, d)
 	case outbox.Attempt:
 		return r.attempt(ctx, f)
-	case outbox.End:
+	case outbox.Finish:
 		return r.end(ctx, f, d)
-	case outbox.HoldUp:
+	case outbox.Block:
 		return r.holdUp(ctx, f, d)
 	case outbox.Confirm:
 		return r.confirm(ctx, f)
 	case outbox.Collect:
 		return r.collect(ctx, f)
-	case outbox.Resolve:
+	case outbox.ApplyDecision:
 		return r.resolve(ctx, f)
 	}
 	return fmt.Errorf("unknown action %d", d.Action)
@@ -263,7 +263,7 @@ func (r *Reconciler) confirm(ctx context.Context, f outbox.Facts) error {
 	if err != nil {
 		return err
 	}
-	f.Item, f.Confirmed = item, true
+	f.Item, f.IsItemLive = item, true
 	return r.act(ctx, f, outbox.Decide(f))
 }
 

@@ -27,10 +27,10 @@ import (
 func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	changed, counts := false, false
-	if d.Counting {
-		updated.Status, counts = outbox.Resumed(updated, f.Now)
+	if d.CountsTowardsDeadline {
+		updated.Status, counts = outbox.ResumeDeadline(updated, f.Now)
 	}
-	updated.Status, changed = outbox.Refreshed(updated, f.Provider, f.Now)
+	updated.Status, changed = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
 	if changed || counts {
 		if wait := r.disputed(f); wait > 0 {
 			return later{wait}
@@ -86,10 +86,10 @@ const disputeFor = 30 * time.Second
 
 // disputed is how long to leave the status of an outbox alone because of that.
 func (r *Reconciler) disputed(f outbox.Facts) time.Duration {
-	switch reason := apiutil.Delivered(&f.Outbox.Status).Reason; {
+	switch reason := apiutil.DeliveredCondition(&f.Outbox.Status).Reason; {
 	case reason == v1alpha1.ReasonNotRequested:
 	case reason == v1alpha1.ReasonSecretInvalid && providerhealth.IsMisreportedAsInvalid(f.Provider):
-	case reason == v1alpha1.ReasonProviderNotFound && f.Provider != nil && apiutil.Borrowed(f.Outbox.Namespace, f.Outbox.Spec.ProviderName):
+	case reason == v1alpha1.ReasonProviderNotFound && f.Provider != nil && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName):
 	default:
 		return 0
 	}
@@ -99,7 +99,7 @@ func (r *Reconciler) disputed(f outbox.Facts) time.Duration {
 // holdUp records what keeps an outbox from being sent, once for each reason.
 func (r *Reconciler) holdUp(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.Waiting(f.Outbox, f.Provider, d, f.Now)
+	updated.Status = outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now)
 	if !equality.Semantic.DeepEqual(updated.Status, f.Outbox.Status) {
 		if wait := r.disputed(f); wait > 0 {
 			return later{wait}
@@ -127,7 +127,7 @@ func (r *Reconciler) end(ctx context.Context, f outbox.Facts, d outbox.Decision)
 		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
 			return err
 		}
-		if d.Action != outbox.End {
+		if d.Action != outbox.Finish {
 			return later{againRetry}
 		}
 	}
@@ -137,7 +137,7 @@ func (r *Reconciler) end(ctx context.Context, f outbox.Facts, d outbox.Decision)
 // endHeld ends an outbox whose claim this process holds.
 func (r *Reconciler) endHeld(ctx context.Context, f outbox.Facts, held *holding, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.Ended(f.Outbox, f.Provider, held.lost, d, f.Now)
+	updated.Status = outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now)
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return err
 	}
@@ -160,7 +160,7 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 		return later{staleRetry}
 	}
 	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.Revived(f.Outbox, f.Now)
+	updated.Status = outbox.RecordRevival(f.Outbox, f.Now)
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return err
 	}
@@ -182,13 +182,13 @@ func (r *Reconciler) resolve(ctx context.Context, f outbox.Facts) error {
 		}
 		f.Outbox = live
 	}
-	asked := outbox.AskedOf(f.Outbox)
-	verdict, why := outbox.Judge(f.Outbox, asked)
+	asked := outbox.ReadDecision(f.Outbox)
+	verdict, why := outbox.ValidateDecision(f.Outbox, asked)
 	switch verdict {
-	case outbox.Done:
-	case outbox.Refuse:
+	case outbox.DecisionApplied:
+	case outbox.DecisionInvalid:
 		r.eventRefused(f.Outbox, asked, why)
-	case outbox.CarryOut:
+	case outbox.DecisionValid:
 		done, err := r.carryOut(ctx, f, asked)
 		if err != nil {
 			return err
@@ -199,10 +199,10 @@ func (r *Reconciler) resolve(ctx context.Context, f outbox.Facts) error {
 }
 
 // carryOut writes what a person decided, under the claim where that is needed.
-func (r *Reconciler) carryOut(ctx context.Context, f outbox.Facts, asked outbox.Asked) (*v1alpha1.NotificationOutbox, error) {
+func (r *Reconciler) carryOut(ctx context.Context, f outbox.Facts, asked outbox.ManualDecision) (*v1alpha1.NotificationOutbox, error) {
 	ctx, stop := r.carryThrough(ctx)
 	defer stop()
-	var lost *outbox.Lost
+	var lost *outbox.LostAttempt
 	if outbox.NeedsClaim(f.Outbox, asked) {
 		held, err := r.claim(ctx, f, nil)
 		if err != nil {
@@ -211,7 +211,7 @@ func (r *Reconciler) carryOut(ctx context.Context, f outbox.Facts, asked outbox.
 		lost = held.lost
 	}
 	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.Decided(f.Outbox, f.Provider, lost, asked, f.Now)
+	updated.Status = outbox.RecordDecision(f.Outbox, f.Provider, lost, asked, f.Now)
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return nil, err
 	}

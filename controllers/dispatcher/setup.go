@@ -101,7 +101,7 @@ func (r *Reconciler) alive() predicate.Predicate {
 // the slots of their provider first.
 func (r *Reconciler) urgent() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
-		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.Finished(&ob.Status) {
+		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
 			kube.Ask(q, ob, r.urgency(ctx, ob))
 		}
 	}}
@@ -143,8 +143,8 @@ var matters = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.WorkItem)
 		item, also := e.ObjectNew.(*v1alpha1.WorkItem)
-		return !ok || !also || outbox.AnswerChanged(&old.Spec, &item.Spec) || old.Status.Phase != item.Status.Phase || old.Status.Occurrence != item.Status.Occurrence ||
-			old.Status.EscalationLevel != item.Status.EscalationLevel || intent.Taken(old) != intent.Taken(item) ||
+		return !ok || !also || outbox.SpecAffectsDelivery(&old.Spec, &item.Spec) || old.Status.Phase != item.Status.Phase || old.Status.Occurrence != item.Status.Occurrence ||
+			old.Status.EscalationLevel != item.Status.EscalationLevel || intent.IsAcknowledged(old) != intent.IsAcknowledged(item) ||
 			(old.DeletionTimestamp == nil) != (item.DeletionTimestamp == nil) ||
 			!equality.Semantic.DeepEqual(old.Status.Notifications, item.Status.Notifications)
 	},
@@ -158,7 +158,7 @@ func itemName(obj client.Object) []string {
 }
 
 func unfinishedFor(obj client.Object) []string {
-	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.Finished(&ob.Status) {
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
 		return sharing.Indexed([]string{ob.Spec.ProviderName})
 	}
 	return nil

@@ -200,7 +200,7 @@ func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
 	if ok && gt.generation == provider.Generation {
 		gt.pace.Lift(g.clock.Now())
 	} else {
-		gt.pacing = pacing{pace: &ratelimit.Pace{}, alarm: gt.alarm, limit: gt.limit}
+		gt.pacing = pacing{pace: &ratelimit.Adaptive{}, alarm: gt.alarm, limit: gt.limit}
 	}
 	gt.generation, gt.corrected = provider.Generation, corrected
 	gt.breaker = g.breaker(gt, provider)

@@ -29,9 +29,9 @@ func (r *Reconciler) thread(ctx context.Context, f outbox.Facts, to v1alpha1.Rec
 		}
 		earlier := &v1alpha1.NotificationOutbox{}
 		key := client.ObjectKey{Namespace: f.Outbox.Namespace, Name: in.OutboxName}
-		if err := r.Client.Get(ctx, key, earlier); err == nil && outbox.Genuine(earlier, f.Item, in) &&
+		if err := r.Client.Get(ctx, key, earlier); err == nil && outbox.MatchesIntent(earlier, f.Item, in) &&
 			earlier.Spec.Payload.Format == f.Outbox.Spec.Payload.Format && earlier.Status.Receipt != "" {
-			if outbox.ToldTo(earlier) == to {
+			if outbox.DeliveredTo(earlier) == to {
 				return earlier.Status.Receipt
 			}
 			first = cmp.Or(first, earlier.Status.Receipt)

@@ -33,7 +33,7 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 			r := w.process("a")
 			f := w.facts(t, r)
 			accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Receipt: tc.receipt}
-			f.Outbox.Status = outbox.Settle(f.Outbox, f.Provider, outbox.Started{Number: 1, Holder: "a", At: f.Now}, accepted, f.Now, f.Now)
+			f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", At: f.Now}, accepted, f.Now, f.Now)
 			if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 				t.Fatal(err)
 			}
@@ -41,7 +41,7 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 				t.Errorf("the first message belongs to %q", got)
 			}
 
-			in := intent.NewIntent(intent.Identity{
+			in := intent.New(intent.Identity{
 				WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: v1alpha1.TransitionEscalated, Level: 1,
 				Occurrence: tc.occurrence, Provider: "ops",
 			}, time.Now())
@@ -63,14 +63,14 @@ func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
 	tell := func(to v1alpha1.Recipient, receipt string) {
 		t.Helper()
 		accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Receipt: receipt}
-		f.Outbox.Status = outbox.Settle(f.Outbox, f.Provider, outbox.Started{Number: 1, Holder: "a", Recipient: to, At: f.Now}, accepted, f.Now, f.Now)
+		f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", Recipient: to, At: f.Now}, accepted, f.Now, f.Now)
 		if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 			t.Fatal(err)
 		}
 	}
 	escalate := func(level int32) {
 		t.Helper()
-		in := intent.NewIntent(intent.Identity{
+		in := intent.New(intent.Identity{
 			WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: v1alpha1.TransitionEscalated, Level: level,
 			Occurrence: 1, Provider: "ops",
 		}, f.Now)

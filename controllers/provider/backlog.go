@@ -75,7 +75,7 @@ func (b *backlog) look(ctx context.Context) error {
 	counts, now := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}, b.clock.Now()
 	for i := range outboxes.Items {
 		ob := &outboxes.Items[i]
-		if apiutil.Finished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < waitsAfter {
+		if apiutil.IsFinished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < waitsAfter {
 			continue
 		}
 		key, uses := b.used(ctx, ob)
@@ -117,7 +117,7 @@ func (b *backlog) look(ctx context.Context) error {
 // used is the provider of an outbox. An outbox of another namespace does not wait for one that is not shared
 // with it.
 func (b *backlog) used(ctx context.Context, ob *v1alpha1.NotificationOutbox) (key types.NamespacedName, uses bool) {
-	if apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName) {
+	if apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
 		p, err := b.providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
 		uses = err == nil && p != nil
 	} else {

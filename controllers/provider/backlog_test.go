@@ -29,7 +29,7 @@ func TestTheStatusSaysHowManyWait(t *testing.T) {
 		t.Fatal(err)
 	}
 	slack := wrappers.MakeProvider("chat", "ops").Type(v1alpha1.ProviderSlack).Obj()
-	provider.Settle(slack)
+	provider.ApplyDefaults(slack)
 	hook := wrappers.MakeProvider("hook", "ops").Obj()
 	objects := fake.NewClientBuilder().WithScheme(scheme).WithObjects(slack, hook)
 	for i := range 120 {

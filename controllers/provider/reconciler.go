@@ -169,7 +169,7 @@ func (r *Reconciler) lostRace(ctx context.Context, provider *v1alpha1.Notificati
 // otherwise never.
 func (r *Reconciler) wake(provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus) ctrl.Result {
 	pause, result := status.Pause, ctrl.Result{}
-	parked := pause != nil && providerhealth.Parking(pause)
+	parked := pause != nil && providerhealth.NeedsFix(pause)
 	lacking := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
 	if lacking || (endpoint.HasSecrets(provider) && (parked || r.pauses.Retrying(provider.UID))) {
 		result.RequeueAfter = r.poll(provider.UID, facts.Now)

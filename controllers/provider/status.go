@@ -61,10 +61,10 @@ func lasts(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 	}
 	corrected := f.Provider.DeepCopy()
 	corrected.Status.Correction = correction
-	if providerhealth.Parking(f.Pause) {
-		return !providerhealth.Outdated(f.Pause, corrected)
+	if providerhealth.NeedsFix(f.Pause) {
+		return !providerhealth.IsPauseOutdated(f.Pause, corrected)
 	}
-	return providerhealth.PauseInForce(f.Pause, corrected, f.Now)
+	return providerhealth.IsPauseInForce(f.Pause, corrected, f.Now)
 }
 
 // readiness returns the condition Ready. If it is False, kind is the condition that comes with
@@ -84,7 +84,7 @@ func readiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, 
 			return ready, v1alpha1.ConditionReconciling
 		}
 		return ready, v1alpha1.ConditionStalled
-	case pause != nil && providerhealth.Parking(pause):
+	case pause != nil && providerhealth.NeedsFix(pause):
 		ready.Reason, ready.Message = pause.Reason, pause.Message
 		return ready, v1alpha1.ConditionStalled
 	}

@@ -69,7 +69,7 @@ func (p *pass) status() v1alpha1.WorkItemScheduleStatus {
 	}
 	st.OpenItems, st.UpcomingDueTime = 0, st.NextDueTime
 	for _, item := range p.items {
-		if !lifecycle.Active(item) {
+		if !lifecycle.IsActive(item) {
 			continue
 		}
 		st.OpenItems++

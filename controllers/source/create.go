@@ -144,7 +144,7 @@ func (s *objectSync) reserve(ctx context.Context, item *v1alpha1.WorkItem) (bool
 		room := int(s.work.source.Spec.LimitPerNamespace)
 		for i := range items {
 			delete(s.work.unseen, client.ObjectKeyFromObject(&items[i]))
-			if lifecycle.Active(&items[i]) {
+			if lifecycle.IsActive(&items[i]) {
 				room--
 			}
 		}

@@ -27,7 +27,7 @@ func NewCollector(reader client.Reader) metrics.Sources {
 		// Every open item counts as orphaned until the loop below finds its source.
 		problems := map[string]metrics.SourceProblems{}
 		for i := range items.Items {
-			if source := items.Items[i].Labels[v1alpha1.LabelSource]; lifecycle.Active(&items.Items[i]) {
+			if source := items.Items[i].Labels[v1alpha1.LabelSource]; lifecycle.IsActive(&items.Items[i]) {
 				problems[source] = metrics.SourceProblems{OrphanedItems: problems[source].OrphanedItems + 1}
 			}
 		}

@@ -126,7 +126,7 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			return s.classifyError(change.From, err)
 		}
 		s.known.Wrote(change.To, s.clock.Now())
-		if lifecycle.Active(change.From) && s.task == nil {
+		if lifecycle.IsActive(change.From) && s.task == nil {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or has no date", s.object.Name)
 		}

@@ -25,7 +25,7 @@ func (r *Reconciler) warnIfOrphaned(ctx context.Context, req ctrl.Request, sourc
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return !lifecycle.Active(item) }); len(items) == 0 {
+	if items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return !lifecycle.IsActive(item) }); len(items) == 0 {
 		r.warnings.forgetRequest(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}

@@ -48,7 +48,7 @@ func (w *work) summarizeResults(items []v1alpha1.WorkItem) summary {
 
 	used := map[string]int32{}
 	for i := range items {
-		if lifecycle.Active(&items[i]) {
+		if lifecycle.IsActive(&items[i]) {
 			s.openItems++
 			used[items[i].Namespace]++
 		}

@@ -76,8 +76,8 @@ func (r *Reconciler) lost(ctx context.Context, item *v1alpha1.WorkItem, err erro
 func (p *pass) materialise(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if !lifecycle.Open(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.Taken[in.OutboxName] ||
-			p.facts.Missing[in.ProviderName] || !p.wanted(in) {
+		if !lifecycle.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
+			p.facts.MissingProviders[in.ProviderName] || !p.wanted(in) {
 			continue
 		}
 		if err := p.create(ctx, *in); err != nil {
@@ -89,11 +89,11 @@ func (p *pass) materialise(ctx context.Context) error {
 
 // wanted tells whether an open intent is to get its outbox now.
 func (p *pass) wanted(in *v1alpha1.Intent) bool {
-	if intent.Refers(in.Transition) && !lifecycle.Speakable(p.facts, in) {
+	if intent.IsFollowUp(in.Transition) && !lifecycle.Speakable(p.facts, in) {
 		return false
 	}
 	return in.Transition == v1alpha1.TransitionCleared ||
-		lifecycle.Active(p.item) && !intent.Overtaken(p.item, in.Occurrence) && intent.Withheld(p.item, in) == ""
+		lifecycle.IsActive(p.item) && !intent.IsOvertaken(p.item, in.Occurrence) && intent.Withheld(p.item, in) == ""
 }
 
 // create makes the outbox of an intent, unless it exists.
@@ -104,7 +104,7 @@ func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
 		return nil // This process has created it, but the cache does not have it yet.
 	}
 	if words, until, stands := p.refusals.Standing(key, p.now); stands {
-		p.facts.Refused[in.OutboxName] = words
+		p.facts.CreateErrors[in.OutboxName] = words
 		p.sooner(until)
 		return nil
 	}
@@ -132,7 +132,7 @@ func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
 		return fmt.Errorf("rendering outbox %s: %w", key.Name, err)
 	}
 	payload.ReplyTo, payload.Recipient = replyTo, told
-	ob := outbox.Desired(source, &in, payload)
+	ob := outbox.New(source, &in, payload)
 	here := slices.ContainsFunc(p.fired, func(fired v1alpha1.Intent) bool { return fired.OutboxName == in.OutboxName })
 	created := tracing.Outbox(ctx, ob, here)
 	err = p.client.Create(ctx, ob)
@@ -149,7 +149,7 @@ func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
 		return nil // The namespace is gone.
 	case kube.Refused(err):
 		until := p.now.Add(refusedRetry)
-		p.facts.Refused[in.OutboxName] = p.refusals.Note(key, err, until)
+		p.facts.CreateErrors[in.OutboxName] = p.refusals.Note(key, err, until)
 		p.sooner(until)
 		return nil
 	}
@@ -160,15 +160,15 @@ func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
 // replyTo is what the provider calls the first of those that went there.
 func (p *pass) tell(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, told v1alpha1.Recipient) {
 	event = message.Of(item, in)
-	if !intent.Refers(in.Transition) {
+	if !intent.IsFollowUp(in.Transition) {
 		if grant, ok := signedlink.OfIntent(item, in); ok && p.answerURL != "" {
 			event.Data.AnswerURL = grant.Frozen(p.answerURL)
 		}
 		return event, "", ""
 	}
-	for _, earlier := range intent.About(item.Status.Notifications, in) {
+	for _, earlier := range intent.ReferencedBy(item.Status.Notifications, in) {
 		ob := p.facts.Outboxes[earlier.OutboxName]
-		if ob != nil && !apiutil.Arrived(ob) {
+		if ob != nil && !apiutil.MayHaveArrived(ob) {
 			continue
 		}
 		if in.Transition == v1alpha1.TransitionAcknowledged {
@@ -177,7 +177,7 @@ func (p *pass) tell(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message
 			event.Data.Clears = append(event.Data.Clears, earlier.IdempotencyKey)
 		}
 		if ob != nil {
-			if latest := outbox.ToldTo(ob); latest != told {
+			if latest := outbox.DeliveredTo(ob); latest != told {
 				replyTo, told = "", latest
 			}
 			replyTo = cmp.Or(replyTo, ob.Status.Receipt)
@@ -198,10 +198,10 @@ func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkIt
 	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.item), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if live.UID != p.item.UID || live.DeletionTimestamp != nil || in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(live) {
+	if live.UID != p.item.UID || live.DeletionTimestamp != nil || in.Transition != v1alpha1.TransitionCleared && !lifecycle.IsActive(live) {
 		return nil, nil
 	}
-	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.Open(now.Phase) || intent.Withheld(live, now) != "" {
+	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.IsPending(now.Phase) || intent.Withheld(live, now) != "" {
 		return nil, nil
 	}
 	return live, nil

@@ -229,7 +229,7 @@ func (r *Reconciler) ended(ctx context.Context, c Committed) (ended, sent bool) 
 	sent = true
 	for _, name := range c.Outboxes {
 		phase := r.phase(ctx, item, name)
-		if lifecycle.Open(phase) {
+		if lifecycle.IsPending(phase) {
 			return false, false
 		}
 		sent = sent && phase == v1alpha1.NotificationSent

@@ -71,13 +71,13 @@ func (p *pass) eventSaidAgain(item *v1alpha1.WorkItem, f lifecycle.Firing) {
 
 // eventTaken tells that somebody has the item, or does not have it any more.
 func (p *pass) eventTaken(before, after *v1alpha1.WorkItem) {
-	was, now := intent.Taken(before), intent.Taken(after)
+	was, now := intent.IsAcknowledged(before), intent.IsAcknowledged(after)
 	switch {
 	case now && !was:
 		metrics.Transition(string(v1alpha1.TransitionAcknowledged))
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
-	case was && !now && lifecycle.Active(after):
+	case was && !now && lifecycle.IsActive(after):
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition, "The acknowledgement does not hold any more")
 	}
 }
@@ -102,7 +102,7 @@ func (p *pass) eventMissing(ctx context.Context, before, after *v1alpha1.WorkIte
 	kind := corev1.EventTypeNormal
 	if now.Reason == v1alpha1.ReasonNotTold {
 		kind = corev1.EventTypeWarning
-		logf.FromContext(ctx).Info("Somebody was not notified of WorkItem, because a NotificationProvider does not exist", "providers", p.facts.Unknown)
+		logf.FromContext(ctx).Info("Somebody was not notified of WorkItem, because a NotificationProvider does not exist", "providers", p.facts.ReportedMissing)
 	}
 	p.events.Eventf(after, nil, kind, now.Reason, actionRecord, "%s", now.Message)
 }

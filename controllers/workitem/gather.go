@@ -25,9 +25,9 @@ import (
 func (p *pass) gather(ctx context.Context) error {
 	p.facts = lifecycle.Facts{
 		Item: p.item, Now: p.now,
-		Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		Absent:   map[string]bool{}, Missing: map[string]bool{},
-		Taken: map[string]bool{}, Refused: map[string]string{},
+		Outboxes:       map[string]*v1alpha1.NotificationOutbox{},
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{},
+		NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
 		Hears: map[string]lifecycle.Hearing{},
 	}
 	for i := range p.item.Status.Notifications {
@@ -51,7 +51,7 @@ func (p *pass) gather(ctx context.Context) error {
 		}
 		// An object that is not the outbox of the intent also proves that there is no such
 		// outbox.
-		p.facts.Absent[in.OutboxName] = p.facts.Outboxes[in.OutboxName] == nil
+		p.facts.AbsentOutboxes[in.OutboxName] = p.facts.Outboxes[in.OutboxName] == nil
 	}
 	return nil
 }
@@ -63,7 +63,7 @@ func (p *pass) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {
 	if err := p.observe(ctx, p.client, in); err != nil {
 		return err
 	}
-	if !lifecycle.Reopens(in, p.facts.Outboxes[in.OutboxName]) {
+	if !lifecycle.IsReopened(in, p.facts.Outboxes[in.OutboxName]) {
 		return nil
 	}
 	delete(p.facts.Outboxes, in.OutboxName)
@@ -89,11 +89,11 @@ func (p *pass) observe(ctx context.Context, reader client.Reader, in *v1alpha1.I
 // admit decides whether an object is the outbox of an intent, or another object that has taken
 // its name (I3).
 func (p *pass) admit(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
-	if outbox.Genuine(ob, p.item, in) {
+	if outbox.MatchesIntent(ob, p.item, in) {
 		p.facts.Outboxes[in.OutboxName] = ob
 		return
 	}
-	p.facts.Taken[in.OutboxName] = lifecycle.Open(in.Phase)
+	p.facts.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
 }
 
 // lookForProviders finds out which providers do not exist. It looks for those that the item
@@ -102,7 +102,7 @@ func (p *pass) lookForProviders(ctx context.Context) error {
 	wanted := map[string]bool{}
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if lifecycle.Open(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && intent.Withheld(p.item, in) == "" {
+		if lifecycle.IsPending(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && intent.Withheld(p.item, in) == "" {
 			wanted[in.ProviderName] = true
 		}
 	}
@@ -119,8 +119,8 @@ func (p *pass) lookForProviders(ctx context.Context) error {
 			return err
 		}
 		if provider == nil {
-			p.facts.Missing[name] = true
-			p.facts.Unshared = p.facts.Unshared || apiutil.Borrowed(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace)
+			p.facts.MissingProviders[name] = true
+			p.facts.CannotReadNamespaces = p.facts.CannotReadNamespaces || apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace)
 		}
 	}
 	return nil

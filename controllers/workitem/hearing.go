@@ -19,7 +19,7 @@ func (p *pass) decide(ctx context.Context) error {
 	d := lifecycle.Evaluate(p.item, p.now)
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		if d.Taken || !intent.HoldsIn(p.item, d.Phase, d.Occurrence, in) {
+		if d.IsAcknowledged || !intent.AppliesIn(p.item, d.Phase, d.Occurrence, in) {
 			if err := p.askHearing(ctx, in.ProviderName, p.facts.Outboxes[in.OutboxName]); err != nil {
 				return err
 			}
@@ -27,7 +27,7 @@ func (p *pass) decide(ctx context.Context) error {
 	}
 	for _, fired := range d.Fired {
 		for _, target := range fired.Notify {
-			if d.Taken || fired.Transition == v1alpha1.TransitionRepeated {
+			if d.IsAcknowledged || fired.Transition == v1alpha1.TransitionRepeated {
 				if err := p.askHearing(ctx, target.ProviderName, nil); err != nil {
 					return err
 				}
@@ -56,7 +56,7 @@ func (p *pass) askHearing(ctx context.Context, name string, ob *v1alpha1.Notific
 	}
 	if to == nil {
 		to = &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: ob.Spec.Payload.Format}}
-		provider.Settle(to)
+		provider.ApplyDefaults(to)
 	}
 	p.facts.Hears[name] = hearingOf(to)
 	return nil

@@ -66,7 +66,7 @@ func (a *absences) forget(item types.NamespacedName) { a.look(item, nil, false, 
 
 // named returns the providers that an active item names, in notify, reminders and escalations.
 func named(item *v1alpha1.WorkItem) []string {
-	if !lifecycle.Active(item) {
+	if !lifecycle.IsActive(item) {
 		return nil
 	}
 	var names []string
@@ -90,12 +90,12 @@ func named(item *v1alpha1.WorkItem) []string {
 // complain decides which of the missing providers the status mentions.
 func (p *pass) complain() {
 	var missing []string
-	for name := range p.facts.Missing {
+	for name := range p.facts.MissingProviders {
 		missing = append(missing, name)
 	}
 	c := meta.FindStatusCondition(p.item.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	known := c != nil && c.ObservedGeneration == p.item.Generation
 	var next time.Time
-	p.facts.Unknown, next = p.absences.look(client.ObjectKeyFromObject(p.item), missing, known, p.now)
+	p.facts.ReportedMissing, next = p.absences.look(client.ObjectKeyFromObject(p.item), missing, known, p.now)
 	p.sooner(next)
 }

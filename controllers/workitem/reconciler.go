@@ -127,8 +127,8 @@ func (p *pass) run(ctx context.Context) (ctrl.Result, error) {
 	if err := p.gather(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	if p.decision.Pressing(p.item) {
-		if plan := lifecycle.Next(p.facts, p.decision); plan.Write {
+	if p.decision.IsUrgent(p.item) {
+		if plan := lifecycle.NextStatus(p.facts, p.decision); plan.Write {
 			if err := p.commit(ctx, plan); err != nil {
 				return ctrl.Result{}, err
 			}
@@ -137,7 +137,7 @@ func (p *pass) run(ctx context.Context) (ctrl.Result, error) {
 	if err := p.materialise(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	plan := lifecycle.Next(p.facts, p.decision)
+	plan := lifecycle.NextStatus(p.facts, p.decision)
 	if plan.Write {
 		if err := p.write(ctx, plan); err != nil {
 			return ctrl.Result{}, err

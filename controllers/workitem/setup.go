@@ -106,7 +106,7 @@ var tells = predicate.Funcs{
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
 		ob, also := e.ObjectNew.(*v1alpha1.NotificationOutbox)
 		return !ok || !also || old.UID != ob.UID || old.Status.Phase != ob.Status.Phase ||
-			apiutil.Finished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts
+			apiutil.IsFinished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts
 	},
 }
 
@@ -129,7 +129,7 @@ func waitsFor(obj client.Object) []string {
 	}
 	names := named(item)
 	for _, in := range item.Status.Notifications {
-		if lifecycle.Open(in.Phase) && !slices.Contains(names, in.ProviderName) {
+		if lifecycle.IsPending(in.Phase) && !slices.Contains(names, in.ProviderName) {
 			names = append(names, in.ProviderName)
 		}
 	}

@@ -38,9 +38,9 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			if c != nil && c.Reason == v1alpha1.ReasonNotTold {
 				out.MissingProvider[item.Namespace]++
 			}
-			silence := diagnosis.Listen(item, around.of(ctx, item), now)
-			if silence.Untold != "" {
-				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(silence.Untold)}]++
+			silence := diagnosis.Diagnose(item, around.of(ctx, item), now)
+			if silence.Undelivered != "" {
+				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(silence.Undelivered)}]++
 			}
 			for _, wait := range silence.Waits {
 				key := metrics.Waiting{Namespace: item.Namespace, Provider: wait.Provider, Reason: string(wait.Obstacle)}
@@ -64,8 +64,8 @@ type surroundings struct {
 }
 
 // of returns what is around an item. Whether a provider of another namespace is shared with its own, the item says.
-func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Surroundings {
-	return diagnosis.Surroundings{
+func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Lookup {
+	return diagnosis.Lookup{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {
 			s.list(ctx)
 			return s.outboxes[types.NamespacedName{Namespace: item.Namespace, Name: name}]
@@ -73,7 +73,7 @@ func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) diagnosi
 		Provider: func(name string) *v1alpha1.NotificationProvider {
 			s.list(ctx)
 			provider := s.providers[apiutil.ProviderKey(item.Namespace, name)]
-			if provider == nil || !apiutil.Borrowed(item.Namespace, name) {
+			if provider == nil || !apiutil.IsCrossNamespace(item.Namespace, name) {
 				return provider
 			}
 			missing := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)

@@ -82,7 +82,7 @@ func sightOf(item *v1alpha1.WorkItem) sight {
 }
 
 func (a *ack) acknowledge(item *v1alpha1.WorkItem) (deed, error) {
-	if !lifecycle.Active(item) {
+	if !lifecycle.IsActive(item) {
 		return deed{}, a.ended(item)
 	}
 	saw := sightOf(item)
@@ -90,7 +90,7 @@ func (a *ack) acknowledge(item *v1alpha1.WorkItem) (deed, error) {
 		return deed{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", saw.phase)
 	}
 	a.seen[item.UID] = saw
-	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, a.clock.Now()).Taken {
+	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, a.clock.Now()).IsAcknowledged {
 		switch mine := old.By == a.by; {
 		case mine && a.until == nil && a.note == "":
 			return deed{skipped: "is yours already: you said so" + a.told(old.Time, old.Note)}, nil

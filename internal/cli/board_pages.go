@@ -193,7 +193,7 @@ func (b *board) draw(ctx context.Context, f *file, key client.ObjectKey) error {
 		return err
 	}
 	f.read, f.version = b.clock.Now(), item.ResourceVersion
-	f.open = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.Open(in.Phase) })
+	f.open = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
 	explained := k.explain(ctx)
 	p := ui.Delivery{
 		Board: toBoard, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), Late: item.Status.Phase == v1alpha1.PhaseOverdue,

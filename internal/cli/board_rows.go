@@ -39,7 +39,7 @@ func (b *board) survey() ui.Board {
 	for _, obj := range b.items.informer.GetStore().List() {
 		switch item, ok := obj.(*v1alpha1.WorkItem); {
 		case !ok:
-		case !lifecycle.Active(item) || rank(item.Status.Phase) > rank(v1alpha1.PhaseOpen):
+		case !lifecycle.IsActive(item) || rank(item.Status.Phase) > rank(v1alpha1.PhaseOpen):
 			ended++
 		case item.Status.Phase == v1alpha1.PhaseOverdue:
 			late = append(late, item)

@@ -59,7 +59,7 @@ type completion struct {
 // complete completes an item. If it is done already, what was said first stands, unless its author corrects
 // the note.
 func (d *completion) complete(item *v1alpha1.WorkItem) (deed, error) {
-	first, done := item.Spec.Completion, !lifecycle.Active(item) && item.Spec.State == v1alpha1.StateCompleted
+	first, done := item.Spec.Completion, !lifecycle.IsActive(item) && item.Spec.State == v1alpha1.StateCompleted
 	said := done && first != nil
 	switch {
 	case done && d.note == "" && (first == nil || first.By == d.by), said && first.By == d.by && first.Note == d.note:

@@ -59,7 +59,7 @@ func checkCredential(value, prompt, name string, takes []credentialKind) error {
 // written. The error does not show the credential.
 func tryOpening(p *v1alpha1.NotificationProvider, credential string) error {
 	p = p.DeepCopy()
-	provider.Settle(p)
+	provider.ApplyDefaults(p)
 	t, err := provider.Of(p)
 	if err != nil {
 		return err

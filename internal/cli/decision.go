@@ -43,7 +43,7 @@ type decision struct {
 type question struct {
 	key    client.ObjectKey
 	before *v1alpha1.NotificationOutbox
-	asked  outbox.Asked
+	asked  outbox.ManualDecision
 	// now is the outbox as it was read last.
 	now *v1alpha1.NotificationOutbox
 }
@@ -134,7 +134,7 @@ func (d *decision) await(ctx context.Context, open []*question, show func(*v1alp
 		return err
 	}
 	for _, q := range open {
-		if q.now == nil || outbox.AskedOf(q.now).Action != "" {
+		if q.now == nil || outbox.ReadDecision(q.now).Action != "" {
 			errs = append(errs, fmt.Errorf("the operator has not answered within %s; it will carry the decision about %s out when a call that is "+
 				"under way has ended, or when the operator runs again", d.timeout, q.key.Name))
 			continue
@@ -148,7 +148,7 @@ func (d *decision) await(ctx context.Context, open []*question, show func(*v1alp
 // became says what became of a decision; settled is false while that is open.
 func (d *decision) became(q *question) (end string, settled bool, err error) {
 	st := &q.now.Status
-	if outbox.AskedOf(q.now).Action != "" {
+	if outbox.ReadDecision(q.now).Action != "" {
 		return "", false, nil
 	}
 	if made := st.Decision; made == nil || made.Action != q.asked.Action || made.Reason != q.asked.Reason {
@@ -177,7 +177,7 @@ func (d *decision) became(q *question) (end string, settled bool, err error) {
 
 // delivered is what an outbox says of its delivery.
 func delivered(ob *v1alpha1.NotificationOutbox) (reason, words string) {
-	c := apiutil.Delivered(&ob.Status)
+	c := apiutil.DeliveredCondition(&ob.Status)
 	return c.Reason, cmp.Or(c.Message, c.Reason, "it is on its way")
 }
 
@@ -192,7 +192,7 @@ func (d *decision) put(ctx context.Context, key client.ObjectKey) (*question, er
 			return nil, err
 		}
 		q := &question{key: key, before: ob.DeepCopy()}
-		if other := outbox.AskedOf(ob); other.Action != "" {
+		if other := outbox.ReadDecision(ob); other.Action != "" {
 			if other.Action == d.action && other.By == d.by {
 				q.asked = other
 				return q, nil
@@ -205,13 +205,13 @@ func (d *decision) put(ctx context.Context, key client.ObjectKey) (*question, er
 		ob.Annotations[v1alpha1.AnnotationDecision] = string(d.action)
 		ob.Annotations[v1alpha1.AnnotationDecisionReason] = d.reason
 		ob.Annotations[v1alpha1.AnnotationDecisionBy] = d.by
-		its := outbox.AskedOf(ob)
-		switch verdict, _ := outbox.Judge(ob, its); verdict {
-		case outbox.Refuse:
+		its := outbox.ReadDecision(ob)
+		switch verdict, _ := outbox.ValidateDecision(ob, its); verdict {
+		case outbox.DecisionInvalid:
 			return nil, refused(ob, its)
-		case outbox.Done:
+		case outbox.DecisionApplied:
 			return q, nil
-		case outbox.CarryOut:
+		case outbox.DecisionValid:
 		}
 		err = d.client.Patch(ctx, ob, client.MergeFromWithOptions(q.before, client.MergeFromWithOptimisticLock{}))
 		if err == nil {
@@ -226,8 +226,8 @@ func (d *decision) put(ctx context.Context, key client.ObjectKey) (*question, er
 }
 
 // refused says why a decision does not apply, by the operator's own rule.
-func refused(ob *v1alpha1.NotificationOutbox, asked outbox.Asked) error {
-	if _, why := outbox.Judge(ob, asked); why != "" {
+func refused(ob *v1alpha1.NotificationOutbox, asked outbox.ManualDecision) error {
+	if _, why := outbox.ValidateDecision(ob, asked); why != "" {
 		return fmt.Errorf("notification %s: %s", ob.Name, why)
 	}
 	return fmt.Errorf("the operator refused the decision about %s; it says why in an Event: kubectl events --for notificationoutbox.workitem.dev/%s -n %s", ob.Name, ob.Name, ob.Namespace)

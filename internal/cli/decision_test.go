@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -44,18 +44,18 @@ func decider(between func(ob *v1alpha1.NotificationOutbox)) interceptor.Funcs {
 			if between != nil {
 				between(ob)
 			}
-			asked := outbox.AskedOf(ob)
-			if verdict, _ := outbox.Judge(ob, asked); verdict == outbox.CarryOut {
+			asked := outbox.ReadDecision(ob)
+			if verdict, _ := outbox.ValidateDecision(ob, asked); verdict == outbox.DecisionValid {
 				hook := wrappers.MakeProvider("hook", "ops").Obj()
-				ob.Status = outbox.Decided(ob, hook, nil, asked, now)
+				ob.Status = outbox.RecordDecision(ob, hook, nil, asked, now)
 				if asked.Action == v1alpha1.DecisionReplay {
 					answer := httpcall.FromStatus(200)
 					if ob.Spec.ProviderName != "hook" {
 						answer = httpcall.FromStatus(413)
 					}
-					var started outbox.Started
-					ob.Status, started = outbox.Begin(ob, hook, nil, "here", now)
-					ob.Status = outbox.Settle(ob, hook, started, answer, now, now)
+					var started outbox.RunningAttempt
+					ob.Status, started = outbox.BeginAttempt(ob, hook, nil, "here", now)
+					ob.Status = outbox.RecordOutcome(ob, hook, started, answer, now, now)
 				}
 			}
 			if err := c.Status().Update(ctx, ob); err != nil {

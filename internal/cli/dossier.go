@@ -62,7 +62,7 @@ func (k *clerk) read(ctx context.Context) error {
 	}, claims))
 	k.note(v1alpha1.KindNotificationProvider, list(ctx, k, &v1alpha1.NotificationProviderList{}, func(l *v1alpha1.NotificationProviderList) {
 		for i := range l.Items {
-			provider.Settle(&l.Items[i])
+			provider.ApplyDefaults(&l.Items[i])
 		}
 		d.Providers = append(d.Providers, l.Items...)
 	}))
@@ -92,7 +92,7 @@ func (k *clerk) outboxes(ctx context.Context, ours client.MatchingLabels) error 
 		return err
 	}
 	for _, in := range d.Item.Status.Notifications {
-		if !lifecycle.Open(in.Phase) || d.Outbox(in.OutboxName) != nil {
+		if !lifecycle.IsPending(in.Phase) || d.Outbox(in.OutboxName) != nil {
 			continue
 		}
 		ob := &v1alpha1.NotificationOutbox{}

@@ -140,7 +140,7 @@ func (f *factory) itemTable(waiting *waitingOutboxes) *table {
 
 // due is the due time as people say it, or the end of a snooze; an item that has ended is not due any more.
 func (f *factory) due(item *v1alpha1.WorkItem) string {
-	if !lifecycle.Active(item) {
+	if !lifecycle.IsActive(item) {
 		return none
 	}
 	at := item.Spec.DueAt()
@@ -176,7 +176,7 @@ func (f *factory) ahead(item *v1alpha1.WorkItem) (what string, at *metav1.Time) 
 
 // hasIt is who has acknowledged an item.
 func (f *factory) hasIt(item *v1alpha1.WorkItem) string {
-	if !lifecycle.Evaluate(item, f.clock.Now()).Taken {
+	if !lifecycle.Evaluate(item, f.clock.Now()).IsAcknowledged {
 		return none
 	}
 	return orSomebody(item.Spec.Acknowledgement.By)

@@ -96,7 +96,7 @@ func (f *factory) outboxTable() *table {
 			if !ok {
 				return nil
 			}
-			c := apiutil.Delivered(&ob.Status)
+			c := apiutil.DeliveredCondition(&ob.Status)
 			return []any{
 				ob.Name, string(phaseOf(ob)), orNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), f.relative(ob.Status.NextAttemptTime),
 				f.age(ob.CreationTimestamp), orNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, orNone(c.Message),

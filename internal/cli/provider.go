@@ -21,12 +21,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
@@ -163,7 +163,7 @@ func (t *trial) open(ctx context.Context, args []string, guard *delivery.Guard) 
 	if err != nil {
 		return nil, endpoint.Endpoint{}, err
 	}
-	provider.Settle(p)
+	provider.ApplyDefaults(p)
 	reader := &secretReader{Reader: c}
 	resolver := endpoint.NewResolver(reader, t.factory.clock, guard, "workitem-operator/"+version.Get().Version)
 	ep, err := resolver.Resolve(ctx, p, endpoint.Now)

@@ -56,7 +56,7 @@ The due time stays, and an item that is due later than that is left as it is. "r
 			}
 		}
 		return f.changeItems(cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
-			if !lifecycle.Active(item) {
+			if !lifecycle.IsActive(item) {
 				return deed{}, fmt.Errorf(`is %s: "reopen" takes that back, and has --for and --until too`, item.Spec.State)
 			}
 			return f.putOff(item, until), nil
@@ -101,7 +101,7 @@ func (l *lateItems) names(ctx context.Context, f *factory) ([]string, error) {
 	var names []string
 	err = eachPage(ctx, c, &v1alpha1.WorkItemList{}, func(l *v1alpha1.WorkItemList) {
 		for i := range l.Items {
-			if item := &l.Items[i]; item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.Active(item) {
+			if item := &l.Items[i]; item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.IsActive(item) {
 				names = append(names, item.Name)
 			}
 		}

@@ -43,7 +43,7 @@ func (w *waitingOutboxes) read(ctx context.Context, c client.WithWatch, objects 
 	namespaces := map[string]bool{}
 	for _, obj := range objects {
 		item, ok := obj.(*v1alpha1.WorkItem)
-		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.Open(in.Phase) }) {
+		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) }) {
 			waiting = append(waiting, item)
 			namespaces[item.Namespace] = true
 		}

@@ -54,8 +54,8 @@ func (f *field) fourWrites(ctx context.Context, item *v1alpha1.WorkItem, provide
 	if err := f.client.Create(ctx, claim.New(ob, floorHolder, d, now)); err != nil {
 		return fmt.Errorf("creating a Lease: %w", err)
 	}
-	started := outbox.Started{Number: 1, Holder: floorHolder, At: now}
-	ob.Status = outbox.Settle(ob, provider, started, httpcall.FromStatus(http.StatusOK), time.Now(), now.Add(d))
+	started := outbox.RunningAttempt{Number: 1, Holder: floorHolder, At: now}
+	ob.Status = outbox.RecordOutcome(ob, provider, started, httpcall.FromStatus(http.StatusOK), time.Now(), now.Add(d))
 	if err := f.client.Status().Update(ctx, ob); err != nil {
 		return fmt.Errorf("recording an outcome: %w", err)
 	}
@@ -64,7 +64,7 @@ func (f *field) fourWrites(ctx context.Context, item *v1alpha1.WorkItem, provide
 
 // decide writes the status that an item has at a time.
 func (f *field) decide(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
-	item.Status = lifecycle.Next(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, now)).Status
+	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, now)).Status
 	if err := f.client.Status().Update(ctx, item); err != nil {
 		return fmt.Errorf("writing the status of an item: %w", err)
 	}

@@ -119,7 +119,7 @@ func (m *model) rebase(s *state, d, k int) {
 	case outbox.StillRunning:
 		p.box, p.pc = s.boxes[k].newest(), toSettle
 		p.box.at = 0
-	case outbox.AlreadySettled, outbox.TooLate:
+	case outbox.AlreadyRecorded, outbox.TooLate:
 		m.done(p)
 	}
 }

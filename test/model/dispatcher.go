@@ -143,9 +143,9 @@ func (m *model) act(s *state, d, k int) {
 		return
 	}
 	switch v.action {
-	case outbox.Nothing:
+	case outbox.Ignore:
 		p.rest(0)
-	case outbox.Wait, outbox.HoldUp:
+	case outbox.Wait, outbox.Block:
 		if v.put == 0 {
 			p.rest(m.soon(s, v.at))
 			return
@@ -153,7 +153,7 @@ func (m *model) act(s *state, d, k int) {
 		p.put, p.pc, p.timer = v.put, toWrite, m.soon(s, v.at)
 	case outbox.Attempt:
 		m.claimBox(s, d, k)
-	case outbox.End:
+	case outbox.Finish:
 		if m.off == endUnderClaim {
 			p.put, p.pc = m.ended(s, d, k), toEnd
 			return
@@ -167,7 +167,7 @@ func (m *model) act(s *state, d, k int) {
 		p.pc = toConfirm
 	case outbox.Collect:
 		p.pc = toDelete
-	case outbox.Resolve:
+	case outbox.ApplyDecision:
 		m.resolve(s, d, k)
 	}
 }
@@ -190,13 +190,13 @@ func (m *model) doubted(s *state, d, k int) instant {
 func (m *model) resolve(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	switch m.judge(p.box.c) {
-	case outbox.CarryOut:
+	case outbox.DecisionValid:
 		if m.needsClaim(p.box.c) {
 			m.claimBox(s, d, k)
 			return
 		}
 		p.put, p.pc = m.decided(s, d, k), toDecide
-	case outbox.Done, outbox.Refuse:
+	case outbox.DecisionApplied, outbox.DecisionInvalid:
 		p.pc = toUnannotate
 	}
 }
@@ -250,7 +250,7 @@ func (m *model) acquire(s *state, d, k int) {
 	}
 	p.act, p.pc = act, toClaim
 	p.start, p.ends = s.now, s.now+leaseFor
-	if m.still && p.aim != outbox.Resolve {
+	if m.still && p.aim != outbox.ApplyDecision {
 		p.now = dawn
 	}
 	if act != claim.Create {

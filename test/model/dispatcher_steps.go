@@ -103,9 +103,9 @@ func (m *model) claimed(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	proof := p.created && m.boxInfo[p.box.c].untouched() && m.fresh(s, p)
 	switch {
-	case p.aim == outbox.Resolve:
+	case p.aim == outbox.ApplyDecision:
 		p.put, p.pc = m.decided(s, d, k), toDecide
-	case p.aim == outbox.End && (proof || m.off == readAfterClaim):
+	case p.aim == outbox.Finish && (proof || m.off == readAfterClaim):
 		p.put, p.pc = m.ended(s, d, k), toEnd
 	case p.aim == outbox.Attempt && proof:
 		m.begun1(s, d, k)
@@ -149,7 +149,7 @@ func (m *model) decideAgain(s *state, d, k int) {
 	q.claimed, q.lost, q.unspent = true, p.lost, m.unspent(d, p)
 	v := m.verdict(q)
 	switch {
-	case v.action == outbox.End:
+	case v.action == outbox.Finish:
 		p.end = v.end
 		p.put, p.pc = m.ended(s, d, k), toEnd
 		p.now = m.moment(p.now)

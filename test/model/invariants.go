@@ -273,7 +273,7 @@ func (m *model) atRest(s *state) string {
 		}
 	}
 	for i := range m.itemCount {
-		if item := m.items.get(s.items[i].cur); lifecycle.Active(item) && item.Status.Phase == "" {
+		if item := m.items.get(s.items[i].cur); lifecycle.IsActive(item) && item.Status.Phase == "" {
 			return "I9: an item that is due is not Overdue"
 		}
 	}

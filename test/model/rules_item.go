@@ -36,7 +36,7 @@ type itemInfo struct {
 
 func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.Active(item), taken: intent.Taken(item), matters: string(item.Spec.State)}
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), taken: intent.IsAcknowledged(item), matters: string(item.Spec.State)}
 	if info.taken {
 		info.matters += ",taken"
 	}
@@ -45,14 +45,14 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 		must(k >= 0, "the space has no slot for %s", in.OutboxName)
 		info.intents |= 1 << k
 		info.intent[k] = in
-		if lifecycle.Open(in.Phase) {
+		if lifecycle.IsPending(in.Phase) {
 			info.open |= 1 << k
 		}
 		if intent.Withheld(item, &in) != "" {
 			info.withheld |= 1 << k
 		}
 		info.matters += "," + in.OutboxName + string(in.Phase) + in.Reason
-		if !lifecycle.Open(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
+		if !lifecycle.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
 			info.broken = "I9: " + in.OutboxName + " ended as " + string(in.Phase) + " without a reason"
 		}
 		if in.IdempotencyKey != r.identity(k).Key() {
@@ -132,7 +132,7 @@ func (r *rules) plan(q planKey) plan {
 	item, now := r.items.get(q.item), local(q.now, q.skew)
 	f := lifecycle.Facts{
 		Item: item, Now: now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		Absent: map[string]bool{}, Missing: map[string]bool{}, Taken: map[string]bool{}, Refused: map[string]string{},
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
 		Hears: map[string]lifecycle.Hearing{},
 	}
 	for _, s := range r.slots {
@@ -143,19 +143,19 @@ func (r *rules) plan(q planKey) plan {
 		in := &item.Status.Notifications[i]
 		k := r.slotOf(in.OutboxName)
 		r.admit(&f, in, q.boxes[k])
-		f.Absent[in.OutboxName] = q.absent&(1<<k) != 0
-		if lifecycle.Reopens(in, f.Outboxes[in.OutboxName]) {
+		f.AbsentOutboxes[in.OutboxName] = q.absent&(1<<k) != 0
+		if lifecycle.IsReopened(in, f.Outboxes[in.OutboxName]) {
 			doubtful |= 1 << k
 		}
 	}
 	if q.missing {
 		for _, s := range r.slots {
-			f.Missing[s.provider] = true
+			f.MissingProviders[s.provider] = true
 		}
 	}
 	d := lifecycle.Evaluate(item, now).Heed(item, f.Hears)
-	next := lifecycle.Next(f, d)
-	p := plan{changed: d.Pressing(item) && next.Write, write: next.Write, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
+	next := lifecycle.NextStatus(f, d)
+	p := plan{changed: d.IsUrgent(item) && next.Write, write: next.Write, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
 	for _, in := range lifecycle.Unneeded(item, d) {
 		if k := r.slotOf(in.OutboxName); q.boxes[k] == 0 {
 			p.unneeded |= 1 << k
@@ -184,22 +184,22 @@ func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	if box == 0 {
 		return
 	}
-	if ob := r.boxes.get(box); outbox.Genuine(ob, f.Item, in) {
+	if ob := r.boxes.get(box); outbox.MatchesIntent(ob, f.Item, in) {
 		f.Outboxes[in.OutboxName] = ob
 		return
 	}
-	f.Taken[in.OutboxName] = lifecycle.Open(in.Phase)
+	f.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
 }
 
 // wanted mirrors materialise and wanted (controllers/workitem/commit.go).
 func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
-		if !lifecycle.Open(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.Taken[in.OutboxName] || f.Missing[in.ProviderName] ||
-			r.off != clearedLast && intent.Refers(in.Transition) && !lifecycle.Speakable(f, &in) {
+		if !lifecycle.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
+			r.off != clearedLast && intent.IsFollowUp(in.Transition) && !lifecycle.Speakable(f, &in) {
 			continue
 		}
 		if in.Transition == v1alpha1.TransitionCleared ||
-			lifecycle.Active(f.Item) && !intent.Overtaken(f.Item, in.Occurrence) && intent.Withheld(f.Item, &in) == "" {
+			lifecycle.IsActive(f.Item) && !intent.IsOvertaken(f.Item, in.Occurrence) && intent.Withheld(f.Item, &in) == "" {
 			mask |= 1 << r.slotOf(in.OutboxName)
 		}
 	}

@@ -23,7 +23,7 @@ import (
 type boxInfo struct {
 	phase              v1alpha1.OutboxPhase
 	reason             string
-	finished, arrived  bool // See apiutil.Arrived.
+	finished, arrived  bool // See apiutil.MayHaveArrived.
 	attempts, number   uint8
 	holder             who
 	outcome            v1alpha1.AttemptOutcome
@@ -43,7 +43,7 @@ func outboxUID(k int) types.UID { return types.UID("outbox-" + strconv.Itoa(k+1)
 func (r *rules) aboutBox(ob *v1alpha1.NotificationOutbox) boxInfo {
 	st := &ob.Status
 	info := boxInfo{
-		phase: st.Phase, finished: apiutil.Finished(st), arrived: apiutil.Arrived(ob), attempts: uint8(st.Attempts), decided: st.Decision != nil, scheduled: st.NextAttemptTime != nil,
+		phase: st.Phase, finished: apiutil.IsFinished(st), arrived: apiutil.MayHaveArrived(ob), attempts: uint8(st.Attempts), decided: st.Decision != nil, scheduled: st.NextAttemptTime != nil,
 		annotated: ob.Annotations[v1alpha1.AnnotationDecision] != "", guarantee: st.Guarantee,
 		words: r.words.put(ob.Spec.IdempotencyKey + " " + ob.Spec.Payload.Body),
 	}
@@ -171,40 +171,40 @@ func (r *rules) verdict(q verdictKey) verdict {
 	if v, ok := r.verdicts[q]; ok {
 		return v
 	}
-	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), Confirmed: q.confirmed, Now: local(q.now, q.skew)}
+	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), IsItemLive: q.confirmed, Now: local(q.now, q.skew)}
 	if q.provided {
 		f.Provider = r.providers[q.slot]
-		if p := r.pauses.get(q.pause); providerhealth.PauseInForce(p, f.Provider, f.Now) {
+		if p := r.pauses.get(q.pause); providerhealth.IsPauseInForce(p, f.Provider, f.Now) {
 			f.Pause = p
 		}
 	}
 	asked := f
 	if q.claimed && !q.unspent {
 		asked.Outbox = f.Outbox.DeepCopy()
-		asked.Outbox.Status = outbox.Abandoned(f.Outbox, q.lost.rule())
+		asked.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, q.lost.rule())
 	}
 	d := outbox.Decide(asked)
 	v := verdict{action: d.Action, at: global(d.At, q.skew), end: ending{d.Phase, d.Reason}}
-	if r.off == reportFirst && d.Action == outbox.Nothing && apiutil.Finished(&f.Outbox.Status) {
+	if r.off == reportFirst && d.Action == outbox.Ignore && apiutil.IsFinished(&f.Outbox.Status) {
 		unreported := asked
 		unreported.Item = nil
 		d = outbox.Decide(unreported)
 		v = verdict{action: d.Action, at: global(d.At, q.skew)}
 	}
 	switch d.Action {
-	case outbox.HoldUp:
-		v.put = r.differs(f.Outbox, outbox.Waiting(f.Outbox, f.Provider, d, f.Now))
+	case outbox.Block:
+		v.put = r.differs(f.Outbox, outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now))
 		v.at = global(outbox.SoonerWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
 	case outbox.Wait:
 		v.put = r.differs(f.Outbox, r.waits(f, d))
-	case outbox.Nothing, outbox.Attempt, outbox.End, outbox.Confirm, outbox.Collect, outbox.Resolve:
+	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 	}
 	if outbox.Revives(f) {
 		at := f.Now
 		if r.still {
 			at = local(dawn, q.skew)
 		}
-		v.revived = r.with(f.Outbox, outbox.Revived(f.Outbox, at))
+		v.revived = r.with(f.Outbox, outbox.RecordRevival(f.Outbox, at))
 	}
 	r.verdicts[q] = v
 	return v
@@ -213,10 +213,10 @@ func (r *rules) verdict(q verdictKey) verdict {
 // waits mirrors wait (controllers/dispatcher/settle.go).
 func (r *rules) waits(f outbox.Facts, d outbox.Decision) v1alpha1.NotificationOutboxStatus {
 	updated := f.Outbox.DeepCopy()
-	if d.Counting {
-		updated.Status, _ = outbox.Resumed(updated, f.Now)
+	if d.CountsTowardsDeadline {
+		updated.Status, _ = outbox.ResumeDeadline(updated, f.Now)
 	}
-	updated.Status, _ = outbox.Refreshed(updated, f.Provider, f.Now)
+	updated.Status, _ = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
 	return updated.Status
 }
 
@@ -235,11 +235,11 @@ func (r *rules) with(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOu
 	return r.boxes.put(normalBox(updated))
 }
 
-func (l lost) rule() *outbox.Lost {
+func (l lost) rule() *outbox.LostAttempt {
 	if l.who == nobody {
 		return nil
 	}
-	return &outbox.Lost{Holder: holderNames[l.who], Since: &metav1.Time{Time: local(l.since, 0)}}
+	return &outbox.LostAttempt{Holder: holderNames[l.who], Since: &metav1.Time{Time: local(l.since, 0)}}
 }
 
 // writing is one of the status writes of an outbox.
@@ -285,16 +285,16 @@ func (r *rules) status(q statusKey) id {
 	var n id
 	switch q.op {
 	case begin:
-		st, _ := outbox.Begin(ob, provider, q.lost.rule(), holderNames[q.who], now)
+		st, _ := outbox.BeginAttempt(ob, provider, q.lost.rule(), holderNames[q.who], now)
 		n = r.with(ob, st)
 	case settle:
-		start := outbox.Started{Number: int32(q.num), Holder: holderNames[q.who], At: local(q.at, q.skew)}
-		st := outbox.Settle(ob, provider, start, r.outcome(q.res), now, local(q.ends, q.skew))
-		n = r.with(ob, outbox.Recorded(st, local(q.wrote, q.skew)))
+		start := outbox.RunningAttempt{Number: int32(q.num), Holder: holderNames[q.who], At: local(q.at, q.skew)}
+		st := outbox.RecordOutcome(ob, provider, start, r.outcome(q.res), now, local(q.ends, q.skew))
+		n = r.with(ob, outbox.RestampFinish(st, local(q.wrote, q.skew)))
 	case endOff:
-		n = r.with(ob, outbox.Ended(ob, provider, q.lost.rule(), outbox.Decision{Action: outbox.End, Phase: q.end.phase, Reason: q.end.reason}, now))
+		n = r.with(ob, outbox.RecordFinish(ob, provider, q.lost.rule(), outbox.Decision{Action: outbox.Finish, Phase: q.end.phase, Reason: q.end.reason}, now))
 	case decide:
-		n = r.with(ob, outbox.Decided(ob, provider, q.lost.rule(), outbox.AskedOf(ob), now))
+		n = r.with(ob, outbox.RecordDecision(ob, provider, q.lost.rule(), outbox.ReadDecision(ob), now))
 	case annotate:
 		updated := ob.DeepCopy()
 		updated.Annotations = map[string]string{
@@ -310,29 +310,29 @@ func (r *rules) status(q statusKey) id {
 	return n
 }
 
-// judge is outbox.Judge.
-func (r *rules) judge(box id) outbox.Verdict {
+// judge is outbox.ValidateDecision.
+func (r *rules) judge(box id) outbox.DecisionValidity {
 	ob := r.boxes.get(box)
-	v, _ := outbox.Judge(ob, outbox.AskedOf(ob))
+	v, _ := outbox.ValidateDecision(ob, outbox.ReadDecision(ob))
 	return v
 }
 
 // needsClaim is outbox.NeedsClaim.
 func (r *rules) needsClaim(box id) bool {
 	ob := r.boxes.get(box)
-	return outbox.NeedsClaim(ob, outbox.AskedOf(ob))
+	return outbox.NeedsClaim(ob, outbox.ReadDecision(ob))
 }
 
-// standing is outbox.Standing.
-func (r *rules) standing(box id, num uint8, holder who) outbox.Position {
-	return outbox.Standing(r.boxes.get(box), outbox.Started{Number: int32(num), Holder: holderNames[holder]})
+// standing is outbox.StateOfAttempt.
+func (r *rules) standing(box id, num uint8, holder who) outbox.AttemptState {
+	return outbox.StateOfAttempt(r.boxes.get(box), outbox.RunningAttempt{Number: int32(num), Holder: holderNames[holder]})
 }
 
 // pauseAfter is what a process knows of the provider's pause after a call.
 func (r *rules) pauseAfter(known id, res result, k int, start, now instant, skew int) id {
 	out, t := r.outcome(res), local(now, skew)
 	before := r.pauses.get(known)
-	if !providerhealth.PauseInForce(before, r.providers[k], t) {
+	if !providerhealth.IsPauseInForce(before, r.providers[k], t) {
 		before = nil
 	}
 	pause := before

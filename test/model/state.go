@@ -89,7 +89,7 @@ type dispatcher struct {
 	d     [maxSlots]delivery
 }
 
-// lost is outbox.Lost: whose attempt was never recorded.
+// lost is outbox.LostAttempt: whose attempt was never recorded.
 type lost struct {
 	who   who
 	since instant

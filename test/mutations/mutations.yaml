@@ -66,8 +66,8 @@ mutations:
     mechanism: an end that was reported is not taken back because of a cached outbox
     change: what the cache shows of an outbox opens an intent again whose end was reported
     file: controllers/workitem/gather.go
-    old: if !lifecycle.Reopens(in, p.facts.Outboxes[in.OutboxName]) {
-    new: if !lifecycle.Reopens(in, nil) {
+    old: if !lifecycle.IsReopened(in, p.facts.Outboxes[in.OutboxName]) {
+    new: if !lifecycle.IsReopened(in, nil) {
     package: ./test/integration/delivery
     tests: ^TestI9_AnOutboxOlderThanItsReportOpensNothingAgain$
 
@@ -85,7 +85,7 @@ mutations:
     protects: [I1, I10]
     mechanism: an occurrence begins once for each time the item becomes overdue
     change: an item that is overdue becomes overdue again with each pass
-    file: internal/rules/lifecycle/overdue.go
+    file: internal/rules/lifecycle/evaluate.go
     old: if item.Status.Phase != v1alpha1.PhaseOverdue ||
     new: if item.Status.Phase != "" ||
     package: ./internal/rules/lifecycle
@@ -96,8 +96,8 @@ mutations:
     mechanism: what holds an outbox up is recorded once
     change: every look at a held up outbox excuses it anew, which is a write
     file: internal/rules/outbox/record.go
-    old: 'case excuses(d.Reason) && st.ExcusedSince == nil:'
-    new: 'case excuses(d.Reason):'
+    old: 'case pausesDeadline(d.Reason) && st.ExcusedSince == nil:'
+    new: 'case pausesDeadline(d.Reason):'
     package: ./internal/rules/outbox
     tests: ^TestI10_WaitingIsRecordedOnce$
 
@@ -133,7 +133,7 @@ mutations:
     protects: [I3]
     mechanism: the owner of an outbox is compared
     change: an outbox may be owned by another item
-    file: internal/rules/outbox/identity.go
+    file: internal/rules/outbox/object.go
     old: owner.UID == ob.Spec.WorkItemRef.UID &&
     new: owner.UID != "" &&
     package: ./internal/rules/outbox
@@ -143,7 +143,7 @@ mutations:
     protects: [I3]
     mechanism: the UID of the item is compared
     change: an outbox may be that of an item of the same name
-    file: internal/rules/outbox/identity.go
+    file: internal/rules/outbox/object.go
     old: ob.Spec.WorkItemRef.UID == item.UID &&
     new: ob.Spec.WorkItemRef.UID != "" &&
     package: ./internal/rules/outbox
@@ -153,7 +153,7 @@ mutations:
     protects: [I3]
     mechanism: the key of an outbox is compared with that of the intent
     change: an outbox may have another key than its intent
-    file: internal/rules/outbox/identity.go
+    file: internal/rules/outbox/object.go
     old: ob.Spec.IdempotencyKey == in.IdempotencyKey
     new: ob.Spec.IdempotencyKey != ""
     package: ./internal/rules/outbox
@@ -163,7 +163,7 @@ mutations:
     protects: [I3, I4]
     mechanism: the bytes of an outbox are compared with their digest
     change: the digest of an outbox is not looked at
-    file: internal/rules/outbox/identity.go
+    file: internal/rules/outbox/object.go
     old: apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
     package: ./internal/rules/outbox
@@ -174,8 +174,8 @@ mutations:
     mechanism: an object that has the name of an outbox is told from the outbox
     change: whatever has the name is taken for the outbox of the intent
     file: controllers/workitem/gather.go
-    old: if outbox.Genuine(ob, p.item, in) {
-    new: if outbox.Genuine(ob, p.item, in) || ob.Name == in.OutboxName {
+    old: if outbox.MatchesIntent(ob, p.item, in) {
+    new: if outbox.MatchesIntent(ob, p.item, in) || ob.Name == in.OutboxName {
     package: ./test/integration/delivery
     tests: ^TestI3_ASquatterIsReportedAndNeverSent$
 
@@ -184,8 +184,8 @@ mutations:
     mechanism: an outbox is sent only if its item has an intent for it
     change: an outbox that nobody asked for is sent
     file: internal/rules/outbox/decide.go
-    old: in != nil && Genuine(f.Outbox, f.Item, in) {
-    new: in == nil || Genuine(f.Outbox, f.Item, in) {
+    old: in != nil && MatchesIntent(f.Outbox, f.Item, in) {
+    new: in == nil || MatchesIntent(f.Outbox, f.Item, in) {
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -410,7 +410,7 @@ mutations:
     file: controllers/dispatcher/attempt.go
     old: |-
       if slot == nil {
-      		d := outbox.Until
+      		d := outbox.WaitUntil
     new: |-
       if slot == nil {
       		counted := f.Outbox.DeepCopy()
@@ -418,7 +418,7 @@ mutations:
       		if err := r.updateStatus(ctx, counted); err != nil {
       			return err
       		}
-      		d := outbox.Until
+      		d := outbox.WaitUntil
     package: ./test/integration/delivery
     tests: ^TestFault21_AnOpenBreakerUsesUpNoAttempts$
 
@@ -521,7 +521,7 @@ mutations:
     protects: [I12]
     mechanism: after an ambiguous outcome the next attempt waits for the end of the claim
     change: the next attempt is due after the backoff alone
-    file: internal/rules/outbox/schedule.go
+    file: internal/rules/outbox/retry.go
     old: if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
     new: if res.Class == outcome.Accepted && at.Before(claimEnds) {
     package: ./internal/rules/outbox
@@ -547,8 +547,8 @@ mutations:
     mechanism: an orderly stop hands a claim over only if no call under it may have had an effect
     change: it hands over every claim on an outbox that is not finished
     file: controllers/dispatcher/lease.go
-    old: return !apiutil.Finished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
-    new: return !apiutil.Finished(&ob.Status)
+    old: return !apiutil.IsFinished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
+    new: return !apiutil.IsFinished(&ob.Status)
     package: ./test/integration/delivery
     tests: ^TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous$
 
@@ -596,7 +596,7 @@ mutations:
     protects: [I11]
     mechanism: EffectivelyOnce ends with the window for which the provider keeps the key
     change: a Keyed provider is EffectivelyOnce for ever
-    file: internal/rules/outbox/schedule.go
+    file: internal/rules/outbox/retry.go
     old: ok && !now.Before(end) {
     new: ok && now.IsZero() && !now.Before(end) {
     package: ./internal/rules/outbox
@@ -609,10 +609,10 @@ mutations:
     file: internal/rules/outbox/record.go
     old: |-
       st.Guarantee = GuaranteeNow(&st, provider, now)
-      	remember(
+      	appendHistory(
     new: |-
       st.Guarantee = GuaranteeNow(&st, provider, start.At)
-      	remember(
+      	appendHistory(
     package: ./internal/rules/outbox
     tests: ^TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce$
 
@@ -640,7 +640,7 @@ mutations:
     protects: [I9]
     mechanism: time in which the provider cannot be called does not count
     change: time that is excused counts towards the retry deadline
-    file: internal/rules/outbox/schedule.go
+    file: internal/rules/outbox/retry.go
     old: policy.Deadline.Duration + excused
     new: policy.Deadline.Duration + excused*0
     package: ./internal/rules/outbox
@@ -651,8 +651,8 @@ mutations:
     mechanism: who waits for another notification's probe goes on being excused, and writes nothing
     change: the time of each counts again while one probes
     file: controllers/dispatcher/attempt.go
-    old: d.Counting = !providerhealth.Probed(f.Provider, last)
-    new: d.Counting = !providerhealth.Probed(f.Provider, nil)
+    old: d.CountsTowardsDeadline = !providerhealth.Probed(f.Provider, last)
+    new: d.CountsTowardsDeadline = !providerhealth.Probed(f.Provider, nil)
     package: ./controllers/dispatcher
     tests: ^TestI10_WhoWaitsForAProbeWritesNothing$
 
@@ -681,8 +681,8 @@ mutations:
     mechanism: a notification of an item that was completed is Superseded
     change: the notification of a completed item is sent
     file: internal/rules/outbox/decide.go
-    old: 'case intent.ItemEnd(f.Item) != "":'
-    new: 'case intent.ItemEnd(f.Item) == "none":'
+    old: 'case intent.TerminalReason(f.Item) != "":'
+    new: 'case intent.TerminalReason(f.Item) == "none":'
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -701,7 +701,7 @@ mutations:
     mechanism: what was superseded comes back only if no attempt may have arrived
     change: it comes back in any case
     file: internal/rules/outbox/revive.go
-    old: st.Phase != v1alpha1.OutboxSuperseded || apiutil.Arrived(f.Outbox) || f.Item == nil
+    old: st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil
     new: st.Phase != v1alpha1.OutboxSuperseded || f.Item == nil
     package: ./internal/rules/lifecycle
     tests: ^TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles$
@@ -711,8 +711,8 @@ mutations:
     mechanism: an outbox is collected only after its end was reported
     change: an outbox is collected when its time is up
     file: internal/rules/outbox/collect.go
-    old: if f.Item != nil && !reported(f.Item, f.Outbox) {
-    new: if f.Item != nil && f.Now.IsZero() && !reported(f.Item, f.Outbox) {
+    old: if f.Item != nil && !isReported(f.Item, f.Outbox) {
+    new: if f.Item != nil && f.Now.IsZero() && !isReported(f.Item, f.Outbox) {
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -732,11 +732,11 @@ mutations:
     change: the time to live begins with the provider's answer, however late that is recorded
     file: internal/rules/outbox/record.go
     old: |-
-      if apiutil.Finished(&st) {
-      		st.FinishedTime = apiutil.Stamp(now)
+      if apiutil.IsFinished(&st) {
+      		st.FinishedTime = apiutil.Timestamp(now)
     new: |-
-      if apiutil.Finished(&st) && now.IsZero() {
-      		st.FinishedTime = apiutil.Stamp(now)
+      if apiutil.IsFinished(&st) && now.IsZero() {
+      		st.FinishedTime = apiutil.Timestamp(now)
     package: ./internal/rules/outbox
     tests: ^TestI10_AnEndIsKeptFromWhenItIsRecorded$
 
@@ -756,7 +756,7 @@ mutations:
     protects: [I10]
     mechanism: when a due time was moved, reminders whose time lies behind are not sent
     change: they are sent at once
-    file: internal/rules/lifecycle/ahead.go
+    file: internal/rules/lifecycle/reminders.go
     old: 'case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):'
     new: 'case d.ReminderStartTime != nil && now.IsZero():'
     package: ./internal/rules/lifecycle
@@ -806,8 +806,8 @@ mutations:
     protects: [I10]
     mechanism: missed repetitions are one
     change: each of them is sent
-    file: internal/rules/lifecycle/ahead.go
-    old: '!now.Before(following(due, every, since)) {'
+    file: internal/rules/lifecycle/repeats.go
+    old: '!now.Before(nextMultiple(due, every, since)) {'
     new: '!now.Before(due.Add(time.Duration(number+1)*every)) && !since.IsZero() {'
     package: ./internal/rules/lifecycle
     tests: ^TestRepeated_MissedOnesAreOne$
@@ -816,7 +816,7 @@ mutations:
     protects: [I9]
     mechanism: an acknowledgement holds in the occurrence that it names
     change: it holds in every occurrence, and nobody hears of the later ones
-    file: internal/rules/lifecycle/ahead.go
+    file: internal/rules/lifecycle/acknowledgement.go
     old: '!intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
     new: ack.Occurrence == 0 && occurrence > 0 ||
     package: ./internal/rules/lifecycle
@@ -826,7 +826,7 @@ mutations:
     protects: [I9]
     mechanism: an acknowledgement holds in the phase in which the person saw the item
     change: who has an item before it is due silences it when it is overdue
-    file: internal/rules/lifecycle/ahead.go
+    file: internal/rules/lifecycle/acknowledgement.go
     old: if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
     new: if cmp.Or(ack.Phase, d.AcknowledgedPhase) == "" {
     package: ./internal/rules/lifecycle
@@ -836,7 +836,7 @@ mutations:
     protects: [I9]
     mechanism: the phase that the status keeps belongs to one acknowledgement
     change: whoever answers after somebody who had the item before it was due is ignored
-    file: internal/rules/lifecycle/ahead.go
+    file: internal/rules/lifecycle/acknowledgement.go
     old: st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest {
     new: digest != "" {
     package: ./internal/rules/lifecycle
@@ -897,7 +897,7 @@ mutations:
     mechanism: each Cleared of an occurrence has a number of its own
     change: a later one has the key of the first, and its incident stays open
     file: internal/rules/lifecycle/clear.go
-    old: number = max(number, intent.NumberOf(other)+1)
+    old: number = max(number, intent.SequenceNumber(other)+1)
     new: number = max(number, 1)
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins$

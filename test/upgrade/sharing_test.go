@@ -48,10 +48,10 @@ func TestASharedProviderBesideTheReleasedManager(t *testing.T) {
 		t.Errorf("the provider was called %d times with %d keys, want %d and %d", calls, keys, items, items)
 	}
 	env.EventuallyOutbox(env.OutboxOf("waits", waits).Name, "held up", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
-		return apiutil.Delivered(&ob.Status).Reason != ""
+		return apiutil.DeliveredCondition(&ob.Status).Reason != ""
 	})
 	checkCalm(t, env, old, present)
-	if ob := env.OutboxOf("waits", waits); apiutil.Finished(&ob.Status) {
+	if ob := env.OutboxOf("waits", waits); apiutil.IsFinished(&ob.Status) {
 		t.Errorf("what waits has ended as %s", ob.Status.Phase)
 	}
 	platform.ChangeProvider("suspended", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })

@@ -178,10 +178,10 @@ func (m *draftsman) step(strips []*strip) ui.Step {
 // occasion says in words on what occasion people are told.
 func occasion(in *v1alpha1.Intent) string {
 	name := string(in.Transition)
-	number := strconv.Itoa(intent.NumberOf(in))
+	number := strconv.Itoa(intent.SequenceNumber(in))
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
-		if before, _, ok := intent.Reminded(in); ok {
+		if before, _, ok := intent.ParseReminder(in); ok {
 			return "Reminder " + snapshot.Length(before) + " before"
 		}
 	case v1alpha1.TransitionEscalated:

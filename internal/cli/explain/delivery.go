@@ -27,12 +27,12 @@ func (e explainer) delivery(ob *v1alpha1.NotificationOutbox) Answer {
 
 // decide asks what the dispatcher would do now.
 func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
-	f := outbox.Facts{Outbox: ob, Item: e.Item, Confirmed: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
+	f := outbox.Facts{Outbox: ob, Item: e.Item, IsItemLive: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
 	f.Quiet = outbox.QuietHours(e.Item, f.Provider, e.Provider)
-	if p := f.Provider; p != nil && providerhealth.PauseInForce(p.Status.Pause, p, e.Now) {
+	if p := f.Provider; p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, e.Now) {
 		f.Pause = p.Status.Pause
 	}
-	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.Finished(&ob.Status) {
+	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
 		return e.finished(ob)
 	}
 	if lease := e.Claim(ob); e.borrowed(ob.Spec.ProviderName) && (lease == nil || !running(ob)) {
@@ -42,25 +42,25 @@ func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
 		return e.recorded(ob, ", which could not be read: "+why)
 	}
 	d := outbox.Decide(f)
-	if why := e.WhyUnread(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.End) {
+	if why := e.WhyUnread(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
 		return Answer{
 			State: Unknown, Why: "Whether a replica is at it stands in a Lease, which could not be read: " + why + ".",
 			Next: "That depends on the claim.", Do: "Ask for the permission, or ask somebody who has it.",
 		}
 	}
 	switch d.Action {
-	case outbox.Nothing:
+	case outbox.Ignore:
 		return Answer{State: Deleting, Why: "The outbox is being deleted.", Next: "It is not sent.", Do: "Nothing."}
-	case outbox.Resolve:
+	case outbox.ApplyDecision:
 		return e.deciding(ob)
-	case outbox.HoldUp:
+	case outbox.Block:
 		return e.heldUp(f, d)
 	case outbox.Wait:
 		if d.Reason == v1alpha1.ReasonOutdated {
 			return e.outdated(ob)
 		}
 		return e.waiting(f)
-	case outbox.End:
+	case outbox.Finish:
 		return e.ending(f, d)
 	case outbox.Attempt:
 		return e.ready(f)
@@ -129,7 +129,7 @@ func (e explainer) finished(ob *v1alpha1.NotificationOutbox) Answer {
 		a.Why = "There was no more need to send it (" + reason + ") " + words + "."
 	case v1alpha1.OutboxPending:
 	}
-	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !lifecycle.Active(e.Item) &&
+	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !lifecycle.IsActive(e.Item) &&
 		ob.Spec.Transition != v1alpha1.TransitionCleared {
 		a.Do, a.Command = "Nothing: the item has ended, so it would not be sent again.", e.timeline()
 	}
@@ -148,7 +148,7 @@ func (e explainer) recipient(ob *v1alpha1.NotificationOutbox) string {
 
 // delivered is what the condition Delivered says.
 func delivered(ob *v1alpha1.NotificationOutbox) (reason, words string) {
-	c := apiutil.Delivered(&ob.Status)
+	c := apiutil.DeliveredCondition(&ob.Status)
 	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
 }
 
@@ -171,7 +171,7 @@ func (e explainer) recorded(ob *v1alpha1.NotificationOutbox, why string) Answer 
 }
 
 func (e explainer) deciding(ob *v1alpha1.NotificationOutbox) Answer {
-	asked := outbox.AskedOf(ob)
+	asked := outbox.ReadDecision(ob)
 	a := Answer{
 		State: Deciding, Why: asked.By + " decided " + string(asked.Action) + ", and the operator has not carried it out yet.",
 		Next: "It does, or refuses with an Event that says why, as soon as a replica has the claim.",

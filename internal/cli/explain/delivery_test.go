@@ -64,7 +64,7 @@ func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
 		s.Wait(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}}
 		ob := s.To("hook")
 		ob.Status = outbox.MarkRateLimited(ob, s.Now)
-		if got := apiutil.Delivered(&ob.Status).Reason; got != reason {
+		if got := apiutil.DeliveredCondition(&ob.Status).Reason; got != reason {
 			t.Errorf("Delivered has the reason %s, want %s", got, reason)
 		}
 		if got := answer(t, explain.Of(&s.Dossier), first); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {

@@ -78,7 +78,7 @@ func (e explainer) parked(f outbox.Facts) Answer {
 	p := f.Provider
 	a := Answer{
 		State: State(v1alpha1.ReasonProviderNotReady),
-		Why:   p.Name + " is not called (" + f.Pause.Reason + "): " + sentence(providerhealth.WordsOf(f.Pause)),
+		Why:   p.Name + " is not called (" + f.Pause.Reason + "): " + sentence(providerhealth.MessageWithoutAdvice(f.Pause)),
 		Next:  "It is sent by itself once the provider or its Secret is corrected.",
 		Do:    correction(p, f.Pause.Reason) + " If the receiver was at fault, test the provider once it is well: what waits is sent then.",
 		// A successful test has the operator try again at once.
@@ -94,7 +94,7 @@ func (e explainer) parked(f outbox.Facts) Answer {
 // waiting is the answer for what waits for its time.
 func (e explainer) waiting(f outbox.Facts) Answer {
 	st, name, at := &f.Outbox.Status, f.Provider.Name, outbox.NextAttempt(f)
-	if f.Pause != nil && providerhealth.Parking(f.Pause) {
+	if f.Pause != nil && providerhealth.NeedsFix(f.Pause) {
 		return e.parked(f)
 	}
 	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is made at "+e.at(at)+", with the same key.", at

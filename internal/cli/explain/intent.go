@@ -17,7 +17,7 @@ import (
 
 // intent is the answer for one notification of the item.
 func (e explainer) intent(in *v1alpha1.Intent) Answer {
-	if intent.IsDeferredByAcknowledgement(&e.Item.Status, in) && intent.Taken(e.Item) {
+	if intent.IsDeferredByAcknowledgement(&e.Item.Status, in) && intent.IsAcknowledged(e.Item) {
 		return Answer{
 			Notification: snapshot.Label(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
 			Why:  "The item was acknowledged before its source withdrew and restored it. Its incidents stay resolved for now.",
@@ -25,7 +25,7 @@ func (e explainer) intent(in *v1alpha1.Intent) Answer {
 		}
 	}
 	ob := e.Outbox(in.OutboxName)
-	if ob != nil && outbox.Genuine(ob, e.Item, in) {
+	if ob != nil && outbox.MatchesIntent(ob, e.Item, in) {
 		return e.delivery(ob)
 	}
 	a := e.withoutOutbox(in, ob)
@@ -39,7 +39,7 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 	why := e.WhyUnread(v1alpha1.KindNotificationOutbox)
 	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
 	switch {
-	case !lifecycle.Open(in.Phase):
+	case !lifecycle.IsPending(in.Phase):
 		return e.ended(in, why)
 	case why != "":
 		return Answer{
@@ -61,7 +61,7 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 			Why:   "It is about " + strings.Join(e.unfinished(in), ", ") + ", and must not come first.",
 			Next:  "It is sent when that has ended, unless " + in.ProviderName + " never heard of it.", Do: "Nothing.",
 		}
-	case in.Transition != v1alpha1.TransitionCleared && !lifecycle.Active(e.Item) || intent.Withheld(e.Item, in) != "":
+	case in.Transition != v1alpha1.TransitionCleared && !lifecycle.IsActive(e.Item) || intent.Withheld(e.Item, in) != "":
 		return e.withheld(in)
 	case e.lacks(in.ProviderName):
 		return e.noProvider(in.ProviderName)
@@ -91,12 +91,12 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 
 // unfinished are the notifications that have to end before one that is about them.
 func (e explainer) unfinished(in *v1alpha1.Intent) []string {
-	if !intent.Refers(in.Transition) {
+	if !intent.IsFollowUp(in.Transition) {
 		return nil
 	}
 	var names []string
-	for _, earlier := range intent.About(e.Item.Status.Notifications, in) {
-		if lifecycle.Open(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
+	for _, earlier := range intent.ReferencedBy(e.Item.Status.Notifications, in) {
+		if lifecycle.IsPending(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
 			names = append(names, snapshot.Label(earlier.IdempotencyKey))
 		}
 	}

@@ -35,7 +35,7 @@ func (e explainer) item() Answer {
 	}
 	switch item.Status.Phase {
 	case v1alpha1.PhaseOpen:
-		return e.open(decision.Taken)
+		return e.open(decision.IsAcknowledged)
 	case v1alpha1.PhaseOverdue:
 		return e.overdue(decision)
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
@@ -59,7 +59,7 @@ func (e explainer) item() Answer {
 // until then.
 func (e explainer) unseen() Answer {
 	a := e.awaited("The item has waited for the operator", e.unseenSince())
-	if !lifecycle.Active(e.Item) {
+	if !lifecycle.IsActive(e.Item) {
 		return a
 	}
 	hinted := e.misnamed(a, e.Item.Spec.Notify, e.Item.Spec.Escalations)
@@ -203,7 +203,7 @@ func (e explainer) overdue(d lifecycle.Decision) Answer {
 	if len(e.Item.Spec.Escalations) == 0 {
 		a.Next = "Nothing, until somebody answers."
 	}
-	if d.Taken {
+	if d.IsAcknowledged {
 		a.State, a.Do = State(v1alpha1.ConditionAcknowledged), "Complete it when it is done."
 		a.Why += " " + e.holder() + ", so nobody is told again."
 	}

@@ -56,7 +56,7 @@ func running(ob *v1alpha1.NotificationOutbox) bool {
 	if last == nil && ob.Status.NextAttemptTime != nil {
 		return false // The claim did not lead to a request.
 	}
-	return !apiutil.Finished(&ob.Status) && (last == nil || last.Outcome == "")
+	return !apiutil.IsFinished(&ob.Status) && (last == nil || last.Outcome == "")
 }
 
 func (e explainer) explainRateLimit(f outbox.Facts) Answer {

@@ -16,7 +16,9 @@ import (
 
 // borrowed tells whether a provider belongs to another namespace. It is not read, even by those who may: only the
 // operator knows whether it is shared, and what it recorded is what everybody sees.
-func (e explainer) borrowed(name string) bool { return apiutil.Borrowed(e.Item.Namespace, name) }
+func (e explainer) borrowed(name string) bool {
+	return apiutil.IsCrossNamespace(e.Item.Namespace, name)
+}
 
 // lacks tells whether the item's namespace has no provider of a name that it may use, as far as that is known.
 func (e explainer) lacks(name string) bool {

@@ -119,7 +119,7 @@ func Label(key string) string {
 	if len(parts) < 6 {
 		return key // No outbox of the operator has such a key.
 	}
-	if before, due, ok := intent.Reminded(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
+	if before, due, ok := intent.ParseReminder(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
 		return parts[5] + "/reminder-" + Length(before) + "-" + due.Format("20060102T1504")
 	}
 	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]

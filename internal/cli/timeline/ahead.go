@@ -41,11 +41,11 @@ func (t *teller) reminders() {
 		}
 		told[of] = true
 		f := Fact{Time: *at, What: What(in.Transition), Source: source}
-		switch before, due, reminder := intent.Reminded(&in); {
+		switch before, due, reminder := intent.ParseReminder(&in); {
 		case reminder:
 			f.Detail = snapshot.Length(before) + " before the due time " + clock(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
-			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(intent.NumberOf(&in))
+			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(intent.SequenceNumber(&in))
 		default:
 			return
 		}

@@ -36,7 +36,7 @@ func (t *teller) claims(ob *v1alpha1.NotificationOutbox, about string) {
 		first.By = all[0].Holder
 	case takeovers > 0:
 		first.By = ""
-	case len(all) == 0 && !apiutil.Finished(&ob.Status):
+	case len(all) == 0 && !apiutil.IsFinished(&ob.Status):
 		first.Detail = "an attempt may be in flight: the first one is recorded when it has ended"
 	}
 	t.tell(first)

@@ -59,7 +59,7 @@ func (t *teller) life() {
 // dueTime tells when the item is due, or was. While it is snoozed beyond a later due time, nothing happens then.
 func (t *teller) dueTime() {
 	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
-	if putOff := end != due && end.After(t.Now) && lifecycle.Active(t.Item); putOff {
+	if putOff := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); putOff {
 		f := Fact{Time: *end, What: Due, Source: t.ofItem("spec.snoozedUntil"), Detail: "still to come: the snooze ends"}
 		if _, known := t.snoozed(); !known {
 			f.Detail = sentence(f.Detail, t.asked("snoozedUntil"))
@@ -82,7 +82,7 @@ func (t *teller) dueTime() {
 // endedBefore tells whether the item had ended before a time, which means nothing then. That was no later
 // than the last write of the spec, nor than the operator committed it.
 func (t *teller) endedBefore(at time.Time) bool {
-	if lifecycle.Active(t.Item) {
+	if lifecycle.IsActive(t.Item) {
 		return false
 	}
 	since := t.Item.Status.TransitionTime
@@ -139,7 +139,7 @@ func (t *teller) asked(field string) string {
 // phase tells of the phases that are no transition of which people are told.
 func (t *teller) phase() {
 	st := &t.Item.Status
-	if !lifecycle.Active(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
+	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
 		t.tell(Fact{
 			Time: moment(snapshot.SpecWritten(t.Item)), What: What(t.Item.Spec.State), Source: t.ofItem("spec.state"),
 			Detail: "asked for, and not committed by the operator yet",

@@ -34,22 +34,22 @@ func (t *teller) intent(in *v1alpha1.Intent) {
 		Time: at, What: Intent, Notification: snapshot.Label(in.IdempotencyKey), Source: t.ofItem("status.notifications"),
 		Detail: "committed with the transition; key " + in.IdempotencyKey,
 	}
-	if intent.Refers(in.Transition) {
-		for _, earlier := range intent.About(t.Item.Status.Notifications, in) {
+	if intent.IsFollowUp(in.Transition) {
+		for _, earlier := range intent.ReferencedBy(t.Item.Status.Notifications, in) {
 			f.Detail += "; about " + snapshot.Label(earlier.IdempotencyKey)
 		}
 	}
 	ob, why := t.Outbox(in.OutboxName), t.WhyUnread(v1alpha1.KindNotificationOutbox)
 	switch {
-	case ob == nil && why == "" && lifecycle.Open(in.Phase):
+	case ob == nil && why == "" && lifecycle.IsPending(in.Phase):
 		f.Detail += "; it has no outbox yet"
-	case ob == nil && why != "" && lifecycle.Open(in.Phase):
+	case ob == nil && why != "" && lifecycle.IsPending(in.Phase):
 		f.Detail += "; it is " + string(in.Phase) + ", and its outbox is not told: " + why
-	case ob != nil && !outbox.Genuine(ob, t.Item, in):
+	case ob != nil && !outbox.MatchesIntent(ob, t.Item, in):
 		f.Detail += "; another object has the name of its outbox, " + ob.Name
 	}
 	t.tell(f)
-	if ob != nil || lifecycle.Open(in.Phase) {
+	if ob != nil || lifecycle.IsPending(in.Phase) {
 		return
 	}
 	how := "its outbox is collected, and its attempts with it"
@@ -83,7 +83,7 @@ func (t *teller) notification(ob *v1alpha1.NotificationOutbox) {
 
 // decision tells of the last decision of a person.
 func (t *teller) decision(ob *v1alpha1.NotificationOutbox, about string) {
-	if asked := outbox.AskedOf(ob); asked.Action != "" {
+	if asked := outbox.ReadDecision(ob); asked.Action != "" {
 		at, ok := snapshot.LastWrite(ob, "metadata", "annotations", v1alpha1.AnnotationDecision)
 		if !ok {
 			at.At = ob.CreationTimestamp.Time
@@ -106,12 +106,12 @@ func (t *teller) decision(ob *v1alpha1.NotificationOutbox, about string) {
 func (t *teller) end(ob *v1alpha1.NotificationOutbox, about string) {
 	st := &ob.Status
 	f := Fact{Notification: about, Source: ofOutbox(ob, "status.phase")}
-	c := apiutil.Delivered(st)
+	c := apiutil.DeliveredCondition(st)
 	if outbox.IsRateLimited(st) {
 		c = *meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReconciling)
 	}
 	switch {
-	case !apiutil.Finished(st):
+	case !apiutil.IsFinished(st):
 		if c.Reason == "" || c.Reason == v1alpha1.ReasonAttemptRunning || c.Reason == v1alpha1.ReasonReplayed ||
 			(st.LastAttempt != nil && c.Reason == st.LastAttempt.Reason) {
 			return // The last attempt or a person's decision says it.
@@ -153,11 +153,11 @@ func written(ob *v1alpha1.NotificationOutbox) time.Time {
 // end, or of the last attempt.
 func (t *teller) guarantee(ob *v1alpha1.NotificationOutbox, about string) {
 	st := &ob.Status
-	if st.Attempts == 0 && (apiutil.Finished(st) || t.Claim(ob) == nil) {
+	if st.Attempts == 0 && (apiutil.IsFinished(st) || t.Claim(ob) == nil) {
 		return // Nobody was ever called.
 	}
 	at := firstOf(st.FinishedTime, &ob.CreationTimestamp).Time
-	if last := st.LastAttempt; last != nil && !apiutil.Finished(st) {
+	if last := st.LastAttempt; last != nil && !apiutil.IsFinished(st) {
 		at = firstOf(last.FinishTime, last.StartTime, &ob.CreationTimestamp).Time
 	}
 	provider := t.Provider(ob.Spec.ProviderName)

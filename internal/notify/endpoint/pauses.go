@@ -71,7 +71,7 @@ func (p *Pauses) Set(provider *v1alpha1.NotificationProvider, pause *v1alpha1.Pr
 		return // The call was begun before the spec changed, and says nothing about it.
 	}
 	known := p.known(provider)
-	if !providerhealth.PauseInForce(known, provider, now) {
+	if !providerhealth.IsPauseInForce(known, provider, now) {
 		known = nil
 	}
 	stronger := providerhealth.StrongerPause(known, pause)
@@ -144,7 +144,7 @@ func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.Provid
 	if !ok {
 		return provider.Status.Pause
 	}
-	if l.generation < provider.Generation || (l.pause != nil && providerhealth.Outdated(l.pause, provider)) || (l.written != "" && !kube.Older(provider.ResourceVersion, l.written)) {
+	if l.generation < provider.Generation || (l.pause != nil && providerhealth.IsPauseOutdated(l.pause, provider)) || (l.written != "" && !kube.Older(provider.ResourceVersion, l.written)) {
 		delete(p.learned, provider.UID)
 		return provider.Status.Pause
 	}
@@ -163,7 +163,7 @@ func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.Provid
 // InForce is the pause that keeps a provider from being called now; nil if there
 // is none.
 func (p *Pauses) InForce(provider *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderPause {
-	if pause := p.Known(provider); providerhealth.PauseInForce(pause, provider, now) {
+	if pause := p.Known(provider); providerhealth.IsPauseInForce(pause, provider, now) {
 		return pause
 	}
 	return nil

@@ -73,10 +73,10 @@ func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
 	return err == nil && ok && opener.OpensIncidents()
 }
 
-// Settle writes into the spec of a provider what its type decides, whatever the user wrote:
+// ApplyDefaults writes into the spec of a provider what its type decides, whatever the user wrote:
 // for how long keys are kept, and the defaults that depend on the type. Rules read the spec, and need know no types. It is for copies in
 // memory, and changes nothing when done again.
-func Settle(p *v1alpha1.NotificationProvider) {
+func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	t, err := Of(p)
 	if err != nil {
 		return

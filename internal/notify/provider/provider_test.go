@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -56,7 +56,7 @@ func TestNothingIsRenderedForAnUnknownType(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 	before := p.DeepCopy()
-	provider.Settle(p)
+	provider.ApplyDefaults(p)
 	if diff := cmp.Diff(before, p); diff != "" {
 		t.Errorf("the provider was changed (-before +after):\n%s", diff)
 	}
@@ -70,7 +70,7 @@ func TestSettleLeavesWebhooksAlone(t *testing.T) {
 		p.Spec.Idempotency = v1alpha1.Idempotency{Mode: mode, Dialect: v1alpha1.DialectRaw, Window: metav1.Duration{Duration: time.Hour}}
 		p.Spec.Timeout = metav1.Duration{Duration: 3 * time.Second}
 		before := p.DeepCopy()
-		provider.Settle(p)
+		provider.ApplyDefaults(p)
 		if diff := cmp.Diff(before, p); diff != "" {
 			t.Errorf("%s (-before +after):\n%s", mode, diff)
 		}

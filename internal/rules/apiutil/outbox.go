@@ -14,30 +14,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Arrived tells whether the provider may have taken an outbox over. It is certain that it has not
+// MayHaveArrived tells whether the provider may have taken an outbox over. It is certain that it has not
 // if it refused every attempt, or if there was none.
-func Arrived(ob *v1alpha1.NotificationOutbox) bool {
+func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	st := &ob.Status
 	return st.Phase == v1alpha1.OutboxSent || int(st.Attempts-st.EarlierRejections) > len(st.History) ||
 		slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
 }
 
-// Finished tells whether an outbox has ended. It is not sent any more unless a person replays
+// IsFinished tells whether an outbox has ended. It is not sent any more unless a person replays
 // it.
-func Finished(st *v1alpha1.NotificationOutboxStatus) bool {
+func IsFinished(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Phase != "" && st.Phase != v1alpha1.OutboxPending
 }
 
-func LastReason(st *v1alpha1.NotificationOutboxStatus) string {
+func LastAttemptReason(st *v1alpha1.NotificationOutboxStatus) string {
 	if st.LastAttempt == nil {
 		return ""
 	}
 	return st.LastAttempt.Reason
 }
 
-// Delivered is the condition Delivered of an outbox; the zero value, which has no reason, if
+// DeliveredCondition is the condition Delivered of an outbox; the zero value, which has no reason, if
 // there is none.
-func Delivered(st *v1alpha1.NotificationOutboxStatus) metav1.Condition {
+func DeliveredCondition(st *v1alpha1.NotificationOutboxStatus) metav1.Condition {
 	if c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered); c != nil {
 		return *c
 	}

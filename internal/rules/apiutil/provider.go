@@ -23,14 +23,14 @@ func ProviderKey(namespace, name string) types.NamespacedName {
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
-// Borrowed tells whether an item of a namespace means a provider of another one by a name.
-func Borrowed(namespace, name string) bool {
+// IsCrossNamespace tells whether an item of a namespace means a provider of another one by a name.
+func IsCrossNamespace(namespace, name string) bool {
 	return ProviderKey(namespace, name).Namespace != namespace
 }
 
-// Shares tells whether a provider may be used by items of another namespace with these labels. A
+// IsSharedWith tells whether a provider may be used by items of another namespace with these labels. A
 // selector that cannot be read selects nobody.
-func Shares(provider *v1alpha1.NotificationProvider, namespace map[string]string) bool {
+func IsSharedWith(provider *v1alpha1.NotificationProvider, namespace map[string]string) bool {
 	with := provider.Spec.SharedWith
 	if with == nil || with.NamespaceSelector == nil || len(with.NamespaceSelector.MatchLabels)+len(with.NamespaceSelector.MatchExpressions) == 0 {
 		return false
@@ -44,7 +44,7 @@ func Shares(provider *v1alpha1.NotificationProvider, namespace map[string]string
 // would be in the same namespace. unreadable tells that the operator may not read the labels of namespaces.
 func SharingAdvice(namespace string, unreadable bool, names ...string) string {
 	switch {
-	case !slices.ContainsFunc(names, func(name string) bool { return Borrowed(namespace, name) }):
+	case !slices.ContainsFunc(names, func(name string) bool { return IsCrossNamespace(namespace, name) }):
 		return ""
 	case unreadable:
 		return "; this operator may not read the labels of namespaces, so it uses no provider of another one"

@@ -5,11 +5,13 @@ package apiutil
 
 import "strings"
 
-// Plugin returns a command of the kubectl plugin for a namespace.
-func Plugin(namespace, words string) string { return "kubectl workitem -n " + namespace + " " + words }
+// PluginCommand returns a command of the kubectl plugin for a namespace.
+func PluginCommand(namespace, words string) string {
+	return "kubectl workitem -n " + namespace + " " + words
+}
 
-// Clip shortens a text to a number of bytes, without cutting a character in two.
-func Clip(s string, limit int) string {
+// Truncate shortens a text to a number of bytes, without cutting a character in two.
+func Truncate(s string, limit int) string {
 	if len(s) <= limit {
 		return s
 	}

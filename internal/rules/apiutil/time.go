@@ -23,12 +23,12 @@ func TimeOf(t *metav1.Time) time.Time {
 	return t.Time
 }
 
-// Stamp returns a time as the API stores it: in UTC and whole seconds.
-func Stamp(t time.Time) *metav1.Time {
+// Timestamp returns a time as the API stores it: in UTC and whole seconds.
+func Timestamp(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
 }
 
-// StampUp is stamp for a time that must not become earlier: it rounds up.
-func StampUp(t time.Time) *metav1.Time {
-	return Stamp(t.Add(time.Second - time.Nanosecond))
+// TimestampRoundedUp is stamp for a time that must not become earlier: it rounds up.
+func TimestampRoundedUp(t time.Time) *metav1.Time {
+	return Timestamp(t.Add(time.Second - time.Nanosecond))
 }

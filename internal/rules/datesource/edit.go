@@ -20,7 +20,7 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 	var missing error
 	for _, item := range items {
 		applied, isRecorded := readLastApplied(item)
-		if !isRecorded || !lifecycle.Active(item) || wasWithdrawn(item) {
+		if !isRecorded || !lifecycle.IsActive(item) || wasWithdrawn(item) {
 			continue
 		}
 		if applied.DateExpression == s.dateDigest {

@@ -99,7 +99,7 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 // until the item has AnnotationLastApplied, which earlier releases did not write.
 func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
 	_, ok := readLastApplied(item)
-	return !ok && (lifecycle.Active(item) || isWithdrawn(item))
+	return !ok && (lifecycle.IsActive(item) || isWithdrawn(item))
 }
 
 // inferAppliedFields reconstructs lastApplied.Fields. The source is the field manager that wrote AnnotationObject;

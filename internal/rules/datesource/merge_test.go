@@ -99,7 +99,7 @@ func TestAWithdrawnItemRemembersItsDate(t *testing.T) {
 		t.Errorf("another date returned, and the previous one is %q", previous)
 	}
 	item.Spec.State = v1alpha1.StateCompleted
-	if lifecycle.Active(reconcileItem(t, s, march, item)) {
+	if lifecycle.IsActive(reconcileItem(t, s, march, item)) {
 		t.Error("a completion during the withdrawal is lost")
 	}
 }
@@ -191,11 +191,11 @@ func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 	s := compiled(t, source("object.status.notAfter"))
 	item := reconcileItem(t, s, "", made(t, s, march))
 	item.Spec.State = v1alpha1.StateActive
-	if item = reconcileItem(t, s, "", reconcileItem(t, s, "", item)); !lifecycle.Active(item) {
+	if item = reconcileItem(t, s, "", reconcileItem(t, s, "", item)); !lifecycle.IsActive(item) {
 		t.Fatal("the reopened item is withdrawn again")
 	}
 	item.Spec.State = v1alpha1.StateCancelled
-	if lifecycle.Active(reconcileItem(t, s, march, item)) {
+	if lifecycle.IsActive(reconcileItem(t, s, march, item)) {
 		t.Error("the user's cancellation is undone")
 	}
 }

@@ -62,7 +62,7 @@ func (s *Source) Next(o *Object, task *Task, items []*v1alpha1.WorkItem, now tim
 			s.planDeletion(&steps, item, o, now)
 		case wasWithdrawn(item):
 			to = handOverToUser(item)
-		case lifecycle.Active(item) && !isEarlier:
+		case lifecycle.IsActive(item) && !isEarlier:
 			to = withdrawItem(item)
 		}
 		if !equality.Semantic.DeepEqual(item, to) {
@@ -85,7 +85,7 @@ func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, 
 func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	hasSameDate := func(item *v1alpha1.WorkItem) bool { return dateOf(item) == task.Date.String() }
 	isExact := func(item *v1alpha1.WorkItem) bool { return hasSameDate(item) && !isWithdrawn(item) }
-	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.Active, hasSameDate, isWithdrawn} {
+	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.IsActive, hasSameDate, isWithdrawn} {
 		var latest *v1alpha1.WorkItem
 		for _, item := range items {
 			if isCandidate(item) && (latest == nil || isDueLater(item, latest)) {
@@ -104,7 +104,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	to = item.DeepCopy()
 	to.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has another one.
 	setDate(to, t.Date.String())
-	if !lifecycle.Active(item) && !isWithdrawn(item) {
+	if !lifecycle.IsActive(item) && !isWithdrawn(item) {
 		return to, false
 	}
 	hasMoved := dateOf(item) != dateOf(to)
@@ -132,7 +132,7 @@ func answersPrevious(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		_, due, reminder := intent.Reminded(&in)
+		_, due, reminder := intent.ParseReminder(&in)
 		return reminder && due.Unix() == item.Spec.DueTime.Unix()
 	})
 }

@@ -263,7 +263,7 @@ func TestNext(t *testing.T) {
 	}
 	moved := func(item *v1alpha1.WorkItem) { item.Annotations[v1alpha1.AnnotationPreviousDate] = first }
 	reminded := func(item *v1alpha1.WorkItem) {
-		in := intent.NewIntent(intent.Identity{
+		in := intent.New(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: "1", Transition: v1alpha1.TransitionReminder, Occurrence: 1, Provider: "ops",
 			Detail: intent.ReminderDetail(time.Hour, item.Spec.DueTime.Time),
 		}, time.Unix(0, 0))

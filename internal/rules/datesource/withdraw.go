@@ -70,7 +70,7 @@ func carryAcknowledgement(item *v1alpha1.WorkItem, hasDateReturned bool) {
 // its notifications have finished.
 func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (at time.Time, ok bool) {
 	st := &item.Status
-	if st.Phase != v1alpha1.PhaseCancelled || st.ObservedGeneration != item.Generation || !lifecycle.Heard(st) {
+	if st.Phase != v1alpha1.PhaseCancelled || st.ObservedGeneration != item.Generation || !lifecycle.IsFullyDelivered(st) {
 		return time.Time{}, false
 	}
 	// Deleting an object is usually final, so its item is kept only if it has user state to lose. After an edit

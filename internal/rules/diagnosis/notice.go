@@ -73,7 +73,7 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		notice := noticeOf(item, in, find(in.OutboxName))
-		if settled := notice == NoticeSent || notice == NoticeSuperseded; settled && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.Counts(&item.Status, in)) {
+		if settled := notice == NoticeSent || notice == NoticeSuperseded; settled && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.CountsAsNotified(&item.Status, in)) {
 			continue
 		}
 		worst = min(worst, slices.Index(gravest, notice))
@@ -92,7 +92,7 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 // noticeOf says how one notification stands.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
 	phase := in.Phase
-	if ob != nil && lifecycle.Open(phase) && apiutil.Finished(&ob.Status) {
+	if ob != nil && lifecycle.IsPending(phase) && apiutil.IsFinished(&ob.Status) {
 		phase = v1alpha1.NotificationPhase(ob.Status.Phase) // The item reports it in a moment.
 	}
 	switch phase {
@@ -119,7 +119,7 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 func onItsWay(ob *v1alpha1.NotificationOutbox) Notice {
 	st := &ob.Status
 	last := st.LastAttempt
-	switch reason := apiutil.Delivered(st).Reason; {
+	switch reason := apiutil.DeliveredCondition(st).Reason; {
 	case len(st.Conditions) == 0 || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonReplayed:
 		return NoticePending
 	case outbox.IsRateLimited(st) && (last == nil || reason != last.Reason):

@@ -52,8 +52,8 @@ var obstacles = []Obstacle{
 	ObstacleAttemptFailed, ObstacleNotRecorded, ObstaclePending, ObstacleRateLimited, ObstacleProviderSuspended, ObstacleQuietHours,
 }
 
-// Surroundings are the objects beside an item. Each function returns nil if there is no object of that name.
-type Surroundings struct {
+// Lookup are the objects beside an item. Each function returns nil if there is no object of that name.
+type Lookup struct {
 	// Outbox returns an outbox of the item's namespace, and Provider a provider.
 	Outbox   func(name string) *v1alpha1.NotificationOutbox
 	Provider func(name string) *v1alpha1.NotificationProvider
@@ -70,28 +70,28 @@ type Wait struct {
 	Since time.Time
 }
 
-// Silence says who has not heard of an item.
-type Silence struct {
-	// Untold is why somebody was not notified that the item is overdue. It is empty if everybody was, if
+// Report says who has not heard of an item.
+type Report struct {
+	// Undelivered is why somebody was not notified that the item is overdue. It is empty if everybody was, if
 	// nobody has to be, and if somebody has the item.
-	Untold Obstacle
+	Undelivered Obstacle
 	// Waits are the notifications that wait, also those that say something else.
 	Waits []Wait
 }
 
-// Listen finds out who has not heard of an item.
-func Listen(item *v1alpha1.WorkItem, around Surroundings, now time.Time) Silence {
+// Diagnose finds out who has not heard of an item.
+func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
 	if item.DeletionTimestamp != nil {
-		return Silence{}
+		return Report{}
 	}
-	if since, late := lifecycle.Unrecorded(item, now); late && len(item.Spec.Notify) > 0 {
-		out := Silence{Untold: ObstacleNotRecorded}
+	if since, late := lifecycle.UnrecordedSince(item, now); late && len(item.Spec.Notify) > 0 {
+		out := Report{Undelivered: ObstacleNotRecorded}
 		for _, target := range item.Spec.Notify {
 			out.Waits = append(out.Waits, Wait{Provider: target.ProviderName, Obstacle: ObstacleNotRecorded, Since: since})
 		}
 		return out
 	}
-	var out Silence
+	var out Report
 	last := map[string]Obstacle{} // By provider: who was told later knows.
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
@@ -102,16 +102,16 @@ func Listen(item *v1alpha1.WorkItem, around Surroundings, now time.Time) Silence
 		if !since.IsZero() {
 			out.Waits = append(out.Waits, Wait{Provider: in.ProviderName, Obstacle: obstacle, Since: since})
 		}
-		if in.Occurrence == item.Status.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.Refers(in.Transition) {
+		if in.Occurrence == item.Status.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition) {
 			last[in.ProviderName] = obstacle
 		}
 	}
-	if item.Status.Phase != v1alpha1.PhaseOverdue || !lifecycle.Active(item) || intent.Taken(item) {
+	if item.Status.Phase != v1alpha1.PhaseOverdue || !lifecycle.IsActive(item) || intent.IsAcknowledged(item) {
 		return out
 	}
 	for _, obstacle := range last {
-		if at := slices.Index(obstacles, obstacle); at >= 0 && (out.Untold == "" || at < slices.Index(obstacles, out.Untold)) {
-			out.Untold = obstacle
+		if at := slices.Index(obstacles, obstacle); at >= 0 && (out.Undelivered == "" || at < slices.Index(obstacles, out.Undelivered)) {
+			out.Undelivered = obstacle
 		}
 	}
 	return out
@@ -119,7 +119,7 @@ func Listen(item *v1alpha1.WorkItem, around Surroundings, now time.Time) Silence
 
 // obstacleTo is what keeps a notification from its provider, and since when the notification waits. It is
 // empty for one that was sent or is not to be sent, and since is zero for one that has ended.
-func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Surroundings, now time.Time) (obstacle Obstacle, since time.Time) {
+func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
 	if in.Phase == v1alpha1.NotificationSent {
 		return "", time.Time{}
 	}
@@ -144,16 +144,16 @@ func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Surrounding
 // isToBeSent tells whether an open notification is to be sent now. What refers to earlier notifications has no
 // outbox before these have ended.
 func isToBeSent(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) bool {
-	if intent.Refers(in.Transition) {
+	if intent.IsFollowUp(in.Transition) {
 		return ob != nil
 	}
 	asleep := in.Transition == v1alpha1.TransitionReminder && item.Spec.SnoozedUntil != nil && now.Before(item.Spec.SnoozedUntil.Time)
-	return lifecycle.Active(item) && !asleep && intent.Withheld(item, in) == ""
+	return lifecycle.IsActive(item) && !asleep && intent.Withheld(item, in) == ""
 }
 
 // holdUp is what an open notification waits for. What the provider is now counts more than what its outbox
 // says, which may be old.
-func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, around Surroundings, now time.Time) Obstacle {
+func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, around Lookup, now time.Time) Obstacle {
 	provider := around.Provider(in.ProviderName)
 	switch {
 	case provider == nil:
@@ -169,7 +169,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 	case ob == nil:
 		return ObstaclePending
 	}
-	switch apiutil.Delivered(&ob.Status).Reason {
+	switch apiutil.DeliveredCondition(&ob.Status).Reason {
 	case v1alpha1.ReasonProviderNotFound:
 		return ObstacleProviderNotFound
 	case v1alpha1.ReasonClaimRefused, v1alpha1.ReasonNotRequested:
@@ -178,13 +178,13 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 		return ObstacleProviderNotReady
 	case v1alpha1.ReasonQuietHours:
 		// The outbox says so until the next attempt, which may be long in coming after the quiet hours.
-		f := outbox.Facts{Outbox: ob, Item: item, Confirmed: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, around.Provider), Now: now}
+		f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, around.Provider), Now: now}
 		if outbox.Decide(f).Reason == v1alpha1.ReasonQuietHours {
 			return ObstacleQuietHours
 		}
 	}
 	// A provider that fails must alert as such, even if its retries use up the rate limit.
-	hasFailed := ob.Status.Attempts > 0 && apiutil.Delivered(&ob.Status).Reason != v1alpha1.ReasonReplayed
+	hasFailed := ob.Status.Attempts > 0 && apiutil.DeliveredCondition(&ob.Status).Reason != v1alpha1.ReasonReplayed
 	if outbox.IsRateLimited(&ob.Status) && !hasFailed {
 		return ObstacleRateLimited
 	}

@@ -63,59 +63,59 @@ func TestListen(t *testing.T) {
 		item     *v1alpha1.WorkItem
 		outbox   *wrappers.Outbox
 		provider *v1alpha1.NotificationProvider
-		want     diagnosis.Silence
+		want     diagnosis.Report
 	}{
 		"not due":                       {item: item().Due(now.Add(time.Second)).Phase(v1alpha1.PhaseOpen).Obj()},
-		"due, and nobody noticed":       {item: late, want: diagnosis.Silence{Untold: diagnosis.ObstacleNotRecorded, Waits: wait(diagnosis.ObstacleNotRecorded)}},
+		"due, and nobody noticed":       {item: late, want: diagnosis.Report{Undelivered: diagnosis.ObstacleNotRecorded, Waits: wait(diagnosis.ObstacleNotRecorded)}},
 		"due, and nobody to notify":     {item: wrappers.MakeWorkItem("a", "ops").Due(noon).Phase(v1alpha1.PhaseOpen).Obj()},
 		"completed":                     {item: completed, outbox: outbox(), provider: hook().Obj()},
 		"sent":                          {item: missed(v1alpha1.NotificationSent)},
 		"sent, but not reported yet":    {item: open, outbox: outbox().Phase(v1alpha1.OutboxSent), provider: hook().Obj()},
-		"given up":                      {item: missed(v1alpha1.NotificationDeadLettered), want: diagnosis.Silence{Untold: diagnosis.ObstacleDeadLettered}},
+		"given up":                      {item: missed(v1alpha1.NotificationDeadLettered), want: diagnosis.Report{Undelivered: diagnosis.ObstacleDeadLettered}},
 		"given up, but somebody has it": {item: taken},
 		"given up, but told since":      {item: repeated},
-		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstacleHeld, Waits: wait(diagnosis.ObstaclePending)}},
-		"no provider":                   {item: open, want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
-		"the provider is not shared":    {item: unshared, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
-		"no outbox is allowed":          {item: refused, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)}},
-		"no outbox yet":                 {item: open, provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
-		"no attempt yet":                {item: open, outbox: outbox(), provider: hook().Obj(), want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
+		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleHeld, Waits: wait(diagnosis.ObstaclePending)}},
+		"no provider":                   {item: open, want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
+		"the provider is not shared":    {item: unshared, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
+		"no outbox is allowed":          {item: refused, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)}},
+		"no outbox yet":                 {item: open, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
+		"no attempt yet":                {item: open, outbox: outbox(), provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
 		"attempts fail": {
 			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Obj(),
-			want: diagnosis.Silence{Untold: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
 		},
 		"the claim is refused": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused), provider: hook().Obj(),
-			want: diagnosis.Silence{Untold: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)},
 		},
 		"the provider is not ready": {
 			item: open, outbox: outbox(), provider: hook().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "").Obj(),
-			want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderNotReady, Waits: wait(diagnosis.ObstacleProviderNotReady)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotReady, Waits: wait(diagnosis.ObstacleProviderNotReady)},
 		},
 		"the provider is suspended": {
 			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Suspend().Obj(),
-			want: diagnosis.Silence{Untold: diagnosis.ObstacleProviderSuspended, Waits: wait(diagnosis.ObstacleProviderSuspended)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderSuspended, Waits: wait(diagnosis.ObstacleProviderSuspended)},
 		},
 		"it is quiet": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:06"),
-			want: diagnosis.Silence{Untold: diagnosis.ObstacleQuietHours, Waits: wait(diagnosis.ObstacleQuietHours)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstacleQuietHours, Waits: wait(diagnosis.ObstacleQuietHours)},
 		},
 		"it was quiet, and nobody has sent it since": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
-			want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
 		},
 		"it was quiet after an attempt, and nobody has repeated it since": {
 			item: open, outbox: outbox().Attempts(2, noon).Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
-			want: diagnosis.Silence{Untold: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
 		},
 		"it was quiet, until somebody changed that": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: hook().Obj(),
-			want: diagnosis.Silence{Untold: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
+			want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			around := diagnosis.Surroundings{
+			around := diagnosis.Lookup{
 				Outbox: func(name string) *v1alpha1.NotificationOutbox {
 					if c.outbox == nil || name != c.outbox.Obj().Name {
 						return nil
@@ -124,7 +124,7 @@ func TestListen(t *testing.T) {
 				},
 				Provider: func(string) *v1alpha1.NotificationProvider { return c.provider },
 			}
-			if diff := cmp.Diff(c.want, diagnosis.Listen(c.item, around, now)); diff != "" {
+			if diff := cmp.Diff(c.want, diagnosis.Diagnose(c.item, around, now)); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
 		})
@@ -137,7 +137,7 @@ func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
 	replayed := outboxOf(obj, obj.Status.Notifications[0]).Obj()
 	at := now.Add(-time.Minute)
 	replayed.Status.Decision = &v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Time: &metav1.Time{Time: at}}
-	got := diagnosis.Listen(obj, diagnosis.Surroundings{
+	got := diagnosis.Diagnose(obj, diagnosis.Lookup{
 		Outbox:   func(string) *v1alpha1.NotificationOutbox { return replayed },
 		Provider: func(string) *v1alpha1.NotificationProvider { return wrappers.MakeProvider("hook", "ops").Obj() },
 	}, now)
@@ -149,7 +149,7 @@ func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
 func item() *wrappers.WorkItem { return wrappers.MakeWorkItem("renew", "ops").Notify("hook") }
 
 func intentOf(obj *v1alpha1.WorkItem, transition v1alpha1.Transition, provider string, phase v1alpha1.NotificationPhase) v1alpha1.Intent {
-	in := intent.NewIntent(intent.Identity{WorkItemName: obj.Name, WorkItemUID: obj.UID, Transition: transition, Occurrence: 1, Provider: provider}, noon)
+	in := intent.New(intent.Identity{WorkItemName: obj.Name, WorkItemUID: obj.UID, Transition: transition, Occurrence: 1, Provider: provider}, noon)
 	in.Phase = phase
 	return in
 }

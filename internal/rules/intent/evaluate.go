@@ -16,13 +16,13 @@ func halted(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string {
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
 		switch {
-		case taken && in.Occurrence > item.Status.Occurrence, !remindsOfDue(item, in), IsCleared(item.Status.Notifications, in):
+		case taken && in.Occurrence > item.Status.Occurrence, !isReminderOfDueTime(item, in), IsCleared(item.Status.Notifications, in):
 			return v1alpha1.ReasonLapsed
-		case !namedByReminder(item, in):
+		case !isReminderTarget(item, in):
 			return v1alpha1.ReasonNoLongerNotified
 		}
 	case v1alpha1.TransitionRepeated, v1alpha1.TransitionEscalated:
-		if taken && in.Occurrence == item.Status.Occurrence || in.Transition == v1alpha1.TransitionRepeated && !GoesOn(&item.Status, in.Occurrence) {
+		if taken && in.Occurrence == item.Status.Occurrence || in.Transition == v1alpha1.TransitionRepeated && !IsOngoing(&item.Status, in.Occurrence) {
 			return v1alpha1.ReasonLapsed
 		}
 	case v1alpha1.TransitionOverdue:
@@ -32,15 +32,15 @@ func halted(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string {
 		}
 	case v1alpha1.TransitionAcknowledged, v1alpha1.TransitionCleared:
 	}
-	if MadeNeedless(item.Status.Notifications, in) {
+	if IsReplaced(item.Status.Notifications, in) {
 		return v1alpha1.ReasonOutdated
 	}
 	return ""
 }
 
-// MadeNeedless tells whether a reminder or a repetition need not be sent, because a later notification tells
+// IsReplaced tells whether a reminder or a repetition need not be sent, because a later notification tells
 // the same provider more. So at most one of them waits for a provider that is away.
-func MadeNeedless(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
+func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionReminder && in.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
@@ -49,7 +49,7 @@ func MadeNeedless(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 		other := &all[i]
 		if other.OutboxName == in.OutboxName {
 			later = true
-		} else if later && other.ProviderName == in.ProviderName && !Refers(other.Transition) && other.Phase != v1alpha1.NotificationSuperseded {
+		} else if later && other.ProviderName == in.ProviderName && !IsFollowUp(other.Transition) && other.Phase != v1alpha1.NotificationSuperseded {
 			return true
 		}
 	}
@@ -60,7 +60,7 @@ func MadeNeedless(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 // because of what people did with its item. It is empty if the notification is to be sent. It
 // compares no clocks: the status says whether a snooze is over.
 func Withheld(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
-	return WithheldIf(item, in, Taken(item))
+	return WithheldIf(item, in, IsAcknowledged(item))
 }
 
 // WithheldIf is Withheld for an item of which it is known, but not committed yet, whether somebody
@@ -87,7 +87,7 @@ func WithheldIf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string
 // a notification again.
 func Lapsed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 	current := in.Occurrence == item.Status.Occurrence
-	if (Withdrawn(in) || in.Reason == v1alpha1.ReasonSnoozed) && !GoesOn(&item.Status, in.Occurrence) ||
+	if (IsWithdrawn(in) || in.Reason == v1alpha1.ReasonSnoozed) && !IsOngoing(&item.Status, in.Occurrence) ||
 		in.Reason == v1alpha1.ReasonNoLongerNotified && !current {
 		return in.Reason
 	}
@@ -98,33 +98,33 @@ func Lapsed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 // is to be sent. The intent is sent after all if that changes.
 func Unwanted(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string {
 	switch {
-	case Snoozed(item):
+	case IsSnoozed(item):
 		return v1alpha1.ReasonSnoozed
-	case item.Status.NotifyOccurrence == in.Occurrence && in.Occurrence == item.Status.Occurrence && !Listed(item, in):
+	case item.Status.NotifyOccurrence == in.Occurrence && in.Occurrence == item.Status.Occurrence && !IsTargeted(item, in):
 		return v1alpha1.ReasonNoLongerNotified
 	}
 	return halted(item, in, taken)
 }
 
-// ComesBack tells whether a superseded intent that cannot have arrived is to be sent after all:
+// CanRevive tells whether a superseded intent that cannot have arrived is to be sent after all:
 // its occurrence goes on, and the reason for superseding it no longer holds.
-func ComesBack(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return item.DeletionTimestamp == nil && item.Spec.Wanted() == v1alpha1.StateActive &&
-		HoldsNow(item, in) && Listed(item, in) && Withheld(item, in) == ""
+		Applies(item, in) && IsTargeted(item, in) && Withheld(item, in) == ""
 }
 
-// Revisable tells whether an outbox that was superseded for this reason may be sent after all.
-func Revisable(reason string) bool {
-	return reason == v1alpha1.ReasonSnoozed || reason == v1alpha1.ReasonNoLongerNotified || reason == v1alpha1.ReasonLapsed || ItemEnded(reason)
+// IsReversible tells whether an outbox that was superseded for this reason may be sent after all.
+func IsReversible(reason string) bool {
+	return reason == v1alpha1.ReasonSnoozed || reason == v1alpha1.ReasonNoLongerNotified || reason == v1alpha1.ReasonLapsed || IsTerminalReason(reason)
 }
 
-// Tried tells whether the end of an intent is to be reported as GivenUp. That is so if its
+// IsGivenUp tells whether the end of an intent is to be reported as GivenUp. That is so if its
 // outbox was superseded for a reason that may no longer hold one day, after an attempt that may
 // have arrived. Once the outbox is deleted, only the intent says so.
 // st is the status of the item.
-func Tried(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
-	return ob != nil && ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.Arrived(ob) &&
-		in.Phase == v1alpha1.NotificationSuperseded && Revisable(in.Reason) && (!Withdrawn(in) || GoesOn(st, in.Occurrence))
+func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
+	return ob != nil && ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) &&
+		in.Phase == v1alpha1.NotificationSuperseded && IsReversible(in.Reason) && (!IsWithdrawn(in) || IsOngoing(st, in.Occurrence))
 }
 
 // MaxOccurrencesBehind is the number of later occurrences after which a notification that could
@@ -132,14 +132,14 @@ func Tried(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.Notifi
 // and again while a provider is away.
 const MaxOccurrencesBehind = 8
 
-// Withdrawn tells whether an intent was open when its item was completed or cancelled. Once
+// IsWithdrawn tells whether an intent was open when its item was completed or cancelled. Once
 // that is committed, the intent is not sent any more, even if the item becomes active again.
-func Withdrawn(in *v1alpha1.Intent) bool {
-	return ItemEnded(in.Reason)
+func IsWithdrawn(in *v1alpha1.Intent) bool {
+	return IsTerminalReason(in.Reason)
 }
 
-// Overtaken tells whether so many later occurrences have begun that nobody needs to hear of
+// IsOvertaken tells whether so many later occurrences have begun that nobody needs to hear of
 // this one.
-func Overtaken(item *v1alpha1.WorkItem, occurrence int32) bool {
+func IsOvertaken(item *v1alpha1.WorkItem, occurrence int32) bool {
 	return item.Status.Occurrence-occurrence >= MaxOccurrencesBehind
 }

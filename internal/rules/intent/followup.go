@@ -17,29 +17,29 @@ func MayLeaveIncidentOpen(in *v1alpha1.Intent) bool {
 	return in.Transition == v1alpha1.TransitionCleared && !isDone
 }
 
-// Refers tells whether notifications of a transition are about earlier notifications, and not about the
+// IsFollowUp tells whether notifications of a transition are about earlier notifications, and not about the
 // item alone.
-func Refers(t v1alpha1.Transition) bool {
+func IsFollowUp(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionCleared || t == v1alpha1.TransitionAcknowledged
 }
 
-// About returns the notifications that one of a transition that Refers is about, in their order. They
+// ReferencedBy returns the notifications that one of a transition that Refers is about, in their order. They
 // stand before it.
-func About(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
+func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
 	for i := range all {
 		earlier := &all[i]
 		if earlier.OutboxName == in.OutboxName {
 			break
 		}
-		if !Refers(earlier.Transition) && isAbout(in, earlier) {
+		if !IsFollowUp(earlier.Transition) && RefersTo(in, earlier) {
 			out = append(out, earlier)
 		}
 	}
 	return out
 }
 
-func isAbout(in, earlier *v1alpha1.Intent) bool {
+func RefersTo(in, earlier *v1alpha1.Intent) bool {
 	if earlier.ProviderName != in.ProviderName || earlier.Occurrence != in.Occurrence {
 		return false
 	}
@@ -59,7 +59,7 @@ func ClearingsOf(all []v1alpha1.Intent, outboxName string) []*v1alpha1.Intent {
 		switch later := &all[i]; {
 		case later.OutboxName == outboxName:
 			in = later
-		case in != nil && later.Transition == v1alpha1.TransitionCleared && isAbout(later, in):
+		case in != nil && later.Transition == v1alpha1.TransitionCleared && RefersTo(later, in):
 			out = append(out, later)
 		}
 	}

@@ -22,21 +22,21 @@ func ReminderDetail(before time.Duration, due time.Time) string {
 	return strconv.FormatInt(int64(before/time.Second), 10) + "-" + strconv.FormatInt(due.Unix(), 10)
 }
 
-// Reminded returns what a reminder is about: how long before which due time it is sent. ok is false
+// ParseReminder returns what a reminder is about: how long before which due time it is sent. ok is false
 // for any other intent.
-func Reminded(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok bool) {
+func ParseReminder(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok bool) {
 	if in.Transition != v1alpha1.TransitionReminder {
 		return 0, time.Time{}, false
 	}
-	length, at, _ := strings.Cut(detailIn(in.IdempotencyKey, in.Transition), "-")
+	length, at, _ := strings.Cut(parseDetail(in.IdempotencyKey, in.Transition), "-")
 	seconds, err := strconv.ParseInt(length, 10, 64)
 	unix, also := strconv.ParseInt(at, 10, 64)
 	return time.Duration(seconds) * time.Second, time.Unix(unix, 0).UTC(), err == nil && also == nil
 }
 
-// NumberOf is the number of a Cleared, a Repeated or an Acknowledged; 0 if an intent has none.
-func NumberOf(in *v1alpha1.Intent) int {
-	n, err := strconv.Atoi(detailIn(in.IdempotencyKey, in.Transition))
+// SequenceNumber is the number of a Cleared, a Repeated or an Acknowledged; 0 if an intent has none.
+func SequenceNumber(in *v1alpha1.Intent) int {
+	n, err := strconv.Atoi(parseDetail(in.IdempotencyKey, in.Transition))
 	if err != nil {
 		return 0
 	}
@@ -93,8 +93,8 @@ func (id Identity) transition() string {
 	return string(id.Transition)
 }
 
-// detailIn is the Detail in an idempotency key; empty if the transition has none.
-func detailIn(key string, transition v1alpha1.Transition) string {
+// parseDetail is the Detail in an idempotency key; empty if the transition has none.
+func parseDetail(key string, transition v1alpha1.Transition) string {
 	if transition == v1alpha1.TransitionEscalated {
 		return ""
 	}
@@ -103,19 +103,19 @@ func detailIn(key string, transition v1alpha1.Transition) string {
 	return detail
 }
 
-// OfOutbox is the identity that an outbox says it has.
-func OfOutbox(ob *v1alpha1.NotificationOutbox) Identity {
+// IdentityOf is the identity that an outbox says it has.
+func IdentityOf(ob *v1alpha1.NotificationOutbox) Identity {
 	return Identity{
 		WorkItemName: ob.Spec.WorkItemRef.Name, WorkItemUID: ob.Spec.WorkItemRef.UID,
 		Transition: ob.Spec.Transition, Level: ob.Spec.EscalationLevel,
-		Detail:     detailIn(ob.Spec.IdempotencyKey, ob.Spec.Transition),
+		Detail:     parseDetail(ob.Spec.IdempotencyKey, ob.Spec.Transition),
 		Occurrence: ob.Spec.Occurrence, Provider: ob.Spec.ProviderName,
 	}
 }
 
-// NewIntent is the intent to notify one provider of one transition that is committed at the
+// New is the intent to notify one provider of one transition that is committed at the
 // time now.
-func NewIntent(id Identity, now time.Time) v1alpha1.Intent {
+func New(id Identity, now time.Time) v1alpha1.Intent {
 	return v1alpha1.Intent{
 		OutboxName:      id.Name(),
 		IdempotencyKey:  id.Key(),
@@ -123,7 +123,7 @@ func NewIntent(id Identity, now time.Time) v1alpha1.Intent {
 		EscalationLevel: id.Level,
 		Occurrence:      id.Occurrence,
 		ProviderName:    id.Provider,
-		TransitionTime:  apiutil.Stamp(now),
+		TransitionTime:  apiutil.Timestamp(now),
 		Phase:           v1alpha1.NotificationRecorded,
 	}
 }

@@ -38,5 +38,5 @@ func IsWithdrawnBySource(item *v1alpha1.WorkItem) bool {
 // IsDeferredByAcknowledgement reports whether an intent is the first notification of a resumed occurrence, which is
 // sent when the acknowledgement ends.
 func IsDeferredByAcknowledgement(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
-	return in.Transition == v1alpha1.TransitionOverdue && in.Reason == v1alpha1.ReasonLapsed && GoesOn(st, in.Occurrence)
+	return in.Transition == v1alpha1.TransitionOverdue && in.Reason == v1alpha1.ReasonLapsed && IsOngoing(st, in.Occurrence)
 }

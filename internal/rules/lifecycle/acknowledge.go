@@ -19,12 +19,12 @@ func withAcknowledgements(f Facts, d Decision, intents []v1alpha1.Intent) []v1al
 			weigh(f, d, in, intents)
 		}
 	}
-	if !d.Taken {
+	if !d.IsAcknowledged {
 		return intents
 	}
 	for i := range intents {
 		in := intents[i]
-		if !f.Hears[in.ProviderName].rings() || intent.Refers(in.Transition) || !intent.HoldsIn(f.Item, d.Phase, d.Occurrence, &in) || intent.IsCleared(intents, &in) ||
+		if !f.Hears[in.ProviderName].rings() || intent.IsFollowUp(in.Transition) || !intent.AppliesIn(f.Item, d.Phase, d.Occurrence, &in) || intent.IsCleared(intents, &in) ||
 			slices.ContainsFunc(intents, func(a v1alpha1.Intent) bool { return a.Acknowledges == in.OutboxName }) {
 			continue
 		}
@@ -53,7 +53,7 @@ func forget(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 // reported tells whether a notification has ended, and the committed status says so.
 func reported(f Facts, in *v1alpha1.Intent) bool {
 	was := f.Item.Status.Notification(in.OutboxName)
-	return was != nil && was.Phase == in.Phase && !Open(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
+	return was != nil && was.Phase == in.Phase && !IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
 }
 
 // mostIncidents is how many repetitions a status keeps for each provider whose incidents have to be resolved when the
@@ -65,7 +65,7 @@ func forgettable(f Facts, d Decision, in *v1alpha1.Intent, intents []v1alpha1.In
 		for i := range intents {
 			o := &intents[i]
 			if o.Transition == in.Transition && o.ProviderName == in.ProviderName && o.Occurrence == in.Occurrence &&
-				intent.NumberOf(o) > intent.NumberOf(in) && counts(o) {
+				intent.SequenceNumber(o) > intent.SequenceNumber(in) && counts(o) {
 				n++
 			}
 		}
@@ -73,7 +73,7 @@ func forgettable(f Facts, d Decision, in *v1alpha1.Intent, intents []v1alpha1.In
 	}
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
-		return in.Occurrence > d.Occurrence && !intent.HoldsIn(f.Item, d.Phase, d.Occurrence, in) && remindedOfAnother(in, intents)
+		return in.Occurrence > d.Occurrence && !intent.AppliesIn(f.Item, d.Phase, d.Occurrence, in) && remindedOfAnother(in, intents)
 	case v1alpha1.TransitionRepeated:
 		ob := f.Outboxes[in.OutboxName]
 		came, _ := fate(in, ob)
@@ -86,7 +86,7 @@ func forgettable(f Facts, d Decision, in *v1alpha1.Intent, intents []v1alpha1.In
 			return !came || arrived
 		}) >= needless
 	case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
-		return later(func(*v1alpha1.Intent) bool { return true }) > 0 && len(intent.About(intents, in)) == 0
+		return later(func(*v1alpha1.Intent) bool { return true }) > 0 && len(intent.ReferencedBy(intents, in)) == 0
 	case v1alpha1.TransitionOverdue, v1alpha1.TransitionEscalated:
 	}
 	return false
@@ -95,10 +95,10 @@ func forgettable(f Facts, d Decision, in *v1alpha1.Intent, intents []v1alpha1.In
 // remindedOfAnother tells whether people were reminded of another due time after a reminder. Until then, its
 // due time may come back.
 func remindedOfAnother(in *v1alpha1.Intent, intents []v1alpha1.Intent) bool {
-	_, due, _ := intent.Reminded(in)
+	_, due, _ := intent.ParseReminder(in)
 	since := false
 	for i := range intents {
-		_, other, ok := intent.Reminded(&intents[i])
+		_, other, ok := intent.ParseReminder(&intents[i])
 		if since && ok && !other.Equal(due) {
 			return true
 		}

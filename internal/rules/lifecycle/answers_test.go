@@ -36,7 +36,7 @@ func (w *world) phases() map[string]string {
 			continue
 		}
 		out[in.ProviderName] = string(in.Phase)
-		if lifecycle.Open(in.Phase) {
+		if lifecycle.IsPending(in.Phase) {
 			out[in.ProviderName] = "Open"
 		}
 		if in.Reason != "" {
@@ -191,13 +191,13 @@ func (w *world) attempt(provider string) {
 func (w *world) refuse(provider string) {
 	to := wrappers.MakeProvider(provider, "ops").Obj()
 	for name, ob := range w.outboxes {
-		if ob.Spec.ProviderName != provider || apiutil.Finished(&ob.Status) {
+		if ob.Spec.ProviderName != provider || apiutil.IsFinished(&ob.Status) {
 			continue
 		}
 		ob = ob.DeepCopy()
-		var start outbox.Started
-		ob.Status, start = outbox.Begin(ob, to, nil, "a", w.now)
-		ob.Status = outbox.Settle(ob, to, start, outcome.NotSent(outcome.ReasonConnectionRefused, "nobody listens"), w.now, w.now)
+		var start outbox.RunningAttempt
+		ob.Status, start = outbox.BeginAttempt(ob, to, nil, "a", w.now)
+		ob.Status = outbox.RecordOutcome(ob, to, start, outcome.NotSent(outcome.ReasonConnectionRefused, "nobody listens"), w.now, w.now)
 		w.outboxes[name] = ob
 	}
 }
@@ -372,7 +372,7 @@ func TestUser05_ASnoozeIsSilent(t *testing.T) {
 		t.Errorf("the snooze is over: occurrence %d, overdue since %s", st.Occurrence, st.OverdueTime)
 	}
 	for _, ob := range w.outboxes {
-		if ob.Spec.Occurrence == 1 && ob.Spec.ProviderName == "b" && !apiutil.Finished(&ob.Status) {
+		if ob.Spec.Occurrence == 1 && ob.Spec.ProviderName == "b" && !apiutil.IsFinished(&ob.Status) {
 			t.Error("b hears of both occurrences")
 		}
 	}

@@ -49,7 +49,7 @@ func withClearings(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.In
 	}
 	for i := range intents {
 		in := intents[i]
-		if intent.Refers(in.Transition) || intent.HoldsIn(f.Item, d.Phase, d.Occurrence, &in) {
+		if intent.IsFollowUp(in.Transition) || intent.AppliesIn(f.Item, d.Phase, d.Occurrence, &in) {
 			continue
 		}
 		if hearing := f.Hears[in.ProviderName]; hearing.ofEnd() && clearable(f, &in, hearing, intents) {
@@ -64,7 +64,7 @@ func withClearings(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.In
 func clearable(f Facts, in *v1alpha1.Intent, hearing Hearing, intents []v1alpha1.Intent) bool {
 	undone := false // By an older version.
 	for _, c := range intent.ClearingsOf(intents, in.OutboxName) {
-		if undone = c.Phase == v1alpha1.NotificationSuperseded && intent.Revisable(c.Reason); !undone {
+		if undone = c.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(c.Reason); !undone {
 			return false
 		}
 	}
@@ -89,10 +89,10 @@ func referring(f Facts, transition v1alpha1.Transition, in *v1alpha1.Intent, int
 	for i := range intents {
 		other := &intents[i]
 		if other.Transition == transition && other.ProviderName == in.ProviderName && other.Occurrence == in.Occurrence {
-			number = max(number, intent.NumberOf(other)+1)
+			number = max(number, intent.SequenceNumber(other)+1)
 		}
 	}
-	return intent.NewIntent(intent.Identity{
+	return intent.New(intent.Identity{
 		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
 		Occurrence: in.Occurrence, Provider: in.ProviderName,
 	}, f.Now)
@@ -105,7 +105,7 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 		return v1alpha1.ClearCompleted
 	case d.Phase == v1alpha1.PhaseCancelled:
 		return v1alpha1.ClearCancelled
-	case intent.Snoozed(item), item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.Spec.DueAt()):
+	case intent.IsSnoozed(item), item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.Spec.DueAt()):
 		return v1alpha1.ClearSnoozed
 	}
 	return v1alpha1.ClearRescheduled
@@ -123,7 +123,7 @@ func relink(f Facts, d Decision, c *v1alpha1.Intent, intents []v1alpha1.Intent) 
 	}
 	for i := range intents {
 		in := &intents[i]
-		free := !intent.Refers(in.Transition) && in.ProviderName == c.ProviderName && in.Occurrence == c.Occurrence
+		free := !intent.IsFollowUp(in.Transition) && in.ProviderName == c.ProviderName && in.Occurrence == c.Occurrence
 		for j := range intents {
 			free = free && (intents[j].Cleared == nil || intents[j].Cleared.OutboxName != in.OutboxName)
 		}
@@ -141,15 +141,15 @@ func weigh(f Facts, d Decision, c *v1alpha1.Intent, intents []v1alpha1.Intent) {
 	if f.Outboxes[c.OutboxName] != nil {
 		return
 	}
-	about := intent.About(intents, c)
+	about := intent.ReferencedBy(intents, c)
 	arrived, ended := settled(f, about)
-	holds := slices.ContainsFunc(about, func(in *v1alpha1.Intent) bool { return intent.HoldsIn(f.Item, d.Phase, d.Occurrence, in) })
+	holds := slices.ContainsFunc(about, func(in *v1alpha1.Intent) bool { return intent.AppliesIn(f.Item, d.Phase, d.Occurrence, in) })
 	wanted := !holds
 	if c.Transition == v1alpha1.TransitionAcknowledged {
-		wanted = holds && d.Taken
+		wanted = holds && d.IsAcknowledged
 	}
 	switch needless := c.Phase == v1alpha1.NotificationSuperseded && c.Reason == v1alpha1.ReasonNothingToClear; {
-	case Open(c.Phase) && ended && !arrived:
+	case IsPending(c.Phase) && ended && !arrived:
 		c.Phase, c.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonNothingToClear
 	case needless && arrived && wanted:
 		c.Phase, c.Reason = v1alpha1.NotificationRecorded, ""
@@ -162,7 +162,7 @@ func weigh(f Facts, d Decision, c *v1alpha1.Intent, intents []v1alpha1.Intent) {
 // Speakable tells whether a Cleared or an Acknowledged may be sent: everything that it is about has
 // ended, and the provider may know of it.
 func Speakable(f Facts, in *v1alpha1.Intent) bool {
-	arrived, ended := settled(f, intent.About(f.Item.Status.Notifications, in))
+	arrived, ended := settled(f, intent.ReferencedBy(f.Item.Status.Notifications, in))
 	return arrived && ended
 }
 
@@ -181,28 +181,28 @@ func settled(f Facts, about []*v1alpha1.Intent) (arrived, ended bool) {
 func fate(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) (arrived, ended bool) {
 	phase := PhaseOf(in, ob)
 	if ob != nil {
-		return apiutil.Arrived(ob), !Open(phase)
+		return apiutil.MayHaveArrived(ob), !IsPending(phase)
 	}
-	return !Open(phase) && (phase != v1alpha1.NotificationSuperseded || in.Reason == v1alpha1.ReasonGivenUp), !Open(phase)
+	return !IsPending(phase) && (phase != v1alpha1.NotificationSuperseded || in.Reason == v1alpha1.ReasonGivenUp), !IsPending(phase)
 }
 
 // awaited tells whether a Cleared that has not ended is about an intent, or will be once this occurrence has
 // ended.
 func awaited(f Facts, in *v1alpha1.Intent, intents []v1alpha1.Intent) bool {
-	if intent.Refers(in.Transition) {
+	if intent.IsFollowUp(in.Transition) {
 		return false
 	}
 	if f.Hears[in.ProviderName].ofEnd() && endsNow(f, in) {
 		return true
 	}
 	clearings := slices.Concat(intent.ClearingsOf(f.Item.Status.Notifications, in.OutboxName), intent.ClearingsOf(intents, in.OutboxName))
-	return slices.ContainsFunc(clearings, func(c *v1alpha1.Intent) bool { return Open(c.Phase) })
+	return slices.ContainsFunc(clearings, func(c *v1alpha1.Intent) bool { return IsPending(c.Phase) })
 }
 
 // endsNow tells, of an intent that does not hold any more, whether it did until now.
 func endsNow(f Facts, in *v1alpha1.Intent) bool {
 	st := &f.Item.Status
-	if _, due, ok := intent.Reminded(in); ok && st.Phase == v1alpha1.PhaseOpen {
+	if _, due, ok := intent.ParseReminder(in); ok && st.Phase == v1alpha1.PhaseOpen {
 		return in.Occurrence == st.Occurrence+1 && (st.ReminderDueTime == nil || st.ReminderDueTime.Unix() == due.Unix())
 	}
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == in.Occurrence

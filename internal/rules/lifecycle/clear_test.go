@@ -87,7 +87,7 @@ func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 				t.Errorf("Cleared (-want +got):\n%s", diff)
 			}
 			f.Item, f.Now = obj, noon
-			if again := lifecycle.Next(f, lifecycle.Evaluate(obj, noon)); again.Write {
+			if again := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, noon)); again.Write {
 				t.Errorf("the next pass writes again: %v", names(again.Status))
 			}
 		})
@@ -98,7 +98,7 @@ func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 	var out []string
 	for _, in := range obj.Status.Notifications {
-		if in.Cleared != nil && in.Cleared.Reason == reason && lifecycle.Open(in.Phase) {
+		if in.Cleared != nil && in.Cleared.Reason == reason && lifecycle.IsPending(in.Phase) {
 			part := in.IdempotencyKey[len("work-item:"+string(obj.UID)+":status:"):]
 			out = append(out, part[:len("Cleared-1")]+"/"+in.ProviderName)
 		}
@@ -193,7 +193,7 @@ func TestCleared_WhenTheNextOccurrenceBeginsAtOnce(t *testing.T) {
 func TestPartiallyDeliveredCompletionDoesNotBlockDeletion(t *testing.T) {
 	t.Parallel()
 	in := v1alpha1.Intent{Transition: v1alpha1.TransitionCleared, Phase: v1alpha1.NotificationDeadLettered, Reason: outcome.ReasonPartiallyDelivered}
-	if !lifecycle.Heard(&v1alpha1.WorkItemStatus{Notifications: []v1alpha1.Intent{in}}) {
+	if !lifecycle.IsFullyDelivered(&v1alpha1.WorkItemStatus{Notifications: []v1alpha1.Intent{in}}) {
 		t.Error("the item is kept")
 	}
 }

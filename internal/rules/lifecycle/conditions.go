@@ -31,7 +31,7 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, taken bool) {
 		}
 		meta.SetStatusCondition(&st.Conditions, c)
 	}
-	ready, stalled := readiness(st, f)
+	ready, stalled := readyCondition(st, f)
 	set(ready)
 	for _, kind := range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
 		if ready.Status == metav1.ConditionTrue || stalled != (kind == v1alpha1.ConditionStalled) {
@@ -62,18 +62,18 @@ const (
 	formerlyUpToDate = "the status answers to the spec"
 )
 
-// readiness returns the condition Ready. If it is False, stalled tells whether only a person
+// readyCondition returns the condition Ready. If it is False, stalled tells whether only a person
 // can change that.
-func readiness(st *v1alpha1.WorkItemStatus, f Facts) (c metav1.Condition, stalled bool) {
+func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) (c metav1.Condition, stalled bool) {
 	var taken, refused, missing []string
 	for _, in := range st.Notifications {
 		switch {
-		case !Open(in.Phase) || f.Outboxes[in.OutboxName] != nil:
-		case f.Taken[in.OutboxName]:
+		case !IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil:
+		case f.NameConflicts[in.OutboxName]:
 			taken = append(taken, in.OutboxName)
-		case f.Refused[in.OutboxName] != "":
-			refused = append(refused, in.OutboxName+": "+f.Refused[in.OutboxName])
-		case f.Missing[in.ProviderName] && !slices.Contains(missing, in.ProviderName):
+		case f.CreateErrors[in.OutboxName] != "":
+			refused = append(refused, in.OutboxName+": "+f.CreateErrors[in.OutboxName])
+		case f.MissingProviders[in.ProviderName] && !slices.Contains(missing, in.ProviderName):
 			missing = append(missing, in.ProviderName)
 		}
 	}
@@ -105,20 +105,20 @@ func readiness(st *v1alpha1.WorkItemStatus, f Facts) (c metav1.Condition, stalle
 // somebody, it names only those.
 func missingCondition(st *v1alpha1.WorkItemStatus, f Facts) (c metav1.Condition, missing bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionProviderMissing, Status: metav1.ConditionTrue}
-	silent := slices.DeleteFunc(slices.Clone(f.Unknown), func(provider string) bool {
+	silent := slices.DeleteFunc(slices.Clone(f.ReportedMissing), func(provider string) bool {
 		return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
-			return in.ProviderName == provider && Open(in.Phase) && f.Outboxes[in.OutboxName] == nil
+			return in.ProviderName == provider && IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
 		})
 	})
-	named := f.Unknown
+	named := f.ReportedMissing
 	switch {
 	case len(silent) > 0:
 		named = silent
 		c.Reason = v1alpha1.ReasonNotTold
 		c.Message = "nobody was notified through " + strings.Join(silent, ", ") + ": this namespace has no such NotificationProvider; create it, or correct its name in the item"
-	case len(f.Unknown) > 0:
+	case len(f.ReportedMissing) > 0:
 		c.Reason = v1alpha1.ReasonProviderNotFound
-		c.Message = "this namespace has no NotificationProvider " + strings.Join(f.Unknown, ", ") + "; create it before the item is due, or correct its name in the item"
+		c.Message = "this namespace has no NotificationProvider " + strings.Join(f.ReportedMissing, ", ") + "; create it before the item is due, or correct its name in the item"
 	default:
 		return c, false
 	}
@@ -130,7 +130,7 @@ func missingCondition(st *v1alpha1.WorkItemStatus, f Facts) (c metav1.Condition,
 func withSharing(c metav1.Condition, st *v1alpha1.WorkItemStatus, f Facts, names []string) metav1.Condition {
 	old := meta.FindStatusCondition(st.Conditions, c.Type)
 	if old == nil || old.Message != c.Message || old.ObservedGeneration != f.Item.Generation {
-		c.Message += apiutil.SharingAdvice(f.Item.Namespace, f.Unshared, names...)
+		c.Message += apiutil.SharingAdvice(f.Item.Namespace, f.CannotReadNamespaces, names...)
 	}
 	return c
 }
@@ -171,10 +171,10 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) metav1.Condition {
 	return metav1.Condition{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonTaken, Message: message}
 }
 
-// Counts tells whether a notification says if those were notified who have to hear that the item is overdue.
+// CountsAsNotified tells whether a notification says if those were notified who have to hear that the item is overdue.
 // Those of earlier occurrences do not, nor reminders, nor what nobody misses.
-func Counts(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
-	return in.Occurrence == st.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.Refers(in.Transition) &&
+func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
+	return in.Occurrence == st.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition) &&
 		(in.Phase != v1alpha1.NotificationSuperseded || !needlessFor(in.Reason) || intent.IsDeferredByAcknowledgement(st, in))
 }
 
@@ -183,11 +183,11 @@ func Counts(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) metav1.Condition {
 	var open, sent, all int
 	for _, in := range st.Notifications {
-		if !Counts(st, &in) {
+		if !CountsAsNotified(st, &in) {
 			continue
 		}
 		all++
-		if Open(in.Phase) {
+		if IsPending(in.Phase) {
 			open++
 		}
 		if in.Phase == v1alpha1.NotificationSent {
@@ -196,7 +196,7 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) met
 	}
 	c := metav1.Condition{Type: v1alpha1.ConditionNotified, Status: metav1.ConditionFalse}
 	switch {
-	case all == 0 && !Active(item):
+	case all == 0 && !IsActive(item):
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, "the item ended before anybody had to be notified"
 	case all == 0 && len(item.Spec.Notify)+len(item.Spec.Escalations) == 0:
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, "spec.notify and spec.escalations name nobody"

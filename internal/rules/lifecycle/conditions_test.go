@@ -87,31 +87,31 @@ func TestConditions(t *testing.T) {
 			want: map[string]string{"Ready": fine, "Overdue": "False Cancelled", "Notified": "Unknown NobodyToNotify"},
 		},
 		"a missing provider is waited for": {
-			item: open, facts: lifecycle.Facts{Missing: map[string]bool{"p1": true}},
+			item: open, facts: lifecycle.Facts{MissingProviders: map[string]bool{"p1": true}},
 			want: map[string]string{"Ready": "False ProviderNotFound", "Reconciling": "True ProviderNotFound", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 		"a missing provider is no matter once the outbox exists": {
-			item: open, facts: lifecycle.Facts{Missing: map[string]bool{"p1": true}, Outboxes: map[string]*v1alpha1.NotificationOutbox{nameOf(open, 1): outboxOf(open, open.Status.Notifications[1]).Obj()}},
+			item: open, facts: lifecycle.Facts{MissingProviders: map[string]bool{"p1": true}, Outboxes: map[string]*v1alpha1.NotificationOutbox{nameOf(open, 1): outboxOf(open, open.Status.Notifications[1]).Obj()}},
 			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 		"a missing provider is no matter once the notification ended": {
-			item: overdueItem(v1alpha1.NotificationSent), facts: lifecycle.Facts{Missing: map[string]bool{"p0": true}},
+			item: overdueItem(v1alpha1.NotificationSent), facts: lifecycle.Facts{MissingProviders: map[string]bool{"p0": true}},
 			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "True AllSent"},
 		},
 		"a squatter stalls the item": {
-			item: open, facts: lifecycle.Facts{Taken: map[string]bool{nameOf(open, 0): true}},
+			item: open, facts: lifecycle.Facts{NameConflicts: map[string]bool{nameOf(open, 0): true}},
 			want: map[string]string{"Ready": "False OutboxNameTaken", "Stalled": "True OutboxNameTaken", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 		"a refused create stalls the item": {
-			item: open, facts: lifecycle.Facts{Refused: map[string]string{nameOf(open, 0): "exceeded quota"}},
+			item: open, facts: lifecycle.Facts{CreateErrors: map[string]string{nameOf(open, 0): "exceeded quota"}},
 			want: map[string]string{"Ready": "False OutboxRefused", "Stalled": "True OutboxRefused", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 		"what a person has to do comes before what comes by itself": {
-			item: open, facts: lifecycle.Facts{Refused: map[string]string{nameOf(open, 0): "exceeded quota"}, Missing: map[string]bool{"p1": true}},
+			item: open, facts: lifecycle.Facts{CreateErrors: map[string]string{nameOf(open, 0): "exceeded quota"}, MissingProviders: map[string]bool{"p1": true}},
 			want: map[string]string{"Ready": "False OutboxRefused", "Stalled": "True OutboxRefused", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 		"a provider that the transition finds missing is said in the same write": {
-			item: item().Due(noon).Obj(), facts: lifecycle.Facts{Missing: map[string]bool{"hook": true}},
+			item: item().Due(noon).Obj(), facts: lifecycle.Facts{MissingProviders: map[string]bool{"hook": true}},
 			want: map[string]string{"Ready": "False ProviderNotFound", "Reconciling": "True ProviderNotFound", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 	}
@@ -145,7 +145,7 @@ func TestConditionMessageIsBounded(t *testing.T) {
 	base := settled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	name := base.Status.Notifications[0].OutboxName
 	for _, words := range []string{strings.Repeat("€", 40_000), strings.Repeat("a", 40_000)} {
-		st := settled(t, base, lifecycle.Facts{Refused: map[string]string{name: words}}).Status
+		st := settled(t, base, lifecycle.Facts{CreateErrors: map[string]string{name: words}}).Status
 		msg := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReady).Message
 		if len(msg) > 1024 || !utf8.ValidString(msg) {
 			t.Errorf("message of %d bytes, valid UTF-8: %t", len(msg), utf8.ValidString(msg))
@@ -159,7 +159,7 @@ func TestFault33_TransitionTimeMovesWithTheStatus(t *testing.T) {
 	obj := settled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
 	obj.Generation++
 	later := noon.Add(time.Minute)
-	plan := lifecycle.Next(lifecycle.Facts{Item: obj, Now: later}, lifecycle.Evaluate(obj, later))
+	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: later}, lifecycle.Evaluate(obj, later))
 	if !plan.Write {
 		t.Fatal("a new generation is not observed")
 	}
@@ -184,11 +184,11 @@ func TestUpgradeKeepsTheWordsOfAStatusThatIsUpToDate(t *testing.T) {
 		t.Errorf("a new item says %q", ready.Message)
 	}
 	ready.Message = released
-	if plan := lifecycle.Next(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, noon)); plan.Write {
+	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, noon)); plan.Write {
 		t.Error("an item of a released version is written")
 	}
 	base.Generation++
-	plan := lifecycle.Next(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, noon))
+	plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, noon))
 	if got := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionReady).Message; got == released {
 		t.Errorf("after a change of the spec the item still says %q", got)
 	}

@@ -218,13 +218,13 @@ func TestFault29_AClockBehindDoesNotReopen(t *testing.T) {
 			due := noon
 			obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
 			ahead := lifecycle.Evaluate(obj, due)
-			obj.Status = lifecycle.Next(lifecycle.Facts{Item: obj, Now: due}, ahead).Status
+			obj.Status = lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: due}, ahead).Status
 
 			other := lifecycle.Evaluate(obj, due.Add(-behind))
 			if other.Phase != v1alpha1.PhaseOverdue {
 				t.Errorf("a clock %s behind decides %s on an item that is overdue since %s and still due then", behind, other.Phase, due)
 			}
-			obj.Status = lifecycle.Next(lifecycle.Facts{Item: obj, Now: due.Add(-behind)}, other).Status
+			obj.Status = lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: due.Add(-behind)}, other).Status
 			if again := lifecycle.Evaluate(obj, due); again.Occurrence != 1 || len(again.Fired) > 0 {
 				t.Errorf("the item is overdue for the %d. time, firing %v; its due time passed once", again.Occurrence, again.Fired)
 			}

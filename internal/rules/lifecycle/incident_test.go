@@ -19,7 +19,7 @@ func (w *world) ring(in *v1alpha1.Intent) {
 	switch {
 	case in.ProviderName != pager || in.Transition == v1alpha1.TransitionAcknowledged:
 	case in.Transition == v1alpha1.TransitionCleared:
-		for _, about := range intent.About(w.item.Status.Notifications, in) {
+		for _, about := range intent.ReferencedBy(w.item.Status.Notifications, in) {
 			delete(w.incidents, about.OutboxName)
 		}
 	default:
@@ -65,7 +65,7 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 			opened += len(w.incidents)
 			for name := range w.incidents {
 				st := &w.item.Status
-				if in := st.Notification(name); !w.away && (in == nil || !intent.HoldsIn(w.item, st.Phase, st.Occurrence, in)) {
+				if in := st.Notification(name); !w.away && (in == nil || !intent.AppliesIn(w.item, st.Phase, st.Occurrence, in)) {
 					t.Fatalf("on day %d the item is %s, and %s is open:\n%s", now/day, st.Phase, name, strings.Join(story, "\n"))
 				}
 			}

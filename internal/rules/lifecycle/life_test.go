@@ -61,29 +61,29 @@ func newWorld(obj *v1alpha1.WorkItem, providers ...string) *world {
 func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		Absent: map[string]bool{}, Missing: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
 	}
 	for _, fired := range d.Fired {
 		for _, target := range fired.Notify {
-			if hearing, known := w.hears[target.ProviderName]; known && (d.Taken || fired.Transition == v1alpha1.TransitionRepeated) {
+			if hearing, known := w.hears[target.ProviderName]; known && (d.IsAcknowledged || fired.Transition == v1alpha1.TransitionRepeated) {
 				f.Hears[target.ProviderName] = hearing
 			}
 		}
 	}
 	for _, in := range w.item.Status.Notifications {
 		// The reconciler asks no provider that does not have to hear anything now.
-		if hearing, known := w.hears[in.ProviderName]; known && (d.Taken || !intent.HoldsIn(w.item, d.Phase, d.Occurrence, &in)) {
+		if hearing, known := w.hears[in.ProviderName]; known && (d.IsAcknowledged || !intent.AppliesIn(w.item, d.Phase, d.Occurrence, &in)) {
 			f.Hears[in.ProviderName] = hearing
 		}
 		if ob := w.outboxes[in.OutboxName]; ob != nil {
 			f.Outboxes[in.OutboxName] = ob
 		}
 		if !w.providers[in.ProviderName] {
-			f.Missing[in.ProviderName] = true
+			f.MissingProviders[in.ProviderName] = true
 		}
 	}
 	for _, in := range lifecycle.Unneeded(w.item, d) {
-		f.Absent[in.OutboxName] = w.outboxes[in.OutboxName] == nil
+		f.AbsentOutboxes[in.OutboxName] = w.outboxes[in.OutboxName] == nil
 	}
 	return f
 }
@@ -92,19 +92,19 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 func (w *world) pass(t fataler) {
 	t.Helper()
 	d := w.decide()
-	if d.Pressing(w.item) {
-		plan := lifecycle.Next(w.facts(d), d)
+	if d.IsUrgent(w.item) {
+		plan := lifecycle.NextStatus(w.facts(d), d)
 		if !plan.Write {
 			t.Fatalf("a transition to %s is not written", d.Phase)
 		}
 		w.commit(t, plan.Status, d)
 		d = w.decide()
 	}
-	if d.Pressing(w.item) {
+	if d.IsUrgent(w.item) {
 		t.Fatalf("I10: a second decision at the same time changes again: %+v", d)
 	}
 	w.materialise(t)
-	plan := lifecycle.Next(w.facts(d), d)
+	plan := lifecycle.NextStatus(w.facts(d), d)
 	if plan.Write {
 		w.commit(t, plan.Status, d)
 		d = w.decide()
@@ -112,7 +112,7 @@ func (w *world) pass(t fataler) {
 		t.Fatalf("a plan that writes nothing has another status:\n%s", cmp.Diff(w.item.Status, plan.Status))
 	}
 	w.reportAt = plan.ReportAt
-	if again := lifecycle.Next(w.facts(d), d); again.Write {
+	if again := lifecycle.NextStatus(w.facts(d), d); again.Write {
 		t.Fatalf("I10: a second pass at the same time writes:\n%s", cmp.Diff(w.item.Status, again.Status))
 	}
 }
@@ -124,9 +124,9 @@ func (w *world) decide() lifecycle.Decision {
 func (w *world) materialise(t fataler) {
 	f := w.facts(w.decide())
 	for _, in := range w.item.Status.Notifications {
-		refers := intent.Refers(in.Transition)
-		if !lifecycle.Open(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.Withheld(w.item, &in) != "" ||
-			refers && !lifecycle.Speakable(f, &in) || !refers && (!lifecycle.Active(w.item) || intent.Overtaken(w.item, in.Occurrence)) {
+		refers := intent.IsFollowUp(in.Transition)
+		if !lifecycle.IsPending(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.Withheld(w.item, &in) != "" ||
+			refers && !lifecycle.Speakable(f, &in) || !refers && (!lifecycle.IsActive(w.item) || intent.IsOvertaken(w.item, in.Occurrence)) {
 			continue
 		}
 		if w.collected[in.OutboxName] {
@@ -163,7 +163,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 		if old[name] {
 			continue
 		}
-		if !intent.Refers(in.Transition) {
+		if !intent.IsFollowUp(in.Transition) {
 			fresh++
 		}
 		if w.recorded[name] {
@@ -215,7 +215,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 func (w *world) checkLeaving(t fataler, in v1alpha1.Intent, after v1alpha1.WorkItemStatus) {
 	t.Helper()
 	bounded := in.Transition != v1alpha1.TransitionOverdue && in.Transition != v1alpha1.TransitionEscalated
-	if lifecycle.Open(in.Phase) || in.Occurrence >= after.Occurrence && !bounded {
+	if lifecycle.IsPending(in.Phase) || in.Occurrence >= after.Occurrence && !bounded {
 		t.Fatalf("I9: %s leaves as %s of occurrence %d, now is %d", in.OutboxName, in.Phase, in.Occurrence, after.Occurrence)
 	}
 	if ob := w.outboxes[in.OutboxName]; ob != nil && string(ob.Status.Phase) != string(in.Phase) {
@@ -234,8 +234,8 @@ func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
 // collect deletes the outboxes that the dispatcher would delete in time.
 func (w *world) collect() {
 	for name, ob := range w.outboxes {
-		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.spec(ob.Spec.ProviderName), Confirmed: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
-		if apiutil.Finished(&ob.Status) && !outbox.Revives(f) && outbox.Decide(f).Action == outbox.Collect {
+		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.spec(ob.Spec.ProviderName), IsItemLive: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
+		if apiutil.IsFinished(&ob.Status) && !outbox.Revives(f) && outbox.Decide(f).Action == outbox.Collect {
 			delete(w.outboxes, name)
 			w.collected[name] = !neverTried(ob)
 		}
@@ -246,18 +246,18 @@ func (w *world) collect() {
 // anything was attempted. Such a one may be made again once it is collected.
 func neverTried(ob *v1alpha1.NotificationOutbox) bool {
 	c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
-	return ob.Status.Attempts == 0 && c != nil && intent.Revisable(c.Reason)
+	return ob.Status.Attempts == 0 && c != nil && intent.IsReversible(c.Reason)
 }
 
 // dispatch ends what the dispatcher would end by itself, and opens again what it would.
 func (w *world) dispatch() {
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
 		ob := w.outboxes[name].DeepCopy()
-		f := outbox.Facts{Outbox: ob, Item: w.item, Confirmed: true, Now: w.now}
+		f := outbox.Facts{Outbox: ob, Item: w.item, IsItemLive: true, Now: w.now}
 		if outbox.Revives(f) {
-			ob.Status = outbox.Revived(ob, w.now)
-		} else if d := outbox.Decide(f); d.Action == outbox.End && d.Phase == v1alpha1.OutboxSuperseded {
-			ob.Status = outbox.Ended(ob, nil, nil, d, w.now)
+			ob.Status = outbox.RecordRevival(ob, w.now)
+		} else if d := outbox.Decide(f); d.Action == outbox.Finish && d.Phase == v1alpha1.OutboxSuperseded {
+			ob.Status = outbox.RecordFinish(ob, nil, nil, d, w.now)
 		}
 		w.outboxes[name] = ob
 	}
@@ -352,7 +352,7 @@ func TestLifeOfAnItem(t *testing.T) {
 			"an end": func(t *rapid.T) {
 				var open []string
 				for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
-					if !apiutil.Finished(&w.outboxes[name].Status) {
+					if !apiutil.IsFinished(&w.outboxes[name].Status) {
 						open = append(open, name)
 					}
 				}
@@ -395,7 +395,7 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 		st.EscalationLevel = rapid.Int32Range(0, 8).Draw(t, "level")
 		f := lifecycle.Facts{
 			Item: obj, Now: noon.Add(time.Duration(rapid.IntRange(0, 999).Draw(t, "ms")) * time.Millisecond),
-			Outboxes: map[string]*v1alpha1.NotificationOutbox{}, Absent: map[string]bool{}, Missing: map[string]bool{}, Taken: map[string]bool{}, Refused: map[string]string{},
+			Outboxes: map[string]*v1alpha1.NotificationOutbox{}, AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
 		}
 		phases := []v1alpha1.NotificationPhase{
 			v1alpha1.NotificationRecorded, v1alpha1.NotificationPending, v1alpha1.NotificationSent,
@@ -414,23 +414,23 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 				}
 				f.Outboxes[in.OutboxName] = ob
 			case 2:
-				f.Absent[in.OutboxName] = true
+				f.AbsentOutboxes[in.OutboxName] = true
 			case 3:
-				f.Missing[in.ProviderName] = true
+				f.MissingProviders[in.ProviderName] = true
 			case 4:
-				f.Taken[in.OutboxName] = true
+				f.NameConflicts[in.OutboxName] = true
 			case 5:
-				f.Refused[in.OutboxName] = "exceeded quota"
+				f.CreateErrors[in.OutboxName] = "exceeded quota"
 			}
 		}
 		before := obj.DeepCopy()
-		first := lifecycle.Next(f, lifecycle.Evaluate(obj, f.Now))
+		first := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, f.Now))
 		if diff := cmp.Diff(before, obj); diff != "" {
 			t.Fatalf("Next changed the item:\n%s", diff)
 		}
 		f.Item = obj.DeepCopy()
 		f.Item.Status = first.Status
-		second := lifecycle.Next(f, lifecycle.Evaluate(f.Item, f.Now))
+		second := lifecycle.NextStatus(f, lifecycle.Evaluate(f.Item, f.Now))
 		if second.Write && first.Write {
 			t.Fatalf("the second write differs from the first:\n%s", cmp.Diff(first.Status, second.Status))
 		}
@@ -494,7 +494,7 @@ func TestNotificationsStayBounded(t *testing.T) {
 
 func (w *world) endAll(phase v1alpha1.OutboxPhase) {
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
-		if !apiutil.Finished(&w.outboxes[name].Status) {
+		if !apiutil.IsFinished(&w.outboxes[name].Status) {
 			w.end(name, phase)
 		}
 	}

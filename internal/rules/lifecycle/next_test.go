@@ -17,7 +17,7 @@ import (
 )
 
 func intentOf(obj *v1alpha1.WorkItem, transition v1alpha1.Transition, level, occurrence int32, provider string, phase v1alpha1.NotificationPhase) v1alpha1.Intent {
-	in := intent.NewIntent(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: obj.Name, WorkItemUID: obj.UID, Transition: transition, Level: level, Occurrence: occurrence, Provider: provider,
 	}, noon)
 	in.Phase = phase
@@ -32,7 +32,7 @@ func outboxOf(obj *v1alpha1.WorkItem, in v1alpha1.Intent) *wrappers.Outbox {
 func settled(t *testing.T, obj *v1alpha1.WorkItem, f lifecycle.Facts) *v1alpha1.WorkItem {
 	t.Helper()
 	f.Item, f.Now = obj, noon
-	plan := lifecycle.Next(f, lifecycle.Evaluate(obj, noon))
+	plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, noon))
 	out := obj.DeepCopy()
 	out.Status = plan.Status
 	return out
@@ -51,7 +51,7 @@ func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-time.Hour)).Notify("mail").Escalate(0, "pager").Escalate(time.Minute, "pager", "boss").Escalate(2*time.Hour, "ceo").Obj()
 	d := lifecycle.Evaluate(obj, noon)
-	plan := lifecycle.Next(lifecycle.Facts{Item: obj, Now: noon.Add(750 * time.Millisecond)}, d)
+	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: noon.Add(750 * time.Millisecond)}, d)
 	if !plan.Write {
 		t.Fatal("a transition is not written")
 	}
@@ -158,7 +158,7 @@ func TestEndsAreReported(t *testing.T) {
 					f.Outboxes[in.OutboxName] = ob.Obj()
 				}
 			}
-			plan := lifecycle.Next(f, lifecycle.Evaluate(base, noon))
+			plan := lifecycle.NextStatus(f, lifecycle.Evaluate(base, noon))
 			if plan.Write != tc.wantWrite || !plan.ReportAt.Equal(tc.wantAt) {
 				t.Errorf("got write %t, report at %s; want %t, %s", plan.Write, plan.ReportAt, tc.wantWrite, tc.wantAt)
 			}
@@ -175,7 +175,7 @@ func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.W
 	now := noon
 	for range passes {
 		f.Item, f.Now = obj, now
-		plan := lifecycle.Next(f, lifecycle.Evaluate(obj, now))
+		plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, now))
 		if plan.Write {
 			out := obj.DeepCopy()
 			out.Status = plan.Status
@@ -279,12 +279,12 @@ func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 			obj := tc.item.Obj()
 			obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, 0, 1, "hook", tc.phase)}
 			name := obj.Status.Notifications[0].OutboxName
-			f := lifecycle.Facts{Item: obj, Now: noon, Absent: map[string]bool{name: tc.absent}}
+			f := lifecycle.Facts{Item: obj, Now: noon, AbsentOutboxes: map[string]bool{name: tc.absent}}
 			d := lifecycle.Evaluate(obj, noon)
 			if got := len(lifecycle.Unneeded(obj, d)) == 1; got != tc.listed {
 				t.Errorf("listed as unneeded: %t, want %t", got, tc.listed)
 			}
-			in := lifecycle.Next(f, d).Status.Notifications[0]
+			in := lifecycle.NextStatus(f, d).Status.Notifications[0]
 			if got := string(in.Phase) + "/" + in.Reason; got != tc.want {
 				t.Errorf("got %s, want %s", got, tc.want)
 			}
@@ -297,7 +297,7 @@ func TestI3_ASquatterIsReportedAndNeverTheEnd(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	name := base.Status.Notifications[0].OutboxName
-	got := settled(t, base, lifecycle.Facts{Taken: map[string]bool{name: true}})
+	got := settled(t, base, lifecycle.Facts{NameConflicts: map[string]bool{name: true}})
 	if diff := cmp.Diff([]string{"Overdue/hook/Recorded"}, names(got.Status)); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
@@ -361,13 +361,13 @@ func TestWithdrawnIntentsDoNotComeBack(t *testing.T) {
 		base.Spec.State = v1alpha1.StateActive
 		base = settled(t, base, f)
 		former := base.Status.Notifications[0]
-		if former.Reason != reason || !intent.Withdrawn(&former) {
+		if former.Reason != reason || !intent.IsWithdrawn(&former) {
 			t.Errorf("%s, then active: %+v", state, former)
 		}
-		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || intent.Withdrawn(&base.Status.Notifications[1]) {
+		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || intent.IsWithdrawn(&base.Status.Notifications[1]) {
 			t.Errorf("%s, then active: %v", state, names(base.Status))
 		}
-		f.Outboxes, f.Absent = nil, map[string]bool{former.OutboxName: true}
+		f.Outboxes, f.AbsentOutboxes = nil, map[string]bool{former.OutboxName: true}
 		gone := settled(t, base, f).Status.Notifications[0]
 		if gone.Phase != v1alpha1.NotificationSuperseded || gone.Reason != reason {
 			t.Errorf("%s, without an outbox: %+v", state, gone)

@@ -35,7 +35,7 @@ func Foresee(item *v1alpha1.WorkItem, hears map[string]Hearing, now time.Time) (
 // zero if that is nothing.
 func Outlook(item *v1alpha1.WorkItem, now time.Time) (Firing, time.Time) {
 	d := Evaluate(item, now)
-	isDeferred := d.Taken && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+	isDeferred := d.IsAcknowledged && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		return intent.IsDeferredByAcknowledgement(&item.Status, &in)
 	})
 	for range changes {
@@ -43,7 +43,7 @@ func Outlook(item *v1alpha1.WorkItem, now time.Time) (Firing, time.Time) {
 		if at.IsZero() {
 			break
 		}
-		if d = Evaluate(item, at); isDeferred && !d.Taken {
+		if d = Evaluate(item, at); isDeferred && !d.IsAcknowledged {
 			return Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify}, at
 		}
 		if len(d.Fired) > 0 {

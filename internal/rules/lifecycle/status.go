@@ -28,21 +28,21 @@ type Facts struct {
 	Now time.Time
 	// Outboxes are the outboxes of the item's intents, by name.
 	Outboxes map[string]*v1alpha1.NotificationOutbox
-	// Absent has the names of outboxes that the API server does not have.
-	Absent map[string]bool
-	// Missing has the names of providers that do not exist, or are not shared with the item's namespace.
-	Missing map[string]bool
-	// Unshared tells that none is, because the operator may not read the labels of namespaces.
-	Unshared bool
-	// Unknown has the names, sorted, of providers that the item names and that do not exist. It
+	// AbsentOutboxes has the names of outboxes that the API server does not have.
+	AbsentOutboxes map[string]bool
+	// MissingProviders has the names of providers that do not exist, or are not shared with the item's namespace.
+	MissingProviders map[string]bool
+	// CannotReadNamespaces tells that none is, because the operator may not read the labels of namespaces.
+	CannotReadNamespaces bool
+	// ReportedMissing has the names, sorted, of providers that the item names and that do not exist. It
 	// leaves out providers that somebody may be creating right now.
-	Unknown []string
-	// Taken has the names of outboxes that belong to other objects.
-	Taken map[string]bool
+	ReportedMissing []string
+	// NameConflicts has the names of outboxes that belong to other objects.
+	NameConflicts map[string]bool
 	// Hears says how providers hear that the item is not overdue any more, by name.
 	Hears map[string]Hearing
-	// Refused has the API server's messages about outboxes that it refused to create, by name.
-	Refused map[string]string
+	// CreateErrors has the API server's messages about outboxes that it refused to create, by name.
+	CreateErrors map[string]string
 }
 
 // Plan is the status that an item should have.
@@ -59,38 +59,38 @@ type Plan struct {
 	ReportAt time.Time
 }
 
-// Next returns the status of an item after a decision. For the same facts, the next plan writes
+// NextStatus returns the status of an item after a decision. For the same facts, the next plan writes
 // nothing (I10).
-func Next(f Facts, d Decision) Plan {
+func NextStatus(f Facts, d Decision) Plan {
 	current := &f.Item.Status
-	if plain := build(f, d, false); !equality.Semantic.DeepEqual(plain, *current) {
-		return Plan{Status: build(f, d, true), Write: true}
+	if plain := buildStatus(f, d, false); !equality.Semantic.DeepEqual(plain, *current) {
+		return Plan{Status: buildStatus(f, d, true), Write: true}
 	}
-	at, ends := reportAt(f)
+	at, ends := findReportTime(f)
 	if !ends {
 		return Plan{Status: *current}
 	}
 	if f.Now.Before(at) {
 		return Plan{Status: *current, ReportAt: at}
 	}
-	return Plan{Status: build(f, d, true), Write: true, Report: true}
+	return Plan{Status: buildStatus(f, d, true), Write: true, Report: true}
 }
 
-// reportAt is the latest time to report the ends that are not reported yet. That is at once if
+// findReportTime is the latest time to report the ends that are not reported yet. That is at once if
 // no other notification of the item is open.
-func reportAt(f Facts) (at time.Time, ends bool) {
+func findReportTime(f Facts) (at time.Time, ends bool) {
 	open := false
 	for i := range f.Item.Status.Notifications {
 		in := &f.Item.Status.Notifications[i]
 		ob := f.Outboxes[in.OutboxName]
 		phase := PhaseOf(in, ob)
-		if Open(phase) {
+		if IsPending(phase) {
 			open = true
 		}
-		if phase == in.Phase && !intent.Tried(&f.Item.Status, in, ob) || (Open(phase) && Open(in.Phase)) {
+		if phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob) || (IsPending(phase) && IsPending(in.Phase)) {
 			continue
 		}
-		if due := reportDue(ob, f.Now); !ends || due.Before(at) {
+		if due := reportDeadline(ob, f.Now); !ends || due.Before(at) {
 			at = due
 		}
 		ends = true
@@ -101,18 +101,18 @@ func reportAt(f Facts) (at time.Time, ends bool) {
 	return at, ends
 }
 
-// reportDue is the latest time to report what happened to one outbox. Its end is stored in
+// reportDeadline is the latest time to report what happened to one outbox. Its end is stored in
 // whole seconds, and may have been up to a second later. A replay is reported at once, and so
 // is an end that is in the future by this clock.
-func reportDue(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
+func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 	if ob == nil || ob.Status.FinishedTime == nil || ob.Status.FinishedTime.After(now) {
 		return now
 	}
 	return ob.Status.FinishedTime.Add(time.Second + ReportWithin)
 }
 
-// Open tells whether a notification has not ended.
-func Open(phase v1alpha1.NotificationPhase) bool {
+// IsPending tells whether a notification has not ended.
+func IsPending(phase v1alpha1.NotificationPhase) bool {
 	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
 }
 
@@ -121,22 +121,22 @@ func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.Noti
 	switch {
 	case ob == nil:
 		return in.Phase
-	case apiutil.Finished(&ob.Status):
+	case apiutil.IsFinished(&ob.Status):
 		return v1alpha1.NotificationPhase(ob.Status.Phase)
 	default:
 		return v1alpha1.NotificationPending
 	}
 }
 
-// Reopens tells whether an outbox is open although the intent says that it has ended. Either a
+// IsReopened tells whether an outbox is open although the intent says that it has ended. Either a
 // person replayed it, or the outbox comes from a cache that is older than the report.
-func Reopens(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
-	return !Open(in.Phase) && Open(PhaseOf(in, ob))
+func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
+	return !IsPending(in.Phase) && IsPending(PhaseOf(in, ob))
 }
 
-// build returns the status after a decision. fold tells whether to update the intents from
+// buildStatus returns the status after a decision. fold tells whether to update the intents from
 // their outboxes.
-func build(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
+func buildStatus(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
 	st := *f.Item.Status.DeepCopy()
 	st.ObservedGeneration = f.Item.Generation
 	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
@@ -151,8 +151,8 @@ func build(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
 			st.OccurrenceTime = st.TransitionTime
 		}
 	}
-	st.Notifications = intents(f, d, fold)
-	setConditions(&st, f, d.Taken)
+	st.Notifications = buildIntents(f, d, fold)
+	setConditions(&st, f, d.IsAcknowledged)
 	return st
 }
 
@@ -168,26 +168,26 @@ func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
 	return item.Spec.DueTime
 }
 
-// intents returns the intents that the status should have: the present ones, and those of the
+// buildIntents returns the intents that the status should have: the present ones, and those of the
 // transitions that fire now. So both are in the same write (I2).
-func intents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
+func buildIntents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 	var out []v1alpha1.Intent
 	for _, in := range f.Item.Status.Notifications {
 		if fold {
-			bringUpToDate(&in, f.Outboxes[in.OutboxName])
-			if intent.Tried(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, &in, f.Outboxes[in.OutboxName]) {
+			syncWithOutbox(&in, f.Outboxes[in.OutboxName])
+			if intent.IsGivenUp(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, &in, f.Outboxes[in.OutboxName]) {
 				in.Reason = v1alpha1.ReasonGivenUp
 			}
 		}
 		withdraw(&in, f.Item, d)
 		if reason := needless(f, d, &in); reason != "" {
 			in.Phase, in.Reason = v1alpha1.NotificationSuperseded, reason
-		} else if f.Absent[in.OutboxName] && Returns(f.Item, &in) {
+		} else if f.AbsentOutboxes[in.OutboxName] && ShouldRevive(f.Item, &in) {
 			in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
 		}
 		out = append(out, in)
 	}
-	out = withFired(f, d, out)
+	out = appendFired(f, d, out)
 	outdate(out)
 	out = withAcknowledgements(f, d, withClearings(f, d, out))
 	if fold {
@@ -196,15 +196,15 @@ func intents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 	return out
 }
 
-// withFired returns the intents of a status with those of the transitions that fire now.
-func withFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
+// appendFired returns the intents of a status with those of the transitions that fire now.
+func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		occurrence := d.Occurrence
 		if fired.Transition == v1alpha1.TransitionReminder {
 			occurrence++ // The one to come.
 		}
 		for _, target := range fired.Notify {
-			in := intent.NewIntent(intent.Identity{
+			in := intent.New(intent.Identity{
 				WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID,
 				Transition: fired.Transition, Level: fired.Level, Detail: fired.Detail,
 				Occurrence: occurrence, Provider: target.ProviderName,
@@ -222,7 +222,7 @@ func withFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 // needless.
 func outdate(intents []v1alpha1.Intent) {
 	for i := range intents {
-		if in := &intents[i]; Open(in.Phase) && in.Reason == "" && intent.MadeNeedless(intents, in) {
+		if in := &intents[i]; IsPending(in.Phase) && in.Reason == "" && intent.IsReplaced(intents, in) {
 			in.Reason = v1alpha1.ReasonOutdated
 		}
 	}
@@ -232,30 +232,30 @@ func outdate(intents []v1alpha1.Intent) {
 // completed, cancelled, snoozed or acknowledged, or no longer names the provider.
 func withdraw(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision) {
 	toCome := in.Occurrence > d.Occurrence
-	if !Open(in.Phase) || in.Transition == v1alpha1.TransitionCleared || intent.Withdrawn(in) && d.Phase != v1alpha1.PhaseOverdue && !toCome {
+	if !IsPending(in.Phase) || in.Transition == v1alpha1.TransitionCleared || intent.IsWithdrawn(in) && d.Phase != v1alpha1.PhaseOverdue && !toCome {
 		return
 	}
-	in.Reason = cmp.Or(intent.ItemEnd(item), intent.WithheldIf(item, in, d.Taken))
+	in.Reason = cmp.Or(intent.TerminalReason(item), intent.WithheldIf(item, in, d.IsAcknowledged))
 }
 
-// Returns tells whether a superseded intent is to be sent after all; see intent.ComesBack. If
+// ShouldRevive tells whether a superseded intent is to be sent after all; see intent.CanRevive. If
 // it has an outbox, the dispatcher opens that again.
-func Returns(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return in.Phase == v1alpha1.NotificationSuperseded && intent.Revisable(in.Reason) && intent.ComesBack(item, in)
+func ShouldRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in)
 }
 
-func bringUpToDate(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
+func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	phase := PhaseOf(in, ob)
 	if phase == in.Phase {
 		return
 	}
-	withdrawn := Open(in.Phase) && Open(phase)
+	withdrawn := IsPending(in.Phase) && IsPending(phase)
 	in.Phase = phase
 	if withdrawn {
 		return
 	}
 	in.Reason = ""
-	if Open(phase) {
+	if IsPending(phase) {
 		return
 	}
 	for _, c := range ob.Status.Conditions {
@@ -268,7 +268,7 @@ func bringUpToDate(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 // needless returns the reason why an open intent without an outbox does not need one any more;
 // empty if it does. If an intent has an outbox, the dispatcher ends that, under its claim.
 func needless(f Facts, d Decision, in *v1alpha1.Intent) string {
-	if !Open(in.Phase) || !f.Absent[in.OutboxName] || in.Transition == v1alpha1.TransitionCleared {
+	if !IsPending(in.Phase) || !f.AbsentOutboxes[in.OutboxName] || in.Transition == v1alpha1.TransitionCleared {
 		return ""
 	}
 	if in.Reason == "" && d.Occurrence-in.Occurrence >= intent.MaxOccurrencesBehind {
@@ -284,8 +284,8 @@ func Unneeded(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
 	for i := range item.Status.Notifications {
 		in := item.Status.Notifications[i]
 		withdraw(&in, item, d)
-		everywhere := Facts{Absent: map[string]bool{in.OutboxName: true}}
-		if needless(everywhere, d, &in) != "" || Returns(item, &in) {
+		everywhere := Facts{AbsentOutboxes: map[string]bool{in.OutboxName: true}}
+		if needless(everywhere, d, &in) != "" || ShouldRevive(item, &in) {
 			out = append(out, &item.Status.Notifications[i])
 		}
 	}

@@ -225,10 +225,10 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 		next = w.decide().NextCheck
 		for _, in := range w.item.Status.Notifications {
 			ob := w.outboxes[in.OutboxName]
-			if ob == nil || apiutil.Finished(&ob.Status) {
+			if ob == nil || apiutil.IsFinished(&ob.Status) {
 				continue
 			}
-			f := outbox.Facts{Outbox: ob, Item: w.item, Confirmed: true, Provider: w.spec(in.ProviderName), Now: w.now}
+			f := outbox.Facts{Outbox: ob, Item: w.item, IsItemLive: true, Provider: w.spec(in.ProviderName), Now: w.now}
 			f.Quiet = outbox.QuietHours(w.item, f.Provider, w.spec)
 			d := outbox.Decide(f)
 			switch d.Action {
@@ -241,15 +241,15 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 				w.ring(&in)
 				said = append(said, heard{provider: in.ProviderName, what: what(&in)})
 				busy = true
-			case outbox.End:
+			case outbox.Finish:
 				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
-				w.outboxes[in.OutboxName].Status = outbox.Ended(ob, f.Provider, nil, d, w.now)
+				w.outboxes[in.OutboxName].Status = outbox.RecordFinish(ob, f.Provider, nil, d, w.now)
 				busy = true
-			case outbox.HoldUp:
+			case outbox.Block:
 				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
-				w.outboxes[in.OutboxName].Status = outbox.Waiting(ob, f.Provider, d, w.now)
+				w.outboxes[in.OutboxName].Status = outbox.RecordBlocked(ob, f.Provider, d, w.now)
 			case outbox.Wait:
-			case outbox.Nothing, outbox.Confirm, outbox.Collect, outbox.Resolve:
+			case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 				t.Fatalf("%s: %+v", in.OutboxName, d)
 			}
 			if !d.At.IsZero() && (next.IsZero() || d.At.Before(next)) {
@@ -281,7 +281,7 @@ func (w *world) spec(name string) *v1alpha1.NotificationProvider {
 
 // what is the part of an intent's key that says what it is about; of a reminder, without the due time.
 func what(in *v1alpha1.Intent) string {
-	if before, _, ok := intent.Reminded(in); ok {
+	if before, _, ok := intent.ParseReminder(in); ok {
 		return fmt.Sprintf("Reminder-%d:%d", before/time.Minute, in.Occurrence)
 	}
 	_, key, _ := strings.Cut(in.IdempotencyKey, ":status:")

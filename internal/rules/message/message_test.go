@@ -35,7 +35,7 @@ const maxBody = 20000
 func overdue() (*v1alpha1.WorkItem, *v1alpha1.Intent) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
-	in := intent.NewIntent(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook",
 	}, noon)
 	return item, &in
@@ -248,7 +248,7 @@ func FuzzRender(f *testing.F) {
 		// Admission bounds what is longer.
 		title, assignee = firstRunes(title, 256), firstRunes(assignee, 253)
 		item := wrappers.MakeWorkItem("renew", "ops").Title(title).Description(description).Assignee(assignee).Due(noon).Obj()
-		in := intent.NewIntent(intent.Identity{
+		in := intent.New(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionEscalated, Level: level, Occurrence: occurrence, Provider: "p",
 		}, noon)
 		raw, b := rendered(t, item, &in)

@@ -12,50 +12,50 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// awaitsReturn tells whether an outbox that was refused, and then superseded, may still be sent after all. It is
+// awaitsRevival tells whether an outbox that was refused, and then superseded, may still be sent after all. It is
 // kept until then: another one could have other bytes under the same key.
-func awaitsReturn(f Facts) bool {
+func awaitsRevival(f Facts) bool {
 	if f.Item == nil || f.Outbox.Status.Attempts == 0 {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	return in != nil && in.Phase == v1alpha1.NotificationSuperseded && intent.Revisable(in.Reason) && intent.HoldsNow(f.Item, in)
+	return in != nil && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.Applies(f.Item, in)
 }
 
-// tellsEnd tells whether a provider hears that an item is not overdue any more. The types of
+// sendsResolved tells whether a provider hears that an item is not overdue any more. The types of
 // providers have written their default into the spec.
-func tellsEnd(provider *v1alpha1.NotificationProvider) bool {
+func sendsResolved(provider *v1alpha1.NotificationProvider) bool {
 	return provider != nil && provider.Spec.OnEnd == v1alpha1.EndTell
 }
 
 // awaitsClearing tells whether the provider still has to hear that an outbox does not hold any
 // more. The outbox is kept until then: it knows what the provider calls the message.
 func awaitsClearing(f Facts) bool {
-	if f.Item == nil || intent.Refers(f.Outbox.Spec.Transition) || !tellsEnd(f.Provider) {
+	if f.Item == nil || intent.IsFollowUp(f.Outbox.Spec.Transition) || !sendsResolved(f.Provider) {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	return in != nil && intent.HoldsNow(f.Item, in) || slices.ContainsFunc(intent.ClearingsOf(f.Item.Status.Notifications, f.Outbox.Name), intent.MayLeaveIncidentOpen)
+	return in != nil && intent.Applies(f.Item, in) || slices.ContainsFunc(intent.ClearingsOf(f.Item.Status.Notifications, f.Outbox.Name), intent.MayLeaveIncidentOpen)
 }
 
-// collect says when a finished outbox may be deleted: once the item reports its end, and its
+// decideCollection says when a finished outbox may be deleted: once the item reports its end, and its
 // time is up. The design note on collection has the reasons. A Held outbox waits for a person,
 // however long that takes.
-func collect(f Facts) Decision {
+func decideCollection(f Facts) Decision {
 	st := &f.Outbox.Status
 	if st.Phase == v1alpha1.OutboxHeld {
 		return Decision{Action: Wait, At: SoonerWindowEnd(st, f.Provider, f.Now.Add(time.Hour), f.Now)}
 	}
 	if st.FinishedTime == nil {
-		return Decision{Action: Nothing}
+		return Decision{Action: Ignore}
 	}
 	if at, revives := revival(f); revives && f.Now.Before(at) {
 		return Decision{Action: Wait, At: at}
 	}
-	if f.Item != nil && !reported(f.Item, f.Outbox) {
-		return Decision{Action: Nothing}
+	if f.Item != nil && !isReported(f.Item, f.Outbox) {
+		return Decision{Action: Ignore}
 	}
-	if awaitsClearing(f) || awaitsReturn(f) {
+	if awaitsClearing(f) || awaitsRevival(f) {
 		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
 	}
 	ttl := DefaultTTL
@@ -67,7 +67,7 @@ func collect(f Facts) Decision {
 		// A change of the provider does not wake a finished outbox, so look once an hour.
 		return Decision{Action: Wait, At: apiutil.Earlier(at, f.Now.Add(time.Hour))}
 	}
-	if !f.Confirmed {
+	if !f.IsItemLive {
 		return Decision{Action: Confirm}
 	}
 	return Decision{Action: Collect, At: at}
@@ -80,7 +80,7 @@ const DefaultTTL = 168 * time.Hour
 // rely on it.
 const MinTTL = 10 * time.Minute
 
-func reported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
+func isReported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
 	in := item.Status.Notification(ob.Name)
-	return in == nil || in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !intent.Tried(&item.Status, in, ob)
+	return in == nil || in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !intent.IsGivenUp(&item.Status, in, ob)
 }

@@ -54,7 +54,7 @@ func TestWhatWasTriedBeforeACorrectionIsDue(t *testing.T) {
 	after := corrected(noon.Add(-time.Hour), noon.Add(time.Minute))
 	item, _, _ := pair(before)
 	ob, start := running(before, 1)
-	ob.Status = outbox.Settle(ob, before, start, httpcall.FromStatus(429), noon, noon)
+	ob.Status = outbox.RecordOutcome(ob, before, start, httpcall.FromStatus(429), noon, noon)
 	ob.Status.NextAttemptTime = stampOf(noon.Add(8 * time.Minute))
 	now := noon.Add(time.Minute)
 	act := func(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) outbox.Action {
@@ -72,7 +72,7 @@ func TestWhatWasTriedBeforeACorrectionIsDue(t *testing.T) {
 		t.Error("what an older version tried is judged by when it did")
 	}
 	again := ob.DeepCopy()
-	again.Status = outbox.Settle(ob, after, outbox.Started{Number: 2, Holder: "a", At: now}, httpcall.FromStatus(429), now, now)
+	again.Status = outbox.RecordOutcome(ob, after, outbox.RunningAttempt{Number: 2, Holder: "a", At: now}, httpcall.FromStatus(429), now, now)
 	again.Status.NextAttemptTime = stampOf(noon.Add(8 * time.Minute))
 	if got := act(again, after); got != outbox.Wait {
 		t.Errorf("refused again: action %d, want to wait", got)
@@ -89,11 +89,11 @@ func TestACorrectionEndsAPause(t *testing.T) {
 	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))
 	for _, status := range []int{401, 410} {
 		pause := providerhealth.PauseAfter(httpcall.FromStatus(status), before, "", noon)
-		if !providerhealth.PauseInForce(pause, before, noon) || providerhealth.PauseInForce(pause, after, noon) {
+		if !providerhealth.IsPauseInForce(pause, before, noon) || providerhealth.IsPauseInForce(pause, after, noon) {
 			t.Errorf("%d: a correction does not end the pause", status)
 		}
 		late := providerhealth.PauseAfter(httpcall.FromStatus(status), after, "", noon)
-		if !providerhealth.PauseInForce(late, after, noon) {
+		if !providerhealth.IsPauseInForce(late, after, noon) {
 			t.Errorf("%d: a pause ends for a correction that it knew", status)
 		}
 		if providerhealth.StrongerPause(pause, late) != late || providerhealth.StrongerPause(late, pause) != late {

@@ -19,25 +19,25 @@ import (
 type Action int
 
 const (
-	// Nothing means that there is nothing to do until an event changes that.
-	Nothing Action = iota + 1
+	// Ignore means that there is nothing to do until an event changes that.
+	Ignore Action = iota + 1
 	// Wait means that there is nothing to do before Decision.At.
 	Wait
 	// Attempt means that the notification may be sent now.
 	Attempt
-	// End means that the outbox ends without a call, with Decision.Phase and Decision.Reason.
+	// Finish means that the outbox ends without a call, with Decision.Phase and Decision.Reason.
 	// It must be claimed first.
-	End
-	// HoldUp means that something prevents the notification from being sent. Record
+	Finish
+	// Block means that something prevents the notification from being sent. Record
 	// Decision.Reason, and look again at Decision.At unless it is zero.
-	HoldUp
+	Block
 	// Confirm means that the cached WorkItem does not prove enough. Read it from the API server
 	// and decide again.
 	Confirm
 	// Collect means that the outbox may be deleted now.
 	Collect
-	// Resolve means that a person's decision has to be carried out.
-	Resolve
+	// ApplyDecision means that a person's decision has to be carried out.
+	ApplyDecision
 )
 
 // Facts is everything that a decision about an outbox depends on.
@@ -47,12 +47,12 @@ type Facts struct {
 	// Item is the WorkItem that the outbox refers to; nil if there is none with that name and
 	// UID.
 	Item *v1alpha1.WorkItem
-	// Confirmed tells that Item comes from the API server and not from a cache.
-	Confirmed bool
+	// IsItemLive tells that Item comes from the API server and not from a cache.
+	IsItemLive bool
 	// Provider is the outbox's provider; nil if it does not exist, or is not shared with the outbox's namespace.
 	Provider *v1alpha1.NotificationProvider
-	// Unshared tells that none is, because the operator may not read the labels of namespaces.
-	Unshared bool
+	// CannotReadNamespaces tells that none is, because the operator may not read the labels of namespaces.
+	CannotReadNamespaces bool
 	// Pause is the pause that keeps this process from calling the provider; nil if there is
 	// none.
 	Pause *v1alpha1.ProviderPause
@@ -60,8 +60,8 @@ type Facts struct {
 	RefusesAll bool
 	// Quiet has the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours
-	// Lacking tells, of an intent of the item, that it has no outbox. It is nil if that does not matter.
-	Lacking func(outboxName string) bool
+	// IsOutboxMissing tells, of an intent of the item, that it has no outbox. It is nil if that does not matter.
+	IsOutboxMissing func(outboxName string) bool
 	// Now is the time of the decision.
 	Now time.Time
 }
@@ -72,11 +72,11 @@ type Decision struct {
 	Action Action
 	// At is the time for the actions that have one; zero means never.
 	At time.Time
-	// Counting tells, for the action Wait, that the outbox only waits for its next attempt.
+	// CountsTowardsDeadline tells, for the action Wait, that the outbox only waits for its next attempt.
 	// That time counts towards the retry deadline.
-	Counting bool
-	// Phase belongs to End, and Reason to End and HoldUp; a Wait has one if it waits for its own end.
-	// Message belongs to HoldUp, and to End if it says more than the reason.
+	CountsTowardsDeadline bool
+	// Phase belongs to End, and Reason to End and Block; a Wait has one if it waits for its own end.
+	// Message belongs to Block, and to End if it says more than the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
 	Message string
@@ -88,13 +88,13 @@ func Decide(f Facts) Decision {
 	st := &f.Outbox.Status
 	switch {
 	case f.Outbox.DeletionTimestamp != nil:
-		return Decision{Action: Nothing}
+		return Decision{Action: Ignore}
 	case f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "":
-		return Decision{Action: Resolve}
-	case apiutil.Finished(st):
-		return collect(f)
+		return Decision{Action: ApplyDecision}
+	case apiutil.IsFinished(st):
+		return decideCollection(f)
 	}
-	for _, question := range []func(Facts) (Decision, bool){vouched, needed, awake, ready, inTime, undisturbed, due} {
+	for _, question := range []func(Facts) (Decision, bool){checkIntent, checkSuppression, awake, checkProvider, checkDeadline, checkQuietHours, checkBackoff} {
 		if d, answered := question(f); answered {
 			return d
 		}
@@ -102,74 +102,74 @@ func Decide(f Facts) Decision {
 	return Decision{Action: Attempt}
 }
 
-// vouched asks whether the item has an intent for the outbox (I2). After a counted attempt the
+// checkIntent asks whether the item has an intent for the outbox (I2). After a counted attempt the
 // answer is yes: somebody has checked it then. The intent may have left the item since, if it
 // belongs to an earlier occurrence.
-func vouched(f Facts) (Decision, bool) {
-	if !consistent(f.Outbox) {
-		return Decision{Action: HoldUp, Reason: v1alpha1.ReasonNotRequested, Message: notRequested}, true
+func checkIntent(f Facts) (Decision, bool) {
+	if !isWellFormed(f.Outbox) {
+		return Decision{Action: Block, Reason: v1alpha1.ReasonNotRequested, Message: notRequested}, true
 	}
 	if f.Item == nil {
-		if !f.Confirmed {
+		if !f.IsItemLive {
 			return Decision{Action: Confirm}, true
 		}
-		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
 	}
-	if counted(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
+	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
 		return Decision{}, false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	if in != nil && Genuine(f.Outbox, f.Item, in) {
+	if in != nil && MatchesIntent(f.Outbox, f.Item, in) {
 		return Decision{}, false
 	}
-	if !f.Confirmed {
+	if !f.IsItemLive {
 		return Decision{Action: Confirm}, true
 	}
 	if in == nil && f.Outbox.Spec.Occurrence < f.Item.Status.Occurrence {
 		// The item was completed, its intent was reported as ended and removed, and the next
 		// occurrence began, all before the outbox was created.
-		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	}
-	return Decision{Action: HoldUp, Reason: v1alpha1.ReasonNotRequested, Message: notRequested}, true
+	return Decision{Action: Block, Reason: v1alpha1.ReasonNotRequested, Message: notRequested}, true
 }
 
-// counted tells whether an attempt was made after a check of the intent. A lost holder proves
+// hasCountedAttempt tells whether an attempt was made after a check of the intent. A lost holder proves
 // nothing: it may have claimed the outbox only to end it.
-func counted(st *v1alpha1.NotificationOutboxStatus) bool {
-	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastReason(st) != v1alpha1.ReasonHolderLost)
+func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
+	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastAttemptReason(st) != v1alpha1.ReasonHolderLost)
 }
 
 const notRequested = "no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it"
 
-// needed asks whether the notification is still wanted.
-func needed(f Facts) (Decision, bool) {
+// checkSuppression asks whether the notification is still wanted.
+func checkSuppression(f Facts) (Decision, bool) {
 	switch {
 	case f.Item.DeletionTimestamp != nil:
-		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
 	case f.Outbox.Spec.Transition == v1alpha1.TransitionCleared:
 		return Decision{}, false // What was said before stays wrong until this is said.
-	case intent.ItemEnd(f.Item) != "":
-		return endAs(v1alpha1.OutboxSuperseded, intent.ItemEnd(f.Item)), true
-	case intent.Overtaken(f.Item, f.Outbox.Spec.Occurrence):
-		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
+	case intent.TerminalReason(f.Item) != "":
+		return finishAs(v1alpha1.OutboxSuperseded, intent.TerminalReason(f.Item)), true
+	case intent.IsOvertaken(f.Item, f.Outbox.Spec.Occurrence):
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	case f.Outbox.Spec.Transition == v1alpha1.TransitionReminder, f.Outbox.Spec.Transition == v1alpha1.TransitionAcknowledged:
 		return whileItHolds(f)
-	case intent.Snoozed(f.Item):
-		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonSnoozed), true
-	case (tellsEnd(f.Provider) || apiutil.Delivered(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours) && !intent.GoesOn(&f.Item.Status, f.Outbox.Spec.Occurrence):
+	case intent.IsSnoozed(f.Item):
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonSnoozed), true
+	case (sendsResolved(f.Provider) || apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours) && !intent.IsOngoing(&f.Item.Status, f.Outbox.Spec.Occurrence):
 		// Otherwise it might be sent after the Cleared, and its incident would stay open. What quiet hours
 		// delay may be days old.
-		return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonNotOverdue), true
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonNotOverdue), true
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
 	if in == nil {
 		return Decision{}, false
 	}
-	reason := intent.Unwanted(f.Item, in, intent.Taken(f.Item))
+	reason := intent.Unwanted(f.Item, in, intent.IsAcknowledged(f.Item))
 	if reason == "" && f.Outbox.Status.Decision == nil {
 		reason = intent.Lapsed(f.Item, in)
 	}
-	return endAs(v1alpha1.OutboxSuperseded, reason), reason != ""
+	return finishAs(v1alpha1.OutboxSuperseded, reason), reason != ""
 }
 
 // whileItHolds asks whether a notification is still true that does not need an overdue item. A person
@@ -178,11 +178,11 @@ func needed(f Facts) (Decision, bool) {
 func whileItHolds(f Facts) (Decision, bool) {
 	in := f.Item.Status.Notification(f.Outbox.Name)
 	if in == nil || f.Outbox.Status.Decision != nil && in.Transition == v1alpha1.TransitionReminder &&
-		(!tellsEnd(f.Provider) || intent.HoldsNow(f.Item, in) && !intent.IsCleared(f.Item.Status.Notifications, in)) {
+		(!sendsResolved(f.Provider) || intent.Applies(f.Item, in) && !intent.IsCleared(f.Item.Status.Notifications, in)) {
 		return Decision{}, false
 	}
 	reason := intent.Withheld(f.Item, in)
-	return endAs(v1alpha1.OutboxSuperseded, reason), reason != ""
+	return finishAs(v1alpha1.OutboxSuperseded, reason), reason != ""
 }
 
 // awake asks whether a reminder has to wait for the end of a snooze that ends before the item is due.
@@ -194,27 +194,27 @@ func awake(f Facts) (Decision, bool) {
 	return Decision{Action: Wait, At: until.Time}, true
 }
 
-// ready asks whether the provider may be called at all.
-func ready(f Facts) (Decision, bool) {
+// checkProvider asks whether the provider may be called at all.
+func checkProvider(f Facts) (Decision, bool) {
 	p, name := f.Provider, f.Outbox.Spec.ProviderName
 	switch {
 	case p == nil:
 		return lacking(f), true
 	case p.Spec.Suspend:
-		return heldUp(v1alpha1.ReasonProviderSuspended, "the NotificationProvider "+name+" is suspended"), true
+		return blockWith(v1alpha1.ReasonProviderSuspended, "the NotificationProvider "+name+" is suspended"), true
 	case p.Spec.Type != f.Outbox.Spec.Payload.Format:
-		return heldUp(v1alpha1.ReasonFormatMismatch, "the body was rendered for a provider of type "+string(f.Outbox.Spec.Payload.Format)+", and "+name+" is now of type "+string(p.Spec.Type)), true
+		return blockWith(v1alpha1.ReasonFormatMismatch, "the body was rendered for a provider of type "+string(f.Outbox.Spec.Payload.Format)+", and "+name+" is now of type "+string(p.Spec.Type)), true
 	}
 	if c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Status == metav1.ConditionFalse &&
 		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
-		return heldUp(c.Reason, NotReady(f.Outbox, c.Reason, c.Message)), true
+		return blockWith(c.Reason, NotReadyMessage(f.Outbox, c.Reason, c.Message)), true
 	}
-	if pause := f.Pause; pause != nil && providerhealth.Parking(pause) && !Insisted(&f.Outbox.Status, pause) {
-		if parked(&f.Outbox.Status) {
+	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(&f.Outbox.Status, pause) {
+		if isPausedByOwnAttempt(&f.Outbox.Status) {
 			// The last attempt says why, and the time already does not count.
 			return Decision{Action: Wait, At: SoonerWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
 		}
-		d := heldUp(v1alpha1.ReasonProviderNotReady, "the NotificationProvider "+name+" is not Ready: "+pause.Reason)
+		d := blockWith(v1alpha1.ReasonProviderNotReady, "the NotificationProvider "+name+" is not Ready: "+pause.Reason)
 		d.At = apiutil.TimeOf(pause.Until)
 		return d, true
 	}
@@ -222,29 +222,29 @@ func ready(f Facts) (Decision, bool) {
 }
 
 // lacking holds an outbox up that has no provider. Released versions do not know that one of another namespace must
-// also be shared. Their words stay where they are stored; see heldUp.
+// also be shared. Their words stay where they are stored; see blockWith.
 func lacking(f Facts) Decision {
 	name := f.Outbox.Spec.ProviderName
-	d := heldUp(v1alpha1.ReasonProviderNotFound, "waiting for the NotificationProvider "+name+" to be created")
-	if apiutil.Delivered(&f.Outbox.Status).Message != d.Message {
-		d.Message += apiutil.SharingAdvice(f.Outbox.Namespace, f.Unshared, name)
+	d := blockWith(v1alpha1.ReasonProviderNotFound, "waiting for the NotificationProvider "+name+" to be created")
+	if apiutil.DeliveredCondition(&f.Outbox.Status).Message != d.Message {
+		d.Message += apiutil.SharingAdvice(f.Outbox.Namespace, f.CannotReadNamespaces, name)
 	}
 	return d
 }
 
-// Insisted tells whether a person asked to send a notification after its provider was parked.
+// IsReplayedSincePause tells whether a person asked to send a notification after its provider was parked.
 // Then the notification is used to try the provider, unless the endpoint is gone. The two times
 // may come from different clocks. That can cost one more call, or a longer wait.
-func Insisted(st *v1alpha1.NotificationOutboxStatus, pause *v1alpha1.ProviderPause) bool {
-	return pause.Until != nil && apiutil.Delivered(st).Reason == v1alpha1.ReasonReplayed && st.Decision != nil &&
+func IsReplayedSincePause(st *v1alpha1.NotificationOutboxStatus, pause *v1alpha1.ProviderPause) bool {
+	return pause.Until != nil && apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonReplayed && st.Decision != nil &&
 		!apiutil.TimeOf(st.Decision.Time).Before(apiutil.TimeOf(pause.Since))
 }
 
-// parked tells whether an outbox waits for its provider because of its own last attempt. Then
+// isPausedByOwnAttempt tells whether an outbox waits for its provider because of its own last attempt. Then
 // everything is already recorded.
-func parked(st *v1alpha1.NotificationOutboxStatus) bool {
-	last := apiutil.LastReason(st)
-	return st.ExcusedSince != nil && last != "" && (providerhealth.ParkingReason(last) || apiutil.Delivered(st).Reason == last)
+func isPausedByOwnAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
+	last := apiutil.LastAttemptReason(st)
+	return st.ExcusedSince != nil && last != "" && (providerhealth.NeedsFixReason(last) || apiutil.DeliveredCondition(st).Reason == last)
 }
 
 // isConfigurationProblem reports whether a provider is not Ready because of its spec or a Secret. The
@@ -257,24 +257,24 @@ func isConfigurationProblem(reason string) bool {
 	return false
 }
 
-// inTime asks whether the retry deadline has passed, and whether a person has to decide after
+// checkDeadline asks whether the retry deadline has passed, and whether a person has to decide after
 // the last outcome.
-func inTime(f Facts) (Decision, bool) {
+func checkDeadline(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
-	if providerhealth.Suspect(st) && !providerhealth.Corrected(st, f.Provider) {
+	if providerhealth.Suspect(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
 		at := st.LastAttempt.FinishTime.Add(providerhealth.SuspectFor)
 		if f.Now.Before(at) {
 			return Decision{Action: Wait, At: at}, true
 		}
 		if !f.RefusesAll { // Otherwise it is tried again, like those that were refused after it.
-			d := endAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
-			d.Message = apiutil.Delivered(st).Message
+			d := finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
+			d.Message = apiutil.DeliveredCondition(st).Message
 			return d, true
 		}
 	}
 	if last := st.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous &&
 		f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && st.NextAttemptTime == nil {
-		return endAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
+		return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
 	}
 	if at, counting := Deadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {
 		return endAtDeadline(st), true
@@ -282,23 +282,23 @@ func inTime(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// due asks whether it is time for the next attempt.
-func due(f Facts) (Decision, bool) {
+// checkBackoff asks whether it is time for the next attempt.
+func checkBackoff(f Facts) (Decision, bool) {
 	at := NextAttempt(f)
 	if !f.Now.Before(at) {
 		return Decision{}, false
 	}
-	return Until(f, at), true
+	return WaitUntil(f, at), true
 }
 
-// Until makes an outbox wait until a time. It waits only until its retry deadline or its
+// WaitUntil makes an outbox wait until a time. It waits only until its retry deadline or its
 // guarantee ends, if that is sooner.
-func Until(f Facts, at time.Time) Decision {
+func WaitUntil(f Facts, at time.Time) Decision {
 	st := &f.Outbox.Status
 	if end, counting := Deadline(st, f.Provider.Spec.Retry, f.Now); counting && end.Before(at) {
 		at = end
 	}
-	return Decision{Action: Wait, At: SoonerWindowEnd(st, f.Provider, at, f.Now), Counting: true}
+	return Decision{Action: Wait, At: SoonerWindowEnd(st, f.Provider, at, f.Now), CountsTowardsDeadline: true}
 }
 
 // NextAttempt is the earliest time for the next attempt, by the schedule and by the provider's
@@ -309,23 +309,23 @@ func Until(f Facts, at time.Time) Decision {
 func NextAttempt(f Facts) time.Time {
 	st := &f.Outbox.Status
 	at := f.Now
-	if st.NextAttemptTime != nil && st.NextAttemptTime.After(at) && !parked(st) && !providerhealth.Corrected(st, f.Provider) {
+	if st.NextAttemptTime != nil && st.NextAttemptTime.After(at) && !isPausedByOwnAttempt(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
 		at = st.NextAttemptTime.Time
 	}
-	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!providerhealth.Parking(p) || !Insisted(st, p)) {
+	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!providerhealth.NeedsFix(p) || !IsReplayedSincePause(st, p)) {
 		at = p.Until.Time
 	}
 	return at
 }
 
-// endAs is the decision to end an outbox without a call.
-func endAs(phase v1alpha1.OutboxPhase, reason string) Decision {
-	return Decision{Action: End, Phase: phase, Reason: reason}
+// finishAs is the decision to end an outbox without a call.
+func finishAs(phase v1alpha1.OutboxPhase, reason string) Decision {
+	return Decision{Action: Finish, Phase: phase, Reason: reason}
 }
 
-// heldUp is the decision to hold an outbox up. The message is stored and compared. If two
+// blockWith is the decision to hold an outbox up. The message is stored and compared. If two
 // versions of the operator had different words for the same thing, their replicas would
 // overwrite each other's during a rolling update, without end.
-func heldUp(reason, message string) Decision {
-	return Decision{Action: HoldUp, Reason: reason, Message: message}
+func blockWith(reason, message string) Decision {
+	return Decision{Action: Block, Reason: reason, Message: message}
 }

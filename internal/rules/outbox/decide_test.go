@@ -50,9 +50,9 @@ func TestDecide(t *testing.T) {
 	t.Parallel()
 	in := func(d time.Duration) time.Time { return noon.Add(d) }
 	end := func(phase v1alpha1.OutboxPhase, reason string) outbox.Decision {
-		return outbox.Decision{Action: outbox.End, Phase: phase, Reason: reason}
+		return outbox.Decision{Action: outbox.Finish, Phase: phase, Reason: reason}
 	}
-	held := func(reason string) outbox.Decision { return outbox.Decision{Action: outbox.HoldUp, Reason: reason} }
+	held := func(reason string) outbox.Decision { return outbox.Decision{Action: outbox.Block, Reason: reason} }
 	superseded := func(reason string) outbox.Decision { return end(v1alpha1.OutboxSuperseded, reason) }
 	retried := func(s *scene, reason string, next time.Time) {
 		s.outbox.Attempts(3, in(-time.Hour)).LastAttempt("a", v1alpha1.OutcomeRejected, reason).NextAttempt(next).Phase(v1alpha1.OutboxPending)
@@ -63,14 +63,14 @@ func TestDecide(t *testing.T) {
 	}{
 		"a new outbox is sent": {func(*scene) {}, outbox.Decision{Action: outbox.Attempt}},
 		"an outbox that goes is left alone": {
-			func(s *scene) { s.outbox.Deleting(noon).Decision("Replay", "why", "") }, outbox.Decision{Action: outbox.Nothing},
+			func(s *scene) { s.outbox.Deleting(noon).Decision("Replay", "why", "") }, outbox.Decision{Action: outbox.Ignore},
 		},
 		"a person's decision comes before all else": {
 			func(s *scene) {
 				s.outbox.Decision("Abandon", "why", "me").Finished(v1alpha1.OutboxHeld, noon)
 				s.item = nil
 			},
-			outbox.Decision{Action: outbox.Resolve},
+			outbox.Decision{Action: outbox.ApplyDecision},
 		},
 
 		"I5: Sent is never sent": {func(s *scene) {
@@ -78,7 +78,7 @@ func TestDecide(t *testing.T) {
 			s.item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
 		}, outbox.Decision{Action: outbox.Wait, At: in(time.Hour)}},
 		"an end that is not reported keeps the outbox": {
-			func(s *scene) { s.outbox.Finished(v1alpha1.OutboxSent, in(-10000*time.Hour)) }, outbox.Decision{Action: outbox.Nothing},
+			func(s *scene) { s.outbox.Finished(v1alpha1.OutboxSent, in(-10000*time.Hour)) }, outbox.Decision{Action: outbox.Ignore},
 		},
 		"what is held is kept for ever": {
 			func(s *scene) { s.outbox.Finished(v1alpha1.OutboxHeld, in(-10000*time.Hour)); s.item = nil },
@@ -87,11 +87,11 @@ func TestDecide(t *testing.T) {
 		},
 		"an old replica that takes a new duty for done is not undone at once": {func(s *scene) {
 			ob := s.outbox.Obj()
-			ob.Status = outbox.Ended(ob, nil, nil, superseded(v1alpha1.ReasonWorkItemCompleted), in(-10*time.Second))
+			ob.Status = outbox.RecordFinish(ob, nil, nil, superseded(v1alpha1.ReasonWorkItemCompleted), in(-10*time.Second))
 			s.outbox = wrappers.OutboxFrom(ob)
 		}, outbox.Decision{Action: outbox.Wait, At: in(20 * time.Second)}},
 		"an end without a time is kept": {
-			func(s *scene) { s.outbox.Phase(v1alpha1.OutboxSent); s.item = nil }, outbox.Decision{Action: outbox.Nothing},
+			func(s *scene) { s.outbox.Phase(v1alpha1.OutboxSent); s.item = nil }, outbox.Decision{Action: outbox.Ignore},
 		},
 		"the API server is asked before anything is collected": {func(s *scene) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-168*time.Hour))
@@ -100,11 +100,11 @@ func TestDecide(t *testing.T) {
 		"an end that is reported is collected when its time is up": {func(s *scene) {
 			s.outbox.Finished(v1alpha1.OutboxDeadLettered, in(-168*time.Hour))
 			s.item.Status.Notifications[0].Phase = v1alpha1.NotificationDeadLettered
-			s.facts.Confirmed = true
+			s.facts.IsItemLive = true
 		}, outbox.Decision{Action: outbox.Collect, At: noon}},
 		"without its item an outbox is collected when its time is up": {func(s *scene) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-169*time.Hour))
-			s.item, s.facts.Confirmed = nil, true
+			s.item, s.facts.IsItemLive = nil, true
 		}, outbox.Decision{Action: outbox.Collect, At: in(-time.Hour)}},
 		"a time to live below the floor counts as the floor": {func(s *scene) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-time.Minute))
@@ -127,34 +127,34 @@ func TestDecide(t *testing.T) {
 			func(s *scene) { s.item = nil }, outbox.Decision{Action: outbox.Confirm},
 		},
 		"an outbox whose item is gone ends": {
-			func(s *scene) { s.item, s.facts.Confirmed = nil, true }, superseded(v1alpha1.ReasonWorkItemGone),
+			func(s *scene) { s.item, s.facts.IsItemLive = nil, true }, superseded(v1alpha1.ReasonWorkItemGone),
 		},
 		"I2: an outbox without an intent in the cache is not sent": {
 			func(s *scene) { s.item.Status.Notifications = nil }, outbox.Decision{Action: outbox.Confirm},
 		},
 		"I2: an outbox without an intent is never sent, and says so": {
-			func(s *scene) { s.item.Status.Notifications, s.facts.Confirmed = nil, true }, held(v1alpha1.ReasonNotRequested),
+			func(s *scene) { s.item.Status.Notifications, s.facts.IsItemLive = nil, true }, held(v1alpha1.ReasonNotRequested),
 		},
 		"an outbox made after its intent was reported and gone ends": {
 			func(s *scene) {
-				s.item.Status.Notifications, s.facts.Confirmed = nil, true
+				s.item.Status.Notifications, s.facts.IsItemLive = nil, true
 				s.item.Status.Occurrence++
 			}, superseded(v1alpha1.ReasonOvertaken),
 		},
 		"nor does a lost claim, which may have been made to end it": {
 			func(s *scene) {
 				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost)
-				s.item.Status.Occurrence, s.item.Status.Notifications, s.facts.Confirmed = 3, nil, true
+				s.item.Status.Occurrence, s.item.Status.Notifications, s.facts.IsItemLive = 3, nil, true
 			}, superseded(v1alpha1.ReasonOvertaken),
 		},
 		"I2: an intent with another key does not vouch": {
-			func(s *scene) { s.item.Status.Notifications[0].IdempotencyKey, s.facts.Confirmed = "other", true }, held(v1alpha1.ReasonNotRequested),
+			func(s *scene) { s.item.Status.Notifications[0].IdempotencyKey, s.facts.IsItemLive = "other", true }, held(v1alpha1.ReasonNotRequested),
 		},
 		"once attempted, an outbox needs no intent": {
 			func(s *scene) {
 				s.item.Status.Notifications = nil
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Counting: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 
 		"an outbox whose item goes ends": {
@@ -233,7 +233,7 @@ func TestDecide(t *testing.T) {
 		},
 		"with a provider that others have found parked": {
 			func(s *scene) { s.facts.Pause = parkedPause(outcome.ReasonUnauthorized, stampOf(in(time.Minute))) },
-			outbox.Decision{Action: outbox.HoldUp, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
+			outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
 		},
 		"with a provider that this outbox has found parked": {
 			func(s *scene) {
@@ -246,7 +246,7 @@ func TestDecide(t *testing.T) {
 			func(s *scene) {
 				s.facts.Pause = parkedPause(outcome.ReasonForbidden, stampOf(in(time.Minute)))
 				retried(s, outcome.ReasonForbidden, in(10*time.Minute))
-			}, outbox.Decision{Action: outbox.HoldUp, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
+			}, outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
 		},
 		"with a provider whose endpoint is gone, time changes nothing": {
 			func(s *scene) {
@@ -270,7 +270,7 @@ func TestDecide(t *testing.T) {
 		},
 		"what was refused for a fault of its own waits alone": {
 			func(s *scene) { retried(s, outcome.ReasonUnauthorized, in(10*time.Minute)) },
-			outbox.Decision{Action: outbox.Wait, At: in(10 * time.Minute), Counting: true},
+			outbox.Decision{Action: outbox.Wait, At: in(10 * time.Minute), CountsTowardsDeadline: true},
 		},
 
 		"I12: an attempt of which nobody knows is held": {
@@ -313,38 +313,38 @@ func TestDecide(t *testing.T) {
 		},
 
 		"before the next attempt": {
-			func(s *scene) { retried(s, outcome.ReasonUnavailable, in(time.Minute)) }, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Counting: true},
+			func(s *scene) { retried(s, outcome.ReasonUnavailable, in(time.Minute)) }, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 		"at the next attempt": {
 			func(s *scene) { retried(s, outcome.ReasonUnavailable, noon) }, outbox.Decision{Action: outbox.Attempt},
 		},
 		"fault 16: a pause of the provider holds for all": {
 			func(s *scene) { s.facts.Pause = parkedPause(outcome.ReasonRateLimited, stampOf(in(7*time.Second))) },
-			outbox.Decision{Action: outbox.Wait, At: in(7 * time.Second), Counting: true},
+			outbox.Decision{Action: outbox.Wait, At: in(7 * time.Second), CountsTowardsDeadline: true},
 		},
 		"the later of pause and next attempt": {
 			func(s *scene) {
 				s.facts.Pause = parkedPause(outcome.ReasonRateLimited, stampOf(in(7*time.Second)))
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Counting: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 		"not beyond the deadline": {
 			func(s *scene) {
 				retried(s, outcome.ReasonUnavailable, in(time.Hour))
 				s.provider = hook().Retry(61*time.Minute, time.Second, time.Minute).Obj()
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Counting: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 		"not beyond the window of the provider's keys": {
 			func(s *scene) {
 				retried(s, outcome.ReasonUnavailable, in(time.Hour))
 				s.provider = hook().Keyed(90 * time.Minute).Obj()
-			}, outbox.Decision{Action: outbox.Wait, At: in(30 * time.Minute), Counting: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(30 * time.Minute), CountsTowardsDeadline: true},
 		},
 		"a window that has ended is waited for no more": {
 			func(s *scene) {
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
 				s.provider = hook().Keyed(30 * time.Minute).Obj()
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Counting: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 	}
 	for name, tc := range cases {
@@ -356,7 +356,7 @@ func TestDecide(t *testing.T) {
 			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(outbox.Decision{}, "Message")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
-			if (got.Action == outbox.HoldUp) != (got.Message != "") {
+			if (got.Action == outbox.Block) != (got.Message != "") {
 				t.Errorf("%+v: a message goes with what is held up, and with nothing else", got)
 			}
 		})
@@ -375,7 +375,7 @@ func TestI5_Finished(t *testing.T) {
 	for phase, want := range map[v1alpha1.OutboxPhase]bool{
 		"": false, v1alpha1.OutboxPending: false, v1alpha1.OutboxSent: true, v1alpha1.OutboxDeadLettered: true, v1alpha1.OutboxHeld: true, v1alpha1.OutboxSuperseded: true,
 	} {
-		if got := apiutil.Finished(&v1alpha1.NotificationOutboxStatus{Phase: phase}); got != want {
+		if got := apiutil.IsFinished(&v1alpha1.NotificationOutboxStatus{Phase: phase}); got != want {
 			t.Errorf("%q: %t, want %t", phase, got, want)
 		}
 	}
@@ -426,7 +426,7 @@ func TestPauses(t *testing.T) {
 		"none": {nil, noon, false}, "in force": {pause, noon, true}, "over": {pause, noon.Add(time.Second), false},
 		"of another spec": {&v1alpha1.ProviderPause{Generation: 2}, noon, false}, "without end": {&v1alpha1.ProviderPause{Generation: 3}, noon.Add(1e6 * time.Hour), true},
 	} {
-		if got := providerhealth.PauseInForce(tc.pause, provider, tc.now); got != tc.want {
+		if got := providerhealth.IsPauseInForce(tc.pause, provider, tc.now); got != tc.want {
 			t.Errorf("%s: in force %t, want %t", name, got, tc.want)
 		}
 	}
@@ -493,7 +493,7 @@ func TestReplay_OpensNoIncidentThatNobodyResolves(t *testing.T) {
 	due := noon.Add(time.Hour)
 	item := wrappers.MakeWorkItem("renew", "ops").Due(due).Notify("pager").Phase(v1alpha1.PhaseOpen).Obj()
 	item.Spec.Reminders = []v1alpha1.Reminder{{Before: "2h"}}
-	in := intent.NewIntent(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionReminder,
 		Detail: intent.ReminderDetail(2*time.Hour, due), Occurrence: 1, Provider: "pager",
 	}, noon)
@@ -502,12 +502,12 @@ func TestReplay_OpensNoIncidentThatNobodyResolves(t *testing.T) {
 	pager.Spec.OnEnd = v1alpha1.EndTell
 	ob := wrappers.Desired(item, &in, pager)
 	ob.Status = v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending, Decision: &v1alpha1.Decision{Action: v1alpha1.DecisionReplay}}
-	f := outbox.Facts{Outbox: ob, Item: item, Confirmed: true, Provider: pager, Now: noon}
+	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: pager, Now: noon}
 	if got := outbox.Decide(f); got.Action != outbox.Attempt {
 		t.Errorf("while it holds: %+v", got)
 	}
 	item.Spec.DueTime = &metav1.Time{Time: noon.Add(48 * time.Hour)}
-	if got := outbox.Decide(f); got.Action != outbox.End || got.Reason != v1alpha1.ReasonLapsed {
+	if got := outbox.Decide(f); got.Action != outbox.Finish || got.Reason != v1alpha1.ReasonLapsed {
 		t.Errorf("after the due time has moved: %+v", got)
 	}
 }

@@ -42,7 +42,7 @@ func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
 		}
 		s := stageOverdue(p)
 		st := &s.To("hook").Status
-		for !apiutil.Finished(st) && st.Attempts < unlimited {
+		for !apiutil.IsFinished(st) && st.Attempts < unlimited {
 			s.Call("a", "hook", tc.result, time.Second)
 		}
 		if st.Attempts != tc.want {
@@ -52,7 +52,7 @@ func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
 			continue
 		}
 		s.Decide("hook", v1alpha1.DecisionReplay, "not seen", "ada").Call("a", "hook", tc.result, time.Second)
-		if st.Phase != v1alpha1.OutboxHeld || apiutil.Delivered(st).Reason != v1alpha1.ReasonDuplicateLimitReached {
+		if st.Phase != v1alpha1.OutboxHeld || apiutil.DeliveredCondition(st).Reason != v1alpha1.ReasonDuplicateLimitReached {
 			t.Errorf("%s: after a replay the status is %+v", name, st)
 		}
 	}

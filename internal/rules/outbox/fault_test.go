@@ -163,17 +163,17 @@ func TestASharedProviderThatRefusesAllOfOneTeamIsTriedAgain(t *testing.T) {
 		after      time.Duration
 		want       outbox.Action
 	}{
-		"the first, alone":               {providerhealth.Refused{Streak: rowOf(1)}, false, 5 * time.Second, outbox.End},
+		"the first, alone":               {providerhealth.Refused{Streak: rowOf(1)}, false, 5 * time.Second, outbox.Finish},
 		"the first, others followed":     {providerhealth.Refused{Streak: rowOf(1)}, true, 5 * time.Second, outbox.Attempt},
 		"the third, before its backoff":  {providerhealth.Refused{Streak: rowOf(3)}, false, 0, outbox.Wait},
 		"the third":                      {providerhealth.Refused{Streak: rowOf(3)}, false, time.Minute, outbox.Attempt},
 		"again after a restart":          {providerhealth.Refused{Streak: rowOf(1), Again: true}, false, time.Minute, outbox.Attempt},
-		"the third, beyond the deadline": {providerhealth.Refused{Streak: rowOf(3)}, true, time.Hour, outbox.End},
+		"the third, beyond the deadline": {providerhealth.Refused{Streak: rowOf(3)}, true, time.Hour, outbox.Finish},
 	} {
 		ob, start := running(provider, 1)
 		tc.refused.Provider, tc.refused.Now, tc.refused.Streak = provider, noon, tc.refused.Streak.From("team-a")
 		res, pause := providerhealth.Blame(httpcall.FromStatus(400), tc.refused)
-		ob.Status = outbox.Settle(ob, provider, start, res, noon, noon)
+		ob.Status = outbox.RecordOutcome(ob, provider, start, res, noon, noon)
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, RefusesAll: tc.refusesAll, Now: noon.Add(tc.after)})
 		if pause != nil || d.Action != tc.want {
 			t.Errorf("%s: %+v and %+v, want %d", name, pause, d, tc.want)
@@ -188,7 +188,7 @@ func TestDoubted(t *testing.T) {
 	provider.Spec.SharedWith = &v1alpha1.Sharing{}
 	ob, start := running(provider, 1)
 	res, _ := providerhealth.Blame(httpcall.FromStatus(403), providerhealth.Refused{Provider: provider, Streak: rowOf(1).From("team-a"), Now: noon})
-	ob.Status = outbox.Settle(ob, provider, start, res, noon, noon)
+	ob.Status = outbox.RecordOutcome(ob, provider, start, res, noon, noon)
 	for after, want := range map[time.Duration]bool{time.Second: true, time.Minute: false} {
 		if got := outbox.Doubted(outbox.Facts{Outbox: ob, Provider: provider, Now: noon.Add(after)}); got != want {
 			t.Errorf("after %s: %t, want %t", after, got, want)
@@ -208,9 +208,9 @@ func TestTheProvidersFaultIsNotBookedOnANotification(t *testing.T) {
 		item, _, _ := pair(provider)
 		ob, start := running(provider, 1)
 		booked, pause := providerhealth.Blame(res, providerhealth.Refused{Provider: provider, Streak: rowOf(3), Now: noon})
-		ob.Status = outbox.Settle(ob, provider, start, booked, noon, noon)
+		ob.Status = outbox.RecordOutcome(ob, provider, start, booked, noon, noon)
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon.Add(time.Second)})
-		if ob.Status.Phase != v1alpha1.OutboxPending || ob.Status.ExcusedSince == nil || d.Action != outbox.Wait || d.Counting {
+		if ob.Status.Phase != v1alpha1.OutboxPending || ob.Status.ExcusedSince == nil || d.Action != outbox.Wait || d.CountsTowardsDeadline {
 			t.Errorf("%s: %+v, then %+v", name, ob.Status, d)
 		}
 	}
@@ -225,7 +225,7 @@ func TestUser10_TheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
 	for _, status := range []int{400, 413, 422} {
 		ob, start := running(provider, 1)
 		first, _ := providerhealth.Blame(httpcall.FromStatus(status), providerhealth.Refused{Provider: provider, Streak: rowOf(1), Now: noon})
-		ob.Status = outbox.Settle(ob, provider, start, first, noon, noon)
+		ob.Status = outbox.RecordOutcome(ob, provider, start, first, noon, noon)
 		decide := func(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause, after time.Duration) outbox.Decision {
 			return outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: p, Pause: pause, Now: noon.Add(after)})
 		}
@@ -233,23 +233,23 @@ func TestUser10_TheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
 			t.Errorf("%d: at first %+v, want to wait for 5s", status, d)
 		}
 		d := decide(ob, provider, nil, 5*time.Second)
-		st := outbox.Ended(ob, provider, nil, d, noon)
-		if d.Action != outbox.End || st.Phase != v1alpha1.OutboxDeadLettered || delivered(st) != "False "+ob.Status.LastAttempt.Reason ||
+		st := outbox.RecordFinish(ob, provider, nil, d, noon)
+		if d.Action != outbox.Finish || st.Phase != v1alpha1.OutboxDeadLettered || delivered(st) != "False "+ob.Status.LastAttempt.Reason ||
 			st.Conditions[0].Message != ob.Status.Conditions[0].Message {
 			t.Errorf("%d: then %+v and %+v, want a dead letter with the answer", status, d, st)
 		}
 
 		_, pause := providerhealth.Blame(httpcall.FromStatus(status), providerhealth.Refused{Provider: provider, Streak: rowOf(3), Now: noon})
 		d = decide(ob, provider, pause, time.Second)
-		if d.Action != outbox.HoldUp {
+		if d.Action != outbox.Block {
 			t.Fatalf("%d: with a provider that refuses all %+v, want to wait for it", status, d)
 		}
-		ob.Status = outbox.Waiting(ob, provider, d, noon.Add(time.Second))
+		ob.Status = outbox.RecordBlocked(ob, provider, d, noon.Add(time.Second))
 		if d := decide(ob, corrected(noon.Add(-time.Hour), noon.Add(time.Minute)), nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: after the correction %+v, want to send", status, d)
 		}
 		// Another notification was accepted: this one is tried once more, and not given up unheard.
-		ob.Status, _ = outbox.Resumed(ob, noon.Add(time.Minute))
+		ob.Status, _ = outbox.ResumeDeadline(ob, noon.Add(time.Minute))
 		if d := decide(ob, provider, nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: once another one is accepted %+v, want to send", status, d)
 		}
@@ -258,7 +258,7 @@ func TestUser10_TheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
 			t.Errorf("%d: whose fault it is depends on what the provider accepted", status)
 		}
 		again, parked := providerhealth.Blame(httpcall.FromStatus(status), providerhealth.Refused{Provider: provider, Alone: true, Now: noon})
-		if st := outbox.Settle(ob, provider, outbox.Started{Number: 2, Holder: "a", At: noon}, again, noon, noon); parked != nil || st.Phase != v1alpha1.OutboxDeadLettered {
+		if st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 2, Holder: "a", At: noon}, again, noon, noon); parked != nil || st.Phase != v1alpha1.OutboxDeadLettered {
 			t.Errorf("%d: refused again %+v, and the provider %+v", status, st, parked)
 		}
 	}
@@ -269,7 +269,7 @@ func TestAKeyThatIsKnownIsNoFaultOfTheProvider(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	ob, start := running(provider, 2)
-	if st := outbox.Settle(ob, provider, start, httpcall.FromStatus(422), noon, noon); st.Phase != v1alpha1.OutboxDeadLettered {
+	if st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(422), noon, noon); st.Phase != v1alpha1.OutboxDeadLettered {
 		t.Errorf("the outbox is %+v, want a dead letter", st)
 	}
 }
@@ -286,10 +286,10 @@ func TestUser11_RepeatsAfterTimeoutsAreFew(t *testing.T) {
 			now = d.At
 			continue
 		}
-		st, start := outbox.Begin(ob, provider, nil, "a", now)
+		st, start := outbox.BeginAttempt(ob, provider, nil, "a", now)
 		ob.Status = st
 		now = now.Add(10 * time.Second)
-		ob.Status = outbox.Settle(ob, provider, start, late, now, now.Add(50*time.Second))
+		ob.Status = outbox.RecordOutcome(ob, provider, start, late, now, now.Add(50*time.Second))
 		calls++
 	}
 	if calls > 9 {

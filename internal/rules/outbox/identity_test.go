@@ -150,7 +150,7 @@ func TestFault06_KeyHasNoTime(t *testing.T) {
 		if !format.MatchString(id.Key()) {
 			t.Fatalf("key %q", id.Key())
 		}
-		early, late := intent.NewIntent(id, noon), intent.NewIntent(id, noon.Add(time.Duration(rapid.Int64Range(1, 1e18).Draw(t, "later"))))
+		early, late := intent.New(id, noon), intent.New(id, noon.Add(time.Duration(rapid.Int64Range(1, 1e18).Draw(t, "later"))))
 		if early.IdempotencyKey != late.IdempotencyKey || early.OutboxName != late.OutboxName {
 			t.Fatalf("the key depends on the time: %s, %s", early.IdempotencyKey, late.IdempotencyKey)
 		}
@@ -161,7 +161,7 @@ func TestFault06_KeyHasNoTime(t *testing.T) {
 func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
-	in := intent.NewIntent(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook",
 	}, noon)
 	item.Status.Notifications = []v1alpha1.Intent{in}
@@ -226,7 +226,7 @@ func TestI3_Genuine(t *testing.T) {
 			t.Parallel()
 			item, in, ob := pair(hook().Obj())
 			tc.change(item, in, ob)
-			if got := outbox.Genuine(ob, item, in); got != tc.want {
+			if got := outbox.MatchesIntent(ob, item, in); got != tc.want {
 				t.Errorf("genuine: %t, want %t", got, tc.want)
 			}
 		})
@@ -241,7 +241,7 @@ func TestFault09_DesiredHasAFixedName(t *testing.T) {
 	if ob.GenerateName != "" || ob.Name != in.OutboxName || ob.Namespace != item.Namespace {
 		t.Errorf("name %q, generateName %q in %q", ob.Name, ob.GenerateName, ob.Namespace)
 	}
-	if id, want := intent.OfOutbox(ob), wrappers.IdentityOf(item, in); id != want {
+	if id, want := intent.IdentityOf(ob), wrappers.IdentityOf(item, in); id != want {
 		t.Errorf("the outbox is of %+v, its intent of %+v", id, want)
 	}
 	if !regexp.MustCompile(`^sha256:[0-9a-f]{64}$`).MatchString(ob.Spec.PayloadDigest) {
@@ -262,7 +262,7 @@ func TestTransitionTime(t *testing.T) {
 		if at, ok := outbox.TransitionTime(ob); !ok || !at.Equal(in.TransitionTime.Time) {
 			t.Errorf("%s: %s, %t", name, at, ok)
 		}
-		if !outbox.Genuine(ob, item, in) {
+		if !outbox.MatchesIntent(ob, item, in) {
 			t.Errorf("%s: the outbox looks foreign", name)
 		}
 	}

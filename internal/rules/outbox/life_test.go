@@ -22,7 +22,7 @@ const claimTime = time.Minute
 
 // call is one that is under way.
 type call struct {
-	start   outbox.Started
+	start   outbox.RunningAttempt
 	version int
 	ends    time.Time
 	base    *v1alpha1.NotificationOutbox
@@ -53,7 +53,7 @@ type life struct {
 func (l *life) self(i int) string { return fmt.Sprintf("p%d-%d", i, l.process) }
 
 func (l *life) decide(ob *v1alpha1.NotificationOutbox) outbox.Decision {
-	return outbox.Decide(outbox.Facts{Outbox: ob, Item: l.item, Provider: l.provider, Now: l.now, Confirmed: true})
+	return outbox.Decide(outbox.Facts{Outbox: ob, Item: l.item, Provider: l.provider, Now: l.now, IsItemLive: true})
 }
 
 func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
@@ -71,7 +71,7 @@ func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 	if len(st.History) > outbox.MaxHistory || (st.LastAttempt != nil && st.LastAttempt.Number != st.Attempts) {
 		t.Fatalf("%d in history, last attempt %+v of %d", len(st.History), st.LastAttempt, st.Attempts)
 	}
-	if apiutil.Finished(&st) != (st.FinishedTime != nil) || (apiutil.Finished(&st) && st.NextAttemptTime != nil) {
+	if apiutil.IsFinished(&st) != (st.FinishedTime != nil) || (apiutil.IsFinished(&st) && st.NextAttemptTime != nil) {
 		t.Fatalf("phase %s, finished %s, next %s", st.Phase, st.FinishedTime, st.NextAttemptTime)
 	}
 	if st.FirstAttemptTime != nil && !st.FirstAttemptTime.Time.Equal(l.first.Truncate(time.Second)) {
@@ -83,7 +83,7 @@ func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 }
 
 // acquire claims the outbox; ok is false if somebody may hold it.
-func (l *life) acquire(self string) (lost *outbox.Lost, created, ok bool) {
+func (l *life) acquire(self string) (lost *outbox.LostAttempt, created, ok bool) {
 	last := l.outbox.Status.LastAttempt
 	settled := last != nil && last.Holder == self && last.Outcome == v1alpha1.OutcomeRejected
 	switch {
@@ -95,7 +95,7 @@ func (l *life) acquire(self string) (lost *outbox.Lost, created, ok bool) {
 	case l.now.Before(l.ends):
 		return nil, false, false
 	default:
-		lost = &outbox.Lost{Holder: l.holder, Since: stampOf(l.acquired)}
+		lost = &outbox.LostAttempt{Holder: l.holder, Since: stampOf(l.acquired)}
 	}
 	l.holder, l.acquired, l.ends = self, l.now, l.now.Add(claimTime)
 	return lost, created, true
@@ -104,17 +104,17 @@ func (l *life) acquire(self string) (lost *outbox.Lost, created, ok bool) {
 // reconcile is what one process does about the outbox.
 func (l *life) reconcile(t *rapid.T, self string) {
 	d := l.decide(l.outbox)
-	if apiutil.Finished(&l.outbox.Status) && d.Action != outbox.Wait && d.Action != outbox.Nothing && d.Action != outbox.Collect {
+	if apiutil.IsFinished(&l.outbox.Status) && d.Action != outbox.Wait && d.Action != outbox.Ignore && d.Action != outbox.Collect {
 		t.Fatalf("I5: %s and yet %+v", l.outbox.Status.Phase, d)
 	}
 	switch d.Action {
-	case outbox.Nothing, outbox.Wait, outbox.Collect, outbox.Confirm, outbox.Resolve:
+	case outbox.Ignore, outbox.Wait, outbox.Collect, outbox.Confirm, outbox.ApplyDecision:
 		if d.Action == outbox.Wait && !d.At.IsZero() && !d.At.After(l.now) {
 			t.Fatalf("fault 40: waits until %s at %s", d.At, l.now)
 		}
-	case outbox.HoldUp:
-		l.write(t, outbox.Waiting(l.outbox, l.provider, d, l.now))
-	case outbox.End:
+	case outbox.Block:
+		l.write(t, outbox.RecordBlocked(l.outbox, l.provider, d, l.now))
+	case outbox.Finish:
 		if lost, _, ok := l.acquire(self); ok {
 			l.endOrNot(t, lost)
 		}
@@ -124,11 +124,11 @@ func (l *life) reconcile(t *rapid.T, self string) {
 }
 
 // endOrNot decides again under the claim, and ends the outbox if that is still right.
-func (l *life) endOrNot(t *rapid.T, lost *outbox.Lost) {
+func (l *life) endOrNot(t *rapid.T, lost *outbox.LostAttempt) {
 	judged := l.outbox.DeepCopy()
-	judged.Status = outbox.Abandoned(l.outbox, lost)
-	if d := l.decide(judged); d.Action == outbox.End {
-		l.write(t, outbox.Ended(l.outbox, l.provider, lost, d, l.now))
+	judged.Status = outbox.RecordLostAttempt(l.outbox, lost)
+	if d := l.decide(judged); d.Action == outbox.Finish {
+		l.write(t, outbox.RecordFinish(l.outbox, l.provider, lost, d, l.now))
 	}
 }
 
@@ -140,19 +140,19 @@ func (l *life) attempt(t *rapid.T, self string) {
 	if !ok {
 		return
 	}
-	start := outbox.Started{Number: 1, Holder: self, At: l.now}
+	start := outbox.RunningAttempt{Number: 1, Holder: self, At: l.now}
 	if !created {
 		judged := l.outbox.DeepCopy()
-		judged.Status = outbox.Abandoned(l.outbox, lost)
+		judged.Status = outbox.RecordLostAttempt(l.outbox, lost)
 		switch d := l.decide(judged); {
-		case d.Action == outbox.End:
-			l.write(t, outbox.Ended(l.outbox, l.provider, lost, d, l.now))
+		case d.Action == outbox.Finish:
+			l.write(t, outbox.RecordFinish(l.outbox, l.provider, lost, d, l.now))
 			return
 		case d.Action != outbox.Attempt:
 			return
 		}
 		var st v1alpha1.NotificationOutboxStatus
-		st, start = outbox.Begin(l.outbox, l.provider, lost, self, l.now)
+		st, start = outbox.BeginAttempt(l.outbox, l.provider, lost, self, l.now)
 		l.calls++ // The write and the call are one step here.
 		l.write(t, st)
 	} else {
@@ -179,14 +179,14 @@ func (l *life) answer(t *rapid.T, self string, res outcome.Result) {
 	c := l.inFlight[self]
 	delete(l.inFlight, self)
 	if c.version != l.version {
-		if outbox.Standing(l.outbox, c.start) != outbox.StillRunning {
+		if outbox.StateOfAttempt(l.outbox, c.start) != outbox.StillRunning {
 			return // I6: too late, nothing is written.
 		}
 	}
 	if c.start.Number != l.calls {
 		t.Fatalf("I6: attempt %d is recorded after attempt %d was begun", c.start.Number, l.calls)
 	}
-	st := outbox.Settle(l.outbox, l.provider, c.start, res, l.now, c.ends)
+	st := outbox.RecordOutcome(l.outbox, l.provider, c.start, res, l.now, c.ends)
 	if res.Class == outcome.Ambiguous && st.NextAttemptTime != nil && st.NextAttemptTime.Time.Before(c.ends) {
 		t.Fatalf("I12: the next attempt is at %s, the claim ends at %s", st.NextAttemptTime, c.ends)
 	}
@@ -250,18 +250,18 @@ func TestLifeOfAnOutbox(t *testing.T) {
 				}
 			},
 			"a person decides": func(t *rapid.T) {
-				asked := outbox.Asked{Action: rapid.SampledFrom([]v1alpha1.DecisionAction{v1alpha1.DecisionReplay, v1alpha1.DecisionReplay, v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}).Draw(t, "action"), Reason: "why", By: "me"}
-				if verdict, _ := outbox.Judge(l.outbox, asked); verdict != outbox.CarryOut {
+				asked := outbox.ManualDecision{Action: rapid.SampledFrom([]v1alpha1.DecisionAction{v1alpha1.DecisionReplay, v1alpha1.DecisionReplay, v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}).Draw(t, "action"), Reason: "why", By: "me"}
+				if verdict, _ := outbox.ValidateDecision(l.outbox, asked); verdict != outbox.DecisionValid {
 					return
 				}
-				var lost *outbox.Lost
+				var lost *outbox.LostAttempt
 				if outbox.NeedsClaim(l.outbox, asked) {
 					var ok bool
 					if lost, _, ok = l.acquire(someone(t)); !ok {
 						return
 					}
 				}
-				l.write(t, outbox.Decided(l.outbox, l.provider, lost, asked, l.now))
+				l.write(t, outbox.RecordDecision(l.outbox, l.provider, lost, asked, l.now))
 				l.unclear = false
 			},
 		})

@@ -22,7 +22,7 @@ func endAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
 		shorter = "shorten the item's description and "
 	}
 	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes again, so the receiver must accept them first. To send another message, " +
-		shorter + `run "` + apiutil.Plugin(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again, and everybody is notified again`
+		shorter + `run "` + apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again, and everybody is notified again`
 }
 
 // slowAdvice is for a call that got no answer in time.

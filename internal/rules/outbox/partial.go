@@ -27,11 +27,11 @@ func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, i
 	if res.Recipients == nil {
 		return
 	}
-	st.Recipients, st.Receipt = nil, apiutil.Clip(res.Receipt, 1024)
+	st.Recipients, st.Receipt = nil, apiutil.Truncate(res.Receipt, 1024)
 	for _, r := range res.Recipients {
 		stored := v1alpha1.RecipientStatus{ID: r.ID, State: v1alpha1.RecipientState(r.State)}
 		if !isCrossNamespace {
-			stored.Address, stored.Message = apiutil.Clip(r.Address, 320), apiutil.Clip(r.Message, 256)
+			stored.Address, stored.Message = apiutil.Truncate(r.Address, 320), apiutil.Truncate(r.Message, 256)
 		}
 		st.Recipients = append(st.Recipients, stored)
 	}
@@ -67,7 +67,7 @@ func requeueRejectedRecipients(st *v1alpha1.NotificationOutboxStatus) {
 
 // endAtDeadline is the decision for an outbox whose retry deadline has passed.
 func endAtDeadline(st *v1alpha1.NotificationOutboxStatus) Decision {
-	d := endAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
+	d := finishAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
 	if HasPartialDelivery(st) {
 		d.Reason = outcome.ReasonPartiallyDelivered
 		d.Message = "the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones"

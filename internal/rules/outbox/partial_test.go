@@ -34,7 +34,7 @@ func TestProgressSurvivesATakeoverAndEndsAsPartiallyDelivered(t *testing.T) {
 	}
 	ob := s.Wait(24 * time.Hour).Dispatch("hook").To("hook")
 	if !slices.Equal(outbox.ReadProgress(&ob.Status), stage.PartialResult(outcome.RecipientDeferred).Recipients) ||
-		apiutil.Delivered(&ob.Status).Reason != outcome.ReasonPartiallyDelivered || !apiutil.Arrived(ob) {
+		apiutil.DeliveredCondition(&ob.Status).Reason != outcome.ReasonPartiallyDelivered || !apiutil.MayHaveArrived(ob) {
 		t.Errorf("the status is %+v", ob.Status)
 	}
 }
@@ -51,7 +51,7 @@ func TestReassignmentDoesNotDropDeferredRecipients(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientDeferred)
 	s.Item.Spec.Assignee, s.Provider("hook").Spec.Recipients = "eve", map[string]v1alpha1.Recipient{"eve": "eve@x.test"}
-	if got := outbox.RecipientNow(outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook")}); got != "" {
+	if got := outbox.CurrentRecipient(outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook")}); got != "" {
 		t.Errorf("the retry goes to %s", got)
 	}
 }
@@ -73,7 +73,7 @@ func TestProgressHidesTheAddressesOfASharedProvider(t *testing.T) {
 	s := stageOverdue(wrappers.MakeProvider("hook", "platform"))
 	ob := s.To("hook")
 	ob.Spec.ProviderName = "platform/hook"
-	st := outbox.Settle(ob, s.Provider("hook"), outbox.Started{Number: 1, At: noon}, stage.PartialResult(outcome.RecipientDeferred), noon, noon)
+	st := outbox.RecordOutcome(ob, s.Provider("hook"), outbox.RunningAttempt{Number: 1, At: noon}, stage.PartialResult(outcome.RecipientDeferred), noon, noon)
 	if len(st.Recipients) != 2 || strings.Contains(fmt.Sprint(st), "@") {
 		t.Errorf("the status is %+v", st)
 	}
@@ -82,7 +82,7 @@ func TestProgressHidesTheAddressesOfASharedProvider(t *testing.T) {
 func TestAPartiallyDeliveredClearedDoesNotKeepOutboxes(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientRejected).Pass().Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass()
-	f := outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook"), Confirmed: true, Now: noon.AddDate(1, 0, 0)}
+	f := outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook"), IsItemLive: true, Now: noon.AddDate(1, 0, 0)}
 	f.Provider.Spec.OnEnd = v1alpha1.EndTell
 	f.Item.Status.Notifications = append(f.Item.Status.Notifications, v1alpha1.Intent{
 		OutboxName: "cleared", ProviderName: "hook", Occurrence: 1, Transition: v1alpha1.TransitionCleared, Cleared: &v1alpha1.Clearing{},

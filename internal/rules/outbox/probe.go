@@ -16,7 +16,7 @@ import (
 func Doubted(f Facts) bool {
 	st := &f.Outbox.Status
 	last := st.LastAttempt
-	return f.Provider.Spec.SharedWith != nil && !apiutil.Finished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && (providerhealth.ParkingReason(last.Reason) || providerhealth.IsPermanentRejection(last.Reason)) &&
+	return f.Provider.Spec.SharedWith != nil && !apiutil.IsFinished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && (providerhealth.NeedsFixReason(last.Reason) || providerhealth.IsPermanentRejection(last.Reason)) &&
 		st.ExcusedSince == nil && last.FinishTime != nil && f.Now.Sub(last.FinishTime.Time) < providerhealth.SuspectFor
 }
 
@@ -27,7 +27,7 @@ func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 	var next *v1alpha1.NotificationOutbox
 	for i := range outboxes {
 		ob := &outboxes[i]
-		if apiutil.Finished(&ob.Status) || apiutil.Delivered(&ob.Status).Reason == v1alpha1.ReasonNotRequested || passed(ob) ||
+		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested || passed(ob) ||
 			NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}).After(now) {
 			continue
 		}

@@ -10,9 +10,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// WantedSince is when the transition of an outbox was committed. If neither the outbox nor the
+// PendingSince is when the transition of an outbox was committed. If neither the outbox nor the
 // WorkItem says so, it is when the outbox was created.
-func WantedSince(f Facts) time.Time {
+func PendingSince(f Facts) time.Time {
 	if at := f.Outbox.Spec.TransitionTime; at != nil {
 		return at.Time
 	}
@@ -24,9 +24,9 @@ func WantedSince(f Facts) time.Time {
 	return f.Outbox.CreationTimestamp.Time
 }
 
-// RefusedLast tells whether a provider refused the last attempt of an outbox. Asking for a
+// WasLastAttemptRejected tells whether a provider refused the last attempt of an outbox. Asking for a
 // later call is not a refusal, and neither is the answer of a recipient who is not asked again.
-func RefusedLast(st *v1alpha1.NotificationOutboxStatus) bool {
+func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := st.LastAttempt
 	if last == nil || last.Outcome != v1alpha1.OutcomeRejected ||
 		!(outcome.Result{Reason: last.Reason, HTTPStatus: int(last.HTTPStatus)}).Answered() {

@@ -36,62 +36,62 @@ func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider
 	return hours
 }
 
-// undisturbed asks whether the notification has to wait because its provider has quiet hours, and
+// checkQuietHours asks whether the notification has to wait because its provider has quiet hours, and
 // whether it is still needed after them. What refers to earlier notifications goes out at any time, because
 // it may end something that rings; so does the retry of an attempt that may have reached the provider.
-func undisturbed(f Facts) (Decision, bool) {
-	if intent.Refers(f.Outbox.Spec.Transition) || inDoubt(f) {
+func checkQuietHours(f Facts) (Decision, bool) {
+	if intent.IsFollowUp(f.Outbox.Spec.Transition) || isOutcomeAmbiguous(f) {
 		return Decision{}, false
 	}
 	until, waits := quietUntil(f)
 	switch {
 	case waits && until.IsZero():
-		return heldUp(v1alpha1.ReasonQuietHours, "the quiet hours of the NotificationProvider "+f.Outbox.Spec.ProviderName+" never end"), true
+		return blockWith(v1alpha1.ReasonQuietHours, "the quiet hours of the NotificationProvider "+f.Outbox.Spec.ProviderName+" never end"), true
 	case waits:
-		d := heldUp(v1alpha1.ReasonQuietHours, "quiet hours delay it until "+until.UTC().Format(time.RFC3339))
+		d := blockWith(v1alpha1.ReasonQuietHours, "quiet hours delay it until "+until.UTC().Format(time.RFC3339))
 		d.At = until
 		return d, true
-	case apiutil.Delivered(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:
-		return outdone(f)
+	case apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:
+		return checkReplacedAfterQuietHours(f)
 	}
 	return Decision{}, false
 }
 
-// outdone asks whether a later notification tells the same provider more about the item. This one ends
+// checkReplacedAfterQuietHours asks whether a later notification tells the same provider more about the item. This one ends
 // only once that one was sent: until then, that may still turn out to be needless itself, or be refused.
 // The item reports how it ended, which leads to the next pass. It does not wait for one whose turn comes
 // later.
-func outdone(f Facts) (Decision, bool) {
+func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 	all := f.Item.Status.Notifications
 	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == f.Outbox.Name })
 	for _, in := range slices.Backward(all[own+1:]) {
-		if in.ProviderName != f.Outbox.Spec.ProviderName || intent.Refers(in.Transition) {
+		if in.ProviderName != f.Outbox.Spec.ProviderName || intent.IsFollowUp(in.Transition) {
 			continue
 		}
 		switch in.Phase {
 		case v1alpha1.NotificationSent, v1alpha1.NotificationHeld:
-			return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
-			if lacks := f.Lacking != nil && f.Lacking(in.OutboxName); lacks && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
+			if lacks := f.IsOutboxMissing != nil && f.IsOutboxMissing(in.OutboxName); lacks && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
 				continue // Something keeps it from being made, for who knows how long.
 			} else if lacks {
 				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
 			}
-			if intent.Withheld(f.Item, &in) == "" && !turn(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
+			if intent.Withheld(f.Item, &in) == "" && !findSendTime(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
 				return Decision{Action: Wait, Reason: v1alpha1.ReasonOutdated}, true
 			}
 		case v1alpha1.NotificationSuperseded, v1alpha1.NotificationDeadLettered:
 			if in.Reason == outcome.ReasonPartiallyDelivered {
-				return endAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+				return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 			}
 		}
 	}
 	return Decision{}, false
 }
 
-// inDoubt tells whether the last attempt may have reached the provider. If the provider keeps keys, it
+// isOutcomeAmbiguous tells whether the last attempt may have reached the provider. If the provider keeps keys, it
 // recognises the next one, but only for a time.
-func inDoubt(f Facts) bool {
+func isOutcomeAmbiguous(f Facts) bool {
 	last := f.Outbox.Status.LastAttempt
 	if last == nil || last.Outcome == v1alpha1.OutcomeRejected {
 		return false
@@ -106,13 +106,13 @@ func quietUntil(f Facts) (until time.Time, waits bool) {
 		return time.Time{}, false
 	}
 	next := NextAttempt(f)
-	until, ends := free(f.Provider.Spec.Quiet, datetime.Later(next, turn(f, WantedSince(f))))
+	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, findSendTime(f, PendingSince(f))))
 	return until, !ends || until.After(next)
 }
 
-// free is the first time from at on at which it is not quiet. ends is false if there is none. What is
+// findQuietEnd is the first time from at on at which it is not quiet. ends is false if there is none. What is
 // wrong with quiet hours stands in the status of the provider.
-func free(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
+func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
 	hours, _ := quiethours.Read(q)
 	if until, isQuiet := hours.At(at); isQuiet {
 		return until, !until.IsZero()
@@ -124,11 +124,11 @@ func free(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
 // was committed, and told is when the first of its providers may be notified.
 type step struct{ began, told time.Time }
 
-// turn is when it is the turn of a notification to the outbox's provider that was committed at a time. If
+// findSendTime is when it is the turn of a notification to the outbox's provider that was committed at a time. If
 // quiet hours have delayed a step, the next one keeps its distance to it, so that people have time to act
 // before their boss hears. Of several steps that wait for one provider, the first one counts: it hears of
 // all of them at once.
-func turn(f Facts, committed time.Time) time.Time {
+func findSendTime(f Facts, committed time.Time) time.Time {
 	var (
 		before, now   step
 		level         int32
@@ -142,10 +142,10 @@ func turn(f Facts, committed time.Time) time.Time {
 			now, level = step{}, in.EscalationLevel
 		}
 		began, hours := in.TransitionTime.Time, f.Quiet[in.ProviderName]
-		quietEnd, ends := free(hours, began)
+		quietEnd, ends := findQuietEnd(hours, began)
 		told := quietEnd
 		if ends && hours != nil && !before.told.IsZero() {
-			told, ends = free(hours, datetime.Later(told, before.told.Add(began.Sub(before.began))))
+			told, ends = findQuietEnd(hours, datetime.Later(told, before.told.Add(began.Sub(before.began))))
 		}
 		if !ends {
 			continue // It is never told, and nobody waits for it.

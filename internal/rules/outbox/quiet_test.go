@@ -56,7 +56,7 @@ func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32,
 		if transition == v1alpha1.TransitionRepeated || transition == v1alpha1.TransitionCleared {
 			detail = "1"
 		}
-		in := intent.NewIntent(intent.Identity{
+		in := intent.New(intent.Identity{
 			WorkItemName: n.item.Name, WorkItemUID: n.item.UID, Transition: transition, Level: level, Detail: detail, Occurrence: 1, Provider: name,
 		}, now)
 		n.item.Status.Notifications = append(n.item.Status.Notifications, in)
@@ -68,9 +68,9 @@ func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32,
 func (n *night) pass(now time.Time) {
 	for _, ob := range slices.Backward(n.boxes) {
 		p := n.providers[ob.Spec.ProviderName]
-		f := outbox.Facts{Outbox: ob, Item: n.item, Confirmed: true, Provider: p, Now: now}
+		f := outbox.Facts{Outbox: ob, Item: n.item, IsItemLive: true, Provider: p, Now: now}
 		f.Quiet = outbox.QuietHours(n.item, p, func(name string) *v1alpha1.NotificationProvider { return n.providers[name] })
-		if apiutil.Finished(&ob.Status) {
+		if apiutil.IsFinished(&ob.Status) {
 			continue
 		}
 		switch d := outbox.Decide(f); d.Action {
@@ -79,23 +79,23 @@ func (n *night) pass(now time.Time) {
 			if left := n.answers[p.Name]; len(left) > 0 {
 				res, n.answers[p.Name] = httpcall.FromStatus(left[0]), left[1:]
 			}
-			st, start := outbox.Begin(ob, p, nil, "a", now)
+			st, start := outbox.BeginAttempt(ob, p, nil, "a", now)
 			ob.Status = st
-			ob.Status = outbox.Settle(ob, p, start, res, now, now)
+			ob.Status = outbox.RecordOutcome(ob, p, start, res, now, now)
 			words := p.Name + " hears " + string(ob.Spec.Transition)
 			if res.Class != outcome.Accepted {
 				words = p.Name + " fails"
 			}
 			n.heard = append(n.heard, now.Format("15:04 ")+words)
-		case outbox.HoldUp:
-			if st := outbox.Waiting(ob, p, d, now); !cmp.Equal(st, ob.Status) {
+		case outbox.Block:
+			if st := outbox.RecordBlocked(ob, p, d, now); !cmp.Equal(st, ob.Status) {
 				ob.Status = st
 				n.writes[ob.Name]++
 			}
-		case outbox.End:
-			ob.Status = outbox.Ended(ob, p, nil, d, now)
+		case outbox.Finish:
+			ob.Status = outbox.RecordFinish(ob, p, nil, d, now)
 		case outbox.Wait:
-		case outbox.Nothing, outbox.Confirm, outbox.Collect, outbox.Resolve:
+		case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 			n.t.Fatalf("%s: %+v", ob.Name, d)
 		}
 		n.item.Status.Notification(ob.Name).Phase = v1alpha1.NotificationPhase(ob.Status.Phase)
@@ -320,7 +320,7 @@ func TestQuietHours_SayUntilWhen(t *testing.T) {
 		s := newScene()
 		s.provider = hook().With(tc.quiet).Obj()
 		d := s.decide()
-		if d.Action != outbox.HoldUp || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message, tc.words) {
+		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message, tc.words) {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

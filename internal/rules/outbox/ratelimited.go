@@ -27,8 +27,8 @@ func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.No
 	message := "waiting for the rate limit of the NotificationProvider " + ob.Spec.ProviderName
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
 	// Decide depends on these reasons.
-	before := apiutil.Delivered(&ob.Status)
-	isFromAttempt := before.Reason != "" && before.Reason == apiutil.LastReason(&st)
+	before := apiutil.DeliveredCondition(&ob.Status)
+	isFromAttempt := before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st)
 	if isFromAttempt || before.Reason == v1alpha1.ReasonQuietHours || before.Reason == v1alpha1.ReasonReplayed {
 		meta.SetStatusCondition(&st.Conditions, before)
 	}

@@ -11,10 +11,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// RecipientNow is who gets an outbox if it is sent now: whom the provider has for the item's
+// CurrentRecipient is who gets an outbox if it is sent now: whom the provider has for the item's
 // assignee, or, for a Cleared, who got what it clears. It is empty for the provider's usual
 // recipient, who also gets what another one refused.
-func RecipientNow(f Facts) v1alpha1.Recipient {
+func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if HasPartialDelivery(&f.Outbox.Status) {
 		return "" // Finish the delivery to the usual recipients, even if the assignee has changed.
 	}
@@ -30,8 +30,8 @@ func RecipientNow(f Facts) v1alpha1.Recipient {
 	return to
 }
 
-// ToldTo is who may have got an outbox; empty for the provider's usual recipient, and for nobody.
-func ToldTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
+// DeliveredTo is who may have got an outbox; empty for the provider's usual recipient, and for nobody.
+func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
 	for _, a := range slices.Backward(ob.Status.History) {
 		if a.Outcome != v1alpha1.OutcomeRejected {
 			return a.Recipient
@@ -40,10 +40,10 @@ func ToldTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
 	return ""
 }
 
-// Rerouted returns the result to record for a call. If only the notification's own recipient was
+// RerouteRejection returns the result to record for a call. If only the notification's own recipient was
 // refused for good, neither the notification nor the provider is at fault, and the usual recipient
 // is told next. An answer that is in doubt changes nothing: the recipient may know already.
-func Rerouted(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) outcome.Result {
+func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) outcome.Result {
 	if !res.Apart || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
 		return res
 	}

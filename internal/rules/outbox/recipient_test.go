@@ -33,11 +33,11 @@ func gone(apart bool) outcome.Result {
 
 // attempt makes one, and returns what is recorded of it.
 func attempt(f *outbox.Facts, res outcome.Result) outcome.Result {
-	to := outbox.RecipientNow(*f)
-	st, start := outbox.Begin(f.Outbox, f.Provider, nil, "a", f.Now)
+	to := outbox.CurrentRecipient(*f)
+	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, nil, "a", f.Now)
 	f.Outbox.Status, start.Recipient = st, to
-	res = outbox.Rerouted(res, to, f.Item, f.Provider)
-	f.Outbox.Status = outbox.Settle(f.Outbox, f.Provider, start, res, f.Now, f.Now.Add(time.Minute))
+	res = outbox.RerouteRejection(res, to, f.Item, f.Provider)
+	f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, start, res, f.Now, f.Now.Add(time.Minute))
 	return res
 }
 
@@ -46,7 +46,7 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	f := addressed()
 	expect := func(when string, want v1alpha1.Recipient) {
 		t.Helper()
-		if got := outbox.RecipientNow(f); got != want {
+		if got := outbox.CurrentRecipient(f); got != want {
 			t.Errorf("%s: %q, want %q", when, got, want)
 		}
 	}
@@ -65,7 +65,7 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Correct spec.recipients of the provider ops, or the service: channel_not_found") {
 		t.Errorf("got %+v", res)
 	}
-	if st := &f.Outbox.Status; apiutil.Finished(st) || providerhealth.Suspect(st) || st.ExcusedSince != nil || outbox.RefusedLast(st) ||
+	if st := &f.Outbox.Status; apiutil.IsFinished(st) || providerhealth.Suspect(st) || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||
 		providerhealth.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.Refusal(res, 2) != "" {
 		t.Errorf("the notification or the provider is at fault: %+v", st)
 	}
@@ -81,7 +81,7 @@ func TestOnlyAFinalRefusalOfTheRecipientIsRerouted(t *testing.T) {
 		"in doubt":            {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, Apart: true},
 	} {
 		f := addressed()
-		if got := outbox.Rerouted(res, "#payments", f.Item, f.Provider); !reflect.DeepEqual(got, res) {
+		if got := outbox.RerouteRejection(res, "#payments", f.Item, f.Provider); !reflect.DeepEqual(got, res) {
 			t.Errorf("%s: got %+v", name, got)
 		}
 	}
@@ -93,24 +93,24 @@ func TestWhoWasTold(t *testing.T) {
 	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
 	f := addressed()
 	attempt(&f, accepted)
-	if got := outbox.ToldTo(f.Outbox); got != "#payments" {
+	if got := outbox.DeliveredTo(f.Outbox); got != "#payments" {
 		t.Errorf("got %q", got)
 	}
 	f = addressed()
 	attempt(&f, gone(true))
 	attempt(&f, accepted)
-	if got := outbox.ToldTo(f.Outbox); got != "" {
+	if got := outbox.DeliveredTo(f.Outbox); got != "" {
 		t.Errorf("got %q after a refusal", got)
 	}
 	// The process died in the first call.
 	f = addressed()
-	f.Outbox.Status = outbox.Ended(f.Outbox, f.Provider, &outbox.Lost{Holder: "b", Recipient: "#payments"}, outbox.Decision{Phase: v1alpha1.OutboxHeld}, noon)
-	if got := outbox.ToldTo(f.Outbox); got != "#payments" {
+	f.Outbox.Status = outbox.RecordFinish(f.Outbox, f.Provider, &outbox.LostAttempt{Holder: "b", Recipient: "#payments"}, outbox.Decision{Phase: v1alpha1.OutboxHeld}, noon)
+	if got := outbox.DeliveredTo(f.Outbox); got != "#payments" {
 		t.Errorf("got %q after a crash", got)
 	}
 
 	f.Outbox.Spec.Transition, f.Outbox.Spec.Payload.Recipient = v1alpha1.TransitionCleared, "#former"
-	if got := outbox.RecipientNow(f); got != "#former" {
+	if got := outbox.CurrentRecipient(f); got != "#former" {
 		t.Errorf("a Cleared goes to %q", got)
 	}
 }

@@ -20,20 +20,20 @@ import (
 // MaxHistory is the number of finished attempts that an outbox keeps.
 const MaxHistory = 10
 
-// Started is an attempt that has begun.
-type Started struct {
+// RunningAttempt is an attempt that has begun.
+type RunningAttempt struct {
 	// Number is the number of the attempt, counted from 1.
 	Number int32
 	// Holder is the identity of the process that makes the attempt.
 	Holder string
-	// Recipient is who is to get the notification; see the function RecipientNow.
+	// Recipient is who is to get the notification; see the function CurrentRecipient.
 	Recipient v1alpha1.Recipient
 	// At is when the attempt began.
 	At time.Time
 }
 
-// Lost has what a takeover found out about an attempt whose holder never recorded its outcome.
-type Lost struct {
+// LostAttempt has what a takeover found out about an attempt whose holder never recorded its outcome.
+type LostAttempt struct {
 	// Holder is the former holder of the claim.
 	Holder string
 	// Recipient is who was to get the notification, as far as that is known now.
@@ -42,23 +42,23 @@ type Lost struct {
 	Since *metav1.Time
 }
 
-// Begin returns the status that counts an attempt, to be written before the call (I8). The
+// BeginAttempt returns the status that counts an attempt, to be written before the call (I8). The
 // first attempt needs no such write: the created Lease is its record.
 //
 // If an earlier attempt has no outcome, it ends here as Ambiguous: its holder is gone, and
 // nobody knows what became of the call. lost is set if the Lease had a holder that the status
 // does not know.
-func Begin(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *Lost, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, Started) {
-	st := Abandoned(ob, lost)
+func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
+	st := RecordLostAttempt(ob, lost)
 	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = apiutil.Stamp(now)
+		st.FirstAttemptTime = apiutil.Timestamp(now)
 	}
 	countRetries(&st, now)
-	start := Started{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
+	start := RunningAttempt{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
 	st.Attempts = start.Number
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = nil
-	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: apiutil.Stamp(now)}
+	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: apiutil.Timestamp(now)}
 	st.Guarantee = GuaranteeNow(&st, provider, now)
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAttemptRunning, "an attempt is in flight", ob.Generation, now)
 	return st, start
@@ -68,7 +68,7 @@ func Begin(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvi
 // not count towards the deadline.
 func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.RetryStartTime == nil {
-		st.RetryStartTime = apiutil.Stamp(now)
+		st.RetryStartTime = apiutil.Timestamp(now)
 		st.ExcusedSeconds = 0
 	} else if st.ExcusedSince != nil {
 		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
@@ -76,37 +76,37 @@ func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	st.ExcusedSince = nil
 }
 
-// Abandoned returns the status with an attempt recorded as Ambiguous whose holder was lost.
+// RecordLostAttempt returns the status with an attempt recorded as Ambiguous whose holder was lost.
 // Without such an attempt, it returns the status as it is. An outbox without attempts that has
 // a time for the next one has no lost attempt either: it was superseded and came back, or its
 // call was not made. From then on, every attempt is counted by a write.
-func Abandoned(ob *v1alpha1.NotificationOutbox, lost *Lost) v1alpha1.NotificationOutboxStatus {
+func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	const words = "the process that made this attempt did not record its outcome"
 	switch {
 	case st.LastAttempt != nil && st.LastAttempt.Outcome == "":
 		a := *st.LastAttempt
 		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, words
-		remember(&st, a)
+		appendHistory(&st, a)
 	case st.Attempts == 0 && lost != nil && st.NextAttemptTime == nil:
 		a := v1alpha1.Attempt{
-			Number: 1, Holder: apiutil.Clip(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
+			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
 			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: words,
 		}
 		st.Attempts = 1
 		if lost.Since != nil {
-			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Stamp(lost.Since.Time), apiutil.Stamp(lost.Since.Time), 0
+			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time), 0
 			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
 				// It was held up before that attempt, and may have been again since.
-				st.ExcusedSince = apiutil.Stamp(lost.Since.Time)
+				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)
 			}
 		}
-		remember(&st, a)
+		appendHistory(&st, a)
 	}
 	return st
 }
 
-func remember(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
+func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 	st.LastAttempt = &a
 	st.History = append(st.History, a)
 	for len(st.History) > MaxHistory {
@@ -117,19 +117,19 @@ func remember(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 	}
 }
 
-// Settle returns the status that records the outcome of an attempt. claimEnds is when the claim
+// RecordOutcome returns the status that records the outcome of an attempt. claimEnds is when the claim
 // runs out at the latest: after an ambiguous outcome, nobody sends the notification again
 // before that.
-func Settle(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start Started, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
-	borrowed := apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName)
+	borrowed := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
 	if borrowed {
-		res = discreet(res)
+		res = redactForOtherNamespace(res)
 	}
 	res = stopIfProgressIsLost(&st, res)
 	recordProgress(&st, res, borrowed)
 	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = apiutil.Stamp(start.At)
+		st.FirstAttemptTime = apiutil.Timestamp(start.At)
 	}
 	if st.RetryStartTime == nil {
 		countRetries(&st, start.At)
@@ -140,11 +140,11 @@ func Settle(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProv
 	// The provider may have received the request after its window for the key had ended. Only
 	// an answer within the window proves that it still knew the key.
 	st.Guarantee = GuaranteeNow(&st, provider, now)
-	remember(&st, attemptOf(start, res, now))
-	words := apiutil.Clip(res.Message, 1024)
+	appendHistory(&st, attemptOf(start, res, now))
+	words := apiutil.Truncate(res.Message, 1024)
 	switch {
 	case res.IsComplete():
-		st.SentTime, st.Receipt = apiutil.Stamp(now), apiutil.Clip(res.Receipt, 1024)
+		st.SentTime, st.Receipt = apiutil.Timestamp(now), apiutil.Truncate(res.Receipt, 1024)
 		finish(&st, v1alpha1.OutboxSent, provider, now)
 		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, words, ob.Generation, now)
 	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
@@ -173,36 +173,36 @@ func Settle(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProv
 	return st
 }
 
-// KeptBack returns the status after a call that was prepared but not made. It tells whoever
+// RecordAbort returns the status after a call that was prepared but not made. It tells whoever
 // takes the claim over that the outcome is not in doubt. If this was the first attempt, it is
 // not counted, and the time for the next one shows that, as after Revived. A counted attempt is
 // recorded as Rejected. The notification stays due.
-func KeptBack(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start Started, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
 	res := outcome.NotSent(outcome.ReasonCancelled, "the call was cancelled before it was made")
 	st := *ob.Status.DeepCopy()
 	if st.Attempts > 0 {
-		st = Settle(ob, provider, start, res, now, now)
+		st = RecordOutcome(ob, provider, start, res, now, now)
 	}
-	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.Stamp(now)
+	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.Timestamp(now)
 	setDelivered(&st, metav1.ConditionFalse, res.Reason, res.Message, ob.Generation, now)
 	return st
 }
 
-// Recorded returns a status with an outcome as it is written now. If the outbox ends with it,
+// RestampFinish returns a status with an outcome as it is written now. If the outbox ends with it,
 // its time to be kept begins now, however long ago the provider answered: nobody could see the
 // end before.
-func Recorded(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
-	if apiutil.Finished(&st) {
-		st.FinishedTime = apiutil.Stamp(now)
+func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
+	if apiutil.IsFinished(&st) {
+		st.FinishedTime = apiutil.Timestamp(now)
 	}
 	return st
 }
 
 // attemptOf returns the record of an attempt that has ended.
-func attemptOf(start Started, res outcome.Result, now time.Time) v1alpha1.Attempt {
+func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
 	a := v1alpha1.Attempt{
-		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Stamp(start.At), FinishTime: apiutil.Stamp(now),
-		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Clip(res.Reason, 128), Message: apiutil.Clip(res.Message, 2048),
+		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
+		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
 	}
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
 		a.HTTPStatus = int32(res.HTTPStatus)
@@ -217,14 +217,14 @@ func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, p
 	if st.Attempts > 0 && st.Guarantee == "" {
 		st.Guarantee = GuaranteeNow(st, provider, now)
 	}
-	st.FinishedTime = apiutil.Stamp(now)
+	st.FinishedTime = apiutil.Timestamp(now)
 	st.NextAttemptTime = nil
 	st.ExcusedSince = nil
 }
 
-// Ended returns the status of an outbox that ends without a call.
-func Ended(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *Lost, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
-	st := Abandoned(ob, lost)
+// RecordFinish returns the status of an outbox that ends without a call.
+func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+	st := RecordLostAttempt(ob, lost)
 	finish(&st, d.Phase, provider, now)
 	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message, endMessages[d.Reason]), ob.Generation, now)
 	return st
@@ -244,17 +244,17 @@ var endMessages = map[string]string{
 	v1alpha1.ReasonLapsed:            "what it was to say does not hold at the moment: the due time was moved, or somebody has the WorkItem",
 }
 
-// Waiting returns the status of an outbox that something holds up. If that is already recorded,
+// RecordBlocked returns the status of an outbox that something holds up. If that is already recorded,
 // it returns the status as it is.
-func Waiting(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	if d.Reason != v1alpha1.ReasonNotRequested {
 		st.Phase = v1alpha1.OutboxPending
 		st.Guarantee = GuaranteeNow(&st, provider, now)
 		switch {
-		case excuses(d.Reason) && st.ExcusedSince == nil:
-			st.ExcusedSince = apiutil.Stamp(now)
-		case !excuses(d.Reason) && st.RetryStartTime != nil:
+		case pausesDeadline(d.Reason) && st.ExcusedSince == nil:
+			st.ExcusedSince = apiutil.Timestamp(now)
+		case !pausesDeadline(d.Reason) && st.RetryStartTime != nil:
 			countRetries(&st, now)
 		}
 	}
@@ -262,9 +262,9 @@ func Waiting(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationPro
 	return st
 }
 
-// excuses tells whether the time for which a reason holds an outbox up does not count towards
+// pausesDeadline tells whether the time for which a reason holds an outbox up does not count towards
 // the retry deadline.
-func excuses(reason string) bool {
+func pausesDeadline(reason string) bool {
 	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
 }
 
@@ -274,7 +274,7 @@ func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.Condition
 	st.ObservedGeneration = generation
 	c := metav1.Condition{
 		Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: message,
-		ObservedGeneration: generation, LastTransitionTime: *apiutil.Stamp(now),
+		ObservedGeneration: generation, LastTransitionTime: *apiutil.Timestamp(now),
 	}
 	meta.SetStatusCondition(&st.Conditions, c)
 	c.Status = metav1.ConditionTrue
@@ -300,10 +300,10 @@ func waitsFor(phase v1alpha1.OutboxPhase, reason string) string {
 	return ""
 }
 
-// Refreshed returns the status with the guarantee that holds now. changed tells whether it
+// RefreshGuarantee returns the status with the guarantee that holds now. changed tells whether it
 // differs from the recorded one. An outbox has a guarantee from its first attempt on (I11).
-func Refreshed(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
-	open := !apiutil.Finished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
+func RefreshGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
+	open := !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
 	if !open || ob.Status.Guarantee == "" || provider == nil {
 		return ob.Status, false
 	}
@@ -316,43 +316,43 @@ func Refreshed(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationP
 	return st, true
 }
 
-// Resumed returns the status of an outbox that only waits for its next attempt again: from now
+// ResumeDeadline returns the status of an outbox that only waits for its next attempt again: from now
 // on, time counts towards the retry deadline. changed tells whether it did not count before.
-func Resumed(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
+func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
 	if ob.Status.ExcusedSince == nil || ob.Status.RetryStartTime == nil {
 		return ob.Status, false
 	}
 	st = *ob.Status.DeepCopy()
-	if parked(&st) || st.NextAttemptTime == nil {
-		st.NextAttemptTime = apiutil.Stamp(now) // It was due as soon as the provider could be called, which is now.
+	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
+		st.NextAttemptTime = apiutil.Timestamp(now) // It was due as soon as the provider could be called, which is now.
 	}
 	countRetries(&st, now)
 	return st, true
 }
 
-// Position says how an attempt relates to the outbox as it is now.
-type Position int
+// AttemptState says how an attempt relates to the outbox as it is now.
+type AttemptState int
 
 const (
 	// StillRunning means that the attempt is the last one and has no outcome yet. Its outcome
 	// may be recorded.
-	StillRunning Position = iota + 1
-	// AlreadySettled means that the outcome of this attempt is recorded. The write had
+	StillRunning AttemptState = iota + 1
+	// AlreadyRecorded means that the outcome of this attempt is recorded. The write had
 	// succeeded, but its answer was lost.
-	AlreadySettled
+	AlreadyRecorded
 	// TooLate means that another holder has taken the outbox over, or that the outbox has
 	// ended.
 	TooLate
 )
 
-// Standing returns the position of an attempt. The first attempt leaves no trace in the outbox
+// StateOfAttempt returns the position of an attempt. The first attempt leaves no trace in the outbox
 // before its outcome; every later one does.
-func Standing(ob *v1alpha1.NotificationOutbox, start Started) Position {
+func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
 	last := ob.Status.LastAttempt
 	switch {
 	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost:
-		return AlreadySettled
-	case apiutil.Finished(&ob.Status):
+		return AlreadyRecorded
+	case apiutil.IsFinished(&ob.Status):
 		return TooLate
 	case last == nil && ob.Status.Attempts == 0 && start.Number == 1:
 		return StillRunning

@@ -25,14 +25,14 @@ import (
 )
 
 // running is an outbox whose n-th attempt is begun by "a" at noon.
-func running(provider *v1alpha1.NotificationProvider, n int) (*v1alpha1.NotificationOutbox, outbox.Started) {
+func running(provider *v1alpha1.NotificationProvider, n int) (*v1alpha1.NotificationOutbox, outbox.RunningAttempt) {
 	_, _, ob := pair(provider)
-	var start outbox.Started
+	var start outbox.RunningAttempt
 	for i := range n {
 		if i > 0 {
-			ob.Status = outbox.Settle(ob, provider, start, httpcall.FromStatus(429), noon, noon)
+			ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(429), noon, noon)
 		}
-		ob.Status, start = outbox.Begin(ob, provider, nil, "a", noon)
+		ob.Status, start = outbox.BeginAttempt(ob, provider, nil, "a", noon)
 	}
 	return ob, start
 }
@@ -117,7 +117,7 @@ func TestSettle(t *testing.T) {
 					provider.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
 				}
 				before := ob.DeepCopy()
-				st := outbox.Settle(ob, provider, start, tc.res, noon, claimEnds)
+				st := outbox.RecordOutcome(ob, provider, start, tc.res, noon, claimEnds)
 				if diff := cmp.Diff(before, ob); diff != "" {
 					t.Errorf("Settle changed the outbox:\n%s", diff)
 				}
@@ -150,7 +150,7 @@ func TestFault36_RetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 	provider := hook().Retry(24*time.Hour, 30*time.Second, 10*time.Minute).Obj()
 	ob, start := running(provider, 1)
 	res := httpcall.FromAnswer(503, time.Second)
-	st := outbox.Settle(ob, provider, start, res, noon, noon.Add(time.Minute))
+	st := outbox.RecordOutcome(ob, provider, start, res, noon, noon.Add(time.Minute))
 	if next := secondsUntil(st.NextAttemptTime); next < 30 {
 		t.Errorf("the next attempt is after %g s with an initialBackoff of 30 s and Retry-After: 1", next)
 	}
@@ -163,7 +163,7 @@ func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 	provider := hook().Obj()
 	for _, ends := range []time.Duration{-time.Hour, 0, time.Nanosecond, 1500 * time.Millisecond, time.Minute + time.Millisecond, time.Hour} {
 		ob, start := running(provider, 1)
-		st := outbox.Settle(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon.Add(ends))
+		st := outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon.Add(ends))
 		if st.NextAttemptTime.Time.Before(noon.Add(ends)) || st.NextAttemptTime.Time.Before(noon.Add(time.Second)) {
 			t.Errorf("next attempt at %s, the claim ends %s after noon", st.NextAttemptTime, ends)
 		}
@@ -182,7 +182,7 @@ func TestSettleStaysWithinAdmission(t *testing.T) {
 		for _, status := range []int{-1, 0, 7, 99, 1000, 1 << 40} {
 			ob, start := running(provider, 1)
 			res := outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "R" + strings.Repeat("r", 300), Message: words, HTTPStatus: status}
-			st := outbox.Settle(ob, provider, start, res, noon, noon)
+			st := outbox.RecordOutcome(ob, provider, start, res, noon, noon)
 			last := st.LastAttempt
 			if len(last.Reason) > 128 || utf8.RuneCountInString(last.Message) > 2048 || !utf8.ValidString(last.Message) || last.HTTPStatus != 0 {
 				t.Errorf("reason of %d bytes, message of %d runes, status %d", len(last.Reason), utf8.RuneCountInString(last.Message), last.HTTPStatus)
@@ -198,7 +198,7 @@ func TestHistoryKeepsTheLastTen(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	ob, start := running(provider, 25)
-	st := outbox.Settle(ob, provider, start, httpcall.FromStatus(204), noon, noon)
+	st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(204), noon, noon)
 	var numbers []int32
 	for _, a := range st.History {
 		numbers = append(numbers, a.Number)
@@ -219,28 +219,28 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 	since := noon.Add(-2 * time.Minute)
 	cases := map[string]struct {
 		before  func(*v1alpha1.NotificationOutboxStatus)
-		lost    *outbox.Lost
+		lost    *outbox.LostAttempt
 		number  int32
 		history []string
 		first   time.Time
 	}{
 		"nothing was there": {number: 1, first: noon},
 		"a Lease was the only record of the first": {
-			lost: &outbox.Lost{Holder: "b", Since: stampOf(since)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
+			lost: &outbox.LostAttempt{Holder: "b", Since: stampOf(since)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
 		},
 		"the first was recorded as begun": {
 			before: func(st *v1alpha1.NotificationOutboxStatus) {
 				st.Attempts, st.FirstAttemptTime, st.RetryStartTime = 1, stampOf(since), stampOf(since)
 				st.LastAttempt = &v1alpha1.Attempt{Number: 1, Holder: "b"}
 			},
-			lost: &outbox.Lost{Holder: "b", Since: stampOf(noon)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
+			lost: &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
 		},
 		"the last has an outcome": {
 			before: func(st *v1alpha1.NotificationOutboxStatus) {
 				st.Attempts, st.FirstAttemptTime, st.RetryStartTime = 4, stampOf(since), stampOf(since)
 				st.LastAttempt = &v1alpha1.Attempt{Number: 4, Holder: "b", Outcome: v1alpha1.OutcomeRejected}
 			},
-			lost: &outbox.Lost{Holder: "b", Since: stampOf(noon)}, number: 5, first: since,
+			lost: &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}, number: 5, first: since,
 		},
 	}
 	for name, tc := range cases {
@@ -250,8 +250,8 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 			if tc.before != nil {
 				tc.before(&ob.Status)
 			}
-			st, start := outbox.Begin(ob, provider, tc.lost, "me", noon)
-			if start != (outbox.Started{Number: tc.number, Holder: "me", At: noon}) || st.Attempts != tc.number {
+			st, start := outbox.BeginAttempt(ob, provider, tc.lost, "me", noon)
+			if start != (outbox.RunningAttempt{Number: tc.number, Holder: "me", At: noon}) || st.Attempts != tc.number {
 				t.Errorf("started %+v, %d attempts, want number %d", start, st.Attempts, tc.number)
 			}
 			var history []string
@@ -277,24 +277,24 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	suspended := outbox.Decision{Action: outbox.HoldUp, Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}
+	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}
 	long := noon.Add(-30 * 24 * time.Hour)
 	claimed := noon.Add(-time.Minute)
-	lost := &outbox.Lost{Holder: "b", Since: stampOf(claimed)}
+	lost := &outbox.LostAttempt{Holder: "b", Since: stampOf(claimed)}
 	limit := claimed.Add(24 * time.Hour)
 	for name, begin := range map[string]func(*v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus{
 		"when it is put down as lost": func(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-			return outbox.Abandoned(ob, lost)
+			return outbox.RecordLostAttempt(ob, lost)
 		},
 		"when the next is begun": func(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-			st, _ := outbox.Begin(ob, provider, lost, "me", noon)
+			st, _ := outbox.BeginAttempt(ob, provider, lost, "me", noon)
 			return st
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, _, ob := pair(provider)
-			ob.Status = outbox.Waiting(ob, provider, suspended, long)
+			ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
 			st := begin(ob)
 			at, ok := outbox.Deadline(&st, provider.Spec.Retry, noon)
 			if want := limit.Add(noon.Sub(claimed)); !ok || !at.Equal(want) {
@@ -304,8 +304,8 @@ func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 	}
 	// The same without a crash, to show what is right.
 	_, _, ob := pair(provider)
-	ob.Status = outbox.Waiting(ob, provider, suspended, long)
-	st := outbox.Settle(ob, provider, outbox.Started{Number: 1, Holder: "b", At: claimed}, httpcall.FromStatus(503), claimed, claimed)
+	ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
+	st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 1, Holder: "b", At: claimed}, httpcall.FromStatus(503), claimed, claimed)
 	if at, ok := outbox.Deadline(&st, provider.Spec.Retry, noon); !ok || !at.Equal(limit) {
 		t.Errorf("without a crash the deadline is at %s, want %s", at, limit)
 	}
@@ -316,12 +316,12 @@ func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	suspended := outbox.Decision{Action: outbox.HoldUp, Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}
+	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}
 	for _, since := range []time.Duration{-time.Hour, time.Minute} {
 		item, _, ob := pair(provider)
-		ob.Status = outbox.Waiting(ob, provider, suspended, noon.Add(since))
-		ob.Status = outbox.Abandoned(ob, &outbox.Lost{Holder: "b", Since: stampOf(noon)})
-		got := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon.Add(25 * time.Hour), Confirmed: true})
+		ob.Status = outbox.RecordBlocked(ob, provider, suspended, noon.Add(since))
+		ob.Status = outbox.RecordLostAttempt(ob, &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)})
+		got := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon.Add(25 * time.Hour), IsItemLive: true})
 		if got.Action != outbox.Attempt {
 			t.Errorf("held up %s after the attempt: %+v", since, got)
 		}
@@ -334,15 +334,15 @@ func TestExcusedTimeAddsUp(t *testing.T) {
 	provider := hook().Obj()
 	ob, start := running(provider, 1)
 	at := func(d time.Duration) time.Time { return noon.Add(d) }
-	ob.Status = outbox.Settle(ob, provider, start, httpcall.FromStatus(401), at(time.Minute), at(time.Minute))
-	ob.Status, start = outbox.Begin(ob, provider, nil, "a", at(11*time.Minute))
+	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(401), at(time.Minute), at(time.Minute))
+	ob.Status, start = outbox.BeginAttempt(ob, provider, nil, "a", at(11*time.Minute))
 	if ob.Status.ExcusedSeconds != 600 || ob.Status.ExcusedSince != nil {
 		t.Errorf("excused %d s since %s, want 600", ob.Status.ExcusedSeconds, ob.Status.ExcusedSince)
 	}
-	ob.Status = outbox.Settle(ob, provider, start, httpcall.FromStatus(503), at(12*time.Minute), at(12*time.Minute))
-	ob.Status = outbox.Waiting(ob, nil, outbox.Decision{Reason: v1alpha1.ReasonProviderNotFound, Message: "gone"}, at(20*time.Minute))
-	ob.Status = outbox.Waiting(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}, at(25*time.Minute))
-	ob.Status, _ = outbox.Begin(ob, provider, nil, "a", at(30*time.Minute))
+	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(503), at(12*time.Minute), at(12*time.Minute))
+	ob.Status = outbox.RecordBlocked(ob, nil, outbox.Decision{Reason: v1alpha1.ReasonProviderNotFound, Message: "gone"}, at(20*time.Minute))
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}, at(25*time.Minute))
+	ob.Status, _ = outbox.BeginAttempt(ob, provider, nil, "a", at(30*time.Minute))
 	if ob.Status.ExcusedSeconds != 1200 {
 		t.Errorf("excused %d s, want 1200", ob.Status.ExcusedSeconds)
 	}
@@ -358,9 +358,9 @@ func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 		v1alpha1.ReasonClaimRefused: false, v1alpha1.ReasonNotRequested: false,
 	} {
 		_, _, ob := pair(provider)
-		d := outbox.Decision{Action: outbox.HoldUp, Reason: reason, Message: "words"}
-		ob.Status = outbox.Waiting(ob, provider, d, noon)
-		if again := outbox.Waiting(ob, provider, d, noon.Add(time.Minute)); !equality.Semantic.DeepEqual(again, ob.Status) {
+		d := outbox.Decision{Action: outbox.Block, Reason: reason, Message: "words"}
+		ob.Status = outbox.RecordBlocked(ob, provider, d, noon)
+		if again := outbox.RecordBlocked(ob, provider, d, noon.Add(time.Minute)); !equality.Semantic.DeepEqual(again, ob.Status) {
 			t.Errorf("%s is recorded twice:\n%s", reason, cmp.Diff(ob.Status, again))
 		}
 		if got := ob.Status.ExcusedSince != nil; got != wantExcused {
@@ -387,7 +387,7 @@ func TestI9_EndedSaysWhy(t *testing.T) {
 		ob, _ := running(provider, 2)
 		since := noon
 		ob.Status.ExcusedSince = stampOf(since)
-		st := outbox.Ended(ob, provider, nil, outbox.Decision{Phase: phase, Reason: reason}, noon.Add(time.Second))
+		st := outbox.RecordFinish(ob, provider, nil, outbox.Decision{Phase: phase, Reason: reason}, noon.Add(time.Second))
 		if st.Phase != phase || delivered(st) != "False "+reason || st.Conditions[0].Message == "" || st.FinishedTime == nil || st.NextAttemptTime != nil || st.ExcusedSince != nil {
 			t.Errorf("%s: %+v", reason, st)
 		}
@@ -396,7 +396,7 @@ func TestI9_EndedSaysWhy(t *testing.T) {
 		}
 	}
 	_, _, ob := pair(provider)
-	st := outbox.Ended(ob, provider, &outbox.Lost{Holder: strings.Repeat("h", 300)}, outbox.Decision{Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonOvertaken}, noon)
+	st := outbox.RecordFinish(ob, provider, &outbox.LostAttempt{Holder: strings.Repeat("h", 300)}, outbox.Decision{Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonOvertaken}, noon)
 	if st.Attempts != 1 || len(st.LastAttempt.Holder) > 253 {
 		t.Errorf("%d attempts by a holder of %d bytes", st.Attempts, len(st.LastAttempt.Holder))
 	}
@@ -408,8 +408,8 @@ func TestI9_EndedSaysWhy(t *testing.T) {
 // I6: whose outcome may still be recorded.
 func TestI6_Standing(t *testing.T) {
 	t.Parallel()
-	first := outbox.Started{Number: 1, Holder: "a", At: noon}
-	second := outbox.Started{Number: 2, Holder: "a", At: noon}
+	first := outbox.RunningAttempt{Number: 1, Holder: "a", At: noon}
+	second := outbox.RunningAttempt{Number: 2, Holder: "a", At: noon}
 	attempt := func(n int32, holder string, o v1alpha1.AttemptOutcome, reason string) v1alpha1.NotificationOutboxStatus {
 		return v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending, Attempts: n, LastAttempt: &v1alpha1.Attempt{Number: n, Holder: holder, Outcome: o, Reason: reason}}
 	}
@@ -419,14 +419,14 @@ func TestI6_Standing(t *testing.T) {
 	}
 	cases := map[string]struct {
 		status v1alpha1.NotificationOutboxStatus
-		start  outbox.Started
-		want   outbox.Position
+		start  outbox.RunningAttempt
+		want   outbox.AttemptState
 	}{
 		"the first leaves no trace":                {v1alpha1.NotificationOutboxStatus{}, first, outbox.StillRunning},
 		"the first, while something held it up":    {v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending}, first, outbox.StillRunning},
 		"a later one that is begun":                {attempt(2, "a", "", ""), second, outbox.StillRunning},
-		"its own outcome is recorded":              {attempt(2, "a", v1alpha1.OutcomeRejected, "x"), second, outbox.AlreadySettled},
-		"its own success is recorded":              {ended(attempt(1, "a", v1alpha1.OutcomeAccepted, "x"), v1alpha1.OutboxSent), first, outbox.AlreadySettled},
+		"its own outcome is recorded":              {attempt(2, "a", v1alpha1.OutcomeRejected, "x"), second, outbox.AlreadyRecorded},
+		"its own success is recorded":              {ended(attempt(1, "a", v1alpha1.OutcomeAccepted, "x"), v1alpha1.OutboxSent), first, outbox.AlreadyRecorded},
 		"fault 25: another has begun the next":     {attempt(2, "b", "", ""), first, outbox.TooLate},
 		"fault 25: another has settled the next":   {attempt(2, "b", v1alpha1.OutcomeAccepted, "x"), first, outbox.TooLate},
 		"fault 26: the same number, another":       {attempt(2, "a2", "", ""), second, outbox.TooLate},
@@ -440,7 +440,7 @@ func TestI6_Standing(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := outbox.Standing(&v1alpha1.NotificationOutbox{Status: tc.status}, tc.start); got != tc.want {
+			if got := outbox.StateOfAttempt(&v1alpha1.NotificationOutbox{Status: tc.status}, tc.start); got != tc.want {
 				t.Errorf("position %d, want %d", got, tc.want)
 			}
 		})
@@ -459,7 +459,7 @@ func TestI10_AnEndIsKeptFromWhenItIsRecorded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			ob, start := running(provider, 1)
-			st := outbox.Recorded(outbox.Settle(ob, provider, start, httpcall.FromStatus(tc.status), noon, noon), later)
+			st := outbox.RestampFinish(outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(tc.status), noon, noon), later)
 			switch {
 			case !tc.ends && st.FinishedTime != nil:
 				t.Errorf("it has ended at %s", st.FinishedTime)
@@ -490,15 +490,15 @@ func TestArrivedKnowsForgottenAttempts(t *testing.T) {
 			if i == 0 {
 				res = tc.first
 			}
-			ob.Status = outbox.Settle(ob, provider, start, res, noon, noon)
+			ob.Status = outbox.RecordOutcome(ob, provider, start, res, noon, noon)
 			if !tc.counted {
 				ob.Status.EarlierRejections = 0
 			}
 			if i < outbox.MaxHistory+2 {
-				ob.Status, start = outbox.Begin(ob, provider, nil, "a", noon)
+				ob.Status, start = outbox.BeginAttempt(ob, provider, nil, "a", noon)
 			}
 		}
-		if got := apiutil.Arrived(ob); got != tc.want {
+		if got := apiutil.MayHaveArrived(ob); got != tc.want {
 			t.Errorf("%s: %t after %d attempts", name, got, ob.Status.Attempts)
 		}
 	}

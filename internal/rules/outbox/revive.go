@@ -30,36 +30,36 @@ func Revives(f Facts) bool {
 // revival tells whether a superseded outbox is to be sent after all, and from what time on.
 func revival(f Facts) (at time.Time, revives bool) {
 	st := &f.Outbox.Status
-	if st.Phase != v1alpha1.OutboxSuperseded || apiutil.Arrived(f.Outbox) || f.Item == nil || f.Outbox.DeletionTimestamp != nil {
+	if st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil || f.Outbox.DeletionTimestamp != nil {
 		return time.Time{}, false
 	}
-	reason := apiutil.Delivered(st).Reason
+	reason := apiutil.DeliveredCondition(st).Reason
 	in := f.Item.Status.Notification(f.Outbox.Name)
 	// GivenUp is final. An older version said so of notifications that were refused, too.
-	if !intent.Revisable(reason) || in == nil || in.Reason == v1alpha1.ReasonGivenUp || !Genuine(f.Outbox, f.Item, in) || !intent.ComesBack(f.Item, in) {
+	if !intent.IsReversible(reason) || in == nil || in.Reason == v1alpha1.ReasonGivenUp || !MatchesIntent(f.Outbox, f.Item, in) || !intent.CanRevive(f.Item, in) {
 		return time.Time{}, false
 	}
-	if st.FinishedTime != nil && intent.ItemEnded(reason) {
+	if st.FinishedTime != nil && intent.IsTerminalReason(reason) {
 		at = st.FinishedTime.Add(reviveAfter)
 	}
 	return at, true
 }
 
-// Revived returns the status of a superseded outbox that is to be sent after all. It has a time
+// RecordRevival returns the status of a superseded outbox that is to be sent after all. It has a time
 // for the next attempt. This shows that the outbox has been worked on: its Lease belongs to the
 // process that superseded it, and does not stand for a call. The time for retries begins again: nobody
 // tried while it was superseded.
-func Revived(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
-	st.FinishedTime, st.NextAttemptTime, st.RetryStartTime = nil, apiutil.Stamp(now), nil
+	st.FinishedTime, st.NextAttemptTime, st.RetryStartTime = nil, apiutil.Timestamp(now), nil
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived, "it is sent after all: the reason for superseding it no longer holds", ob.Generation, now)
 	return st
 }
 
-// AnswerChanged tells whether a change of an item may stop some of its notifications, or have
+// SpecAffectsDelivery tells whether a change of an item may stop some of its notifications, or have
 // them sent after all.
-func AnswerChanged(before, after *v1alpha1.WorkItemSpec) bool {
+func SpecAffectsDelivery(before, after *v1alpha1.WorkItemSpec) bool {
 	return before.Wanted() != after.Wanted() || !before.SnoozedUntil.Equal(after.SnoozedUntil) || !before.DueTime.Equal(after.DueTime) ||
 		!equality.Semantic.DeepEqual(before.Reminders, after.Reminders) ||
 		!equality.Semantic.DeepEqual(before.Notify, after.Notify) ||

@@ -11,9 +11,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// discreet is a result as the outbox of another namespace may show it: without the words of the service, which may
+// redactForOtherNamespace is a result as the outbox of another namespace may show it: without the words of the service, which may
 // name its address, or a recipient. An Event on the provider has them.
-func discreet(res outcome.Result) outcome.Result {
+func redactForOtherNamespace(res outcome.Result) outcome.Result {
 	switch {
 	case res.IsComplete():
 		res.Message = "the provider accepted it"
@@ -27,10 +27,10 @@ func discreet(res outcome.Result) outcome.Result {
 
 const seeEvents = "; the Events of its own namespace say more"
 
-// NotReady is what an outbox says of a provider that cannot be called. That of another namespace leaves out the
+// NotReadyMessage is what an outbox says of a provider that cannot be called. That of another namespace leaves out the
 // message, which names a Secret.
-func NotReady(ob *v1alpha1.NotificationOutbox, reason, message string) string {
-	if !apiutil.Borrowed(ob.Namespace, ob.Spec.ProviderName) {
+func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) string {
+	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
 		return message
 	}
 	return "the NotificationProvider " + ob.Spec.ProviderName + " is not Ready: " + reason

@@ -22,7 +22,7 @@ func TestProviderKey(t *testing.T) {
 		"platform/pager": {Namespace: "platform", Name: "pager"},
 		"team-a/pager":   {Namespace: "team-a", Name: "pager"},
 	} {
-		if got := apiutil.ProviderKey("team-a", name); got != want || apiutil.Borrowed("team-a", name) != (want.Namespace == "platform") {
+		if got := apiutil.ProviderKey("team-a", name); got != want || apiutil.IsCrossNamespace("team-a", name) != (want.Namespace == "platform") {
 			t.Errorf("%s is %s, want %s", name, got, want)
 		}
 	}
@@ -52,7 +52,7 @@ func TestShares(t *testing.T) {
 		if tc.selector != nil {
 			p.Spec.SharedWith = &v1alpha1.Sharing{NamespaceSelector: tc.selector}
 		}
-		if got := apiutil.Shares(p, product); got != tc.want {
+		if got := apiutil.IsSharedWith(p, product); got != tc.want {
 			t.Errorf("shared %s: %t, want %t", name, got, tc.want)
 		}
 	}

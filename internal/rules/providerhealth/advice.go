@@ -42,12 +42,12 @@ func advised(answer, advice string, provider *v1alpha1.NotificationProvider) str
 	if advice != "" {
 		advice = "; " + advice
 	}
-	return apiutil.Clip(apiutil.Clip(answer, maxAnswer)+advice+nextSteps+"the provider or one of its Secrets changes. "+
+	return apiutil.Truncate(apiutil.Truncate(answer, maxAnswer)+advice+nextSteps+"the provider or one of its Secrets changes. "+
 		"If you corrected only the receiver, run: "+retryNow(provider), 2048)
 }
 
-// WordsOf returns the message of a pause without the general advice at its end.
-func WordsOf(pause *v1alpha1.ProviderPause) string {
+// MessageWithoutAdvice returns the message of a pause without the general advice at its end.
+func MessageWithoutAdvice(pause *v1alpha1.ProviderPause) string {
 	words, _, _ := strings.Cut(pause.Message, nextSteps)
 	return words
 }
@@ -69,7 +69,7 @@ func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string 
 	if provider.Spec.SharedWith != nil {
 		others = ", and in other namespaces with --provider " + provider.Namespace + "/" + provider.Name
 	}
-	return "correct it until this succeeds: " + apiutil.Plugin(provider.Namespace, "provider test "+provider.Name) +
+	return "correct it until this succeeds: " + apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name) +
 		". Then send the notifications again that the operator has given up: " +
-		apiutil.Plugin(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason corrected") + others
+		apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason corrected") + others
 }

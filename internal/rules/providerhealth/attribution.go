@@ -29,7 +29,7 @@ const SuspectFor = 5 * time.Second
 // has a time for that, or is excused.
 func Suspect(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := st.LastAttempt
-	return !apiutil.Finished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil &&
+	return !apiutil.IsFinished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil &&
 		IsPermanentRejection(last.Reason) && st.NextAttemptTime == nil && st.ExcusedSince == nil
 }
 
@@ -40,7 +40,7 @@ func RefusedForGood(last *v1alpha1.Attempt) outcome.Result {
 		Class: outcome.Class(last.Outcome), Follow: outcome.FollowDeadLetter, Reason: last.Reason,
 		HTTPStatus: int(last.HTTPStatus), Message: last.Message,
 	}
-	if ParkingReason(last.Reason) {
+	if NeedsFixReason(last.Reason) {
 		res.Follow = outcome.FollowPark
 	}
 	return res
@@ -132,8 +132,8 @@ type Refused struct {
 // outbox would have ended, or the provider would still be parked. last is as in Refused. Of a shared provider
 // that is not certain: it may have gone on for other namespaces.
 func Alone(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, last *v1alpha1.ProviderPause) bool {
-	reason := apiutil.LastReason(&ob.Status)
-	return last == nil && (ParkingReason(reason) || IsPermanentRejection(reason)) && !Corrected(&ob.Status, provider)
+	reason := apiutil.LastAttemptReason(&ob.Status)
+	return last == nil && (NeedsFixReason(reason) || IsPermanentRejection(reason)) && !IsFixedSinceAttempt(&ob.Status, provider)
 }
 
 // Blame decides whether the notification or the provider is at fault for a refused call. It
@@ -222,7 +222,7 @@ func (r *Refused) pause(reason string, res outcome.Result, patience time.Duratio
 		words = "it did not answer within " + field + " (" + limit.String() + ")"
 	}
 	p := newPause(reason, advised(words, faultAdvice(reason, r.Provider), r.Provider), r.Provider, r.Secrets, r.Now)
-	p.Until = apiutil.StampUp(r.Now.Add(patience))
+	p.Until = apiutil.TimestampRoundedUp(r.Now.Add(patience))
 	if patience == 0 {
 		p.Until = p.Since
 	}

@@ -28,7 +28,7 @@ func Break(policy v1alpha1.RetryPolicy) time.Duration {
 // a wrong configuration and has accepted nothing since. last is the provider's last pause, even
 // if it is over; nil if there was none.
 func Probed(provider *v1alpha1.NotificationProvider, last *v1alpha1.ProviderPause) bool {
-	return last != nil && last.Generation == provider.Generation && Parking(last)
+	return last != nil && last.Generation == provider.Generation && NeedsFix(last)
 }
 
 // CallsAtOnce is how many calls each replica makes to a provider at the same time: one while

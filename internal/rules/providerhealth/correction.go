@@ -32,9 +32,9 @@ func LastCorrection(provider *v1alpha1.NotificationProvider) *metav1.Time {
 // NextCorrection is the time to store for a correction that is noticed now. It is always later
 // than the last one, even if this replica's clock is behind.
 func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
-	at := apiutil.StampUp(now)
+	at := apiutil.TimestampRoundedUp(now)
 	if last := LastCorrection(provider); last != nil && !last.Before(at) {
-		at = apiutil.Stamp(last.Add(time.Second))
+		at = apiutil.Timestamp(last.Add(time.Second))
 	}
 	return at
 }
@@ -53,13 +53,13 @@ func correctedSince(provider *v1alpha1.NotificationProvider, observed, began *me
 	return began == nil || began.Before(last)
 }
 
-// Corrected tells whether a provider was corrected after the last attempt of an outbox. Then
+// IsFixedSinceAttempt tells whether a provider was corrected after the last attempt of an outbox. Then
 // the outbox is due at once.
-func Corrected(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
+func IsFixedSinceAttempt(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	return st.LastAttempt != nil && correctedSince(provider, st.ObservedCorrectionTime, st.LastAttempt.StartTime)
 }
 
-// Outdated tells whether a provider was corrected after the call that caused a pause.
-func Outdated(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider) bool {
+// IsPauseOutdated tells whether a provider was corrected after the call that caused a pause.
+func IsPauseOutdated(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider) bool {
 	return pause.Generation != provider.Generation || correctedSince(provider, pause.ObservedCorrectionTime, pause.Since)
 }

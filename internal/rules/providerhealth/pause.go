@@ -12,9 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
-// ParkingReason tells whether a reason means that the provider or its receiver has to be
+// NeedsFixReason tells whether a reason means that the provider or its receiver has to be
 // corrected. Nothing is sent until then.
-func ParkingReason(reason string) bool {
+func NeedsFixReason(reason string) bool {
 	switch reason {
 	case outcome.ReasonRedirected, outcome.ReasonUnauthorized, outcome.ReasonForbidden, outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone,
 		v1alpha1.ReasonRefusesAll, v1alpha1.ReasonTimesOut:
@@ -23,13 +23,13 @@ func ParkingReason(reason string) bool {
 	return false
 }
 
-// Parking tells whether a pause is for something that has to be corrected. Otherwise the
+// NeedsFix tells whether a pause is for something that has to be corrected. Otherwise the
 // provider asked for the pause.
-func Parking(pause *v1alpha1.ProviderPause) bool { return ParkingReason(pause.Reason) }
+func NeedsFix(pause *v1alpha1.ProviderPause) bool { return NeedsFixReason(pause.Reason) }
 
-// PauseInForce tells whether a pause keeps the operator from calling the provider now.
-func PauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider, now time.Time) bool {
-	return pause != nil && !Outdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
+// IsPauseInForce tells whether a pause keeps the operator from calling the provider now.
+func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider, now time.Time) bool {
+	return pause != nil && !IsPauseOutdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
 }
 
 // PauseAfter is the pause for the whole provider that follows from an answer; nil if there is
@@ -38,7 +38,7 @@ func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, sec
 	pause := newPause(res.Reason, res.Message, provider, secrets, now)
 	switch res.Follow {
 	case outcome.FollowPark:
-		pause.Until = apiutil.StampUp(now.Add(provider.Spec.Retry.MaxBackoff.Duration))
+		pause.Until = apiutil.TimestampRoundedUp(now.Add(provider.Spec.Retry.MaxBackoff.Duration))
 		pause.Message = advised(res.Message, adviceFor(res), provider)
 	case outcome.FollowClose:
 		pause.Message = advised(res.Message, adviceFor(res), provider)
@@ -47,7 +47,7 @@ func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, sec
 		if wish <= 0 || res.Class != outcome.Rejected {
 			return nil
 		}
-		pause.Until = apiutil.StampUp(now.Add(wish))
+		pause.Until = apiutil.TimestampRoundedUp(now.Add(wish))
 	case outcome.FollowNone, outcome.FollowInsist, outcome.FollowDeadLetter, outcome.FollowHold:
 		return nil
 	}
@@ -56,7 +56,7 @@ func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, sec
 
 func newPause(reason, message string, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
 	return &v1alpha1.ProviderPause{
-		Reason: reason, Message: apiutil.Clip(message, 2048), Since: apiutil.Stamp(now),
+		Reason: reason, Message: apiutil.Truncate(message, 2048), Since: apiutil.Timestamp(now),
 		Generation: provider.Generation, Secrets: secrets, ObservedCorrectionTime: LastCorrection(provider),
 	}
 }
@@ -96,7 +96,7 @@ func weight(pause *v1alpha1.ProviderPause) int {
 	switch {
 	case pause.Reason == outcome.ReasonEndpointGone:
 		return 2
-	case Parking(pause):
+	case NeedsFix(pause):
 		return 1
 	}
 	return 0
@@ -108,7 +108,7 @@ func weight(pause *v1alpha1.ProviderPause) int {
 // whole seconds.
 func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
 	switch {
-	case pause == nil || !Parking(pause) || pause.Reason == outcome.ReasonEndpointGone:
+	case pause == nil || !NeedsFix(pause) || pause.Reason == outcome.ReasonEndpointGone:
 		return false
 	case pause.Reason == v1alpha1.ReasonRefusesAll || pause.Reason == v1alpha1.ReasonTimesOut || pause.Since == nil:
 		return true

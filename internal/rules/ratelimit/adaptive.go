@@ -35,7 +35,7 @@ const (
 	takenKept = 128
 )
 
-// Pace is how fast one process may call a provider. It adapts to limits that are not configured;
+// Adaptive is how fast one process may call a provider. It adapts to limits that are not configured;
 // package ratelimit enforces those that are. There is no limit until the provider answers 429:
 // too many calls. After such an answer, no call is made until the pause that the provider asked
 // for is over. Then one call probes. After that the calls are spaced, at first a little more
@@ -45,7 +45,7 @@ const (
 //
 // The zero value has no limit. Pace reads no clock: every time is an argument, and must not be
 // before that of the previous call.
-type Pace struct {
+type Adaptive struct {
 	// ceiling is the pace, in calls per second, at which the provider last refused a call. If
 	// guessed is true, it is a guess. It is 0 while no limit is known.
 	ceiling float64
@@ -84,20 +84,20 @@ func HoldAfter(policy v1alpha1.RetryPolicy, res outcome.Result) time.Duration {
 }
 
 // Limited tells whether calls have to be spaced or have to wait.
-func (p *Pace) Limited() bool { return p.ceiling > 0 || p.refusal != nil }
+func (p *Adaptive) Limited() bool { return p.ceiling > 0 || p.refusal != nil }
 
 // Probing tells whether only one call at a time may be made, to find out whether the provider
 // accepts calls again.
-func (p *Pace) Probing() bool { return p.refusal != nil }
+func (p *Adaptive) Probing() bool { return p.refusal != nil }
 
 // Next is when the next call may be made. If that time has passed, it may be made at once.
-func (p *Pace) Next() time.Time { return p.next }
+func (p *Adaptive) Next() time.Time { return p.next }
 
 // HeldUntil is the end of the last pause that the provider asked for; zero if there was none.
-func (p *Pace) HeldUntil() time.Time { return p.heldUntil }
+func (p *Adaptive) HeldUntil() time.Time { return p.heldUntil }
 
 // Spacing is the time between two calls; 0 if there is no limit.
-func (p *Pace) Spacing(now time.Time) time.Duration {
+func (p *Adaptive) Spacing(now time.Time) time.Duration {
 	rate := p.rate(now)
 	if rate == 0 {
 		return 0
@@ -106,7 +106,7 @@ func (p *Pace) Spacing(now time.Time) time.Duration {
 }
 
 // rate is the pace at a time, in calls per second; 0 if there is no limit.
-func (p *Pace) rate(at time.Time) float64 {
+func (p *Adaptive) rate(at time.Time) float64 {
 	if p.ceiling == 0 {
 		return 0
 	}
@@ -119,9 +119,9 @@ func (p *Pace) rate(at time.Time) float64 {
 }
 
 // Call notes that a call begins. at must not be before Next.
-func (p *Pace) Call(at time.Time) {
+func (p *Adaptive) Call(at time.Time) {
 	if p.refusal == nil && p.ceiling > 0 && at.Sub(p.since) > limitFor {
-		*p = Pace{taken: p.taken, Refusals: p.Refusals}
+		*p = Adaptive{taken: p.taken, Refusals: p.Refusals}
 	}
 	if p.refusal != nil || !p.Limited() {
 		return
@@ -136,7 +136,7 @@ func (p *Pace) Call(at time.Time) {
 
 // Answered notes the end of a call that began at start and was not refused for a limit. Only
 // accepted calls show how many calls the provider takes.
-func (p *Pace) Answered(start, now time.Time, accepted bool) {
+func (p *Adaptive) Answered(start, now time.Time, accepted bool) {
 	if accepted {
 		if len(p.taken) == takenKept {
 			p.taken = p.taken[1:]
@@ -152,7 +152,7 @@ func (p *Pace) Answered(start, now time.Time, accepted bool) {
 }
 
 // learn sets the new limit after a refusal.
-func (p *Pace) learn() {
+func (p *Adaptive) learn() {
 	r := p.refusal
 	if r.rate == 0 {
 		p.ceiling, p.guessed = p.guess(r), true
@@ -170,7 +170,7 @@ func (p *Pace) learn() {
 // It accepts no more until the pause is over. So for each of the last accepted calls, the
 // number of calls since then is divided by the time from then until the end of the pause. The
 // highest result is the estimate. The pause was rounded up to whole seconds.
-func (p *Pace) guess(r *refusal) float64 {
+func (p *Adaptive) guess(r *refusal) float64 {
 	rest := max(r.wish-time.Second, 0)
 	best, n := 1/max(rest, time.Second).Seconds(), 0
 	for _, start := range slices.Backward(p.taken) {
@@ -184,7 +184,7 @@ func (p *Pace) guess(r *refusal) float64 {
 
 // Refused notes that a call which began at start was refused for a limit, and how long the
 // pause is that follows.
-func (p *Pace) Refused(start, now time.Time, hold time.Duration) {
+func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
 	switch r := p.refusal; {
 	case r == nil && start.Before(p.since):
 		return // It began before the last refusal, and its answer came after the probe.
@@ -199,13 +199,13 @@ func (p *Pace) Refused(start, now time.Time, hold time.Duration) {
 
 // Told notes that another process was refused a call for a limit. If this process knows of no
 // limit yet, it begins to pause, too.
-func (p *Pace) Told(now, until time.Time) {
+func (p *Adaptive) Told(now, until time.Time) {
 	if !p.Limited() && now.Before(until) {
 		p.hold(now, until.Sub(now))
 	}
 }
 
-func (p *Pace) hold(now time.Time, hold time.Duration) {
+func (p *Adaptive) hold(now time.Time, hold time.Duration) {
 	r := &refusal{at: now, until: now.Add(hold), wish: hold, rate: p.rate(now)}
 	p.refusal, p.next, p.heldUntil = r, r.until, r.until
 	p.Refusals++
@@ -213,7 +213,7 @@ func (p *Pace) hold(now time.Time, hold time.Duration) {
 
 // Lift ends a pause early, because somebody says that the provider accepts calls again. One
 // call probes that.
-func (p *Pace) Lift(now time.Time) {
+func (p *Adaptive) Lift(now time.Time) {
 	if p.refusal != nil && now.Before(p.refusal.until) {
 		p.refusal.until, p.next, p.heldUntil = now, now, now
 	}

@@ -96,7 +96,7 @@ type flight struct {
 
 // sender is a replica that obeys a Pace.
 type sender struct {
-	ratelimit.Pace
+	ratelimit.Adaptive
 	inFlight int
 	probe    *flight
 }
@@ -268,7 +268,7 @@ func TestPaceIsNoLimitWithoutARefusal(t *testing.T) {
 	if w.refused > 0 || w.busiest != 16 || took > 15*time.Second {
 		t.Errorf("%d refused, %d at once, %s", w.refused, w.busiest, took)
 	}
-	var p ratelimit.Pace
+	var p ratelimit.Adaptive
 	for range 1000 {
 		p.Call(noon)
 		p.Answered(noon, noon, true)
@@ -279,8 +279,8 @@ func TestPaceIsNoLimitWithoutARefusal(t *testing.T) {
 }
 
 // limited is a Pace after five accepted calls and a refusal at noon.
-func limited() *ratelimit.Pace {
-	p := &ratelimit.Pace{}
+func limited() *ratelimit.Adaptive {
+	p := &ratelimit.Adaptive{}
 	for range 5 {
 		p.Call(noon)
 		p.Answered(noon, noon, true)
@@ -318,7 +318,7 @@ func TestPaceProbesBeforeItGoesOn(t *testing.T) {
 func TestPaceGoesOnSoonAfterALongHold(t *testing.T) {
 	t.Parallel()
 	for taken := range 3 {
-		var p ratelimit.Pace
+		var p ratelimit.Adaptive
 		for range taken {
 			p.Call(noon)
 			p.Answered(noon, noon, true)
@@ -362,7 +362,7 @@ func TestPaceIsLiftedAndTold(t *testing.T) {
 	if !p.Probing() || p.Next().After(noon.Add(100*time.Millisecond)) {
 		t.Errorf("a lifted hold: probing %t, next %s", p.Probing(), p.Next())
 	}
-	var other ratelimit.Pace
+	var other ratelimit.Adaptive
 	other.Told(noon, noon) // It is over already.
 	if other.Limited() {
 		t.Error("limited by a pause that is over")

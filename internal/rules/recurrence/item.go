@@ -109,8 +109,8 @@ func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 // and everybody who has to hear of that must have heard.
 func Expires(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 	keep, err := period.Of(s.Spec.KeepFinished)
-	if err != nil || !Made(s, item) || lifecycle.Active(item) || item.Status.ObservedGeneration != item.Generation ||
-		item.Status.Phase != v1alpha1.PhaseCompleted && item.Status.Phase != v1alpha1.PhaseCancelled || !lifecycle.Heard(&item.Status) {
+	if err != nil || !Made(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||
+		item.Status.Phase != v1alpha1.PhaseCompleted && item.Status.Phase != v1alpha1.PhaseCancelled || !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}
 	}
 	ended := item.CreationTimestamp.Time

@@ -144,7 +144,7 @@ func (a answer) thanks(item *v1alpha1.WorkItem) ui.Sentence {
 		return ui.Sentence{Before: "Your answer was written: this is done. Nobody is told any more that it is late."}
 	}
 	_, snoozed := a.snooze()
-	if now := over(item, a.grant, a.at); now != nil && (!snoozed || !lifecycle.Active(item)) {
+	if now := over(item, a.grant, a.at); now != nil && (!snoozed || !lifecycle.IsActive(item)) {
 		return now.Says // The browser has sent the answer again, and there is news.
 	}
 	if snoozed {

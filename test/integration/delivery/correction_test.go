@@ -195,5 +195,5 @@ func TestUser08_AReplayTriesAProviderThatIsNotReady(t *testing.T) {
 
 // delivered is the condition Delivered of an outbox.
 func delivered(ob *v1alpha1.NotificationOutbox) metav1.Condition {
-	return apiutil.Delivered(&ob.Status)
+	return apiutil.DeliveredCondition(&ob.Status)
 }

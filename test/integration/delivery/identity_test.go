@@ -22,7 +22,7 @@ import (
 
 // intentOf is the intent that an item is going to have for a provider.
 func intentOf(item *v1alpha1.WorkItem, occurrence int32, provider string) v1alpha1.Intent {
-	return intent.NewIntent(intent.Identity{
+	return intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: occurrence, Provider: provider,
 	}, time.Now())
 }

@@ -132,7 +132,7 @@ func TestHealth_OfAWorkItem(t *testing.T) {
 
 // outboxFor is the outbox that the operator would make for an item's first occurrence.
 func outboxFor(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
-	intent := intent.NewIntent(intent.Identity{
+	intent := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	return wrappers.Desired(item, &intent, env.NewProvider("ops"))

@@ -93,7 +93,7 @@ func record(env *framework.Env) *v1alpha1.NotificationOutbox {
 
 // desired is the outbox for an item's first transition.
 func desired(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
-	in := intent.NewIntent(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	return wrappers.Desired(item, &in, env.NewProvider("ops"))

@@ -106,7 +106,7 @@ func TestExplain_SaysThatANameIsTaken(t *testing.T) {
 	other := item.DeepCopy()
 	other.UID = "11111111-2222-3333-4444-555555555555"
 	identity.WorkItemUID = other.UID
-	in := intent.NewIntent(identity, time.Now())
+	in := intent.New(identity, time.Now())
 	squatter := wrappers.Desired(other, &in, env.NewProvider("ops"))
 	squatter.Name = name
 	env.Create(squatter)

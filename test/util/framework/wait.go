@@ -273,7 +273,7 @@ func InPhase(phase v1alpha1.OutboxPhase) func(*v1alpha1.NotificationOutbox) bool
 
 // DeliveredReason is the reason of an outbox's condition Delivered.
 func DeliveredReason(ob *v1alpha1.NotificationOutbox) string {
-	return apiutil.Delivered(&ob.Status).Reason
+	return apiutil.DeliveredCondition(&ob.Status).Reason
 }
 
 // Because is whether the reason of an outbox's condition Delivered is this one.

@@ -70,16 +70,16 @@ func (s *Stage) Change(change func(*v1alpha1.WorkItem)) *Stage {
 func (s *Stage) Pass() *Stage {
 	for range 2 {
 		f := s.facts()
-		if plan := lifecycle.Next(f, lifecycle.Evaluate(s.Item, s.Now)); plan.Write {
+		if plan := lifecycle.NextStatus(f, lifecycle.Evaluate(s.Item, s.Now)); plan.Write {
 			s.Item.Status = plan.Status
 		}
 		for i := range s.Item.Status.Notifications {
 			in := &s.Item.Status.Notifications[i]
-			wanted := lifecycle.Active(s.Item) || in.Transition == v1alpha1.TransitionCleared
-			if intent.Refers(in.Transition) {
+			wanted := lifecycle.IsActive(s.Item) || in.Transition == v1alpha1.TransitionCleared
+			if intent.IsFollowUp(in.Transition) {
 				wanted = wanted && lifecycle.Speakable(s.facts(), in)
 			}
-			if p := s.Provider(in.ProviderName); p != nil && lifecycle.Open(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
+			if p := s.Provider(in.ProviderName); p != nil && lifecycle.IsPending(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
 				ob := wrappers.OutboxFrom(wrappers.Desired(s.Item, in, p)).Obj()
 				ob.CreationTimestamp = metav1.Time{Time: s.Now}
 				s.Outboxes = append(s.Outboxes, *ob)
@@ -94,7 +94,7 @@ func (s *Stage) Pass() *Stage {
 func (s *Stage) facts() lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: s.Item, Now: s.Now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		Absent: map[string]bool{}, Missing: map[string]bool{}, Taken: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
 	}
 	for i := range s.Providers {
 		p := &s.Providers[i]
@@ -108,10 +108,10 @@ func (s *Stage) facts() lifecycle.Facts {
 	for i := range s.Item.Status.Notifications {
 		in := &s.Item.Status.Notifications[i]
 		ob := s.Outbox(in.OutboxName)
-		f.Missing[in.ProviderName] = s.Provider(in.ProviderName) == nil
-		f.Absent[in.OutboxName] = ob == nil
-		f.Taken[in.OutboxName] = ob != nil && !outbox.Genuine(ob, s.Item, in)
-		if ob != nil && !f.Taken[in.OutboxName] {
+		f.MissingProviders[in.ProviderName] = s.Provider(in.ProviderName) == nil
+		f.AbsentOutboxes[in.OutboxName] = ob == nil
+		f.NameConflicts[in.OutboxName] = ob != nil && !outbox.MatchesIntent(ob, s.Item, in)
+		if ob != nil && !f.NameConflicts[in.OutboxName] {
 			f.Outboxes[in.OutboxName] = ob
 		}
 	}
@@ -129,7 +129,7 @@ func (s *Stage) To(provider string) *v1alpha1.NotificationOutbox {
 }
 
 // Begin has a replica claim the outbox for a provider and begin a call.
-func (s *Stage) Begin(replica, provider string) outbox.Started {
+func (s *Stage) Begin(replica, provider string) outbox.RunningAttempt {
 	ob, p := s.To(provider), s.Provider(provider)
 	duration := p.Spec.LeaseDuration.Duration
 	known := s.Claim(ob)
@@ -137,12 +137,12 @@ func (s *Stage) Begin(replica, provider string) outbox.Started {
 		lease := claim.New(ob, replica, duration, s.Now)
 		lease.CreationTimestamp = metav1.Time{Time: s.Now.Truncate(time.Second)}
 		s.Leases = append(s.Leases, *lease)
-		return outbox.Started{Number: 1, Holder: replica, At: s.Now}
+		return outbox.RunningAttempt{Number: 1, Holder: replica, At: s.Now}
 	}
-	lost := &outbox.Lost{Holder: claim.Holder(known), Since: &known.CreationTimestamp}
+	lost := &outbox.LostAttempt{Holder: claim.Holder(known), Since: &known.CreationTimestamp}
 	*known = *claim.TakenOver(known, ob, replica, duration, s.Now)
-	var started outbox.Started
-	ob.Status, started = outbox.Begin(ob, p, lost, replica, s.Now)
+	var started outbox.RunningAttempt
+	ob.Status, started = outbox.BeginAttempt(ob, p, lost, replica, s.Now)
 	return started
 }
 
@@ -154,7 +154,7 @@ func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Dur
 	ob, p := s.To(provider), s.Provider(provider)
 	lease := s.Claim(ob)
 	end := lease.Spec.RenewTime.Add(claim.DurationOf(lease, time.Minute))
-	ob.Status = outbox.Settle(ob, p, started, res, s.Now, end)
+	ob.Status = outbox.RecordOutcome(ob, p, started, res, s.Now, end)
 	if pause := providerhealth.PauseAfter(res, p, "", s.Now); pause != nil {
 		p.Status.Pause = pause
 	}
@@ -165,13 +165,13 @@ func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Dur
 // up or ends it without a call.
 func (s *Stage) Dispatch(provider string) *Stage {
 	ob, p := s.To(provider), s.Provider(provider)
-	f := outbox.Facts{Outbox: ob, Item: s.Item, Confirmed: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
+	f := outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
 	switch d := outbox.Decide(f); d.Action {
-	case outbox.HoldUp:
-		ob.Status = outbox.Waiting(ob, p, d, s.Now)
-	case outbox.End:
-		ob.Status = outbox.Ended(ob, p, nil, d, s.Now)
-	case outbox.Nothing, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.Resolve:
+	case outbox.Block:
+		ob.Status = outbox.RecordBlocked(ob, p, d, s.Now)
+	case outbox.Finish:
+		ob.Status = outbox.RecordFinish(ob, p, nil, d, s.Now)
+	case outbox.Ignore, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 	}
 	return s
 }
@@ -179,7 +179,7 @@ func (s *Stage) Dispatch(provider string) *Stage {
 // Decide has a person decide on the outbox for a provider, and the operator carry it out.
 func (s *Stage) Decide(provider string, action v1alpha1.DecisionAction, reason, by string) *Stage {
 	ob := s.To(provider)
-	ob.Status = outbox.Decided(ob, s.Provider(provider), nil, outbox.Asked{Action: action, Reason: reason, By: by}, s.Now)
+	ob.Status = outbox.RecordDecision(ob, s.Provider(provider), nil, outbox.ManualDecision{Action: action, Reason: reason, By: by}, s.Now)
 	return s
 }
 

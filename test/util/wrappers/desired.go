@@ -19,15 +19,15 @@ func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, p *v1alpha1.Notificat
 	if err != nil {
 		panic(err)
 	}
-	return outbox.Desired(item, in, payload)
+	return outbox.New(item, in, payload)
 }
 
 // IdentityOf is the identity of an item's intent.
 func IdentityOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent) intent.Identity {
 	detail := ""
-	if before, due, ok := intent.Reminded(in); ok {
+	if before, due, ok := intent.ParseReminder(in); ok {
 		detail = intent.ReminderDetail(before, due)
-	} else if number := intent.NumberOf(in); number > 0 {
+	} else if number := intent.SequenceNumber(in); number > 0 {
 		detail = strconv.Itoa(number)
 	}
 	return intent.Identity{

@@ -14,9 +14,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// Desired is the outbox of an intent, with what its provider is to be sent. That is
+// New is the outbox of an intent, with what its provider is to be sent. That is
 // rendered for this outbox and never again (I4).
-func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
+func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
 	yes := true
 	return &v1alpha1.NotificationOutbox{
 		ObjectMeta: metav1.ObjectMeta{
@@ -58,19 +58,19 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	return message.TimeIn(ob.Spec.Payload.Body)
 }
 
-// Genuine tells whether an outbox belongs to an intent (I3): it was made for this WorkItem, has
+// MatchesIntent tells whether an outbox belongs to an intent (I3): it was made for this WorkItem, has
 // this key and this name, and its bytes match their digest.
-func Genuine(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return consistent(ob) &&
+func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return isWellFormed(ob) &&
 		ob.Spec.WorkItemRef.UID == item.UID &&
 		ob.Name == in.OutboxName &&
 		ob.Spec.IdempotencyKey == in.IdempotencyKey
 }
 
-// consistent tells whether the operator could have made an outbox.
-func consistent(ob *v1alpha1.NotificationOutbox) bool {
+// isWellFormed tells whether the operator could have made an outbox.
+func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
 	owner := metav1.GetControllerOfNoCopy(ob)
-	id := intent.OfOutbox(ob)
+	id := intent.IdentityOf(ob)
 	return owner != nil && owner.Kind == v1alpha1.KindWorkItem && owner.UID == ob.Spec.WorkItemRef.UID &&
 		id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey &&
 		apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest

@@ -29,20 +29,20 @@ func TestAskedOf(t *testing.T) {
 	}
 	cases := map[string]struct {
 		outbox *v1alpha1.NotificationOutbox
-		want   outbox.Asked
+		want   outbox.ManualDecision
 	}{
-		"who, when and why":          {wrappers.MakeOutbox("o", "ops").Decision("Replay", " fixed the firewall\n", " jane ").Obj(), outbox.Asked{Action: "Replay", Reason: "fixed the firewall", By: "jane"}},
-		"whoever set the annotation": {managed, outbox.Asked{Action: "Replay", Reason: "why", By: "kubectl-annotate"}},
-		"nobody knows":               {wrappers.MakeOutbox("o", "ops").Decision("Nonsense", "", "").Obj(), outbox.Asked{Action: "Nonsense", By: "unknown"}},
+		"who, when and why":          {wrappers.MakeOutbox("o", "ops").Decision("Replay", " fixed the firewall\n", " jane ").Obj(), outbox.ManualDecision{Action: "Replay", Reason: "fixed the firewall", By: "jane"}},
+		"whoever set the annotation": {managed, outbox.ManualDecision{Action: "Replay", Reason: "why", By: "kubectl-annotate"}},
+		"nobody knows":               {wrappers.MakeOutbox("o", "ops").Decision("Nonsense", "", "").Obj(), outbox.ManualDecision{Action: "Nonsense", By: "unknown"}},
 		"clipped": {
 			wrappers.MakeOutbox("o", "ops").Decision("Abandon", strings.Repeat("r", 5000), strings.Repeat("b", 5000)).Obj(),
-			outbox.Asked{Action: "Abandon", Reason: strings.Repeat("r", 1024), By: strings.Repeat("b", 253)},
+			outbox.ManualDecision{Action: "Abandon", Reason: strings.Repeat("r", 1024), By: strings.Repeat("b", 253)},
 		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if diff := cmp.Diff(tc.want, outbox.AskedOf(tc.outbox)); diff != "" {
+			if diff := cmp.Diff(tc.want, outbox.ReadDecision(tc.outbox)); diff != "" {
 				t.Errorf("asked (-want +got):\n%s", diff)
 			}
 		})
@@ -52,8 +52,8 @@ func TestAskedOf(t *testing.T) {
 func TestJudge(t *testing.T) {
 	t.Parallel()
 	phases := []v1alpha1.OutboxPhase{"", v1alpha1.OutboxPending, v1alpha1.OutboxSent, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld, v1alpha1.OutboxSuperseded}
-	const y, n = outbox.CarryOut, outbox.Refuse
-	want := map[v1alpha1.DecisionAction][]outbox.Verdict{
+	const y, n = outbox.DecisionValid, outbox.DecisionInvalid
+	want := map[v1alpha1.DecisionAction][]outbox.DecisionValidity{
 		v1alpha1.DecisionReplay:   {n, n, n, y, y, n},
 		v1alpha1.DecisionMarkSent: {y, y, n, y, y, n},
 		v1alpha1.DecisionAbandon:  {y, y, n, y, y, n},
@@ -63,11 +63,11 @@ func TestJudge(t *testing.T) {
 	for action, verdicts := range want {
 		for i, phase := range phases {
 			ob := wrappers.MakeOutbox("o", "ops").Phase(phase).Obj()
-			got, why := outbox.Judge(ob, outbox.Asked{Action: action, Reason: "why", By: "me"})
-			if got != verdicts[i] || (why != "") != (got == outbox.Refuse) {
+			got, why := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, Reason: "why", By: "me"})
+			if got != verdicts[i] || (why != "") != (got == outbox.DecisionInvalid) {
 				t.Errorf("%s of %q: verdict %d (%q), want %d", action, phase, got, why, verdicts[i])
 			}
-			if got, _ := outbox.Judge(ob, outbox.Asked{Action: action, By: "me"}); got != outbox.Refuse {
+			if got, _ := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, By: "me"}); got != outbox.DecisionInvalid {
 				t.Errorf("%s of %q without a reason: verdict %d", action, phase, got)
 			}
 		}
@@ -81,10 +81,10 @@ func TestJudge(t *testing.T) {
 		if phase == v1alpha1.OutboxPending {
 			ob.Status.NextAttemptTime = stampOf(noon)
 		}
-		if got, _ := outbox.Judge(ob, outbox.Asked{Action: action, Reason: "why"}); got != outbox.Done {
+		if got, _ := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, Reason: "why"}); got != outbox.DecisionApplied {
 			t.Errorf("%s once more: verdict %d, want Done", action, got)
 		}
-		if got, _ := outbox.Judge(ob, outbox.Asked{Action: action, Reason: "another"}); got != outbox.Refuse {
+		if got, _ := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, Reason: "another"}); got != outbox.DecisionInvalid {
 			t.Errorf("%s for another reason: verdict %d, want Refuse", action, got)
 		}
 	}
@@ -95,24 +95,24 @@ func TestAReplayEndsABackoff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, _ := pair(provider)
-	asked := outbox.Asked{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
+	asked := outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
 	ob, start := running(provider, 1)
 	for n := int32(1); n <= 2; n++ {
-		ob.Status = outbox.Settle(ob, provider, start, httpcall.FromStatus(429), noon, noon)
-		if got, why := outbox.Judge(ob, asked); got != outbox.CarryOut {
+		ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(429), noon, noon)
+		if got, why := outbox.ValidateDecision(ob, asked); got != outbox.DecisionValid {
 			t.Fatalf("replay %d: verdict %d (%s), want to carry it out", n, got, why)
 		}
-		ob.Status = outbox.Decided(ob, provider, nil, asked, noon)
-		if got, _ := outbox.Judge(ob, asked); got != outbox.Done {
+		ob.Status = outbox.RecordDecision(ob, provider, nil, asked, noon)
+		if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionApplied {
 			t.Errorf("replay %d once more: verdict %d, want Done", n, got)
 		}
 		if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon}); d.Action != outbox.Attempt {
 			t.Errorf("after replay %d: %+v, want to send", n, d)
 		}
-		ob.Status, start = outbox.Begin(ob, provider, nil, "a", noon)
+		ob.Status, start = outbox.BeginAttempt(ob, provider, nil, "a", noon)
 	}
-	ob.Status = outbox.Settle(ob, provider, start, httpcall.FromStatus(200), noon, noon)
-	if got, _ := outbox.Judge(ob, asked); got != outbox.Done {
+	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(200), noon, noon)
+	if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionApplied {
 		t.Errorf("a replay that was sent, once more: verdict %d, want Done", got)
 	}
 }
@@ -123,26 +123,26 @@ func TestAReplayTriesAParkedProvider(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)
-	asked := outbox.Asked{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
-	if got, _ := outbox.Judge(ob, asked); got != outbox.Refuse {
+	asked := outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
+	if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionInvalid {
 		t.Errorf("a replay of what nobody has held up: verdict %d, want to refuse it", got)
 	}
 	decide := func(pause *v1alpha1.ProviderPause) outbox.Decision {
 		return outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon})
 	}
 	before := providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(-time.Minute))
-	ob.Status = outbox.Waiting(ob, provider, decide(before), noon)
-	if got, why := outbox.Judge(ob, asked); got != outbox.CarryOut {
+	ob.Status = outbox.RecordBlocked(ob, provider, decide(before), noon)
+	if got, why := outbox.ValidateDecision(ob, asked); got != outbox.DecisionValid {
 		t.Fatalf("verdict %d (%s), want to carry it out", got, why)
 	}
-	ob.Status = outbox.Decided(ob, provider, nil, asked, noon)
+	ob.Status = outbox.RecordDecision(ob, provider, nil, asked, noon)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
 		want  outbox.Action
 	}{
 		"parked before": {before, outbox.Attempt},
-		"parked since":  {providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.HoldUp},
-		"gone":          {providerhealth.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.HoldUp},
+		"parked since":  {providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
+		"gone":          {providerhealth.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
 		"a limit":       {providerhealth.PauseAfter(httpcall.FromAnswer(429, time.Minute), provider, "", noon), outbox.Wait},
 	} {
 		if d := decide(tc.pause); d.Action != tc.want {
@@ -158,7 +158,7 @@ func TestNeedsClaim(t *testing.T) {
 	provider := hook().Obj()
 	inFlight, start := running(provider, 2)
 	unclear := inFlight.DeepCopy()
-	unclear.Status = outbox.Settle(inFlight, provider, start, httpcall.FromStatus(500), noon, noon)
+	unclear.Status = outbox.RecordOutcome(inFlight, provider, start, httpcall.FromStatus(500), noon, noon)
 	held := wrappers.MakeOutbox("o", "ops").Phase(v1alpha1.OutboxHeld).Obj()
 	for name, tc := range map[string]struct {
 		outbox *v1alpha1.NotificationOutbox
@@ -172,7 +172,7 @@ func TestNeedsClaim(t *testing.T) {
 		"replay of what is held":      {held, v1alpha1.DecisionReplay, false},
 		"an end of what is held":      {held, v1alpha1.DecisionAbandon, false},
 	} {
-		if got := outbox.NeedsClaim(tc.outbox, outbox.Asked{Action: tc.action}); got != tc.want {
+		if got := outbox.NeedsClaim(tc.outbox, outbox.ManualDecision{Action: tc.action}); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)
 		}
 	}
@@ -185,13 +185,13 @@ func TestFault20_ReplayKeepsKeyAndAttempts(t *testing.T) {
 	provider := hook().Keyed(time.Hour).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item, _, _ := pair(provider)
 	ob, start := running(provider, 3)
-	ob.Status = outbox.Settle(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
+	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
 	spec := ob.Spec
 	if ob.Status.Phase != v1alpha1.OutboxHeld {
 		t.Fatalf("phase %s", ob.Status.Phase)
 	}
 	now := noon.Add(100 * time.Hour)
-	ob.Status = outbox.Decided(ob, provider, nil, outbox.Asked{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, now)
+	ob.Status = outbox.RecordDecision(ob, provider, nil, outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, now)
 	st := ob.Status
 	if diff := cmp.Diff(spec, ob.Spec); diff != "" {
 		t.Errorf("the spec changed:\n%s", diff)
@@ -208,13 +208,13 @@ func TestFault20_ReplayKeepsKeyAndAttempts(t *testing.T) {
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now}); d.Action != outbox.Attempt {
 		t.Errorf("a replay 100 h after the first attempt decides %+v, want to send", d)
 	}
-	var next outbox.Started
-	ob.Status, next = outbox.Begin(ob, provider, &outbox.Lost{Holder: "a"}, "b", now)
+	var next outbox.RunningAttempt
+	ob.Status, next = outbox.BeginAttempt(ob, provider, &outbox.LostAttempt{Holder: "a"}, "b", now)
 	if next.Number != 4 {
 		t.Errorf("the replay is attempt %d, want 4", next.Number)
 	}
-	ob.Status = outbox.Abandoned(ob, nil)
-	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now}); d.Action != outbox.End || d.Phase != v1alpha1.OutboxHeld {
+	ob.Status = outbox.RecordLostAttempt(ob, nil)
+	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now}); d.Action != outbox.Finish || d.Phase != v1alpha1.OutboxHeld {
 		t.Errorf("I12: a replay whose holder was lost decides %+v, want to be held again", d)
 	}
 }
@@ -226,9 +226,9 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	provider := hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item, _, _ := pair(provider)
 	ob, start := running(provider, 1)
-	ob.Status = outbox.Settle(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
-	ob.Status = outbox.Decided(ob, provider, nil, outbox.Asked{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
-	ob.Status = outbox.Waiting(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}, noon)
+	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
+	ob.Status = outbox.RecordDecision(ob, provider, nil, outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}, noon)
 	later := noon.Add(48 * time.Hour)
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: later}); d.Action != outbox.Attempt {
 		t.Errorf("got %+v, want to send", d)
@@ -238,7 +238,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 func TestDecidedEnds(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	lost := &outbox.Lost{Holder: "b", Since: stampOf(noon)}
+	lost := &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}
 	for action, want := range map[v1alpha1.DecisionAction]struct {
 		phase     v1alpha1.OutboxPhase
 		delivered string
@@ -249,7 +249,7 @@ func TestDecidedEnds(t *testing.T) {
 	} {
 		for _, p := range []*v1alpha1.NotificationProvider{provider, nil} {
 			_, _, ob := pair(provider)
-			st := outbox.Decided(ob, p, lost, outbox.Asked{Action: action, Reason: "why", By: "me"}, noon.Add(time.Hour))
+			st := outbox.RecordDecision(ob, p, lost, outbox.ManualDecision{Action: action, Reason: "why", By: "me"}, noon.Add(time.Hour))
 			if st.Phase != want.phase || delivered(st) != want.delivered || (st.SentTime != nil) != want.sent || st.FinishedTime == nil || st.NextAttemptTime != nil {
 				t.Errorf("%s: %+v", action, st)
 			}

@@ -23,13 +23,13 @@ func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alp
 	case providerhealth.TimedOut(res):
 		delay = max(delay, slowBackoff(policy, st.History))
 		if res.Follow == outcome.FollowPark {
-			st.ExcusedSince = apiutil.Stamp(now)
+			st.ExcusedSince = apiutil.Timestamp(now)
 		}
 	case res.Follow == outcome.FollowPark:
 		delay = policy.MaxBackoff.Duration
-		st.ExcusedSince = apiutil.Stamp(now)
+		st.ExcusedSince = apiutil.Timestamp(now)
 	case res.Follow == outcome.FollowClose:
-		st.ExcusedSince = apiutil.Stamp(now)
+		st.ExcusedSince = apiutil.Timestamp(now)
 		return
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
 		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
@@ -38,7 +38,7 @@ func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alp
 	if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
 		at = claimEnds
 	}
-	st.NextAttemptTime = apiutil.StampUp(at)
+	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
 }
 
 // slowBackoff is the shortest delay after calls that timed out in a row. It is four times as

@@ -10,11 +10,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Heard tells whether everybody has heard of the end of an item, so that it may be deleted. All notifications
+// IsFullyDelivered tells whether everybody has heard of the end of an item, so that it may be deleted. All notifications
 // have ended, and none of the transition Cleared waits for a person: its outbox would go with the item, and an
 // incident would stay open that nobody can resolve by a replay any more.
-func Heard(st *v1alpha1.WorkItemStatus) bool {
+func IsFullyDelivered(st *v1alpha1.WorkItemStatus) bool {
 	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
-		return Open(in.Phase) || intent.MayLeaveIncidentOpen(&in)
+		return IsPending(in.Phase) || intent.MayLeaveIncidentOpen(&in)
 	})
 }

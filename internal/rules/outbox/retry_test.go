@@ -130,10 +130,10 @@ func TestFault21_TwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
 			now = d.At
 		case outbox.Attempt:
 			attempts++
-			st, start := outbox.Begin(ob, provider, nil, "a", now)
+			st, start := outbox.BeginAttempt(ob, provider, nil, "a", now)
 			ob.Status = st
-			ob.Status = outbox.Settle(ob, provider, start, httpcall.FromStatus(503), now, now.Add(time.Minute))
-		case outbox.Nothing, outbox.End, outbox.HoldUp, outbox.Confirm, outbox.Collect, outbox.Resolve:
+			ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(503), now, now.Add(time.Minute))
+		case outbox.Ignore, outbox.Finish, outbox.Block, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 			t.Fatalf("attempt %d: %+v", attempts, d)
 		}
 	}
@@ -231,8 +231,8 @@ func TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce(t *testing.T) {
 			ob.Status = v1alpha1.NotificationOutboxStatus{
 				Phase: v1alpha1.OutboxPending, Attempts: 2, FirstAttemptTime: stampOf(noon), RetryStartTime: stampOf(noon),
 			}
-			start := outbox.Started{Number: 2, Holder: "a", At: noon.Add(time.Hour - time.Minute)}
-			st := outbox.Settle(ob, provider, start, httpcall.FromStatus(200), tc.answered, tc.answered)
+			start := outbox.RunningAttempt{Number: 2, Holder: "a", At: noon.Add(time.Hour - time.Minute)}
+			st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(200), tc.answered, tc.answered)
 			if st.Phase != v1alpha1.OutboxSent || st.Guarantee != tc.want {
 				t.Errorf("%s as %s, want Sent as %s", st.Phase, st.Guarantee, tc.want)
 			}
@@ -254,10 +254,10 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 	if d.Action != outbox.Wait || !d.At.Equal(noon.Add(time.Hour)) {
 		t.Errorf("got %+v, want to wait for the end of the window", d)
 	}
-	if _, changed := outbox.Refreshed(ob, provider, noon.Add(time.Minute)); changed {
+	if _, changed := outbox.RefreshGuarantee(ob, provider, noon.Add(time.Minute)); changed {
 		t.Error("refreshed within the window")
 	}
-	st, changed := outbox.Refreshed(ob, provider, d.At)
+	st, changed := outbox.RefreshGuarantee(ob, provider, d.At)
 	if !changed || st.Guarantee != v1alpha1.GuaranteeAtLeastOnce {
 		t.Errorf("changed %t, guarantee %s", changed, st.Guarantee)
 	}
@@ -276,11 +276,11 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 		other := ob.DeepCopy()
 		other.Status.Guarantee = v1alpha1.GuaranteeEffectivelyOnce
 		change(other)
-		if _, changed := outbox.Refreshed(other, provider, noon.Add(9*time.Hour)); changed {
+		if _, changed := outbox.RefreshGuarantee(other, provider, noon.Add(9*time.Hour)); changed {
 			t.Errorf("%s: refreshed", name)
 		}
 	}
-	if _, changed := outbox.Refreshed(ob, nil, noon); changed {
+	if _, changed := outbox.RefreshGuarantee(ob, nil, noon); changed {
 		t.Error("refreshed without a provider")
 	}
 }
@@ -290,15 +290,15 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 func TestResumedCountsAgain(t *testing.T) {
 	t.Parallel()
 	_, _, ob := pair(hook().Obj())
-	if _, changed := outbox.Resumed(ob, noon); changed {
+	if _, changed := outbox.ResumeDeadline(ob, noon); changed {
 		t.Error("resumed what was not excused")
 	}
 	ob.Status.ExcusedSince = stampOf(noon.Add(-time.Hour))
-	if _, changed := outbox.Resumed(ob, noon); changed {
+	if _, changed := outbox.ResumeDeadline(ob, noon); changed {
 		t.Error("resumed before the first attempt: nothing counts yet")
 	}
 	ob.Status.RetryStartTime, ob.Status.ExcusedSeconds = stampOf(noon.Add(-2*time.Hour)), 60
-	st, changed := outbox.Resumed(ob, noon)
+	st, changed := outbox.ResumeDeadline(ob, noon)
 	if !changed || st.ExcusedSince != nil || st.ExcusedSeconds != 3660 {
 		t.Errorf("changed %t, excused %d s since %s", changed, st.ExcusedSeconds, st.ExcusedSince)
 	}
@@ -319,7 +319,7 @@ func TestI11_HeldIsRefreshed(t *testing.T) {
 	if d.Action != outbox.Wait || !d.At.Equal(noon.Add(time.Hour)) {
 		t.Errorf("got %+v, want to wait for the end of the window", d)
 	}
-	st, changed := outbox.Refreshed(ob, provider, d.At)
+	st, changed := outbox.RefreshGuarantee(ob, provider, d.At)
 	if !changed || st.Guarantee != v1alpha1.GuaranteeAtLeastOnce || st.Phase != v1alpha1.OutboxHeld {
 		t.Errorf("changed %t: %+v", changed, st)
 	}

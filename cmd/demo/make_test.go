@@ -15,7 +15,7 @@ import (
 )
 
 // The go command may compile for minutes without a word, so each target speaks before it.
-func TestUser34_LongCommandsSayFirstHowLongTheyTake(t *testing.T) {
+func TestLongCommandsSayFirstHowLongTheyTake(t *testing.T) {
 	t.Parallel()
 	root, err := controlplane.ModuleRoot()
 	if err != nil {

@@ -65,7 +65,7 @@ func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, li
 		b.t.Fatalf("%s gets a slot", name)
 	}
 	if wait <= 0 {
-		b.t.Fatalf("fault 40: %s is to wait %s", name, wait)
+		b.t.Fatalf("%s is to wait %s", name, wait)
 	}
 	return wait
 }
@@ -247,9 +247,9 @@ func TestManyWhoWaitLookLessOften(t *testing.T) {
 	}
 }
 
-// Fault 39: ten failures in a row open the breaker, one probe goes through when its
+// Ten failures in a row open the breaker, one probe goes through when its
 // time is over, and the probe decides for all.
-func TestFault39_BreakerLetsOneProbeThrough(t *testing.T) {
+func TestBreakerLetsOneProbeThrough(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		longest, open time.Duration
@@ -329,9 +329,9 @@ func TestAnUnusedSlotIsNoVerdict(t *testing.T) {
 	}
 }
 
-// Fault 39: what failed before a change of spec says nothing about what it is now, and
+// What failed before a change of spec says nothing about what it is now, and
 // neither does a call that was begun before.
-func TestFault39_ChangeOfSpecClosesTheBreaker(t *testing.T) {
+func TestChangeOfSpecClosesTheBreaker(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		b := newBench(t)

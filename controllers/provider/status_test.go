@@ -62,7 +62,7 @@ func TestNext(t *testing.T) {
 			provider.Facts{Provider: hook().Suspend().Obj(), Pause: unauthorized, Secrets: "s@1"},
 			want{Ready: "True Suspended", Paused: true, Guarantee: v1alpha1.GuaranteeAtLeastOnce},
 		},
-		"fault 23: a Secret that is waited for": {
+		"a Secret that is waited for": {
 			provider.Facts{Provider: hook().Obj(), Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: "x"}},
 			want{Ready: "False SecretNotFound", Reconciling: "True SecretNotFound", Guarantee: v1alpha1.GuaranteeAtLeastOnce},
 		},
@@ -72,18 +72,18 @@ func TestNext(t *testing.T) {
 		"a Secret that may not be read": {
 			provider.Facts{Provider: hook().Obj(), Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretForbidden, Message: "x"}}, stalled("SecretForbidden", false),
 		},
-		"401":                             {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@1"}, stalled("Unauthorized", true)},
-		"401, and its time is over":       {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonUnauthorized, -time.Hour), Secrets: "s@1"}, stalled("Unauthorized", true)},
-		"401, and the Secret is another":  {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@2"}, ready(want{})},
-		"401, and the spec is another":    {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: unauthorized, Secrets: "s@1"}, ready(want{})},
-		"404":                             {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonEndpointNotFound, time.Minute), Secrets: "s@1"}, stalled("EndpointNotFound", true)},
-		"410":                             {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@1"}, stalled("EndpointGone", true)},
-		"410, and the Secret is another":  {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@2"}, ready(want{})},
-		"410, and the spec is another":    {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: gone, Secrets: "s@1"}, ready(want{})},
-		"fault 16: 429 is no fault of it": {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@1"}, ready(want{Paused: true})},
-		"429, and the Secret is another":  {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@2"}, ready(want{})},
-		"429, and its time is over":       {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonRateLimited, -1), Secrets: "s@1"}, ready(want{})},
-		"a pause that nobody knows of":    {provider.Facts{Provider: hook().Pause(unauthorized).Obj(), Secrets: "s@1"}, ready(want{})},
+		"401":                            {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@1"}, stalled("Unauthorized", true)},
+		"401, and its time is over":      {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonUnauthorized, -time.Hour), Secrets: "s@1"}, stalled("Unauthorized", true)},
+		"401, and the Secret is another": {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@2"}, ready(want{})},
+		"401, and the spec is another":   {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: unauthorized, Secrets: "s@1"}, ready(want{})},
+		"404":                            {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonEndpointNotFound, time.Minute), Secrets: "s@1"}, stalled("EndpointNotFound", true)},
+		"410":                            {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@1"}, stalled("EndpointGone", true)},
+		"410, and the Secret is another": {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@2"}, ready(want{})},
+		"410, and the spec is another":   {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: gone, Secrets: "s@1"}, ready(want{})},
+		"429 is no fault of it":          {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@1"}, ready(want{Paused: true})},
+		"429, and the Secret is another": {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@2"}, ready(want{})},
+		"429, and its time is over":      {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonRateLimited, -1), Secrets: "s@1"}, ready(want{})},
+		"a pause that nobody knows of":   {provider.Facts{Provider: hook().Pause(unauthorized).Obj(), Secrets: "s@1"}, ready(want{})},
 		"a missing Secret before a pause": {
 			provider.Facts{Provider: hook().Obj(), Pause: gone, Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: "x"}},
 			want{Ready: "False SecretNotFound", Reconciling: "True SecretNotFound", Paused: true, Guarantee: v1alpha1.GuaranteeAtLeastOnce},
@@ -120,7 +120,7 @@ func TestNext(t *testing.T) {
 			if diff := cmp.Diff(before, tc.facts.Provider); diff != "" {
 				t.Errorf("Next changed the provider:\n%s", diff)
 			}
-			// I10, fault 33: the same facts once more are nothing to write.
+			// I10: the same facts once more are nothing to write.
 			again := tc.facts
 			again.Provider = tc.facts.Provider.DeepCopy()
 			again.Provider.Status = st

@@ -143,7 +143,7 @@ func TestSnooze_WhatIsDoneIsReopenedInstead(t *testing.T) {
 	}
 }
 
-func TestUser03_ASnoozeBringsNoDueTimeForward(t *testing.T) {
+func TestASnoozeBringsNoDueTimeForward(t *testing.T) {
 	t.Parallel()
 	s := newShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("late", "ops").Due(now.Add(-time.Hour)).Obj(),
 		wrappers.MakeWorkItem("week", "ops").Due(now.Add(7*24*time.Hour)).Obj(), wrappers.MakeWorkItem("never", "ops").Obj())

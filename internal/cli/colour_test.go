@@ -31,7 +31,7 @@ last     Open        Overdue
 }
 
 // Yellow, white and bright colours cannot be read on white, and blue cannot on black.
-func TestUser35_TheColoursCanBeReadOnBlackAndOnWhite(t *testing.T) {
+func TestTheColoursCanBeReadOnBlackAndOnWhite(t *testing.T) {
 	t.Parallel()
 	for phase, colour := range colours {
 		if !slices.Contains([]string{"\x1b[31m", "\x1b[32m", "\x1b[35m", "\x1b[36m"}, colour) {

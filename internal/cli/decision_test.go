@@ -145,7 +145,7 @@ func TestDecisions_WaitOnlyAsLongAsTheyAreTold(t *testing.T) {
 	}
 }
 
-func TestUser28_AReplaySaysWhatBecameOfIt(t *testing.T) {
+func TestAReplaySaysWhatBecameOfIt(t *testing.T) {
 	t.Parallel()
 	objects := notifications()
 	fussy := notification("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)

@@ -64,7 +64,7 @@ func tooLong(text string) []string {
 	return long
 }
 
-func TestUser35_EightyColumnsAreEnough(t *testing.T) {
+func TestEightyColumnsAreEnough(t *testing.T) {
 	t.Parallel()
 	root := New(genericiooptions.NewTestIOStreamsDiscard())
 	var each func(*cobra.Command)
@@ -111,7 +111,7 @@ func TestTable_ANarrowTerminalDoesWithoutTheLeastColumns(t *testing.T) {
 }
 
 // What people meet every day, and what goes wrong, on a terminal of 80 columns.
-func TestUser35_MessagesFitIntoEightyColumns(t *testing.T) {
+func TestMessagesFitIntoEightyColumns(t *testing.T) {
 	t.Parallel()
 	const name = "renew-ingress-certificate"
 	refuse := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {

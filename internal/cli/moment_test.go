@@ -60,7 +60,7 @@ func TestMoment_IsWhatPeopleMean(t *testing.T) {
 	}
 }
 
-func TestUser06_AnHourThatTheClocksSkipIsTheLaterOne(t *testing.T) {
+func TestAnHourThatTheClocksSkipIsTheLaterOne(t *testing.T) {
 	t.Parallel()
 	newYork, err := time.LoadLocation("America/New_York")
 	if err != nil {
@@ -112,7 +112,7 @@ func TestMoment_EachMistakeHasItsAdvice(t *testing.T) {
 	}
 }
 
-func TestUser32_ATimeBehindTheNamesIsTaken(t *testing.T) {
+func TestATimeBehindTheNamesIsTaken(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]struct {
 		names string

@@ -112,7 +112,7 @@ func TestProviderTest_TellsWhatTheOperatorWouldMakeOfTheAnswer(t *testing.T) {
 	}
 }
 
-func TestUser17_AProviderTestShowsWhatWasAnsweredWithA200(t *testing.T) {
+func TestAProviderTestShowsWhatWasAnsweredWithA200(t *testing.T) {
 	t.Parallel()
 	endpoint := hook(t, deliverytest.Sequence(deliverytest.Answer{Body: "delivery failed, the channel answered 429"}))
 	s := newShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())

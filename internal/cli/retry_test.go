@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestUser08_AProviderThatPassesItsTestIsTriedAtOnce(t *testing.T) {
+func TestAProviderThatPassesItsTestIsTriedAtOnce(t *testing.T) {
 	t.Parallel()
 	forbid := interceptor.Funcs{Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
 		return apierrors.NewForbidden(schema.GroupResource{Group: "workitem.dev", Resource: "notificationproviders"}, "hook", errors.New("no"))

@@ -20,10 +20,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// Fault 47: whatever form the API server's address has, it is found, so that no
+// Whatever form the API server's address has, it is found, so that no
 // provider can be pointed at it. Nothing answers at these addresses; what the process
 // itself uses is known without an answer.
-func TestFault47_APIServerAddressOfAnyForm(t *testing.T) {
+func TestAPIServerAddressOfAnyForm(t *testing.T) {
 	for host, want := range map[string]string{
 		"https://127.0.0.1:1":       "127.0.0.1:1",
 		"https://127.0.0.1":         "127.0.0.1:443",
@@ -76,7 +76,7 @@ func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { retur
 
 // What the API server says of itself counts, the Service of the cluster too, and a
 // failure to find one hides none of the others.
-func TestFault47_EveryAddressOfTheAPIServer(t *testing.T) {
+func TestEveryAddressOfTheAPIServer(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "127.0.0.7")
 	t.Setenv("KUBERNETES_SERVICE_PORT", "6443")
 	answer := `{"kind":"APIVersions","versions":["v1"],"serverAddressByClientCIDRs":[

@@ -104,7 +104,7 @@ func (l *locked) list(ctx context.Context, o metav1.ListOptions) (runtime.Object
 	return l.shelf.list(ctx, o)
 }
 
-func TestUser14_AnInformerThatMayNotReadHoldsNobodyUp(t *testing.T) {
+func TestAnInformerThatMayNotReadHoldsNobodyUp(t *testing.T) {
 	t.Parallel()
 	l := &locked{shelf: shelf{objects: 3}}
 	informer := NewInformer(&hopeful{every: time.Millisecond, ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{

@@ -26,7 +26,7 @@ func at(rv string) *v1alpha1.WorkItem {
 	return wrappers.MakeWorkItem("renew", "ops").ResourceVersion(rv).Obj()
 }
 
-func TestFault01_VersionsKnowWhatACacheDoesNotShowYet(t *testing.T) {
+func TestVersionsKnowWhatACacheDoesNotShowYet(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		known func(*kube.Versions)
@@ -98,7 +98,7 @@ func TestRefused(t *testing.T) {
 		"too large":               {apierrors.NewRequestEntityTooLargeError("no"), true},
 		"no such namespace":       {apierrors.NewNotFound(res, "a"), true},
 		"method not supported":    {apierrors.NewMethodNotSupported(res, "create"), true},
-		"fault 7: a conflict":     {apierrors.NewConflict(res, "a", nil), false},
+		"a conflict":              {apierrors.NewConflict(res, "a", nil), false},
 		"it exists":               {apierrors.NewAlreadyExists(res, "a"), false},
 		"too many requests":       {apierrors.NewTooManyRequests("slow down", 1), false},
 		"a token that is renewed": {apierrors.NewUnauthorized("expired"), false},

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestUser23_TheProxyIsAFlag(t *testing.T) {
+func TestTheProxyIsAFlag(t *testing.T) {
 	t.Parallel()
 	o, err := parse("--provider-proxy=http://team:hunter%3222@proxy.example.com:3128", "--provider-no-proxy=.corp.example.com,10.0.0.0/8")
 	if err != nil {

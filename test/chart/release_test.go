@@ -91,10 +91,10 @@ func TestStrict(t *testing.T) {
 	}
 }
 
-// TestFault54_UpgradeUpdatesDefinitions goes through the life of a release that began
+// TestUpgradeUpdatesDefinitions goes through the life of a release that began
 // with older definitions, which lack a field. An API server drops such a field without
 // a word, so definitions that an upgrade leaves alone lose data.
-func TestFault54_UpgradeUpdatesDefinitions(t *testing.T) {
+func TestUpgradeUpdatesDefinitions(t *testing.T) {
 	c := newCluster(t)
 	older := olderChart(t)
 	c.helm(t, "install", release, older, "--create-namespace")

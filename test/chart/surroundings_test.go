@@ -33,9 +33,9 @@ func deployment(t *testing.T, manifests, name string) *appsv1.Deployment {
 	return out
 }
 
-// TestUser21_NumbersAreTakenAsText gives the chart numbers, yes and no where text is wanted,
+// TestNumbersAreTakenAsText gives the chart numbers, yes and no where text is wanted,
 // from the command line and from a file.
-func TestUser21_NumbersAreTakenAsText(t *testing.T) {
+func TestNumbersAreTakenAsText(t *testing.T) {
 	const image = "ghcr.io/workitem-operator/manager:20261201"
 	set := deployment(t, render(t, "--set", "image.tag=20261201", "--set", `podAnnotations.prometheus\.io/scrape=true`), "workitem-operator")
 	if got := set.Spec.Template.Spec.Containers[0].Image; got != image {
@@ -59,9 +59,9 @@ func TestUser21_NumbersAreTakenAsText(t *testing.T) {
 	}
 }
 
-// TestUser21_NothingIsTheDefault leaves every value empty, as a values file does in which all
+// TestNothingIsTheDefault leaves every value empty, as a values file does in which all
 // lines below a key are comments, and as --set key= does.
-func TestUser21_NothingIsTheDefault(t *testing.T) {
+func TestNothingIsTheDefault(t *testing.T) {
 	content, err := os.ReadFile(chartDir + "/values.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -114,9 +114,9 @@ overdue:
   metrics: null
 `
 
-// TestUser21_AChartAroundThisOneChangesNothing renders the chart as a dependency with an
+// TestAChartAroundThisOneChangesNothing renders the chart as a dependency with an
 // alias, with everything that Helm hands down.
-func TestUser21_AChartAroundThisOneChangesNothing(t *testing.T) {
+func TestAChartAroundThisOneChangesNothing(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(filepath.Join(dir, "charts", "workitem-operator"), os.DirFS(chartDir)); err != nil {
 		t.Fatal(err)

@@ -115,7 +115,7 @@ mutations:
       		r.pauses.Check(provider)
       	}
     package: ./test/integration/delivery
-    tests: ^TestFault33_SettledItemsCostNothing$
+    tests: ^TestSettledItemsCostNothing$
 
   # --- The identity of a notification, and its request.
 
@@ -197,7 +197,7 @@ mutations:
     old: 'r.signed(f.Outbox),'
     new: 'append(r.signed(f.Outbox), f.Item.Spec.Title...),'
     package: ./test/integration/delivery
-    tests: ^TestFault11_EveryAttemptSendsTheSameBytes$
+    tests: ^TestEveryAttemptSendsTheSameBytes$
 
   - name: spec-may-change
     protects: [I4]
@@ -233,7 +233,7 @@ mutations:
       				return f.Outbox.Spec.IdempotencyKey
       			}(),
     package: ./test/integration/delivery
-    tests: ^TestFault20_AReplayAfterEffectIsLeftToTheProvider$
+    tests: ^TestAReplayAfterEffectIsLeftToTheProvider$
 
   - name: bare-key-on-the-wire
     protects: [I4, W4]
@@ -339,7 +339,7 @@ mutations:
     new: |-
       return
     package: ./test/integration/delivery
-    tests: ^TestFault30_ACallEndsBeforeAClaimThatCannotBeRenewed$/^renewals_fail$
+    tests: ^TestACallEndsBeforeAClaimThatCannotBeRenewed$/^renewals_fail$
 
   - name: no-margin
     protects: [I6]
@@ -359,7 +359,7 @@ mutations:
     old: ref.UID == outbox {
     new: ref.UID != "" && outbox != "" {
     package: ./internal/rules/claim
-    tests: ^TestFault26_HeldBy$
+    tests: ^TestHeldBy$
 
   - name: same-host-same-process
     protects: [I5, W5]
@@ -369,7 +369,7 @@ mutations:
     old: uuid.NewString()
     new: uuid.Nil.String()
     package: ./test/integration/delivery
-    tests: ^TestFault28_ARestartOnTheSameHostIsAnotherProcess$
+    tests: ^TestARestartOnTheSameHostIsAnotherProcess$
 
   - name: own-claim-taken-for-anothers
     protects: [I8, I9]
@@ -420,7 +420,7 @@ mutations:
       		}
       		d := outbox.WaitUntil
     package: ./test/integration/delivery
-    tests: ^TestFault21_AnOpenBreakerUsesUpNoAttempts$
+    tests: ^TestAnOpenBreakerUsesUpNoAttempts$
 
   - name: unused-slot-is-a-verdict
     protects: [I8]
@@ -540,7 +540,7 @@ mutations:
       		_ = r.Client.Delete(context.WithoutCancel(ctx), j.held.lease)
       	}
     package: ./test/integration/delivery
-    tests: ^TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous$
+    tests: ^TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous$
 
   - name: stop-hands-over-what-is-in-doubt
     protects: [I12, W5]
@@ -550,7 +550,7 @@ mutations:
     old: return !apiutil.IsFinished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
     new: return !apiutil.IsFinished(&ob.Status)
     package: ./test/integration/delivery
-    tests: ^TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous$
+    tests: ^TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous$
 
   - name: lost-answer-is-a-no
     protects: [I12, W4]
@@ -674,7 +674,7 @@ mutations:
     old: return min(max(wish, 0), policy.MaxBackoff.Duration)
     new: return min(max(wish, 0), policy.MaxBackoff.Duration, 0)
     package: ./internal/rules/outbox
-    tests: ^TestFault16_RetryAfterIsObeyedWithinReason$
+    tests: ^TestRetryAfterIsObeyedWithinReason$
 
   - name: completed-item-is-told-of
     protects: [I9]
@@ -694,7 +694,7 @@ mutations:
     old: return until != nil && began != nil && until.After(began.Time)
     new: return until != nil && began != nil && until.After(began.Time) && false
     package: ./internal/rules/lifecycle
-    tests: ^TestUser05_ASnoozeIsSilent$
+    tests: ^TestASnoozeIsSilent$
 
   - name: tried-notification-comes-back
     protects: [I10]

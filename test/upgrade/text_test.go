@@ -17,7 +17,7 @@ import (
 
 // An item may have been stored with texts that were saved in another encoding. Everything but
 // these texts can still be changed, also by the operator.
-func TestUser31_StoredTextsInAnotherEncodingStay(t *testing.T) {
+func TestStoredTextsInAnotherEncodingStay(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Item("renew", wrappers.DueIn(time.Hour))

@@ -582,7 +582,7 @@ func TestAClaimThatRanOutAfterAnAttemptIsNoStoppedReplica(t *testing.T) {
 	}
 }
 
-func TestUser12_TheAdviceIsWhatHelps(t *testing.T) {
+func TestTheAdviceIsWhatHelps(t *testing.T) {
 	t.Parallel()
 	long := hook().Keyed(time.Hour).Retry(time.Minute, time.Second, time.Second).Obj()
 	repeated := late(long)
@@ -647,7 +647,7 @@ func TestUser12_TheAdviceIsWhatHelps(t *testing.T) {
 	}
 }
 
-func TestUser27_OneWordSaysWhoWasTold(t *testing.T) {
+func TestOneWordSaysWhoWasTold(t *testing.T) {
 	t.Parallel()
 	for want, s := range map[diagnosis.Notice]*stage.Stage{
 		"":                           stage.New(noon, renew().Obj()),

@@ -276,7 +276,7 @@ func TestClocksThatDifferDoNotTurnCauseAndEffectAround(t *testing.T) {
 	}
 }
 
-func TestUser29_OnlyFactsWithTheirOwnTimes(t *testing.T) {
+func TestOnlyFactsWithTheirOwnTimes(t *testing.T) {
 	t.Parallel()
 	for name, s := range map[string]*stage.Stage{
 		"held":      late(hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
@@ -308,7 +308,7 @@ func TestUser29_OnlyFactsWithTheirOwnTimes(t *testing.T) {
 `)
 }
 
-func TestUser17_WhatAReceiverSaidIsToldOfAnAcceptanceToo(t *testing.T) {
+func TestWhatAReceiverSaidIsToldOfAnAcceptanceToo(t *testing.T) {
 	t.Parallel()
 	failed := httpcall.FromStatus(200)
 	failed.Message += ": delivery failed, the channel answered 429"
@@ -381,7 +381,7 @@ func TestASnoozeThatLastsIsTold(t *testing.T) {
 `)
 }
 
-func TestUser29_ASnoozeHasItsOwnTimes(t *testing.T) {
+func TestASnoozeHasItsOwnTimes(t *testing.T) {
 	t.Parallel()
 	s := snoozed()
 	want(t, s, `

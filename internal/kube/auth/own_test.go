@@ -42,7 +42,7 @@ func (a *authorizer) Create(_ context.Context, review *authorizationv1.SelfSubje
 	return review, a.err
 }
 
-func TestUser18_AProcessIsReadyWhenItMayDoItsWork(t *testing.T) {
+func TestAProcessIsReadyWhenItMayDoItsWork(t *testing.T) {
 	t.Parallel()
 	away := errors.New("the API server is away")
 	for name, c := range map[string]struct {

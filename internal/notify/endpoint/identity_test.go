@@ -32,7 +32,7 @@ func identifiedBy(name, key string) *v1alpha1.NotificationProvider {
 	return provider
 }
 
-func TestUser24_TheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
+func TestTheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
 	t.Parallel()
 	cert, key := newIdentity(t)
 	_, other := newIdentity(t)
@@ -76,7 +76,7 @@ func TestUser24_TheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
 
 // From the moment that a renewed certificate is read, no call is made on a connection that
 // was opened with the old one.
-func TestUser24_ARenewedClientCertificateIsShownAtOnce(t *testing.T) {
+func TestARenewedClientCertificateIsShownAtOnce(t *testing.T) {
 	t.Parallel()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{TLS: true, HTTP2: true})
 	if err != nil {

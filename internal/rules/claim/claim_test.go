@@ -48,15 +48,15 @@ func TestDecide(t *testing.T) {
 		"also after a rejection":                           {settled: true, want: create},
 		"somebody's claim is waited for":                   {lease: held(somebody), want: wait(promised)},
 		"for as long as it was not watched":                {lease: held(somebody), watched: 29 * time.Second, want: wait(time.Second)},
-		"fault 22: unchanged for its duration, it is over": {lease: held(somebody), watched: promised, want: takeOver},
+		"unchanged for its duration, it is over":           {lease: held(somebody), watched: promised, want: takeOver},
 		"and long after that":                              {lease: held(somebody), watched: 10000 * time.Hour, want: takeOver},
 		"settled says nothing about somebody else's":       {lease: held(somebody), settled: true, want: wait(promised)},
 		"I12: our own is waited for, unless it is settled": {lease: held(me), want: wait(promised)},
 		"our own is renewed after a definite rejection":    {lease: held(me), settled: true, want: renew},
 		"our own is renewed also when it has run out":      {lease: held(me), settled: true, watched: time.Hour, want: renew},
-		"fault 28: the same host, another start":           {lease: held(formerMe), settled: true, want: wait(promised)},
-		"fault 26: an empty holder is nobody":              {lease: held(""), settled: true, self: "-", want: wait(promised)},
-		"fault 26: no holder is nobody": {
+		"the same host, another start":                     {lease: held(formerMe), settled: true, want: wait(promised)},
+		"an empty holder is nobody":                        {lease: held(""), settled: true, self: "-", want: wait(promised)},
+		"no holder is nobody": {
 			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), settled: true, self: "-", want: wait(promised),
 		},
 		"a released Lease is waited out all the same": {lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), watched: promised, want: takeOver},
@@ -78,7 +78,7 @@ func TestDecide(t *testing.T) {
 		"and one beyond that":               {lease: held(somebody).Seconds(2147483647), watched: 59 * time.Second, want: wait(time.Second)},
 	}
 	for name, tc := range cases {
-		// I7, fault 29: what the holder's clock says makes no difference whatever.
+		// I7: what the holder's clock says makes no difference whatever.
 		for skew, renewed := range map[string]*time.Time{
 			"its clock is right": new(noon), "its clock is 10 min behind": new(noon.Add(-10 * time.Minute)), "its clock is 10 min ahead": new(noon.Add(10 * time.Minute)), "it has none": nil,
 		} {
@@ -111,9 +111,9 @@ func micro(t *time.Time) *metav1.MicroTime {
 	return &metav1.MicroTime{Time: *t}
 }
 
-// Fault 26 (ABA): a holder that stalled while its claim went to another and came
+// ABA: a holder that stalled while its claim went to another and came
 // back to a process of the same host is not the holder any more.
-func TestFault26_HeldBy(t *testing.T) {
+func TestHeldBy(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		lease *wrappers.Lease

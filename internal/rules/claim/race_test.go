@@ -111,7 +111,7 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 				send(p, func() bool { return s.update(lease) }, false)
 			case claim.Wait:
 				if d.After <= 0 {
-					t.Fatalf("fault 40: waits %s", d.After)
+					t.Fatalf("waits %s", d.After)
 				}
 			}
 		}

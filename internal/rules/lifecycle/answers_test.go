@@ -72,7 +72,7 @@ func checkPhases(t *testing.T, w *world, want map[string]string) {
 	}
 }
 
-func TestUser03_ASnoozeBringsNoDeadlineForward(t *testing.T) {
+func TestASnoozeBringsNoDeadlineForward(t *testing.T) {
 	t.Parallel()
 	due := noon.Add(24 * time.Hour)
 	obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
@@ -86,7 +86,7 @@ func TestUser03_ASnoozeBringsNoDeadlineForward(t *testing.T) {
 	}
 }
 
-func TestUser04_WhoIsNamedHears(t *testing.T) {
+func TestWhoIsNamedHears(t *testing.T) {
 	t.Parallel()
 	w := late(t)
 	w.send("a")
@@ -107,7 +107,7 @@ func TestUser04_WhoIsNamedHears(t *testing.T) {
 
 // Steps are told apart by their place. Taking one out moves the others, of which somebody
 // has heard already, or is to hear later.
-func TestUser04_StepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
+func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-3*time.Hour)).Notify("a").
 		Escalate(time.Hour, "team").Escalate(2*time.Hour, "boss").Escalate(4*time.Hour, "ceo").Obj(), "a", "team", "boss", "ceo", "ops")
@@ -137,7 +137,7 @@ func TestUser04_StepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 }
 
 // A step that is put in front of others moves them to places that have not fired.
-func TestUser04_AStepInFrontTellsNobodyTwice(t *testing.T) {
+func TestAStepInFrontTellsNobodyTwice(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-5*time.Hour)).
 		Escalate(time.Hour, "lead").Escalate(4*time.Hour, "boss").Obj(), "ops", "lead", "boss")
@@ -162,7 +162,7 @@ func TestUser04_AStepInFrontTellsNobodyTwice(t *testing.T) {
 }
 
 // Whoever was taken out of a step before anything arrived still hears of a later one.
-func TestUser04_WhoMayNotHaveHeardHearsOfTheNextStep(t *testing.T) {
+func TestWhoMayNotHaveHeardHearsOfTheNextStep(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "lead", "boss")
 	w.pass(t)
@@ -251,7 +251,7 @@ func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
 
 // The dispatchers follow the lists while nobody leads, so the next leader may find the phase
 // that was reported before, and an attempt of which nothing was reported.
-func TestUser04_AnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
+func TestAnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
 	t.Parallel()
 	w := late(t)
 	w.send("a")
@@ -280,7 +280,7 @@ func TestUser04_AnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
 
 // An outbox that was superseded without an attempt and collected is made anew; one that may
 // have been delivered is not.
-func TestUser04_WhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
+func TestWhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
 	t.Parallel()
 	for _, tried := range []int32{0, 1} {
 		w := late(t)
@@ -306,7 +306,7 @@ func TestUser04_WhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
 }
 
 // A receiver may have taken an attempt whose answer was lost.
-func TestUser04_WhatMayHaveBeenDeliveredIsFinal(t *testing.T) {
+func TestWhatMayHaveBeenDeliveredIsFinal(t *testing.T) {
 	t.Parallel()
 	w := late(t)
 	for name, ob := range w.outboxes {
@@ -352,7 +352,7 @@ func TestAnUpgradeTellsNobody(t *testing.T) {
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
 }
 
-func TestUser05_ASnoozeIsSilent(t *testing.T) {
+func TestASnoozeIsSilent(t *testing.T) {
 	t.Parallel()
 	w := late(t)
 	w.send("a")
@@ -384,7 +384,7 @@ func TestUser05_ASnoozeIsSilent(t *testing.T) {
 
 // The dispatcher may end an outbox before the snooze is committed. If the snooze is taken
 // back by then, the same occurrence goes on, and so does its notification.
-func TestUser05_ASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
+func TestASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 	t.Parallel()
 	w := late(t)
 	w.item.Spec.SnoozedUntil = stampOf(w.now.Add(time.Hour))
@@ -398,7 +398,7 @@ func TestUser05_ASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 }
 
 // The same with a completion. The outbox comes back after a pause.
-func TestUser02_ACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
+func TestACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 	t.Parallel()
 	for state, reason := range map[v1alpha1.WorkItemState]string{
 		v1alpha1.StateCompleted: v1alpha1.ReasonWorkItemCompleted, v1alpha1.StateCancelled: v1alpha1.ReasonWorkItemCancelled,
@@ -446,7 +446,7 @@ func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
 	}
 }
 
-func TestUser02_ACompletionHoldsForItsDueTime(t *testing.T) {
+func TestACompletionHoldsForItsDueTime(t *testing.T) {
 	t.Parallel()
 	due, next := noon.Add(-time.Hour), noon.Add(365*24*time.Hour)
 	cases := map[string]struct {

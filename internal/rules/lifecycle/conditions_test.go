@@ -66,7 +66,7 @@ func TestConditions(t *testing.T) {
 			item: overdueItem(v1alpha1.NotificationSent, v1alpha1.NotificationSent),
 			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "True AllSent"},
 		},
-		"fault 56: overdue, and one is a dead letter": {
+		"overdue, and one is a dead letter": {
 			item: overdueItem(v1alpha1.NotificationSent, v1alpha1.NotificationDeadLettered),
 			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "False NotAllSent"},
 		},
@@ -153,8 +153,8 @@ func TestConditionMessageIsBounded(t *testing.T) {
 	}
 }
 
-// Fault 33: a condition's time moves with its status and with nothing else.
-func TestFault33_TransitionTimeMovesWithTheStatus(t *testing.T) {
+// A condition's time moves with its status and with nothing else.
+func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	t.Parallel()
 	obj := settled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
 	obj.Generation++

@@ -197,8 +197,8 @@ func TestEvaluateFarFuture(t *testing.T) {
 	}
 }
 
-// Fault 19: ten thousand missed ticks are one pass, not ten thousand and not none.
-func TestFault19_MissedTicksAreOnePass(t *testing.T) {
+// Ten thousand missed ticks are one pass, not ten thousand and not none.
+func TestMissedTicksAreOnePass(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-365*24*time.Hour)).Escalate(time.Hour, "pager").Phase(v1alpha1.PhaseOpen).Obj()
 	d := lifecycle.Evaluate(obj, noon)
@@ -207,10 +207,10 @@ func TestFault19_MissedTicksAreOnePass(t *testing.T) {
 	}
 }
 
-// Fault 29 (I1): an item becomes overdue once. A replica whose clock is behind the
+// I1: an item becomes overdue once. A replica whose clock is behind the
 // one that committed that must not open the item again although nobody moved its due
 // time: a second occurrence, and a second call, would follow within moments.
-func TestFault29_AClockBehindDoesNotReopen(t *testing.T) {
+func TestAClockBehindDoesNotReopen(t *testing.T) {
 	t.Parallel()
 	for _, behind := range []time.Duration{time.Millisecond, time.Second, 10 * time.Minute} {
 		t.Run(behind.String(), func(t *testing.T) {

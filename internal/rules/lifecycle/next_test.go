@@ -191,8 +191,8 @@ func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.W
 
 // A notification that is replayed is open again: the item has to say so within the
 // second that coalescing may take, and must not be looked at every second until the
-// replay ends (fault 40).
-func TestFault40_ReplayIsReportedAndNotPolled(t *testing.T) {
+// replay ends.
+func TestReplayIsReportedAndNotPolled(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
 	base.Status.Notifications[0].Phase = v1alpha1.NotificationDeadLettered
@@ -210,9 +210,9 @@ func TestFault40_ReplayIsReportedAndNotPolled(t *testing.T) {
 	}
 }
 
-// Fault 29: the end of a notification carries the time of another machine's clock.
+// The end of a notification carries the time of another machine's clock.
 // If that is ahead, the report is not put off until this clock has caught up.
-func TestFault29_AnEndInTheFutureIsReportedWithinASecond(t *testing.T) {
+func TestAnEndInTheFutureIsReportedWithinASecond(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Notify("mail").Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
 	hook, mail := base.Status.Notifications[0], base.Status.Notifications[1]

@@ -137,8 +137,8 @@ func TestRender_ASnoozeHidesNoDueTime(t *testing.T) {
 	}
 }
 
-// Fault 42: whatever people write, the body is JSON that says the same.
-func TestFault42_AnyTextIsValidJSON(t *testing.T) {
+// Whatever people write, the body is JSON that says the same.
+func TestAnyTextIsValidJSON(t *testing.T) {
 	t.Parallel()
 	texts := map[string]string{
 		"quotes":            `say "hello" and \"goodbye\"`,
@@ -199,7 +199,7 @@ func TestRenderShortensTheDescription(t *testing.T) {
 
 // A title beyond what admission allows has nothing to be shortened for. It must not
 // take the process with it.
-func TestFault42_AHugeTitleDoesNotPanic(t *testing.T) {
+func TestAHugeTitleDoesNotPanic(t *testing.T) {
 	t.Parallel()
 	for name, description := range map[string]string{"without a description": "", "with one": "short"} {
 		t.Run(name, func(t *testing.T) {
@@ -218,9 +218,9 @@ func TestFault42_AHugeTitleDoesNotPanic(t *testing.T) {
 	}
 }
 
-// Faults 6 and 11: any two renders of one occurrence are the same bytes, and so the
+// Any two renders of one occurrence are the same bytes, and so the
 // same digest.
-func TestFault06_SameInputSameBytes(t *testing.T) {
+func TestSameInputSameBytes(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		item, in := overdue()

@@ -318,7 +318,7 @@ func TestDecide(t *testing.T) {
 		"at the next attempt": {
 			func(s *scene) { retried(s, outcome.ReasonUnavailable, noon) }, outbox.Decision{Action: outbox.Attempt},
 		},
-		"fault 16: a pause of the provider holds for all": {
+		"a pause of the provider holds for all": {
 			func(s *scene) { s.facts.Pause = parkedPause(outcome.ReasonRateLimited, stampOf(in(7*time.Second))) },
 			outbox.Decision{Action: outbox.Wait, At: in(7 * time.Second), CountsTowardsDeadline: true},
 		},

@@ -178,9 +178,9 @@ func TestNeedsClaim(t *testing.T) {
 	}
 }
 
-// Fault 20 and I4: a replay sends the same key and bytes, goes on counting, and gets
+// I4: a replay sends the same key and bytes, goes on counting, and gets
 // a deadline of its own but no new window for the key.
-func TestFault20_ReplayKeepsKeyAndAttempts(t *testing.T) {
+func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item, _, _ := pair(provider)

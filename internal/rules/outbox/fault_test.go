@@ -218,7 +218,7 @@ func TestTheProvidersFaultIsNotBookedOnANotification(t *testing.T) {
 
 // What is refused for good is given up a little later, and not if the provider turns out to be at
 // fault meanwhile: then it is sent once that is corrected, like all that came after it.
-func TestUser10_TheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
+func TestTheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
 	t.Parallel()
 	provider := corrected(noon.Add(-time.Hour), time.Time{})
 	item, _, _ := pair(provider)
@@ -275,7 +275,7 @@ func TestAKeyThatIsKnownIsNoFaultOfTheProvider(t *testing.T) {
 }
 
 // A receiver that does its work and answers too late is not made to do it again and again.
-func TestUser11_RepeatsAfterTimeoutsAreFew(t *testing.T) {
+func TestRepeatsAfterTimeoutsAreFew(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)

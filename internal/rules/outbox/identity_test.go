@@ -140,9 +140,9 @@ func TestI3_KeyFormatIsFixed(t *testing.T) {
 	}
 }
 
-// Fault 6: nothing in the key depends on when, or on anything a user types besides
+// Nothing in the key depends on when, or on anything a user types besides
 // the provider's name.
-func TestFault06_KeyHasNoTime(t *testing.T) {
+func TestKeyHasNoTime(t *testing.T) {
 	t.Parallel()
 	format := regexp.MustCompile(`^work-item:[-0-9a-f]{36}:status:(Overdue|Escalated-[1-8]):[1-9][0-9]{0,9}:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
 	rapid.Check(t, func(t *rapid.T) {
@@ -233,9 +233,9 @@ func TestI3_Genuine(t *testing.T) {
 	}
 }
 
-// Fault 9: the name is fixed before the API server sees the object, and everything
+// The name is fixed before the API server sees the object, and everything
 // that admission asks for is there.
-func TestFault09_DesiredHasAFixedName(t *testing.T) {
+func TestDesiredHasAFixedName(t *testing.T) {
 	t.Parallel()
 	item, in, ob := pair(hook().Obj())
 	if ob.GenerateName != "" || ob.Name != in.OutboxName || ob.Namespace != item.Namespace {

@@ -110,7 +110,7 @@ func (l *life) reconcile(t *rapid.T, self string) {
 	switch d.Action {
 	case outbox.Ignore, outbox.Wait, outbox.Collect, outbox.Confirm, outbox.ApplyDecision:
 		if d.Action == outbox.Wait && !d.At.IsZero() && !d.At.After(l.now) {
-			t.Fatalf("fault 40: waits until %s at %s", d.At, l.now)
+			t.Fatalf("waits until %s at %s", d.At, l.now)
 		}
 	case outbox.Block:
 		l.write(t, outbox.RecordBlocked(l.outbox, l.provider, d, l.now))
@@ -191,7 +191,7 @@ func (l *life) answer(t *rapid.T, self string, res outcome.Result) {
 		t.Fatalf("I12: the next attempt is at %s, the claim ends at %s", st.NextAttemptTime, c.ends)
 	}
 	if st.NextAttemptTime != nil && st.NextAttemptTime.Time.Before(l.now) {
-		t.Fatalf("fault 40: the next attempt is at %s, it is %s", st.NextAttemptTime, l.now)
+		t.Fatalf("the next attempt is at %s, it is %s", st.NextAttemptTime, l.now)
 	}
 	l.write(t, st)
 	l.unclear = res.Class == outcome.Ambiguous

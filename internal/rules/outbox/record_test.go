@@ -73,7 +73,7 @@ func TestSettle(t *testing.T) {
 		"2xx under Hold":       {res: with(200, 0), hold: true, want: want{phase: v1alpha1.OutboxSent, delivered: "True Sent", sent: true, ended: true}},
 		"400":                  {res: with(400, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False Refused", ended: true}},
 		"302 parks":            {res: with(302, 0), want: want{phase: pending, delivered: "False Redirected", soonest: 600, latest: 600, excused: true}},
-		"fault 49: 422":        {res: with(422, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
+		"422":                  {res: with(422, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
 		"422 under Hold":       {res: with(422, 0), hold: true, want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
 		"503 with a wish":      {res: with(503, 7*time.Second), want: want{phase: pending, delivered: "False Unavailable", soonest: 7, latest: 7}},
 		"429 with a wish":      {res: with(429, 7*time.Second), want: want{phase: pending, delivered: "False RateLimited", soonest: 7, latest: 7}},
@@ -143,9 +143,9 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-// Fault 36: a provider that asks for less than the schedule gets the schedule: no two
+// A provider that asks for less than the schedule gets the schedule: no two
 // attempts are closer than the first backoff, and the pause still grows.
-func TestFault36_RetryAfterDoesNotShortenTheBackoff(t *testing.T) {
+func TestRetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Retry(24*time.Hour, 30*time.Second, 10*time.Minute).Obj()
 	ob, start := running(provider, 1)
@@ -427,9 +427,9 @@ func TestI6_Standing(t *testing.T) {
 		"a later one that is begun":                {attempt(2, "a", "", ""), second, outbox.StillRunning},
 		"its own outcome is recorded":              {attempt(2, "a", v1alpha1.OutcomeRejected, "x"), second, outbox.AlreadyRecorded},
 		"its own success is recorded":              {ended(attempt(1, "a", v1alpha1.OutcomeAccepted, "x"), v1alpha1.OutboxSent), first, outbox.AlreadyRecorded},
-		"fault 25: another has begun the next":     {attempt(2, "b", "", ""), first, outbox.TooLate},
-		"fault 25: another has settled the next":   {attempt(2, "b", v1alpha1.OutcomeAccepted, "x"), first, outbox.TooLate},
-		"fault 26: the same number, another":       {attempt(2, "a2", "", ""), second, outbox.TooLate},
+		"another has begun the next":               {attempt(2, "b", "", ""), first, outbox.TooLate},
+		"another has settled the next":             {attempt(2, "b", v1alpha1.OutcomeAccepted, "x"), first, outbox.TooLate},
+		"the same number, another":                 {attempt(2, "a2", "", ""), second, outbox.TooLate},
 		"put down as lost":                         {attempt(2, "a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost), second, outbox.TooLate},
 		"put down as lost and held":                {ended(attempt(1, "a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost), v1alpha1.OutboxHeld), first, outbox.TooLate},
 		"ended before the first was recorded":      {v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxSuperseded}, first, outbox.TooLate},

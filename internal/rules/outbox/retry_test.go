@@ -28,9 +28,9 @@ func policyOf(deadline, initial, longest time.Duration) v1alpha1.RetryPolicy {
 
 var defaults = policyOf(24*time.Hour, time.Second, 10*time.Minute)
 
-// Faults 36 and 40: no pause is shorter than the first or longer than the longest,
+// No pause is shorter than the first or longer than the longest,
 // at any attempt, and the same attempt always waits equally long.
-func TestFault36_BackoffIsBounded(t *testing.T) {
+func TestBackoffIsBounded(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		low := time.Duration(rapid.Int64Range(int64(100*time.Millisecond), int64(87600*time.Hour)).Draw(t, "initial"))
@@ -77,8 +77,8 @@ func TestBackoffDoublesItsCeiling(t *testing.T) {
 	}
 }
 
-// Fault 35: a thousand failures at one instant do not come back together.
-func TestFault35_BackoffSpreads(t *testing.T) {
+// A thousand failures at one instant do not come back together.
+func TestBackoffSpreads(t *testing.T) {
 	t.Parallel()
 	for attempt := int32(5); attempt <= 20; attempt++ {
 		buckets := map[time.Duration]int{}
@@ -113,9 +113,9 @@ func TestFault35_BackoffSpreads(t *testing.T) {
 	}
 }
 
-// Fault 21: two hours of outage are no dead letter with the default policy, and the
+// Two hours of outage are no dead letter with the default policy, and the
 // attempts follow the schedule.
-func TestFault21_TwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
+func TestTwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)
@@ -125,7 +125,7 @@ func TestFault21_TwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
 		switch d.Action {
 		case outbox.Wait:
 			if !d.At.After(now) {
-				t.Fatalf("fault 40: waits until %s at %s", d.At, now)
+				t.Fatalf("waits until %s at %s", d.At, now)
 			}
 			now = d.At
 		case outbox.Attempt:
@@ -145,7 +145,7 @@ func TestFault21_TwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
 	}
 }
 
-func TestFault16_RetryAfterIsObeyedWithinReason(t *testing.T) {
+func TestRetryAfterIsObeyedWithinReason(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct{ wish, want time.Duration }{
 		"none": {0, 0}, "seven seconds": {7 * time.Second, 7 * time.Second}, "for ever": {math.MaxInt64, 10 * time.Minute},

@@ -25,7 +25,7 @@ func accepting(env *framework.Env, names ...string) map[string]*deliverytest.End
 }
 
 // The pager is suspended, so that its notification waits while people change their minds.
-func TestUser04_WhoIsTakenOutIsNotToldUnlessPutBack(t *testing.T) {
+func TestWhoIsTakenOutIsNotToldUnlessPutBack(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	pager := env.Provider("pager", deliverytest.Always(deliverytest.Answer{}), wrappers.Suspended)
@@ -55,7 +55,7 @@ func TestUser04_WhoIsTakenOutIsNotToldUnlessPutBack(t *testing.T) {
 	}
 }
 
-func TestUser05_NothingIsSaidWithinASnooze(t *testing.T) {
+func TestNothingIsSaidWithinASnooze(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	pager := env.Provider("pager", deliverytest.Always(deliverytest.Answer{}), wrappers.Suspended)
@@ -81,7 +81,7 @@ func TestUser05_NothingIsSaidWithinASnooze(t *testing.T) {
 
 // A later due time than the one that was completed is a new duty; state alone stays, and
 // somebody hears that it does.
-func TestUser02_NextYearsDutyIsNotTakenForDone(t *testing.T) {
+func TestNextYearsDutyIsNotTakenForDone(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	a := accepting(env, "a")["a"]

@@ -35,7 +35,7 @@ func wantUntold(env *framework.Env, m *framework.Manager, n int) {
 	})
 }
 
-func TestUser15_AnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
+func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	manager := env.StartManager()
@@ -69,7 +69,7 @@ func TestUser15_AnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	}
 }
 
-func TestUser15_ACorrectedNameIsComplainedOfNoMore(t *testing.T) {
+func TestACorrectedNameIsComplainedOfNoMore(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops-webhook", deliverytest.Always(deliverytest.Answer{}))
@@ -90,7 +90,7 @@ func TestUser15_ACorrectedNameIsComplainedOfNoMore(t *testing.T) {
 	}
 }
 
-func TestUser15_AppliedTogetherIsNoFalseAlarm(t *testing.T) {
+func TestAppliedTogetherIsNoFalseAlarm(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()

@@ -236,9 +236,9 @@ func testTools(t *testing.T, a answered) {
 	}
 }
 
-func TestUser01_ASnoozeOutlivesEveryDeployment(t *testing.T)     { testTools(t, answers[1]) }
-func TestUser02_ACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, answers[0]) }
-func TestUser04_AHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, answers[2]) }
+func TestASnoozeOutlivesEveryDeployment(t *testing.T)     { testTools(t, answers[1]) }
+func TestACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, answers[0]) }
+func TestAHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, answers[2]) }
 
 // What the docs name as undoing an answer does so: else they would warn of nothing.
 func TestWhatUndoesAnAnswer(t *testing.T) {

@@ -68,9 +68,9 @@ const (
 	oneOutbox   = "notificationoutbox/notificationoutboxes"
 )
 
-// TestUser19_ThePluralMeansItemsOnly uses the plural as people do with every kind. A category
+// TestThePluralMeansItemsOnly uses the plural as people do with every kind. A category
 // of that name made kubectl refuse it, or take providers and outboxes as well.
-func TestUser19_ThePluralMeansItemsOnly(t *testing.T) {
+func TestThePluralMeansItemsOnly(t *testing.T) {
 	t.Parallel()
 	s := newShell(t, "plural")
 	if got := s.names(t, "workitems", "workitems"); got != oneItem {
@@ -116,8 +116,8 @@ func (s shell) firstWatched(t *testing.T) string {
 	return lines.Text()
 }
 
-// TestUser20_OutboxesAreFoundByPhase asks the API server for dead letters alone.
-func TestUser20_OutboxesAreFoundByPhase(t *testing.T) {
+// TestOutboxesAreFoundByPhase asks the API server for dead letters alone.
+func TestOutboxesAreFoundByPhase(t *testing.T) {
 	t.Parallel()
 	if framework.IsKubernetesBefore(t, plane.Config(), "1.31") {
 		t.Skip("field selectors for custom resources need Kubernetes 1.31")

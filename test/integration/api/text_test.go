@@ -13,7 +13,7 @@ import (
 )
 
 // A text that comes from a form or from Windows has carriage returns, and keeps them.
-func TestUser26_CarriageReturnsAreText(t *testing.T) {
+func TestCarriageReturnsAreText(t *testing.T) {
 	answer, err := workItem.create(t, encode(t, workItem.with(t, `spec: {title: "a\r\nb", description: "c\r\nd", completion: {note: "e\r\n"}}`)), dryRun)
 	if err != nil {
 		t.Fatal("refused:", err)
@@ -28,7 +28,7 @@ func TestUser26_CarriageReturnsAreText(t *testing.T) {
 }
 
 // Each mistake in a time or a duration gets its own advice.
-func TestUser30_EachMistakeIsNamed(t *testing.T) {
+func TestEachMistakeIsNamed(t *testing.T) {
 	for patch, says := range map[string]string{
 		`spec: {dueTime: 2027-03-01}`:                                               "dueTime lacks a time of day: write 2027-03-01T09:00:00Z",
 		`spec: {dueTime: "2027-01-04 09:00"}`:                                       "dueTime has a space between the date and the time",
@@ -46,7 +46,7 @@ func TestUser30_EachMistakeIsNamed(t *testing.T) {
 }
 
 // A leap year's day exists.
-func TestUser30_ADayThatExistsIsTaken(t *testing.T) {
+func TestADayThatExistsIsTaken(t *testing.T) {
 	for _, at := range []string{"2028-02-29T09:00:00Z", "2000-02-29T09:00:00Z", "2027-12-31T23:59:59+14:00", "2027-04-30T00:00:00.000Z"} {
 		if _, err := workItem.create(t, encode(t, workItem.with(t, `spec: {dueTime: "`+at+`"}`)), dryRun); err != nil {
 			t.Errorf("%s: %v", at, err)
@@ -55,6 +55,6 @@ func TestUser30_ADayThatExistsIsTaken(t *testing.T) {
 }
 
 // What was saved in another encoding arrives with replacement characters.
-func TestUser31_ATitleInAnotherEncodingIsRefused(t *testing.T) {
+func TestATitleInAnotherEncodingIsRefused(t *testing.T) {
 	checkRefused(t, workItem, refusal{`spec: {title: "Zertifikat verl\ufffdngern"}`, "spec.title", "save the file as UTF-8"})
 }

@@ -41,7 +41,7 @@ func manual(t *testing.T, name string) string {
 	return string(page)
 }
 
-func TestUser33_TheManifestsOfThePagesWorkAsTheyStand(t *testing.T) {
+func TestTheManifestsOfThePagesWorkAsTheyStand(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	page := itemsPage(t) + manual(t, "providers.md") + manual(t, "jobs.md") + manual(t, "schedules.md")
@@ -66,7 +66,7 @@ func TestUser33_TheManifestsOfThePagesWorkAsTheyStand(t *testing.T) {
 	}
 }
 
-func TestUser27_ThePageExplainsEachWordOfTheColumn(t *testing.T) {
+func TestThePageExplainsEachWordOfTheColumn(t *testing.T) {
 	t.Parallel()
 	page := itemsPage(t)
 	for _, n := range diagnosis.Notices {
@@ -76,7 +76,7 @@ func TestUser27_ThePageExplainsEachWordOfTheColumn(t *testing.T) {
 	}
 }
 
-func TestUser32_WhatWasMeantIsDone(t *testing.T) {
+func TestWhatWasMeantIsDone(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	for _, name := range []string{"renew-ingress-certificate", "rotate-database-password"} {

@@ -135,7 +135,7 @@ func TestI12_HoldLeavesAnAmbiguousOutcomeToAPerson(t *testing.T) {
 	wantCalls(t, provider, 1, 0)
 }
 
-func TestFault15_NothingIsSentWithoutAnAcceptance(t *testing.T) {
+func TestNothingIsSentWithoutAnAcceptance(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))

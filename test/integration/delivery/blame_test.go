@@ -59,7 +59,7 @@ func refusing(word string, status int) deliverytest.Script {
 	}
 }
 
-func TestUser09_AMovedAddressIsTheProvidersFault(t *testing.T) {
+func TestAMovedAddressIsTheProvidersFault(t *testing.T) {
 	t.Parallel()
 	for _, status := range []int{http.StatusMovedPermanently, http.StatusPermanentRedirect} {
 		t.Run(http.StatusText(status), func(t *testing.T) {
@@ -83,7 +83,7 @@ func TestUser09_AMovedAddressIsTheProvidersFault(t *testing.T) {
 	}
 }
 
-func TestUser10_WhatIsAlwaysRefusedIsTheProvidersFault(t *testing.T) {
+func TestWhatIsAlwaysRefusedIsTheProvidersFault(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(http.StatusBadRequest), slowly, wrappers.MaxInFlight(1))
@@ -113,7 +113,7 @@ func TestUser10_WhatIsAlwaysRefusedIsTheProvidersFault(t *testing.T) {
 }
 
 // Some notifications are refused for what they say. Another one shows that.
-func TestUser10_ANotificationsOwnFaultKeepsNoOtherBack(t *testing.T) {
+func TestANotificationsOwnFaultKeepsNoOtherBack(t *testing.T) {
 	t.Parallel()
 	const odd = 3 // As many as it takes for the provider not to be Ready.
 	// What is refused for good ends without a deadline. What waits alone has one, which counts.
@@ -148,7 +148,7 @@ func TestUser10_ANotificationsOwnFaultKeepsNoOtherBack(t *testing.T) {
 	}
 }
 
-func TestUser11_AReceiverThatAnswersTooLateIsCalledSeldom(t *testing.T) {
+func TestAReceiverThatAnswersTooLateIsCalledSeldom(t *testing.T) {
 	t.Parallel()
 	for name, items := range map[string]int{"one notification": 1, "several": 5} {
 		t.Run(name, func(t *testing.T) {
@@ -185,7 +185,7 @@ func TestUser11_AReceiverThatAnswersTooLateIsCalledSeldom(t *testing.T) {
 	}
 }
 
-func TestUser12_ABodyThatIsTooLargeNamesTheWayOut(t *testing.T) {
+func TestABodyThatIsTooLargeNamesTheWayOut(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", refusing("long", http.StatusRequestEntityTooLarge), slowly)

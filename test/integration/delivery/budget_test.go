@@ -102,7 +102,7 @@ func TestBudget_EndsThatAreCloseAreReportedTogether(t *testing.T) {
 }
 
 // The test is not parallel, because its burst would delay the requests of other tests past their Leases.
-func TestFault33_SettledItemsCostNothing(t *testing.T) {
+func TestSettledItemsCostNothing(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.MaxInFlight(50))
 	m := env.StartManager()

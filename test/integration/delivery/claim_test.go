@@ -80,7 +80,7 @@ func TestW3_ACallLongerThanTheClaimIsMadeOnce(t *testing.T) {
 	wantNoComplaint(t, p.env, p.holder, p.other)
 }
 
-func TestFault05_AConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
+func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 	t.Parallel()
 	p := holdCall(t)
 	first := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time
@@ -92,14 +92,14 @@ func TestFault05_AConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 	p.finish()
 }
 
-func TestFault10_AProviderSlowerThanTheClaimIsCalledOnce(t *testing.T) {
+func TestAProviderSlowerThanTheClaimIsCalledOnce(t *testing.T) {
 	t.Parallel()
 	p := holdCall(t)
 	p.awaitRenewals(renewalsIn(int(long(4, 10))))
 	p.finish()
 }
 
-func TestFault12_ASweepLeavesALiveClaimAlone(t *testing.T) {
+func TestASweepLeavesALiveClaimAlone(t *testing.T) {
 	t.Parallel()
 	p := holdCall(t)
 	// Every change of the outbox makes both managers look at it.
@@ -112,7 +112,7 @@ func TestFault12_ASweepLeavesALiveClaimAlone(t *testing.T) {
 	p.finish()
 }
 
-func TestFault29_AWrongClockTakesNoLiveClaim(t *testing.T) {
+func TestAWrongClockTakesNoLiveClaim(t *testing.T) {
 	t.Parallel()
 	for name, by := range map[string]time.Duration{"ahead": 10 * time.Minute, "behind": -10 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
@@ -124,7 +124,7 @@ func TestFault29_AWrongClockTakesNoLiveClaim(t *testing.T) {
 	}
 }
 
-func TestFault30_ACallEndsBeforeAClaimThatCannotBeRenewed(t *testing.T) {
+func TestACallEndsBeforeAClaimThatCannotBeRenewed(t *testing.T) {
 	t.Parallel()
 	for name, fault := range map[string]func(*wire.Gate) wire.Fault{
 		"renewals fail": func(*wire.Gate) wire.Fault { return wire.Unreachable() },

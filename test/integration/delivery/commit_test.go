@@ -98,7 +98,7 @@ func TestI1_OneTransitionHoweverManyEntrantsRace(t *testing.T) {
 	}
 }
 
-func TestFault07_AConflictIsNoFailure(t *testing.T) {
+func TestAConflictIsNoFailure(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", ok)
@@ -173,7 +173,7 @@ func TestW2_ACrashAfterTheTransitionWasWrittenLosesNothing(t *testing.T) {
 	}
 }
 
-func TestFault13_ARestartBeforeTheOutboxExistsLosesNothing(t *testing.T) {
+func TestARestartBeforeTheOutboxExistsLosesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)

@@ -59,7 +59,7 @@ func sendNow(env *framework.Env) {
 	})
 }
 
-func TestUser07_ACorrectedProviderIsUsedAtOnce(t *testing.T) {
+func TestACorrectedProviderIsUsedAtOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, slowly, calling(nowhere(env)))
@@ -74,7 +74,7 @@ func TestUser07_ACorrectedProviderIsUsedAtOnce(t *testing.T) {
 }
 
 // The address stands in a Secret, which nobody watches.
-func TestUser07_ACorrectedSecretIsUsedAtOnce(t *testing.T) {
+func TestACorrectedSecretIsUsedAtOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: map[string]string{"url": nowhere(env)}})
@@ -94,7 +94,7 @@ func TestUser07_ACorrectedSecretIsUsedAtOnce(t *testing.T) {
 
 // A correction ends a backoff. It does not end the claim of a call that may have had its
 // effect.
-func TestUser07_ACorrectionWaitsForTheClaimOfAnUnclearCall(t *testing.T) {
+func TestACorrectionWaitsForTheClaimOfAnUnclearCall(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(500), slowly)
@@ -110,7 +110,7 @@ func TestUser07_ACorrectionWaitsForTheClaimOfAnUnclearCall(t *testing.T) {
 }
 
 // Neither a manager that starts nor a status that an older one wrote is a correction.
-func TestUser07_AStartCorrectsNothing(t *testing.T) {
+func TestAStartCorrectsNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), slowly)
@@ -131,7 +131,7 @@ func TestUser07_AStartCorrectsNothing(t *testing.T) {
 }
 
 // The receiver was wrong and is right again, which nobody here can see.
-func TestUser08_APersonSaysNow(t *testing.T) {
+func TestAPersonSaysNow(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(403), slowly)
@@ -156,7 +156,7 @@ func TestUser08_APersonSaysNow(t *testing.T) {
 	}
 }
 
-func TestUser08_AReplayEndsTheBackoff(t *testing.T) {
+func TestAReplayEndsTheBackoff(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", failing(1, 429), slowly)
@@ -177,7 +177,7 @@ func TestUser08_AReplayEndsTheBackoff(t *testing.T) {
 }
 
 // A replay tries a provider that is not Ready.
-func TestUser08_AReplayTriesAProviderThatIsNotReady(t *testing.T) {
+func TestAReplayTriesAProviderThatIsNotReady(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", failing(1, 403), slowly)

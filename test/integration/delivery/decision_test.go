@@ -58,7 +58,7 @@ func deadLettered(env *framework.Env) (*deliverytest.Endpoint, *v1alpha1.Notific
 	return provider, env.GetOutbox(item.Status.Notifications[0].OutboxName)
 }
 
-func TestFault38_ADeadLetterIsCountedAndReplayed(t *testing.T) {
+func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider, ob := deadLettered(env)
@@ -78,7 +78,7 @@ func TestFault38_ADeadLetterIsCountedAndReplayed(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestFault20_AReplayAfterEffectIsLeftToTheProvider(t *testing.T) {
+func TestAReplayAfterEffectIsLeftToTheProvider(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// It had the effect, said 500, and its policy is Hold: a person decides.

@@ -160,7 +160,7 @@ func TestI4_ARequestIsFrozenAtAdmission(t *testing.T) {
 	}
 }
 
-func TestFault11_EveryAttemptSendsTheSameBytes(t *testing.T) {
+func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(signingSecret(env, keyA))

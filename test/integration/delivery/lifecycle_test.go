@@ -80,7 +80,7 @@ func TestEnd_BeforeTheOutboxExists(t *testing.T) {
 	})
 }
 
-func TestFault14_EndedWhilePendingIsSupersededNotForgotten(t *testing.T) {
+func TestEndedWhilePendingIsSupersededNotForgotten(t *testing.T) {
 	t.Parallel()
 	forEachEnd(t, func(x ending) {
 		t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
@@ -219,7 +219,7 @@ func TestDue_MovedIntoTheFutureOpensTheItemAgain(t *testing.T) {
 	wantCalls(t, provider, 2, 2)
 }
 
-func TestFault20_BecomingOverdueAgainIsANewOccurrence(t *testing.T) {
+func TestBecomingOverdueAgainIsANewOccurrence(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
@@ -279,7 +279,7 @@ func TestEscalation_FiresInOrderAndEndsWithTheItem(t *testing.T) {
 	wantCalls(t, pager, 1, 1)
 }
 
-func TestFault52_WhatEndedBeforeARestartIsCollected(t *testing.T) {
+func TestWhatEndedBeforeARestartIsCollected(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, func(p *v1alpha1.NotificationProvider) { p.Spec.TTLAfterFinished.Duration = 10 * time.Minute })

@@ -21,7 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestFault04_AnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
+func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// During the outage the calls do have their effect, and say 500.

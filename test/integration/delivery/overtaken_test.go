@@ -53,7 +53,7 @@ func TestI6_TheLateSuccessOfAnOvertakenHolderChangesNothing(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestFault27_ALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
+func TestALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	gates := [2]*wire.Gate{wire.NewGate(), wire.NewGate()}
@@ -85,7 +85,7 @@ func TestFault27_ALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestFault25_ATakeoverDoesNotOverwriteAnEnd(t *testing.T) {
+func TestATakeoverDoesNotOverwriteAnEnd(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
@@ -117,7 +117,7 @@ func TestFault25_ATakeoverDoesNotOverwriteAnEnd(t *testing.T) {
 	wantNoComplaint(t, env, first, second)
 }
 
-func TestFault26_AStalledHolderIsStrangerToItsFormerClaim(t *testing.T) {
+func TestAStalledHolderIsStrangerToItsFormerClaim(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	gate := wire.NewGate()

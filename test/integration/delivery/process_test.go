@@ -24,7 +24,7 @@ import (
 // are about what only a process can do.
 
 // The test is not parallel, because its burst would delay the requests of other tests past their Leases.
-func TestFault03_TwoProcessesShareTwoHundredItems(t *testing.T) {
+func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	env := framework.New(t)
 	const items = 200
 	// A call takes a moment, so that one process alone cannot have them all.
@@ -83,7 +83,7 @@ func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Pro
 	return p, provider, gate, env.OutboxOf("report", "ops")
 }
 
-func TestFault31_SIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
+func TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	p, provider, gate, ob := inFlight(t, env, "--grace-period=1s")
@@ -141,7 +141,7 @@ func TestW5_SIGTERMLetsACallEndWithinTheGracePeriod(t *testing.T) {
 	wantCalls(t, provider, 2, 2)
 }
 
-func TestFault28_ARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
+func TestARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	killed, provider, gate, ob := inFlight(t, env)
@@ -166,7 +166,7 @@ func TestFault28_ARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestFault26_AStoppedProcessGoesOnTooLate(t *testing.T) {
+func TestAStoppedProcessGoesOnTooLate(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	stopped, provider, gate, ob := inFlight(t, env)

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestFault48_ASuspendedProviderDefersAndSendsOnceAfterwards(t *testing.T) {
+func TestASuspendedProviderDefersAndSendsOnceAfterwards(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.Suspended)
@@ -44,7 +44,7 @@ func TestFault48_ASuspendedProviderDefersAndSendsOnceAfterwards(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestFault16_RetryAfterPausesTheProviderAndNoOther(t *testing.T) {
+func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 	t.Parallel()
 	for name, status := range map[string]int{"429": 429, "503": 503} {
 		t.Run(name, func(t *testing.T) {
@@ -92,7 +92,7 @@ func TestFault16_RetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 	}
 }
 
-func TestFault16_ASenselessRetryAfterIsIgnored(t *testing.T) {
+func TestASenselessRetryAfterIsIgnored(t *testing.T) {
 	t.Parallel()
 	for name, value := range map[string]string{"negative": "-1", "words": "soon", "enormous": "1000000000"} {
 		t.Run(name, func(t *testing.T) {
@@ -137,7 +137,7 @@ func TestProvider_ASlowOneDoesNotDelayAnother(t *testing.T) {
 	}
 }
 
-func TestFault21_AnOpenBreakerUsesUpNoAttempts(t *testing.T) {
+func TestAnOpenBreakerUsesUpNoAttempts(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	const items = 12
@@ -167,7 +167,7 @@ func TestFault21_AnOpenBreakerUsesUpNoAttempts(t *testing.T) {
 	}
 }
 
-func TestFault21_ADeadProviderIsProbedAndNothingIsGivenUp(t *testing.T) {
+func TestADeadProviderIsProbedAndNothingIsGivenUp(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Unavailable()))
@@ -187,7 +187,7 @@ func TestFault21_ADeadProviderIsProbedAndNothingIsGivenUp(t *testing.T) {
 	env.Reported("report", v1alpha1.NotificationSent, 1)
 }
 
-func TestFault36_RetriesKeepTheirDistanceAndEndAtTheDeadline(t *testing.T) {
+func TestRetriesKeepTheirDistanceAndEndAtTheDeadline(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	const base = 500 * time.Millisecond
@@ -212,7 +212,7 @@ func TestFault36_RetriesKeepTheirDistanceAndEndAtTheDeadline(t *testing.T) {
 	})
 }
 
-func TestFault56_ADeadLetterIsSeenOnTheWorkItem(t *testing.T) {
+func TestADeadLetterIsSeenOnTheWorkItem(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), wrappers.Retry(2*time.Second, 500*time.Millisecond, time.Second))
@@ -273,7 +273,7 @@ func TestI11_TheGuaranteeIsWhatHoldsNow(t *testing.T) {
 	env.StartManager()
 }
 
-func TestFault41_OneBadConfigurationStopsNobodyElse(t *testing.T) {
+func TestOneBadConfigurationStopsNobodyElse(t *testing.T) {
 	t.Parallel()
 	env, neighbour := framework.New(t), framework.New(t)
 	env.Create(signingSecret(env, "no key at all"))

@@ -69,7 +69,7 @@ func readyOf(env *framework.Env, name string) metav1.Condition {
 	return metav1.Condition{}
 }
 
-func TestFault23_ProviderAndSecretComeLate(t *testing.T) {
+func TestProviderAndSecretComeLate(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()

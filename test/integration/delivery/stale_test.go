@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -112,7 +112,7 @@ func TestI5_AStaleCacheOfWhatIsDeletedCausesNoCall(t *testing.T) {
 	wantNoComplaint(t, env, first, stale)
 }
 
-func TestFault01_AStaleCacheOfItemsWritesNothing(t *testing.T) {
+func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)

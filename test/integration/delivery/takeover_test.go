@@ -38,7 +38,7 @@ func orphan(env *framework.Env, ob *v1alpha1.NotificationOutbox, owner types.UID
 	})
 }
 
-func TestFault22_AnOrphanedClaimIsTakenOverOnceItWasWatched(t *testing.T) {
+func TestAnOrphanedClaimIsTakenOverOnceItWasWatched(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
@@ -111,7 +111,7 @@ func TestI7_TheClaimOfAnotherLifeIsWaitedOut(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestFault26_AnEmptyHolderIsNobody(t *testing.T) {
+func TestAnEmptyHolderIsNobody(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)

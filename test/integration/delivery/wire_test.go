@@ -19,7 +19,7 @@ import (
 
 // The outbox was made for a provider that wanted CloudEvents, as an older operator makes it
 // for any. What was frozen goes out, in the form that the receiver can read by now.
-func TestUser16_WhatWaitsIsSentInTheFormatThatWasCorrected(t *testing.T) {
+func TestWhatWaitsIsSentInTheFormatThatWasCorrected(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
@@ -42,7 +42,7 @@ func TestUser16_WhatWaitsIsSentInTheFormatThatWasCorrected(t *testing.T) {
 
 // The Secret is one as cert-manager and kubectl make it. It comes late, is broken once, and
 // is put right.
-func TestUser24_AReceiverThatWantsAClientCertificate(t *testing.T) {
+func TestAReceiverThatWantsAClientCertificate(t *testing.T) {
 	t.Parallel()
 	identity, err := deliverytest.NewIdentity()
 	if err != nil {
@@ -95,7 +95,7 @@ func TestUser24_AReceiverThatWantsAClientCertificate(t *testing.T) {
 // The manager as it is installed, with the flags for a company's proxy. The address stands
 // for this machine, so that a call finds this test's server either way, and is none of those
 // that are never asked of a proxy.
-func TestUser23_AReceiverBehindTheCompanysProxy(t *testing.T) {
+func TestAReceiverBehindTheCompanysProxy(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	hook := server.Endpoint("/hook", deliverytest.None, ok)

@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestUser25_ABackupLeavesOutWhatTheOperatorMakes looks for the label that Velero reads.
-func TestUser25_ABackupLeavesOutWhatTheOperatorMakes(t *testing.T) {
+// TestABackupLeavesOutWhatTheOperatorMakes looks for the label that Velero reads.
+func TestABackupLeavesOutWhatTheOperatorMakes(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	operate(env)

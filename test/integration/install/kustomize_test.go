@@ -40,9 +40,9 @@ func buildOverlay(t *testing.T, kustomization string, files map[string]string) s
 	return build(t, dir)
 }
 
-// TestUser18_ANamespaceGivenByKustomizeWorks installs the manager where an overlay says, and
+// TestANamespaceGivenByKustomizeWorks installs the manager where an overlay says, and
 // has it notify somebody there. The policies still keep everybody else away.
-func TestUser18_ANamespaceGivenByKustomizeWorks(t *testing.T) {
+func TestANamespaceGivenByKustomizeWorks(t *testing.T) {
 	t.Parallel()
 	for name, kustomization := range map[string]string{
 		"one Deployment":                 "namespace: platform\nresources: [../workitem-operator/config/default]\n",

@@ -44,9 +44,9 @@ spec:
   reminders: [{before: 1d, notify: [{providerName: ops}]}]
 `
 
-// TestUser22_KustomizeRenamesReferencesToo has kustomize rename providers and a Secret: what
+// TestKustomizeRenamesReferencesToo has kustomize rename providers and a Secret: what
 // names them has to follow, and what names others has to stay.
-func TestUser22_KustomizeRenamesReferencesToo(t *testing.T) {
+func TestKustomizeRenamesReferencesToo(t *testing.T) {
 	t.Parallel()
 	manifests := buildOverlay(t, `
 namePrefix: eu-

@@ -39,9 +39,9 @@ func documentedBlock(t *testing.T, heading, language string) string {
 	return block
 }
 
-// TestUser25_AQuotaAdmitsThePods creates three pods, as an upgrade does, under a quota on
+// TestAQuotaAdmitsThePods creates three pods, as an upgrade does, under a quota on
 // everything that a pod can use, with the patch and the numbers of docs/install.md.
-func TestUser25_AQuotaAdmitsThePods(t *testing.T) {
+func TestAQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	quota := corev1.ResourceList{
@@ -82,9 +82,9 @@ func TestUser25_AQuotaAdmitsThePods(t *testing.T) {
 	}
 }
 
-// TestUser25_ARestoreTellsNobodyAnew does what docs/install.md says about backups: an item
+// TestARestoreTellsNobodyAnew does what docs/install.md says about backups: an item
 // that comes back as a new one is not told to those who heard of the old one.
-func TestUser25_ARestoreTellsNobodyAnew(t *testing.T) {
+func TestARestoreTellsNobodyAnew(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	operate(env)

@@ -77,7 +77,7 @@ var everything = []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: []str
 
 // One of two namespaces is gone, and its role with it. The other one is served, the missing
 // one is complained of, and it is served when it is back.
-func TestUser14_OneMissingNamespace(t *testing.T) {
+func TestOneMissingNamespace(t *testing.T) {
 	t.Parallel()
 	env, other := framework.New(t), framework.New(t)
 	manager := restricted(env, everything, other.Namespace)
@@ -101,7 +101,7 @@ func TestUser14_OneMissingNamespace(t *testing.T) {
 }
 
 // A manager whose role is bound in the wrong place, or is too narrow, is not ready and says why.
-func TestUser18_NotReadyWithoutStatusWrites(t *testing.T) {
+func TestNotReadyWithoutStatusWrites(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	narrow := []rbacv1.PolicyRule{

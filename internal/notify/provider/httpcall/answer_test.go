@@ -25,7 +25,7 @@ func said(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer) string 
 }
 
 // Some receivers answer 200 and say in the body that they could not deliver.
-func TestUser17_WhatWasAnsweredWithA200CanBeRead(t *testing.T) {
+func TestWhatWasAnsweredWithA200CanBeRead(t *testing.T) {
 	t.Parallel()
 	token := httpcall.Config{Secrets: []string{"hunter2222"}}
 	for name, tc := range map[string]struct{ body, want string }{
@@ -41,7 +41,7 @@ func TestUser17_WhatWasAnsweredWithA200CanBeRead(t *testing.T) {
 }
 
 // The message of a redirect names the new address, and no credential in it.
-func TestUser09_ARedirectNamesTheNewAddress(t *testing.T) {
+func TestARedirectNamesTheNewAddress(t *testing.T) {
 	t.Parallel()
 	open, secret := httpcall.Config{}, httpcall.Config{URL: "?key=hunter2222", URLIsSecret: true}
 	token := httpcall.Config{Secrets: []string{"hunter2222"}}

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 func newIdentity(t *testing.T) deliverytest.Identity {
@@ -24,7 +24,7 @@ func newIdentity(t *testing.T) deliverytest.Identity {
 	return identity
 }
 
-func TestUser24_AReceiverGetsTheClientCertificateItWants(t *testing.T) {
+func TestAReceiverGetsTheClientCertificateItWants(t *testing.T) {
 	t.Parallel()
 	identity := newIdentity(t)
 	for name, opts := range map[string]deliverytest.ServerOptions{

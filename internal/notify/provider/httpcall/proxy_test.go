@@ -12,8 +12,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // behind starts a proxy, and gives it as a Sender knows it. user is empty, or ends in @.
@@ -38,7 +38,7 @@ func hostOf(server *deliverytest.Server) string {
 }
 
 // The receiver has a name that only the proxy knows.
-func TestUser23_AReceiverBehindAProxy(t *testing.T) {
+func TestAReceiverBehindAProxy(t *testing.T) {
 	t.Parallel()
 	for name, opts := range map[string]deliverytest.ServerOptions{
 		"HTTP": {}, "HTTPS": {TLS: true}, "HTTP/2": {TLS: true, HTTP2: true},
@@ -74,7 +74,7 @@ func TestUser23_AReceiverBehindAProxy(t *testing.T) {
 
 // Whatever the proxy says in place of a connection, the receiver has not heard of the
 // notification: it is sent again, and the words name the proxy.
-func TestUser23_AProxyThatRefusesIsNamed(t *testing.T) {
+func TestAProxyThatRefusesIsNamed(t *testing.T) {
 	t.Parallel()
 	through, proxy := behind(t, "team:hunter2222@", "")
 	address := strings.TrimPrefix(through.URL(), "http://")
@@ -120,7 +120,7 @@ func TestUser23_AProxyThatRefusesIsNamed(t *testing.T) {
 }
 
 // The proxy is not asked for what the guard closes. TestAdmit has all that is closed.
-func TestUser23_TheProxyIsNotAskedForClosedAddresses(t *testing.T) {
+func TestTheProxyIsNotAskedForClosedAddresses(t *testing.T) {
 	t.Parallel()
 	through, proxy := behind(t, "", "")
 	for _, url := range []string{"http://loopback.test/hook", "https://loopback.test/hook"} {
@@ -134,7 +134,7 @@ func TestUser23_TheProxyIsNotAskedForClosedAddresses(t *testing.T) {
 
 // What is an exception is called directly, and there the guard looks at the address that
 // is dialled. Every name leads to this test's server, if it leads anywhere.
-func TestUser23_ExceptionsAreCalledDirectly(t *testing.T) {
+func TestExceptionsAreCalledDirectly(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)

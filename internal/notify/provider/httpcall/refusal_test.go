@@ -13,13 +13,13 @@ import (
 	"golang.org/x/net/http2"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // A server that demands a client certificate reads nothing of a request before it has
 // seen one. In TLS 1.3 the client has sent its request by then.
-func TestUser24_ARefusedClientCertificateHadNoEffect(t *testing.T) {
+func TestARefusedClientCertificateHadNoEffect(t *testing.T) {
 	t.Parallel()
 	for name, opts := range map[string]deliverytest.ServerOptions{
 		"HTTP/1.1 over TLS 1.3": {},

@@ -17,8 +17,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 func newMessage() delivery.Message {
@@ -106,7 +106,7 @@ func TestDefaultUserAgentAndEmptyBody(t *testing.T) {
 
 // Each signature has to verify alone: during a rotation the receiver knows one
 // of the keys.
-func TestFault45_DuringARotationEachSignatureVerifiesAlone(t *testing.T) {
+func TestDuringARotationEachSignatureVerifiesAlone(t *testing.T) {
 	t.Parallel()
 	msg := newMessage()
 	for name, keys := range map[string][]string{"one key": {key1}, "the other": {key2}, "two keys": {key1, key2}} {

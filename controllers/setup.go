@@ -10,7 +10,7 @@
 //
 // No two controllers write the same field. They learn from each other through the API server,
 // with one exception: the dispatcher tells the provider controller of its own replica about a
-// provider's answers, through endpoint.Pauses.
+// provider's answers, through providerstate.Store.
 package controllers
 
 import (
@@ -28,11 +28,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers/schedule"
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
 // These rights serve to find out who asks for metrics or for a pass, and whether they may. The
@@ -93,7 +94,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	}
 	resolver := endpoint.NewResolver(mgr.GetAPIReader(), s.Clock, s.Guard, s.UserAgent)
 	resolver.UseProxy(s.Options.Proxy.Parsed)
-	pauses := endpoint.NewPauses()
+	pauses := providerstate.NewStore()
 	if err := provider.New(mgr.GetClient(), providers, resolver, pauses, s.Clock).SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("setting up the provider controller: %w", err)
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -105,7 +106,7 @@ func (w *ward) Get(ctx context.Context, key client.ObjectKey, obj client.Object,
 func (w *ward) process(identity string) *Reconciler {
 	return New(Options{
 		Client: w.Client, API: w, Clock: clock.RealClock{}, Identity: identity, Events: kube.NewRecorder(&events.FakeRecorder{}),
-		Resolver: endpoint.NewResolver(w, clock.RealClock{}, nil, "test"), Pauses: endpoint.NewPauses(), Providers: sharing.New(w, nil, nil),
+		Resolver: endpoint.NewResolver(w, clock.RealClock{}, nil, "test"), Pauses: providerstate.NewStore(), Providers: sharing.New(w, nil, nil),
 	})
 }
 

@@ -18,14 +18,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // claimsOf are the claims of one of several processes.
 func claimsOf(api client.Client, clk clock.WithTicker, self string) *claims {
-	return &claims{client: api, api: api, clock: clk, self: self, memory: newMemory(endpoint.NewPauses())}
+	return &claims{client: api, api: api, clock: clk, self: self, memory: newMemory(providerstate.NewStore())}
 }
 
 // I5, W3: two processes whose caches show no Lease both create it. The API server lets

@@ -12,9 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -22,9 +23,9 @@ import (
 // lock, which is never held during a request. A process that starts with an empty memory
 // still does the right thing: it only waits longer and asks the API server more often.
 //
-// What is remembered of a provider is kept elsewhere: by gates, probes and endpoint.Pauses.
+// What is remembered of a provider is kept elsewhere: by gates, probes and providerstate.Store.
 type memory struct {
-	pauses *endpoint.Pauses
+	pauses *providerstate.Store
 
 	mu sync.Mutex
 	of map[types.NamespacedName]*record
@@ -76,7 +77,7 @@ type sighting struct {
 	duration time.Duration
 }
 
-func newMemory(pauses *endpoint.Pauses) *memory {
+func newMemory(pauses *providerstate.Store) *memory {
 	return &memory{pauses: pauses, of: map[types.NamespacedName]*record{}}
 }
 

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -52,7 +52,7 @@ func TestMemoryOfAnOutbox(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m := newMemory(endpoint.NewPauses())
+			m := newMemory(providerstate.NewStore())
 			tc.steps(m)
 			got := m.recall(tc.ask)
 			got.lease = sighting{uid: got.lease.uid, version: got.lease.version, at: got.lease.at}
@@ -83,7 +83,7 @@ func TestMemoryOfARetry(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m := newMemory(endpoint.NewPauses())
+			m := newMemory(providerstate.NewStore())
 			tc.steps(m)
 			for _, provider := range []types.UID{signed.UID, other.UID, plain.UID} {
 				if got := m.pauses.Retrying(provider); got != (provider == tc.want) {
@@ -96,7 +96,7 @@ func TestMemoryOfARetry(t *testing.T) {
 
 func TestMemoryIsSafeForConcurrentUse(t *testing.T) {
 	t.Parallel()
-	m := newMemory(endpoint.NewPauses())
+	m := newMemory(providerstate.NewStore())
 	var wg sync.WaitGroup
 	for range 8 {
 		wg.Go(func() {

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -61,7 +62,7 @@ type Options struct {
 	// Resolver makes senders of providers. Pauses knows which providers must not be called
 	// for now.
 	Resolver *endpoint.Resolver
-	Pauses   *endpoint.Pauses
+	Pauses   *providerstate.Store
 	// Providers finds those that outboxes name.
 	Providers *sharing.Providers
 	// Grace is how long calls in flight may go on after an orderly stop has begun.

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -35,7 +35,7 @@ func TestI10_AnOutboxIsCollectedOnceItsReportIsKnownToAll(t *testing.T) {
 		t.Fatal(err)
 	}
 	api := fake.NewClientBuilder().WithScheme(scheme).WithObjects(item, ob).Build()
-	r := New(Options{Client: api, API: api, Clock: clk, Identity: "a", Pauses: endpoint.NewPauses(), Providers: sharing.New(api, nil, nil)})
+	r := New(Options{Client: api, API: api, Clock: clk, Identity: "a", Pauses: providerstate.NewStore(), Providers: sharing.New(api, nil, nil)})
 	pass := func() (left time.Duration, there bool) {
 		t.Helper()
 		key := client.ObjectKeyFromObject(ob)

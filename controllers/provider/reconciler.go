@@ -5,7 +5,7 @@
 // called, why not, and which guarantee they give.
 //
 // Only this package writes NotificationProvider.status. The dispatcher tells it about the
-// answers of providers through endpoint.Pauses.
+// answers of providers through providerstate.Store.
 package provider
 
 import (
@@ -29,6 +29,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	providers "github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -55,7 +56,7 @@ const (
 type Reconciler struct {
 	client   client.Client
 	resolver *endpoint.Resolver
-	pauses   *endpoint.Pauses
+	pauses   *providerstate.Store
 	clock    clock.WithTicker
 	backlog  *backlog
 	known    kube.Versions
@@ -70,7 +71,7 @@ type Reconciler struct {
 }
 
 // New returns a Reconciler.
-func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, pauses *endpoint.Pauses, clk clock.WithTicker) *Reconciler {
+func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, pauses *providerstate.Store, clk clock.WithTicker) *Reconciler {
 	return &Reconciler{
 		client: c, resolver: resolver, pauses: pauses, clock: clk, backlog: newBacklog(c, known, clk),
 		seen: map[types.NamespacedName]types.UID{}, waiting: map[types.UID]time.Time{},

@@ -18,20 +18,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // newReconciler returns a Reconciler for an API server that has a provider, with what it works on.
-func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider.Reconciler, client.Client, *clocktesting.FakeClock, *endpoint.Pauses) {
+func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider.Reconciler, client.Client, *clocktesting.FakeClock, *providerstate.Store) {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
 	api := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(hook).WithObjects(hook.DeepCopy()).Build()
-	clk, pauses := clocktesting.NewFakeClock(noon), endpoint.NewPauses()
+	clk, pauses := clocktesting.NewFakeClock(noon), providerstate.NewStore()
 	return provider.New(api, sharing.New(api, nil, nil), endpoint.NewResolver(api, clk, nil, "test"), pauses, clk), api, clk, pauses
 }
 

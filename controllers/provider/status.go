@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -27,7 +28,7 @@ type Facts struct {
 	// Secrets lists the versions of the provider's Secrets.
 	Secrets string
 	// Failed is an event for which the provider's expression failed; nil if none is known.
-	Failed *endpoint.ExpressionFailure
+	Failed *providerstate.ExpressionFailure
 	// Problem is why it cannot be called; nil if it can.
 	Problem *endpoint.Problem
 	// Waiting is what its status says about notifications that wait; nil if none does.

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -137,7 +138,7 @@ func TestNext(t *testing.T) {
 func TestAnExpressionThatFailedIsShown(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("hook", "ops").Generation(3).Obj()
-	look := func(failed *endpoint.ExpressionFailure) string {
+	look := func(failed *providerstate.ExpressionFailure) string {
 		p.Status = provider.Next(provider.Facts{Provider: p, Now: noon, Failed: failed})
 		words := ""
 		for _, c := range p.Status.Conditions {
@@ -147,10 +148,10 @@ func TestAnExpressionThatFailedIsShown(t *testing.T) {
 	}
 	const ready = "Ready True Reconciled: the provider can be called\n"
 	const failed = ready + "ExpressionFailed True ExpressionFailed: spec.text failed: no such key; the event a was sent in the type's own form\n"
-	first, second := &endpoint.ExpressionFailure{Key: "a", Error: "spec.text failed: no such key"}, &endpoint.ExpressionFailure{Key: "b", Error: "x"}
+	first, second := &providerstate.ExpressionFailure{Key: "a", Error: "spec.text failed: no such key"}, &providerstate.ExpressionFailure{Key: "b", Error: "x"}
 	for i, step := range []struct {
 		generation int64
-		failed     *endpoint.ExpressionFailure
+		failed     *providerstate.ExpressionFailure
 		want       string
 	}{{3, nil, ready}, {3, first, failed}, {3, second, failed}, {3, nil, failed}, {4, nil, ready}} {
 		p.Generation = step.generation

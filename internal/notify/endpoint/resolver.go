@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package endpoint turns a NotificationProvider into something that can be sent
-// to: it reads the Secrets that the provider names, and keeps what this replica
-// knows of why a provider must be left alone for now.
+// to: it reads the Secrets that the provider names.
 //
 // Secrets are read by get alone, from the API server, and a value is at most two
 // seconds old when it is used: nothing is listed or watched, and no cache holds

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package endpoint
+package providerstate
 
 import (
 	"time"
@@ -21,7 +21,7 @@ type streak struct {
 
 // Refused notes that a provider refused a call, and returns the row of refusals that the call
 // belongs to. A call from before the last correction of the provider does not count.
-func (p *Pauses) Refused(provider *v1alpha1.NotificationProvider, refusal string, ob *v1alpha1.NotificationOutbox) providerhealth.Streak {
+func (p *Store) Refused(provider *v1alpha1.NotificationProvider, refusal string, ob *v1alpha1.NotificationOutbox) providerhealth.Streak {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	known, corrected := p.streaks[provider.UID], time.Time{}
@@ -40,7 +40,7 @@ func (p *Pauses) Refused(provider *v1alpha1.NotificationProvider, refusal string
 }
 
 // RefusesAll tells whether a provider has refused different notifications in a row, and accepted none since.
-func (p *Pauses) RefusesAll(provider *v1alpha1.NotificationProvider) bool {
+func (p *Store) RefusesAll(provider *v1alpha1.NotificationProvider) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.streaks[provider.UID].General()
@@ -48,7 +48,7 @@ func (p *Pauses) RefusesAll(provider *v1alpha1.NotificationProvider) bool {
 
 // AcceptedSince tells whether this replica knows of a call that a provider accepted and that was begun after a
 // time.
-func (p *Pauses) AcceptedSince(provider *v1alpha1.NotificationProvider, t *metav1.Time) bool {
+func (p *Store) AcceptedSince(provider *v1alpha1.NotificationProvider, t *metav1.Time) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return t == nil || p.accepted[provider.UID].After(t.Time)

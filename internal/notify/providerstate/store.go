@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package endpoint
+// Package providerstate keeps what this replica knows about each provider in memory.
+package providerstate
 
 import (
 	"sync"
@@ -16,11 +17,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// Pauses remembers the pauses that this replica learned of from the answers of
+// Store remembers the pauses that this replica learned of from the answers of
 // providers, until their status shows them. The dispatcher notes them here; the
 // provider reconciler writes them into the status, for other replicas and for people.
 // It is safe for concurrent use.
-type Pauses struct {
+type Store struct {
 	mu      sync.Mutex
 	learned map[types.UID]learned
 	changes chan event.TypedGenericEvent[*v1alpha1.NotificationProvider]
@@ -45,9 +46,9 @@ type learned struct {
 	written string
 }
 
-// NewPauses returns a Pauses without any pause.
-func NewPauses() *Pauses {
-	return &Pauses{
+// NewStore returns a Pauses without any pause.
+func NewStore() *Store {
+	return &Store{
 		learned:  map[types.UID]learned{},
 		changes:  make(chan event.TypedGenericEvent[*v1alpha1.NotificationProvider], 1024),
 		streaks:  map[types.UID]streak{},
@@ -58,13 +59,13 @@ func NewPauses() *Pauses {
 }
 
 // Changes has each provider that the provider reconciler is to look at.
-func (p *Pauses) Changes() <-chan event.TypedGenericEvent[*v1alpha1.NotificationProvider] {
+func (p *Store) Changes() <-chan event.TypedGenericEvent[*v1alpha1.NotificationProvider] {
 	return p.changes
 }
 
 // Set notes that a provider must not be called for now. A stronger pause stays in force,
 // because answers overtake each other.
-func (p *Pauses) Set(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause, now time.Time) {
+func (p *Store) Set(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause, now time.Time) {
 	p.mu.Lock()
 	if p.learned[provider.UID].generation > provider.Generation {
 		p.mu.Unlock()
@@ -86,7 +87,7 @@ func (p *Pauses) Set(provider *v1alpha1.NotificationProvider, pause *v1alpha1.Pr
 
 // Accepted notes that a provider accepted a call that was begun at start. That ends a pause
 // for something that had to be corrected, and the row of calls that the provider refused.
-func (p *Pauses) Accepted(provider *v1alpha1.NotificationProvider, start time.Time) {
+func (p *Store) Accepted(provider *v1alpha1.NotificationProvider, start time.Time) {
 	p.mu.Lock()
 	delete(p.streaks, provider.UID)
 	if start.After(p.accepted[provider.UID]) {
@@ -105,7 +106,7 @@ func (p *Pauses) Accepted(provider *v1alpha1.NotificationProvider, start time.Ti
 // Check asks the provider reconciler to look at a provider again. It never blocks. If
 // too many requests wait already, this one is dropped: the reconciler is so far behind that it has
 // yet to look at the provider.
-func (p *Pauses) Check(provider *v1alpha1.NotificationProvider) {
+func (p *Store) Check(provider *v1alpha1.NotificationProvider) {
 	select {
 	case p.changes <- event.TypedGenericEvent[*v1alpha1.NotificationProvider]{Object: provider}:
 	default:
@@ -113,7 +114,7 @@ func (p *Pauses) Check(provider *v1alpha1.NotificationProvider) {
 }
 
 // Written notes that the status of this version of a provider shows what was learned so far.
-func (p *Pauses) Written(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) {
+func (p *Store) Written(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if l, ok := p.learned[provider.UID]; ok && l.saidBy(pause) {
@@ -133,13 +134,13 @@ func (l *learned) saidBy(pause *v1alpha1.ProviderPause) bool {
 
 // Known is the last pause of a provider, whether it is over or not: the one that this
 // replica learned of, or the one in the status if that is newer or stronger.
-func (p *Pauses) Known(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
+func (p *Store) Known(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.known(provider)
 }
 
-func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
+func (p *Store) known(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
 	l, ok := p.learned[provider.UID]
 	if !ok {
 		return provider.Status.Pause
@@ -162,7 +163,7 @@ func (p *Pauses) known(provider *v1alpha1.NotificationProvider) *v1alpha1.Provid
 
 // InForce is the pause that keeps a provider from being called now; nil if there
 // is none.
-func (p *Pauses) InForce(provider *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderPause {
+func (p *Store) InForce(provider *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderPause {
 	if pause := p.Known(provider); providerhealth.IsPauseInForce(pause, provider, now) {
 		return pause
 	}
@@ -170,7 +171,7 @@ func (p *Pauses) InForce(provider *v1alpha1.NotificationProvider, now time.Time)
 }
 
 // Forget forgets a provider that is gone.
-func (p *Pauses) Forget(uid types.UID) {
+func (p *Store) Forget(uid types.UID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.learned, uid)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package endpoint_test
+package providerstate_test
 
 import (
 	"testing"
@@ -11,13 +11,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 )
 
 // What a provider refused in a row ends with a notification that it accepts, and with a correction.
 func TestARowEndsWithWhatIsAcceptedOrCorrected(t *testing.T) {
 	t.Parallel()
-	p, old := endpoint.NewPauses(), hook().Obj()
+	p, old := providerstate.NewStore(), hook().Obj()
 	row := func(provider *v1alpha1.NotificationProvider, id string) int {
 		return len(p.Refused(provider, "Refused 400", &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{UID: types.UID(id)}}).Notifications)
 	}
@@ -49,7 +49,7 @@ func TestARowEndsWithWhatIsAcceptedOrCorrected(t *testing.T) {
 // longer.
 func TestRetrying(t *testing.T) {
 	t.Parallel()
-	p, provider := endpoint.NewPauses(), hook().Signed("s", "whsec").Obj()
+	p, provider := providerstate.NewStore(), hook().Signed("s", "whsec").Obj()
 	p.AddRetry(provider)
 	p.AddRetry(provider)
 	if len(p.Changes()) != 1 {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package endpoint_test
+package providerstate_test
 
 import (
 	"testing"
@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 )
 
 // failed is an outbox that was rendered although the expression of a generation had failed.
@@ -44,15 +44,15 @@ func TestOneFailureOfAnExpressionIsNoted(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			pauses := endpoint.NewPauses()
+			pauses := providerstate.NewStore()
 			for _, ob := range tc.outboxes {
 				pauses.NoteFailure(tc.provider, ob)
 			}
-			var want *endpoint.ExpressionFailure
+			var want *providerstate.ExpressionFailure
 			if tc.want != "" {
-				want = &endpoint.ExpressionFailure{Key: tc.want, Error: "no such key"}
+				want = &providerstate.ExpressionFailure{Key: tc.want, Error: "no such key"}
 			}
-			if diff := cmp.Diff(want, pauses.Failure(tc.provider), cmpopts.IgnoreUnexported(endpoint.ExpressionFailure{})); diff != "" {
+			if diff := cmp.Diff(want, pauses.Failure(tc.provider), cmpopts.IgnoreUnexported(providerstate.ExpressionFailure{})); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			if got := len(pauses.Changes()); got != tc.checks {

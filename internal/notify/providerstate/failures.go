@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package endpoint
+package providerstate
 
 import (
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -22,7 +22,7 @@ type ExpressionFailure struct {
 // NoteFailure takes in that an outbox was rendered although the provider's expression had failed.
 // One event is enough for people to correct the expression, so only the first after a change of
 // the spec leads to anything.
-func (p *Pauses) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
+func (p *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
 	payload := &ob.Spec.Payload
 	if payload.ExpressionError == "" || payload.ProviderGeneration < provider.Generation ||
 		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // Of an earlier provider of this name.
@@ -47,7 +47,7 @@ func (p *Pauses) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alph
 }
 
 // Failure is an event for which the present expression of a provider failed; nil if none is known.
-func (p *Pauses) Failure(provider *v1alpha1.NotificationProvider) *ExpressionFailure {
+func (p *Store) Failure(provider *v1alpha1.NotificationProvider) *ExpressionFailure {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if failure, ok := p.failures[provider.UID]; ok && failure.generation == provider.Generation {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package endpoint
+package providerstate
 
 import (
 	"k8s.io/apimachinery/pkg/types"
@@ -12,7 +12,7 @@ import (
 // AddRetry notes that one more notification waits for its next attempt at a provider.
 // While any does, the provider reconciler keeps looking at the provider's Secrets: a
 // Secret that is corrected ends the wait.
-func (p *Pauses) AddRetry(provider *v1alpha1.NotificationProvider) {
+func (p *Store) AddRetry(provider *v1alpha1.NotificationProvider) {
 	p.mu.Lock()
 	p.retries[provider.UID]++
 	first := p.retries[provider.UID] == 1
@@ -23,7 +23,7 @@ func (p *Pauses) AddRetry(provider *v1alpha1.NotificationProvider) {
 }
 
 // EndRetry notes that one notification fewer waits for its next attempt at a provider.
-func (p *Pauses) EndRetry(provider types.UID) {
+func (p *Store) EndRetry(provider types.UID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.retries[provider]--; p.retries[provider] <= 0 {
@@ -32,7 +32,7 @@ func (p *Pauses) EndRetry(provider types.UID) {
 }
 
 // Retrying tells whether a notification waits for its next attempt at a provider.
-func (p *Pauses) Retrying(provider types.UID) bool {
+func (p *Store) Retrying(provider types.UID) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.retries[provider] > 0

@@ -21,8 +21,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// list reads the items that the schedule has made.
-func (p *pass) list(ctx context.Context) error {
+// listItems reads the items that the schedule has made.
+func (p *reconciliation) listItems(ctx context.Context) error {
 	var list v1alpha1.WorkItemList
 	err := p.client.List(ctx, &list, client.InNamespace(p.schedule.Namespace),
 		client.MatchingLabels{v1alpha1.LabelSchedule: recurrence.LabelOf(p.schedule.Name)}, client.UnsafeDisableDeepCopy)
@@ -38,19 +38,19 @@ func (p *pass) list(ctx context.Context) error {
 	return nil
 }
 
-// makeItems creates the items that are missing. One that is refused stops no other.
-func (p *pass) makeItems(ctx context.Context) error {
+// createDueItems creates the items that are missing. One that is refused stops no other.
+func (p *reconciliation) createDueItems(ctx context.Context) error {
 	p.reached = len(p.decision.Due)
 	for i, due := range p.decision.Due {
-		made, missing, err := p.makeAll(ctx, due)
+		created, missing, err := p.createItemsForDueTime(ctx, due)
 		if len(missing) > 0 {
 			p.reached = min(p.reached, i)
 		}
 		if i >= p.reached && len(missing) < len(recurrence.Entries(p.schedule)) {
-			p.started = append(p.started, v1alpha1.StartedDueTime{DueTime: stamp(due), Missing: missing})
+			p.started = append(p.started, v1alpha1.StartedDueTime{DueTime: toAPITime(due), Missing: missing})
 		}
-		if len(made) > 0 {
-			p.events.Eventf(p.schedule, made[0], corev1.EventTypeNormal, reasonMade, actionMake, "%s", madeNote(made, due))
+		if len(created) > 0 {
+			p.events.Eventf(p.schedule, created[0], corev1.EventTypeNormal, reasonItemsCreated, actionCreateItems, "%s", formatCreatedMessage(created, due))
 		}
 		if err != nil {
 			return err
@@ -59,38 +59,38 @@ func (p *pass) makeItems(ctx context.Context) error {
 	return nil
 }
 
-// makeAll creates the missing items of one due time. missing are the entries whose items are refused.
-func (p *pass) makeAll(ctx context.Context, due time.Time) (made []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
+// createItemsForDueTime creates the missing items of one due time. missing are the entries whose items are refused.
+func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Time) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
 	for _, entry := range recurrence.Owed(p.schedule, due) {
 		item := recurrence.Item(p.schedule, entry, due)
-		p.fresh[item.Name] = true
+		p.uncommitted[item.Name] = true
 		if p.items[item.Name] != nil {
 			continue
 		}
-		created, err := p.create(ctx, item)
+		isNew, err := p.createItem(ctx, item)
 		if err != nil {
-			return made, missing, err
+			return created, missing, err
 		}
-		if created {
-			made = append(made, item)
+		if isNew {
+			created = append(created, item)
 		}
 		if p.items[item.Name] == nil {
 			missing = append(missing, v1alpha1.EntryName(entry.Name))
 		}
 	}
-	return made, missing, nil
+	return created, missing, nil
 }
 
-func madeNote(made []*v1alpha1.WorkItem, due time.Time) string {
-	if len(made) == 1 {
-		return fmt.Sprintf("Made WorkItem %s, due at %s", made[0].Name, due.UTC().Format(time.RFC3339))
+func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
+	if len(created) == 1 {
+		return fmt.Sprintf("Made WorkItem %s, due at %s", created[0].Name, due.UTC().Format(time.RFC3339))
 	}
-	return fmt.Sprintf("Made %d WorkItems, due at %s; the first one is %s", len(made), due.UTC().Format(time.RFC3339), made[0].Name)
+	return fmt.Sprintf("Made %d WorkItems, due at %s; the first one is %s", len(created), due.UTC().Format(time.RFC3339), created[0].Name)
 }
 
-// create makes an item, and notes it in items unless it is refused.
-func (p *pass) create(ctx context.Context, item *v1alpha1.WorkItem) (created bool, err error) {
-	if p.stands(item) {
+// createItem makes an item, and notes it in items unless it is refused.
+func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem) (created bool, err error) {
+	if p.isBackingOff(item) {
 		return false, nil
 	}
 	err = p.client.Create(ctx, item)
@@ -100,16 +100,16 @@ func (p *pass) create(ctx context.Context, item *v1alpha1.WorkItem) (created boo
 		p.items[item.Name] = item
 		return true, nil
 	case apierrors.IsAlreadyExists(err):
-		return false, p.meet(ctx, item)
+		return false, p.resolveNameConflict(ctx, item)
 	case kube.Refused(err):
-		p.refuse(item, "be made", err)
+		p.recordRejection(item, "be made", err)
 		return false, nil
 	}
 	return false, fmt.Errorf("creating WorkItem %s: %w", item.Name, err)
 }
 
-// meet looks at the object that has the name of an item already.
-func (p *pass) meet(ctx context.Context, item *v1alpha1.WorkItem) error {
+// resolveNameConflict looks at the object that has the name of an item already.
+func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem) error {
 	live := &v1alpha1.WorkItem{}
 	err := p.api.Get(ctx, client.ObjectKeyFromObject(item), live)
 	switch {
@@ -122,24 +122,24 @@ func (p *pass) meet(ctx context.Context, item *v1alpha1.WorkItem) error {
 		p.items[item.Name] = live
 		return nil
 	}
-	p.refuse(item, "be made", fmt.Errorf("there is one of this name without the label %s=%s: delete it, or add the label",
+	p.recordRejection(item, "be made", fmt.Errorf("there is one of this name without the label %s=%s: delete it, or add the label",
 		v1alpha1.LabelSchedule, recurrence.LabelOf(p.schedule.Name)))
 	return nil
 }
 
 // deleteExpired deletes the items that are done and have been kept long enough.
-func (p *pass) deleteExpired(ctx context.Context) error {
+func (p *reconciliation) deleteExpired(ctx context.Context) error {
 	for _, item := range p.items {
 		expires := recurrence.Expires(p.schedule, item)
 		if expires.IsZero() || expires.After(p.now) {
-			p.sooner(expires)
+			p.requeueBy(expires)
 			continue
 		}
-		if p.fresh[item.Name] {
-			p.sooner(p.now.Add(refusedRetry))
+		if p.uncommitted[item.Name] {
+			p.requeueBy(p.now.Add(rejectionBackoff))
 			continue
 		}
-		if p.stands(item) {
+		if p.isBackingOff(item) {
 			continue
 		}
 		// Not a version that somebody has reopened.
@@ -149,7 +149,7 @@ func (p *pass) deleteExpired(ctx context.Context) error {
 			logf.FromContext(ctx).Info("Deleted WorkItem, which was kept long enough", "workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
 		case apierrors.IsNotFound(err), apierrors.IsConflict(err): // Its new version causes the next pass.
 		case kube.Refused(err):
-			p.refuse(item, "be deleted", err)
+			p.recordRejection(item, "be deleted", err)
 		default:
 			return fmt.Errorf("deleting WorkItem %s: %w", item.Name, err)
 		}
@@ -157,31 +157,31 @@ func (p *pass) deleteExpired(ctx context.Context) error {
 	return nil
 }
 
-// refuse notes that something cannot be done with an item for now.
-func (p *pass) refuse(item *v1alpha1.WorkItem, what string, err error) {
-	until := p.now.Add(refusedRetry)
-	p.sooner(until)
-	p.complain(p.refusals.Note(p.refusalOf(item), fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, what, err), until))
+// recordRejection notes that something cannot be done with an item for now.
+func (p *reconciliation) recordRejection(item *v1alpha1.WorkItem, action string, err error) {
+	until := p.now.Add(rejectionBackoff)
+	p.requeueBy(until)
+	p.reportRejection(p.rejections.Note(p.rejectionKey(item), fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err), until))
 }
 
-// stands tells whether it is too early to try again what was refused.
-func (p *pass) stands(item *v1alpha1.WorkItem) bool {
-	words, until, stands := p.refusals.Standing(p.refusalOf(item), p.now)
-	if stands {
-		p.sooner(until)
-		p.complain(words)
+// isBackingOff tells whether it is too early to try again what was refused.
+func (p *reconciliation) isBackingOff(item *v1alpha1.WorkItem) bool {
+	message, until, isActive := p.rejections.Standing(p.rejectionKey(item), p.now)
+	if isActive {
+		p.requeueBy(until)
+		p.reportRejection(message)
 	}
-	return stands
+	return isActive
 }
 
-// complain keeps the same one of several complaints, so that the status stays as it is.
-func (p *pass) complain(words string) {
-	if p.refused == "" || words < p.refused {
-		p.refused = words
+// reportRejection keeps the same one of several complaints, so that the status stays as it is.
+func (p *reconciliation) reportRejection(message string) {
+	if p.rejection == "" || message < p.rejection {
+		p.rejection = message
 	}
 }
 
-// refusalOf is what a refusal is remembered by. After a change of the schedule, nothing stands.
-func (p *pass) refusalOf(item *v1alpha1.WorkItem) types.NamespacedName {
+// rejectionKey is what a refusal is remembered by. After a change of the schedule, nothing stands.
+func (p *reconciliation) rejectionKey(item *v1alpha1.WorkItem) types.NamespacedName {
 	return types.NamespacedName{Namespace: item.Namespace, Name: item.Name + "/" + strconv.FormatInt(p.schedule.Generation, 10)}
 }

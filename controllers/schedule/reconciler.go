@@ -16,8 +16,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=get;list;watch
@@ -26,23 +26,23 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
-	// recheck is how long a schedule that waits for its time is left alone at most. So the operator
+	// maxRequeueDelay is how long a schedule that waits for its time is left alone at most. So the operator
 	// recovers when the clock jumps.
-	recheck = time.Hour
-	// refusedRetry is the pause after an item could not be made or deleted.
-	refusedRetry = time.Minute
-	// staleRetry is the pause before a schedule is processed whose newer version is not in the cache yet.
-	staleRetry = kube.ConflictFor
+	maxRequeueDelay = time.Hour
+	// rejectionBackoff is the pause after an item could not be made or deleted.
+	rejectionBackoff = time.Minute
+	// staleCacheDelay is the pause before a schedule is processed whose newer version is not in the cache yet.
+	staleCacheDelay = kube.ConflictFor
 )
 
 // Reconciler reconciles WorkItemSchedules.
 type Reconciler struct {
-	client   client.Client
-	api      client.Reader
-	clock    clock.WithTicker
-	events   kube.Recorder
-	known    kube.Versions
-	refusals kube.Refusals
+	client     client.Client
+	api        client.Reader
+	clock      clock.WithTicker
+	events     kube.Recorder
+	versions   kube.Versions
+	rejections kube.Refusals
 }
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a cached object may be too old.
@@ -59,10 +59,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if s.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.known.Behind(s, r.clock.Now()) {
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
+	if r.versions.Behind(s, r.clock.Now()) {
+		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
-	p := &pass{Reconciler: r, schedule: s, now: r.clock.Now(), fresh: map[string]bool{}}
+	p := &reconciliation{Reconciler: r, schedule: s, now: r.clock.Now(), uncommitted: map[string]bool{}}
 	err := p.run(ctx)
 	switch {
 	case apierrors.IsNotFound(err): // It was deleted meanwhile.
@@ -70,16 +70,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case apierrors.IsConflict(err):
 		logf.FromContext(ctx).V(1).Info("WorkItemSchedule changed meanwhile, deciding again")
 		metrics.Conflict(v1alpha1.KindWorkItemSchedule)
-		r.known.Outdated(p.schedule, r.clock.Now())
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
+		r.versions.Outdated(p.schedule, r.clock.Now())
+		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("reconciling WorkItemSchedule: %w", err)
 	}
-	return p.wake(), nil
+	return p.requeueResult(), nil
 }
 
-// pass is one pass over one schedule.
-type pass struct {
+// reconciliation is one pass over one schedule.
+type reconciliation struct {
 	*Reconciler
 	schedule *v1alpha1.WorkItemSchedule
 	now      time.Time
@@ -88,43 +88,43 @@ type pass struct {
 	invalid error
 	// items are those of the schedule, by name: from the cache, and those that this pass has made.
 	items map[string]*v1alpha1.WorkItem
-	// fresh has the names of the items of which the status does not say that they were made. One that is
+	// uncommitted has the names of the items of which the status does not say that they were made. One that is
 	// deleted before that would be made again.
-	fresh map[string]bool
+	uncommitted map[string]bool
 	// reached is how many of the decision's due times have all their items. started are those after them that
 	// have any.
 	reached int
 	started []v1alpha1.StartedDueTime
-	// refused says which item could not be made or deleted, and why.
-	refused string
-	// at is when the schedule has to be processed again; zero means never.
-	at time.Time
+	// rejection says which item could not be made or deleted, and why.
+	rejection string
+	// requeueAt is when the schedule has to be processed again; zero means never.
+	requeueAt time.Time
 }
 
-// sooner makes sure that the schedule is processed again at t, or before that. A zero t changes nothing.
-func (p *pass) sooner(t time.Time) {
-	if !t.IsZero() && (p.at.IsZero() || t.Before(p.at)) {
-		p.at = t
+// requeueBy makes sure that the schedule is processed again at t, or before that. A zero t changes nothing.
+func (p *reconciliation) requeueBy(t time.Time) {
+	if !t.IsZero() && (p.requeueAt.IsZero() || t.Before(p.requeueAt)) {
+		p.requeueAt = t
 	}
 }
 
-func (p *pass) run(ctx context.Context) error {
-	if err := p.decide(ctx); err != nil {
+func (p *reconciliation) run(ctx context.Context) error {
+	if err := p.decideDueTimes(ctx); err != nil {
 		return err
 	}
-	if err := p.list(ctx); err != nil {
+	if err := p.listItems(ctx); err != nil {
 		return err
 	}
-	if err := p.makeItems(ctx); err != nil {
+	if err := p.createDueItems(ctx); err != nil {
 		return err
 	}
 	if err := p.deleteExpired(ctx); err != nil {
 		return err
 	}
-	return p.commit(ctx)
+	return p.commitStatus(ctx)
 }
 
-func (p *pass) decide(ctx context.Context) error {
+func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	p.decision, p.invalid = recurrence.Decide(p.schedule, p.now)
 	if len(p.decision.Due) == 0 {
 		return nil
@@ -133,18 +133,18 @@ func (p *pass) decide(ctx context.Context) error {
 	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.schedule), live); err != nil {
 		return err
 	}
-	p.known.Wrote(live, p.now)
+	p.versions.Wrote(live, p.now)
 	p.schedule = live
 	p.decision, p.invalid = recurrence.Decide(live, p.now)
 	return nil
 }
 
-// wake returns when the schedule has to be processed again: never, if it waits for nothing.
-func (p *pass) wake() ctrl.Result {
-	p.sooner(p.decision.Wake)
-	if p.at.IsZero() {
+// requeueResult returns when the schedule has to be processed again: never, if it waits for nothing.
+func (p *reconciliation) requeueResult() ctrl.Result {
+	p.requeueBy(p.decision.Wake)
+	if p.requeueAt.IsZero() {
 		return ctrl.Result{}
 	}
 	// A time that has passed means soon. Zero would mean never.
-	return ctrl.Result{RequeueAfter: min(max(p.at.Sub(p.now), time.Millisecond), recheck)}
+	return ctrl.Result{RequeueAfter: min(max(p.requeueAt.Sub(p.now), time.Millisecond), maxRequeueDelay)}
 }

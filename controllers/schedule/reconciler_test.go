@@ -29,8 +29,8 @@ import (
 // noon is when each test begins. Its schedules are due at 09:00.
 var noon = time.Date(2027, 3, 1, 12, 0, 0, 0, time.UTC)
 
-// lab has a schedule in a namespace that accepts only some items.
-type lab struct {
+// fixture has a schedule in a namespace that accepts only some items.
+type fixture struct {
 	*testing.T
 	client client.Client
 	clock  *testclock.FakeClock
@@ -38,8 +38,8 @@ type lab struct {
 	accepts func(name string, others []string) bool
 }
 
-// newLab makes a schedule that was followed until two days ago.
-func newLab(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *lab {
+// newFixture makes a schedule that was followed until two days ago.
+func newFixture(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *fixture {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
@@ -52,10 +52,10 @@ func newLab(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *lab {
 		StartTime: &metav1.Time{Time: noon.AddDate(-1, 0, 0)}, LastDueTime: &metav1.Time{Time: noon.AddDate(0, 0, -1).Add(-3 * time.Hour)},
 	}
 	change(s)
-	l := &lab{T: t, clock: testclock.NewFakeClock(noon)}
+	l := &fixture{T: t, clock: testclock.NewFakeClock(noon)}
 	l.client = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s, &v1alpha1.WorkItem{}).WithObjects(s).
 		WithInterceptorFuncs(interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
-			if !l.accepts(obj.GetName(), l.items(ctx)) {
+			if !l.accepts(obj.GetName(), l.listItemNames(ctx)) {
 				return apierrors.NewForbidden(v1alpha1.GroupVersion.WithResource("workitems").GroupResource(), obj.GetName(), errors.New("exceeded quota"))
 			}
 			return c.Create(ctx, obj, opts...)
@@ -68,8 +68,8 @@ func quota(n int) func(string, []string) bool {
 	return func(_ string, others []string) bool { return len(others) < n }
 }
 
-// pass has an operator that has just started make a pass, two minutes after the one before.
-func (l *lab) pass() {
+// reconcile has an operator that has just started make a pass, two minutes after the one before.
+func (l *fixture) reconcile() {
 	l.Helper()
 	l.clock.Step(2 * time.Minute)
 	r := schedule.New(l.client, l.client, l.clock, kube.Recorder{Events: events.NewFakeRecorder(100)})
@@ -78,8 +78,8 @@ func (l *lab) pass() {
 	}
 }
 
-// items are the names of the items that exist, in order.
-func (l *lab) items(ctx context.Context) []string {
+// listItemNames are the names of the items that exist, in order.
+func (l *fixture) listItemNames(ctx context.Context) []string {
 	l.Helper()
 	var list v1alpha1.WorkItemList
 	if err := l.client.List(ctx, &list); err != nil {
@@ -93,7 +93,7 @@ func (l *lab) items(ctx context.Context) []string {
 	return names
 }
 
-func (l *lab) schedule() *v1alpha1.WorkItemSchedule {
+func (l *fixture) schedule() *v1alpha1.WorkItemSchedule {
 	l.Helper()
 	s := &v1alpha1.WorkItemSchedule{}
 	if err := l.client.Get(l.Context(), client.ObjectKey{Namespace: "ops", Name: "review"}, s); err != nil {
@@ -102,30 +102,30 @@ func (l *lab) schedule() *v1alpha1.WorkItemSchedule {
 	return s
 }
 
-func (l *lab) status() *v1alpha1.WorkItemScheduleStatus {
+func (l *fixture) status() *v1alpha1.WorkItemScheduleStatus {
 	l.Helper()
 	return &l.schedule().Status
 }
 
-// remove deletes an item as a person does.
-func (l *lab) remove(name string) {
+// deleteItem deletes an item as a person does.
+func (l *fixture) deleteItem(name string) {
 	l.Helper()
 	if err := l.client.Delete(l.Context(), &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ops"}}); err != nil {
 		l.Fatal(err)
 	}
 }
 
-func (l *lab) want(what string, names ...string) {
+func (l *fixture) expectItems(what string, names ...string) {
 	l.Helper()
-	if got := l.items(l.Context()); !slices.Equal(got, names) {
+	if got := l.listItemNames(l.Context()); !slices.Equal(got, names) {
 		l.Fatalf("%s: there are %v, want %v", what, got, names)
 	}
 }
 
 // A quota that is full of items whose time is up is no reason to keep them.
-func TestAFullQuotaIsCleared(t *testing.T) {
+func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	t.Parallel()
-	l := newLab(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.KeepFinished = "1w" })
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.KeepFinished = "1w" })
 	l.accepts = quota(1)
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
 	old := recurrence.Item(s, v1alpha1.ScheduledFor{}, noon.AddDate(0, 0, -30).Add(-3*time.Hour))
@@ -134,29 +134,29 @@ func TestAFullQuotaIsCleared(t *testing.T) {
 	if err := l.client.Create(t.Context(), old); err != nil {
 		t.Fatal(err)
 	}
-	l.want("before", "review-20270130t0900")
-	l.pass()
-	l.want("the new item is refused, and the old one goes")
-	l.pass()
-	l.want("there is room", "review-20270301t0900")
+	l.expectItems("before", "review-20270130t0900")
+	l.reconcile()
+	l.expectItems("the new item is refused, and the old one goes")
+	l.reconcile()
+	l.expectItems("there is room", "review-20270301t0900")
 }
 
 // An entry is refused until somebody finishes the item of another one, and deletes it to make room. Nobody has
 // to do that again.
-func TestAnItemThatMakesRoomStaysDeleted(t *testing.T) {
+func TestItemDeletedToFreeQuotaIsNotRecreated(t *testing.T) {
 	t.Parallel()
-	l := newLab(t, func(s *v1alpha1.WorkItemSchedule) {
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}, {Name: "shop"}}
 	})
 	l.accepts = quota(1)
-	l.pass()
-	l.want("there is room for one", "review-billing-20270301t0900")
+	l.reconcile()
+	l.expectItems("there is room for one", "review-billing-20270301t0900")
 	if started := l.status().StartedDueTimes; len(started) != 1 || !slices.Equal(started[0].Missing, []v1alpha1.EntryName{"shop"}) {
 		t.Errorf("the status has %+v", started)
 	}
-	l.remove("review-billing-20270301t0900")
-	l.pass()
-	l.want("the other one has its turn", "review-shop-20270301t0900")
+	l.deleteItem("review-billing-20270301t0900")
+	l.reconcile()
+	l.expectItems("the other one has its turn", "review-shop-20270301t0900")
 	if st := l.status(); len(st.StartedDueTimes) > 0 || !st.LastDueTime.Time.Equal(noon.Add(-3*time.Hour)) {
 		t.Errorf("the status is %+v", st)
 	}
@@ -164,17 +164,17 @@ func TestAnItemThatMakesRoomStaysDeleted(t *testing.T) {
 
 // While an item is refused, those of later due times are made once, too, also if the schedule is suspended
 // meanwhile.
-func TestARefusedItemBringsNoLaterOneBack(t *testing.T) {
+func TestRejectedItemDoesNotRecreateLaterItems(t *testing.T) {
 	t.Parallel()
-	l := newLab(t, func(s *v1alpha1.WorkItemSchedule) {
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "2d"}}
 	})
 	l.accepts = func(name string, _ []string) bool { return name != "review-20270301t0900" }
-	l.pass()
-	l.want("all others are made", "review-20270302t0900", "review-20270303t0900")
-	l.remove("review-20270302t0900")
-	l.pass()
-	l.want("one was deleted", "review-20270303t0900")
+	l.reconcile()
+	l.expectItems("all others are made", "review-20270302t0900", "review-20270303t0900")
+	l.deleteItem("review-20270302t0900")
+	l.reconcile()
+	l.expectItems("one was deleted", "review-20270303t0900")
 	for _, suspend := range []bool{true, false} {
 		s := l.schedule()
 		s.Spec.Suspend = suspend
@@ -182,8 +182,8 @@ func TestARefusedItemBringsNoLaterOneBack(t *testing.T) {
 		if err := l.client.Update(t.Context(), s); err != nil {
 			t.Fatal(err)
 		}
-		l.pass()
-		l.want("it stays deleted", "review-20270303t0900")
+		l.reconcile()
+		l.expectItems("it stays deleted", "review-20270303t0900")
 	}
 	if st := l.status(); len(st.StartedDueTimes) > 0 || st.StartTime == nil || !st.LastDueTime.After(noon) {
 		t.Errorf("the status is %+v", st)
@@ -193,13 +193,13 @@ func TestARefusedItemBringsNoLaterOneBack(t *testing.T) {
 func TestUpcomingDueTimeIncludesExistingItems(t *testing.T) {
 	t.Parallel()
 	january, april := time.Date(2028, 1, 1, 9, 0, 0, 0, time.UTC), time.Date(2028, 4, 1, 9, 0, 0, 0, time.UTC)
-	l := newLab(t, func(s *v1alpha1.WorkItemSchedule) {
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Schedule, s.Spec.Template.Spec.Reminders = "0 9 1 1,4,7,10 *", []v1alpha1.Reminder{{Before: "2w"}}
 	})
 	l.accepts = quota(10)
 	for _, step := range []struct{ now, want time.Time }{{january.AddDate(0, 0, -7), january}, {january, april}} {
 		l.clock.SetTime(step.now)
-		l.pass()
+		l.reconcile()
 		if st := l.status(); !st.UpcomingDueTime.Equal(&metav1.Time{Time: step.want}) || !st.NextDueTime.Time.Equal(april) {
 			t.Errorf("at %s: upcoming %v and next %v, want %s and %s", step.now, st.UpcomingDueTime, st.NextDueTime, step.want, april)
 		}

@@ -26,9 +26,9 @@ import (
 const (
 	// workers is how many schedules are reconciled at once.
 	workers = 4
-	// gather is how long changes of items are gathered before their schedule counts them. A schedule may
+	// debounceDelay is how long changes of items are gathered before their schedule counts them. A schedule may
 	// make 200 at once.
-	gather = 2 * time.Second
+	debounceDelay = 2 * time.Second
 )
 
 // SetupWithManager adds the reconciler and its watches to a manager. With an election, the reconciler works
@@ -38,36 +38,38 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, elect
 		Named("workitemschedule").
 		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
-			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { r.changed(ctx, e.Object, q) },
-			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) { r.changed(ctx, e.ObjectNew, q) },
-			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) { r.changed(ctx, e.Object, q) },
+			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
+			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+				r.enqueueScheduleOf(ctx, e.ObjectNew, q)
+			},
+			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
 		}).
 		WithOptions(kube.ControllerOptions(workers))
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.EachTerm(r.everySchedule)).Complete(election.Only(r))
+	return controller.WatchesRawSource(election.EachTerm(r.listAllRequests)).Complete(election.Only(r))
 }
 
-type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
+type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// changed has the schedule processed soon that an item is of.
-func (r *Reconciler) changed(ctx context.Context, item client.Object, q requests) {
+// enqueueScheduleOf has the schedule processed soon that an item is of.
+func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, q requestQueue) {
 	label := item.GetLabels()[v1alpha1.LabelSchedule]
 	if label == "" {
 		return
 	}
-	for _, req := range r.schedules(ctx, client.InNamespace(item.GetNamespace())) {
+	for _, req := range r.listRequests(ctx, client.InNamespace(item.GetNamespace())) {
 		if recurrence.LabelOf(req.Name) == label {
-			q.AddAfter(req, gather)
+			q.AddAfter(req, debounceDelay)
 		}
 	}
 }
 
-// everySchedule lists all schedules of the cache.
-func (r *Reconciler) everySchedule(ctx context.Context) []ctrl.Request { return r.schedules(ctx) }
+// listAllRequests lists all schedules of the cache.
+func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request { return r.listRequests(ctx) }
 
-func (r *Reconciler) schedules(ctx context.Context, options ...client.ListOption) []ctrl.Request {
+func (r *Reconciler) listRequests(ctx context.Context, options ...client.ListOption) []ctrl.Request {
 	var list v1alpha1.WorkItemScheduleList
 	if err := r.client.List(ctx, &list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
 		// A cache that has started makes no request, so this does not happen.

@@ -25,18 +25,18 @@ const maxStarted = 100
 
 // The reason and the actions of Events that no condition has.
 const (
-	reasonMade   = "ItemsMade"
-	actionMake   = "MakeItems"
-	actionFollow = "FollowSchedule"
+	reasonItemsCreated = "ItemsMade"
+	actionCreateItems  = "MakeItems"
+	actionFollow       = "FollowSchedule"
 )
 
-// commit writes the status, if it changes, and announces what people have to know.
-func (p *pass) commit(ctx context.Context) error {
+// commitStatus writes the status, if it changes, and announces what people have to know.
+func (p *reconciliation) commitStatus(ctx context.Context) error {
 	before := p.schedule
 	after := before.DeepCopy()
-	after.Status = p.status()
+	after.Status = p.computeStatus()
 	if upcoming := after.Status.UpcomingDueTime; upcoming != nil && upcoming.After(p.now) {
-		p.sooner(upcoming.Time)
+		p.requeueBy(upcoming.Time)
 	}
 	if equality.Semantic.DeepEqual(before.Status, after.Status) {
 		return nil
@@ -44,28 +44,28 @@ func (p *pass) commit(ctx context.Context) error {
 	if err := p.client.Status().Update(ctx, after); err != nil {
 		return err
 	}
-	p.known.Wrote(after, p.clock.Now())
+	p.versions.Wrote(after, p.clock.Now())
 	logf.FromContext(ctx).V(1).Info("Committed status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes} {
-		was, is := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
-		if is != nil && (was == nil || was.Message != is.Message) {
-			p.events.Eventf(after, nil, corev1.EventTypeWarning, is.Reason, actionFollow, "%s", is.Message)
+		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
+		if current != nil && (previous == nil || previous.Message != current.Message) {
+			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
 		}
 	}
 	return nil
 }
 
-// status is what is to be recorded after this pass.
-func (p *pass) status() v1alpha1.WorkItemScheduleStatus {
+// computeStatus is what is to be recorded after this pass.
+func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
 	if last, ok := p.decision.Reached(p.reached); ok {
-		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.decision.Followed, stamp(p.decision.Start), stamp(last)
+		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.decision.Followed, toAPITime(p.decision.Start), toAPITime(last)
 	}
 	st.StartedDueTimes = p.startedDueTimes()
-	st.NextDueTime = stamp(p.decision.Next)
+	st.NextDueTime = toAPITime(p.decision.Next)
 	if p.reached < len(p.decision.Due) {
-		st.NextDueTime = stamp(p.decision.Due[p.reached])
+		st.NextDueTime = toAPITime(p.decision.Due[p.reached])
 	}
 	st.OpenItems, st.UpcomingDueTime = 0, st.NextDueTime
 	for _, item := range p.items {
@@ -75,7 +75,7 @@ func (p *pass) status() v1alpha1.WorkItemScheduleStatus {
 		st.OpenItems++
 		due := item.Spec.DueTime
 		if isFuture := due != nil && due.After(p.now); isFuture && (st.UpcomingDueTime == nil || due.Before(st.UpcomingDueTime)) {
-			st.UpcomingDueTime = stamp(due.Time)
+			st.UpcomingDueTime = toAPITime(due.Time)
 		}
 	}
 	p.setConditions(&st)
@@ -84,45 +84,45 @@ func (p *pass) status() v1alpha1.WorkItemScheduleStatus {
 
 // startedDueTimes are those that this pass has found, and earlier ones that may matter again: the schedule may be
 // suspended, or have changed.
-func (p *pass) startedDueTimes() []v1alpha1.StartedDueTime {
+func (p *reconciliation) startedDueTimes() []v1alpha1.StartedDueTime {
 	all := p.started
-	for _, was := range p.schedule.Status.StartedDueTimes {
-		is := was.DueTime.Time.Equal
-		if !slices.ContainsFunc(p.decision.Due, is) && (was.DueTime.After(p.now) || slices.ContainsFunc(p.decision.Missed, is)) {
-			all = append(all, was)
+	for _, previous := range p.schedule.Status.StartedDueTimes {
+		isSame := previous.DueTime.Time.Equal
+		if !slices.ContainsFunc(p.decision.Due, isSame) && (previous.DueTime.After(p.now) || slices.ContainsFunc(p.decision.Missed, isSame)) {
+			all = append(all, previous)
 		}
 	}
 	return all[:min(len(all), maxStarted)]
 }
 
-func (p *pass) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
+func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 	set := func(kind string, status metav1.ConditionStatus, reason, message string) {
 		meta.SetStatusCondition(&st.Conditions, metav1.Condition{
 			Type: kind, Status: status, Reason: reason, Message: message,
-			ObservedGeneration: p.schedule.Generation, LastTransitionTime: *stamp(p.now),
+			ObservedGeneration: p.schedule.Generation, LastTransitionTime: *toAPITime(p.now),
 		})
 	}
-	ready, reason, message := p.readiness()
+	ready, reason, message := p.computeReadiness()
 	set(v1alpha1.ConditionReady, ready, reason, message)
 	if ready == metav1.ConditionTrue {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionStalled)
 	} else {
 		set(v1alpha1.ConditionStalled, metav1.ConditionTrue, reason, message)
 	}
-	if missed := p.missed(); missed != "" {
+	if missed := p.describeMissedTimes(); missed != "" {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
 	} else if len(p.decision.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
 	}
 }
 
-// readiness says whether the schedule is followed, and why not.
-func (p *pass) readiness() (ready metav1.ConditionStatus, reason, message string) {
+// computeReadiness says whether the schedule is followed, and why not.
+func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reason, message string) {
 	switch {
 	case p.invalid != nil:
 		return metav1.ConditionFalse, v1alpha1.ReasonScheduleInvalid, p.invalid.Error()
-	case p.refused != "":
-		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.refused
+	case p.rejection != "":
+		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection
 	case p.schedule.Spec.Suspend:
 		return metav1.ConditionTrue, v1alpha1.ReasonSuspended, "spec.suspend is set: no items are made, and what is due meanwhile is not made up for"
 	case p.decision.Wake.IsZero():
@@ -131,9 +131,9 @@ func (p *pass) readiness() (ready metav1.ConditionStatus, reason, message string
 	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items are made at " + p.decision.Wake.UTC().Format(time.RFC3339)
 }
 
-// missed names the due times that passed without items; it is empty if there are none. Items may exist
+// describeMissedTimes names the due times that passed without items; it is empty if there are none. Items may exist
 // although the status did not say so: whoever made them ended too early.
-func (p *pass) missed() string {
+func (p *reconciliation) describeMissedTimes() string {
 	var times []string
 	for _, due := range p.decision.Missed {
 		if slices.ContainsFunc(recurrence.Owed(p.schedule, due), func(entry v1alpha1.ScheduledFor) bool {
@@ -152,8 +152,8 @@ func (p *pass) missed() string {
 	return text + ": no operator ran, or the items were refused. Only the latest due time that has passed gets its items"
 }
 
-// stamp returns a time as the API stores it, in UTC and whole seconds; nil if it is zero.
-func stamp(t time.Time) *metav1.Time {
+// toAPITime returns a time as the API stores it, in UTC and whole seconds; nil if it is zero.
+func toAPITime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
 	}

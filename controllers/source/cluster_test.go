@@ -74,7 +74,7 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	c := &fakeCluster{t: t}
 	own, core := runtime.NewScheme(), runtime.NewScheme()
 	c.must(errors.Join(v1alpha1.AddToScheme(own), corev1.AddToScheme(core)))
-	c.client = fake.NewClientBuilder().WithScheme(own).WithIndex(&v1alpha1.WorkItem{}, indexSource, sourceOf).
+	c.client = fake.NewClientBuilder().WithScheme(own).WithIndex(&v1alpha1.WorkItem{}, indexSource, indexItemBySource).
 		WithObjectTracker(clienttesting.NewObjectTracker(own, serializer.NewCodecFactory(own).UniversalDecoder())).
 		WithStatusSubresource(&v1alpha1.WorkItem{}, &v1alpha1.WorkItemSource{}).Build()
 	c.objects = dynamicfake.NewSimpleDynamicClient(core, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}})
@@ -153,11 +153,11 @@ func (c *fakeCluster) newReconciler() *Reconciler {
 	served := []*metav1.APIResourceList{{GroupVersion: "v1", APIResources: []metav1.APIResource{{Name: "configmaps"}}}}
 	return &Reconciler{
 		client: flaky, api: c.client, clock: clock.RealClock{}, events: kube.Recorder{Events: &events.FakeRecorder{}},
-		warnings: newWarnings(), works: map[string]*work{},
-		feeds: &feeds{
+		warnings: newWarnings(), states: map[string]*sourceState{},
+		feeds: &feedRegistry{
 			dynamic: c.objects, metadata: metadatafake.NewSimpleMetadataClient(metadatafake.NewTestScheme()),
 			discovery: &discoveryfake.FakeDiscovery{Fake: &clienttesting.Fake{Resources: served}},
-			clock:     clock.RealClock{}, begin: make(chan *feed), open: map[schema.GroupVersionResource]*feed{},
+			clock:     clock.RealClock{}, toStart: make(chan *feed), byKind: map[schema.GroupVersionResource]*feed{},
 		},
 	}
 }
@@ -170,18 +170,18 @@ func (c *fakeCluster) startReconciler(source string) {
 	ctx, cancel := context.WithCancel(logr.NewContext(c.t.Context(), logr.Discard()))
 	r := c.newReconciler()
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[ctrl.Request]())
-	c.must(r.feed(ctx, queue))
+	c.must(r.startFeeds(ctx, queue))
 	for _, list := range []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.WorkItemSourceList{}} {
 		w, err := c.client.Watch(ctx, list)
 		c.must(err)
 		context.AfterFunc(ctx, w.Stop)
 		go func() {
 			for e := range w.ResultChan() {
-				queue.Add(cmp.Or(append(objectOf(ctx, e.Object.(client.Object)), requestFor(source))...))
+				queue.Add(cmp.Or(append(mapItemToObject(ctx, e.Object.(client.Object)), newSourceRequest(source))...))
 			}
 		}()
 	}
-	queue.Add(requestFor(source))
+	queue.Add(newSourceRequest(source))
 	go func() {
 		for req, isShutDown := queue.Get(); !isShutDown; req, isShutDown = queue.Get() {
 			if result, err := r.Reconcile(ctx, req); err != nil {

@@ -29,15 +29,15 @@ func (s *objectSync) createItem(ctx context.Context) error {
 		taken[item.Name] = true
 	}
 	for {
-		item := s.work.rules.Item(s.object, s.task, s.namespace, func(name string) bool { return taken[name] })
-		if fits, err := s.reserve(ctx, item); !fits {
+		item := s.state.rules.Item(s.object, s.task, s.namespace, func(name string) bool { return taken[name] })
+		if fits, err := s.reserveCapacity(ctx, item); !fits {
 			return cmp.Or(err, errLimitReached)
 		}
 		err := s.client.Create(ctx, item)
 		if err == nil {
 			return nil
 		}
-		s.work.release(client.ObjectKeyFromObject(item))
+		s.state.releaseReservation(client.ObjectKeyFromObject(item))
 		if !apierrors.IsAlreadyExists(err) {
 			return fmt.Errorf("creating the WorkItem: %w", err)
 		}
@@ -46,7 +46,7 @@ func (s *objectSync) createItem(ctx context.Context) error {
 			return s.classifyError(item, err)
 		}
 		switch {
-		case found.Labels[v1alpha1.LabelSource] != s.work.source.Name || found.Annotations[v1alpha1.AnnotationObject] != s.object.Name:
+		case found.Labels[v1alpha1.LabelSource] != s.state.source.Name || found.Annotations[v1alpha1.AnnotationObject] != s.object.Name:
 			taken[item.Name] = true
 		case found.DeletionTimestamp != nil:
 			return fmt.Errorf("WorkItem %s is being deleted and waits for its finalizers", found.Name)
@@ -66,51 +66,51 @@ func (s *objectSync) hasUncachedItem(ctx context.Context) (bool, error) {
 	if err := s.findUncachedItems(ctx); err != nil {
 		return false, err
 	}
-	for _, key := range s.work.listUnseen(s.namespace, s.object.UID) {
+	for _, key := range s.state.listUncached(s.namespace, s.object.UID) {
 		item := &v1alpha1.WorkItem{}
 		if err := s.api.Get(ctx, key, item); client.IgnoreNotFound(err) != nil {
 			return false, fmt.Errorf("reading WorkItem %s: %w", key.Name, err)
 		}
-		if item.Labels[v1alpha1.LabelSource] == s.work.source.Name && item.Labels[v1alpha1.LabelObjectUID] == s.object.UID {
+		if item.Labels[v1alpha1.LabelSource] == s.state.source.Name && item.Labels[v1alpha1.LabelObjectUID] == s.object.UID {
 			return true, nil
 		}
-		s.work.release(key) // The item was deleted or relabelled.
+		s.state.releaseReservation(key) // The item was deleted or relabelled.
 	}
 	return false, nil
 }
 
 // findUncachedItems records the source's items in the namespace that are not in the cache.
 func (s *objectSync) findUncachedItems(ctx context.Context) error {
-	s.work.mu.Lock()
-	here := s.work.place(s.namespace)
-	s.work.mu.Unlock()
-	here.asking.Lock()
-	defer here.asking.Unlock()
+	s.state.mu.Lock()
+	ns := s.state.namespaceState(s.namespace)
+	s.state.mu.Unlock()
+	ns.listMu.Lock()
+	defer ns.listMu.Unlock()
 	now := s.clock.Now()
-	if !here.asked.IsZero() && now.Sub(here.asked) < relistInterval {
+	if !ns.lastList.IsZero() && now.Sub(ns.lastList) < relistInterval {
 		return nil
 	}
 	live, err := s.listLiveItems(ctx)
 	if err != nil {
 		return err
 	}
-	cached, err := s.listCachedItems(ctx, s.work.source.Name, client.InNamespace(s.namespace))
+	cached, err := s.listCachedItems(ctx, s.state.source.Name, client.InNamespace(s.namespace))
 	if err != nil {
 		return err
 	}
 	for i := range cached {
 		delete(live, client.ObjectKeyFromObject(&cached[i]))
 	}
-	s.work.mu.Lock()
-	defer s.work.mu.Unlock()
-	maps.Copy(s.work.unseen, live)
-	here.asked, here.room = now, 0
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	maps.Copy(s.state.uncached, live)
+	ns.lastList, ns.remaining = now, 0
 	return nil
 }
 
 // listLiveItems returns the source's items in the namespace from the API server, each with the UID of its object.
 func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedName]string, error) {
-	labelled := client.MatchingLabels{v1alpha1.LabelSource: s.work.source.Name}
+	labelled := client.MatchingLabels{v1alpha1.LabelSource: s.state.source.Name}
 	all := map[types.NamespacedName]string{}
 	for next := ""; ; {
 		page := &metav1.PartialObjectMetadataList{}
@@ -130,44 +130,44 @@ func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedNam
 // pageSize is how many items the API server is asked for at once.
 const pageSize = 500
 
-// reserve counts an item towards the namespace's limit, and reports whether it fits. It recounts the existing items
+// reserveCapacity counts an item towards the namespace's limit, and reports whether it fits. It recounts the existing items
 // only when the namespace seems full or was just listed.
-func (s *objectSync) reserve(ctx context.Context, item *v1alpha1.WorkItem) (bool, error) {
-	s.work.mu.Lock()
-	defer s.work.mu.Unlock()
-	here := s.work.place(s.namespace)
-	if here.room <= 0 {
-		items, err := s.listCachedItems(ctx, s.work.source.Name, client.InNamespace(s.namespace))
+func (s *objectSync) reserveCapacity(ctx context.Context, item *v1alpha1.WorkItem) (bool, error) {
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	ns := s.state.namespaceState(s.namespace)
+	if ns.remaining <= 0 {
+		items, err := s.listCachedItems(ctx, s.state.source.Name, client.InNamespace(s.namespace))
 		if err != nil {
 			return false, err
 		}
-		room := int(s.work.source.Spec.LimitPerNamespace)
+		remaining := int(s.state.source.Spec.LimitPerNamespace)
 		for i := range items {
-			delete(s.work.unseen, client.ObjectKeyFromObject(&items[i]))
+			delete(s.state.uncached, client.ObjectKeyFromObject(&items[i]))
 			if lifecycle.IsActive(&items[i]) {
-				room--
+				remaining--
 			}
 		}
-		for other := range s.work.unseen {
+		for other := range s.state.uncached {
 			if other.Namespace == s.namespace {
-				room--
+				remaining--
 			}
 		}
-		if here.room = room; room <= 0 {
+		if ns.remaining = remaining; remaining <= 0 {
 			return false, nil
 		}
 	}
-	here.room--
-	s.work.unseen[client.ObjectKeyFromObject(item)] = s.object.UID
+	ns.remaining--
+	s.state.uncached[client.ObjectKeyFromObject(item)] = s.object.UID
 	return true, nil
 }
 
-// release undoes reserve.
-func (w *work) release(item types.NamespacedName) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	delete(w.unseen, item)
-	if here := w.place(item.Namespace); here.room > 0 { // Otherwise the next one counts anew.
-		here.room++
+// releaseReservation undoes reserve.
+func (st *sourceState) releaseReservation(item types.NamespacedName) {
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	delete(st.uncached, item)
+	if ns := st.namespaceState(item.Namespace); ns.remaining > 0 { // Otherwise the next one counts anew.
+		ns.remaining++
 	}
 }

@@ -24,15 +24,15 @@ import (
 )
 
 var (
-	namespaces  = corev1.SchemeGroupVersion.WithResource("namespaces")
-	secrets     = corev1.SchemeGroupVersion.WithResource("secrets")
-	definitions = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
+	namespaces = corev1.SchemeGroupVersion.WithResource("namespaces")
+	secrets    = corev1.SchemeGroupVersion.WithResource("secrets")
+	crds       = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
 )
 
 // metadataOnlyKinds keeps the contents of Secrets out of this process, and the large schemas of CRDs.
 var metadataOnlyKinds = map[schema.GroupResource]schema.GroupVersionKind{
-	secrets.GroupResource():     secrets.GroupVersion().WithKind("Secret"),
-	definitions.GroupResource(): definitions.GroupVersion().WithKind("CustomResourceDefinition"),
+	secrets.GroupResource(): secrets.GroupVersion().WithKind("Secret"),
+	crds.GroupResource():    crds.GroupVersion().WithKind("CustomResourceDefinition"),
 }
 
 func isMetadataOnly(kind schema.GroupVersionResource) bool {
@@ -40,63 +40,63 @@ func isMetadataOnly(kind schema.GroupVersionResource) bool {
 	return ok
 }
 
-// feeds has the objects of each kind that a source reads. A kind is watched once, however many sources
+// feedRegistry has the objects of each kind that a source reads. A kind is watched once, however many sources
 // read it, and no longer than one does.
-type feeds struct {
+type feedRegistry struct {
 	dynamic   dynamic.Interface
 	metadata  metadata.Interface
 	discovery discovery.ServerResourcesInterfaceWithContext
 	clock     clock.Clock
-	// begin takes the feeds that have to be run.
-	begin chan *feed
-	// object is called for each change of an object, and state when a feed has synced, or cannot be
+	// toStart takes the feeds that have to be run.
+	toStart chan *feed
+	// onObjectChange is called for each change of an object, and state when a feed has synced, or cannot be
 	// read, or can be read again. source is one of those that read it.
-	object func(source string, kind schema.GroupVersionResource, obj *unstructured.Unstructured)
-	state  func(source string)
+	onObjectChange func(source string, kind schema.GroupVersionResource, obj *unstructured.Unstructured)
+	onStateChange  func(source string)
 
-	mu   sync.Mutex
-	open map[schema.GroupVersionResource]*feed
+	mu     sync.Mutex
+	byKind map[schema.GroupVersionResource]*feed
 }
 
 // feed has the objects of one kind.
 type feed struct {
 	kind     schema.GroupVersionResource
 	informer cache.SharedIndexInformer
-	// again ends the pause before the kind is tried again.
-	again chan struct{}
-	ended chan struct{}
+	// retryNow ends the pause before the kind is tried again.
+	retryNow chan struct{}
+	stopped  chan struct{}
 
 	mu sync.Mutex
-	// readers are the names of the sources that read the kind.
-	readers map[string]struct{}
-	failure watchFailure
+	// subscribers are the names of the sources that read the kind.
+	subscribers map[string]struct{}
+	failure     watchFailure
 }
 
 // run runs the feeds until ctx ends.
-func (f *feeds) run(ctx context.Context) {
-	f.join(definitions, "")
+func (f *feedRegistry) run(ctx context.Context) {
+	f.subscribe(crds, "")
 	for {
 		select {
-		case one := <-f.begin:
-			go f.follow(ctx, one)
+		case fd := <-f.toStart:
+			go f.runFeed(ctx, fd)
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// follow runs one feed until nobody reads it.
-func (f *feeds) follow(ctx context.Context, one *feed) {
+// runFeed runs one feed until nobody reads it.
+func (f *feedRegistry) runFeed(ctx context.Context, fd *feed) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	go one.informer.RunWithContext(ctx)
-	synced := one.informer.HasSyncedChecker().Done()
+	go fd.informer.RunWithContext(ctx)
+	synced := fd.informer.HasSyncedChecker().Done()
 	for {
 		select {
 		case <-synced:
 			synced = nil
-			f.tell(one)
-		case <-one.ended:
+			f.notifySubscribers(fd)
+		case <-fd.stopped:
 			return
 		case <-ctx.Done():
 			return
@@ -104,142 +104,142 @@ func (f *feeds) follow(ctx context.Context, one *feed) {
 	}
 }
 
-// join returns the feed of a kind, and notes who reads it.
-func (f *feeds) join(kind schema.GroupVersionResource, reader string) *feed {
+// subscribe returns the feed of a kind, and notes who reads it.
+func (f *feedRegistry) subscribe(kind schema.GroupVersionResource, source string) *feed {
 	f.mu.Lock()
-	one, known := f.open[kind]
+	fd, known := f.byKind[kind]
 	if !known {
-		one = f.make(kind)
-		f.open[kind] = one
+		fd = f.newFeed(kind)
+		f.byKind[kind] = fd
 	}
-	one.mu.Lock()
-	one.readers[reader] = struct{}{}
-	one.mu.Unlock()
+	fd.mu.Lock()
+	fd.subscribers[source] = struct{}{}
+	fd.mu.Unlock()
 	f.mu.Unlock()
 	if !known {
-		go func() { f.begin <- one }()
+		go func() { f.toStart <- fd }()
 	}
-	return one
+	return fd
 }
 
-// leave notes that somebody reads a kind no longer.
-func (f *feeds) leave(one *feed, reader string) {
+// unsubscribe notes that somebody reads a kind no longer.
+func (f *feedRegistry) unsubscribe(fd *feed, source string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	one.mu.Lock()
-	defer one.mu.Unlock()
-	delete(one.readers, reader)
-	if len(one.readers) == 0 && f.open[one.kind] == one {
-		delete(f.open, one.kind)
-		close(one.ended)
+	fd.mu.Lock()
+	defer fd.mu.Unlock()
+	delete(fd.subscribers, source)
+	if len(fd.subscribers) == 0 && f.byKind[fd.kind] == fd {
+		delete(f.byKind, fd.kind)
+		close(fd.stopped)
 	}
 }
 
-func (f *feeds) make(kind schema.GroupVersionResource) *feed {
-	one := &feed{kind: kind, again: make(chan struct{}, 1), ended: make(chan struct{}), readers: map[string]struct{}{}}
-	lw := &listWatcher{feeds: f, feed: one, resource: kind}
+func (f *feedRegistry) newFeed(kind schema.GroupVersionResource) *feed {
+	fd := &feed{kind: kind, retryNow: make(chan struct{}, 1), stopped: make(chan struct{}), subscribers: map[string]struct{}{}}
+	lw := &listWatcher{feeds: f, feed: fd, resource: kind}
 	var example runtime.Object = &unstructured.Unstructured{}
 	if isMetadataOnly(kind) {
 		example = &metav1.PartialObjectMetadata{}
 	}
-	one.informer = kube.NewInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
+	fd.informer = kube.NewInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
 		example, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
 	// Both fail only for an informer that runs already.
-	_ = one.informer.SetTransform(one.trimObject)
-	_, _ = one.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc: func(obj any) { f.changed(one, obj) },
-		UpdateFunc: func(was, obj any) {
-			if kind != namespaces || !sameLabels(was, obj) {
-				f.changed(one, obj)
+	_ = fd.informer.SetTransform(fd.trimObject)
+	_, _ = fd.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
+		AddFunc: func(obj any) { f.handleObjectChange(fd, obj) },
+		UpdateFunc: func(old, obj any) {
+			if kind != namespaces || !hasSameMetadata(old, obj) {
+				f.handleObjectChange(fd, obj)
 			}
 		},
 		DeleteFunc: func(obj any) {
-			if unseen, ok := obj.(cache.DeletedFinalStateUnknown); ok {
-				obj = unseen.Obj
+			if tombstone, ok := obj.(cache.DeletedFinalStateUnknown); ok {
+				obj = tombstone.Obj
 			}
-			f.changed(one, obj)
+			f.handleObjectChange(fd, obj)
 		},
 	})
-	return one
+	return fd
 }
 
 // setFailure records the state of a feed's watch, and enqueues its sources if that has changed.
-func (f *feeds) setFailure(one *feed, failure watchFailure) {
-	one.mu.Lock()
-	if failure.reason == one.failure.reason {
-		failure.reportTime = one.failure.reportTime
+func (f *feedRegistry) setFailure(fd *feed, failure watchFailure) {
+	fd.mu.Lock()
+	if failure.reason == fd.failure.reason {
+		failure.reportTime = fd.failure.reportTime
 	}
-	hasChanged := failure != one.failure
-	one.failure = failure
-	one.mu.Unlock()
+	hasChanged := failure != fd.failure
+	fd.failure = failure
+	fd.mu.Unlock()
 	if hasChanged {
-		f.tell(one)
+		f.notifySubscribers(fd)
 	}
 }
 
-func (f *feeds) tell(one *feed) {
-	for _, reader := range one.read() {
-		f.state(reader)
+func (f *feedRegistry) notifySubscribers(fd *feed) {
+	for _, source := range fd.listSubscribers() {
+		f.onStateChange(source)
 	}
 }
 
-func (f *feeds) changed(one *feed, obj any) {
+func (f *feedRegistry) handleObjectChange(fd *feed, obj any) {
 	object, ok := obj.(*unstructured.Unstructured)
 	if !ok {
 		return
 	}
-	if one.kind == definitions {
-		f.installed(object.GetName())
+	if fd.kind == crds {
+		f.retryGroupOf(object.GetName())
 	}
-	for _, reader := range one.read() {
-		f.object(reader, one.kind, object)
+	for _, source := range fd.listSubscribers() {
+		f.onObjectChange(source, fd.kind, object)
 	}
 }
 
-// installed retries the kinds in the group of a CRD that has changed.
-func (f *feeds) installed(definition string) {
+// retryGroupOf retries the kinds in the group of a CRD that has changed.
+func (f *feedRegistry) retryGroupOf(crdName string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for kind, one := range f.open {
-		if kind.Group != schema.ParseGroupResource(definition).Group {
+	for kind, fd := range f.byKind {
+		if kind.Group != schema.ParseGroupResource(crdName).Group {
 			continue
 		}
 		select {
-		case one.again <- struct{}{}:
+		case fd.retryNow <- struct{}{}:
 		default:
 		}
 	}
 }
 
-// read returns who reads the kind.
-func (one *feed) read() []string {
-	one.mu.Lock()
-	defer one.mu.Unlock()
-	return slices.DeleteFunc(slices.Collect(maps.Keys(one.readers)), func(name string) bool { return name == "" })
+// listSubscribers returns who reads the kind.
+func (fd *feed) listSubscribers() []string {
+	fd.mu.Lock()
+	defer fd.mu.Unlock()
+	return slices.DeleteFunc(slices.Collect(maps.Keys(fd.subscribers)), func(name string) bool { return name == "" })
 }
 
-func (one *feed) currentFailure() watchFailure {
-	one.mu.Lock()
-	defer one.mu.Unlock()
-	return one.failure
+func (fd *feed) currentFailure() watchFailure {
+	fd.mu.Lock()
+	defer fd.mu.Unlock()
+	return fd.failure
 }
 
-// get returns an object; nil if there is none.
-func (one *feed) get(namespace, name string) *unstructured.Unstructured {
-	found, _, _ := one.informer.GetStore().GetByKey(cache.NewObjectName(namespace, name).String())
+// getObject returns an object; nil if there is none.
+func (fd *feed) getObject(namespace, name string) *unstructured.Unstructured {
+	found, _, _ := fd.informer.GetStore().GetByKey(cache.NewObjectName(namespace, name).String())
 	object, _ := found.(*unstructured.Unstructured)
 	return object
 }
 
 // trimObject removes what expressions cannot need.
-func (one *feed) trimObject(obj any) (any, error) {
-	if parts, ok := obj.(*metav1.PartialObjectMetadata); ok {
-		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(parts)
+func (fd *feed) trimObject(obj any) (any, error) {
+	if partial, ok := obj.(*metav1.PartialObjectMetadata); ok {
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(partial)
 		if err != nil {
 			return nil, err
 		}
 		object := &unstructured.Unstructured{Object: content}
-		object.SetGroupVersionKind(metadataOnlyKinds[one.kind.GroupResource()])
+		object.SetGroupVersionKind(metadataOnlyKinds[fd.kind.GroupResource()])
 		obj = object
 	}
 	if object, ok := obj.(*unstructured.Unstructured); ok {
@@ -249,9 +249,9 @@ func (one *feed) trimObject(obj any) (any, error) {
 	return obj, nil
 }
 
-func sameLabels(was, is any) bool {
-	a, ok := was.(*unstructured.Unstructured)
-	b, also := is.(*unstructured.Unstructured)
-	return ok && also && maps.Equal(a.GetLabels(), b.GetLabels()) && maps.Equal(a.GetAnnotations(), b.GetAnnotations()) &&
+func hasSameMetadata(old, updated any) bool {
+	a, isOldValid := old.(*unstructured.Unstructured)
+	b, isUpdatedValid := updated.(*unstructured.Unstructured)
+	return isOldValid && isUpdatedValid && maps.Equal(a.GetLabels(), b.GetLabels()) && maps.Equal(a.GetAnnotations(), b.GetAnnotations()) &&
 		a.GetDeletionTimestamp().Equal(b.GetDeletionTimestamp())
 }

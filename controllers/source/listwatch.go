@@ -46,7 +46,7 @@ type watchFailure struct {
 
 // listWatcher makes the requests of a feed's informer and records their failures, which an informer only logs.
 type listWatcher struct {
-	feeds *feeds
+	feeds *feedRegistry
 	feed  *feed
 	// resource is the feed's kind, in the version of the latest list.
 	resource schema.GroupVersionResource
@@ -69,7 +69,7 @@ func (lw *listWatcher) listObjects(ctx context.Context, o metav1.ListOptions) (r
 			backoff = min(backoff, maxListBackoff)
 		}
 		select {
-		case <-lw.feed.again:
+		case <-lw.feed.retryNow:
 			backoff = minListBackoff / 2
 		case <-lw.feeds.clock.After(backoff):
 		case <-ctx.Done():

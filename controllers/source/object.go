@@ -43,7 +43,7 @@ type objectResult struct {
 // objectSync is one reconcile of the items of an object.
 type objectSync struct {
 	*Reconciler
-	work *work
+	state *sourceState
 	// namespace is that of the items.
 	namespace string
 	object    *datesource.Object
@@ -55,35 +55,35 @@ type objectSync struct {
 }
 
 // reconcileObject creates, updates and deletes the items of an object, and records the result for the status.
-func (r *Reconciler) reconcileObject(ctx context.Context, w *work, req ctrl.Request, name string) (ctrl.Result, error) {
-	s := &objectSync{Reconciler: r, work: w, namespace: req.Namespace, object: &datesource.Object{Name: name}}
-	object := w.find(req.Namespace, name)
+func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, req ctrl.Request, name string) (ctrl.Result, error) {
+	s := &objectSync{Reconciler: r, state: state, namespace: req.Namespace, object: &datesource.Object{Name: name}}
+	object := state.findObject(req.Namespace, name)
 	if object != nil {
-		s.object = w.describe(object)
+		s.object = state.toRuleObject(object)
 	}
 	var err error
 	if shouldSync := object == nil || s.evaluateObject(); shouldSync {
 		err = s.syncItems(ctx)
 	}
 	if errors.Is(err, errStaleCache) {
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
+		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
 	s.result.err = cmp.Or(err, s.result.err)
-	w.recordResult(req.NamespacedName, s.result)
+	state.recordResult(req.NamespacedName, s.result)
 
 	if s.result.err == nil || object == nil {
 		r.warnings.forgetRequest(req.NamespacedName)
 	} else {
-		message := fmt.Sprintf("WorkItemSource %s cannot create or update the WorkItem for this object: %v", w.source.Name, s.result.err)
+		message := fmt.Sprintf("WorkItemSource %s cannot create or update the WorkItem for this object: %v", state.source.Name, s.result.err)
 		isDue, recheck := r.warnings.shouldEmit(req.NamespacedName, message, r.clock.Now())
 		s.requeueWithin(recheck)
 		if isDue {
-			r.events.Eventf(object, w.source, corev1.EventTypeWarning, reasonItemFailed, actionReconcile, "%s", message)
+			r.events.Eventf(object, state.source, corev1.EventTypeWarning, reasonItemFailed, actionReconcile, "%s", message)
 		}
 	}
 	switch {
 	case kube.Refused(err):
-		s.requeueWithin(refusedRetry)
+		s.requeueWithin(rejectionBackoff)
 	case err != nil && !errors.Is(err, errLimitReached): // The source enqueues the object when there is room.
 		return ctrl.Result{}, err
 	}
@@ -97,12 +97,12 @@ func (s *objectSync) requeueWithin(delay time.Duration) {
 // evaluateObject sets the task of an object that exists. It reports whether its items can be synced: an error
 // leaves them as they are.
 func (s *objectSync) evaluateObject() (shouldSync bool) {
-	if home := s.work.namespaces.get("", s.namespace); home != nil && home.GetDeletionTimestamp() != nil {
+	if namespace := s.state.namespaces.getObject("", s.namespace); namespace != nil && namespace.GetDeletionTimestamp() != nil {
 		return false // The items are being deleted with their namespace.
 	}
-	if s.result.isSelected = s.work.rules.Selects(s.object); s.result.isSelected {
+	if s.result.isSelected = s.state.rules.Selects(s.object); s.result.isSelected {
 		var err error
-		switch s.task, err = s.work.rules.TaskOf(s.object); {
+		switch s.task, err = s.state.rules.TaskOf(s.object); {
 		case errors.Is(err, datesource.ErrNoDate):
 			s.result.noDate = err
 		case s.namespace == "":
@@ -119,13 +119,13 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 	if err := s.loadItems(ctx); err != nil {
 		return err
 	}
-	steps := s.work.rules.Next(s.object, s.task, s.items, s.clock.Now())
+	steps := s.state.rules.Next(s.object, s.task, s.items, s.clock.Now())
 	for _, change := range steps.Change {
 		patch := client.MergeFromWithOptions(change.From, client.MergeFromWithOptimisticLock{})
 		if err := s.client.Patch(ctx, change.To, patch); err != nil {
 			return s.classifyError(change.From, err)
 		}
-		s.known.Wrote(change.To, s.clock.Now())
+		s.versions.Wrote(change.To, s.clock.Now())
 		if lifecycle.IsActive(change.From) && s.task == nil {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or has no date", s.object.Name)
@@ -144,14 +144,14 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 }
 
 func (s *objectSync) loadItems(ctx context.Context) error {
-	items, err := s.listItems(ctx, s.work.source.Name+"/"+s.object.Name, client.InNamespace(s.namespace))
+	items, err := s.listItems(ctx, s.state.source.Name+"/"+s.object.Name, client.InNamespace(s.namespace))
 	if err != nil {
 		return err
 	}
-	s.work.sees(items)
+	s.state.markCached(items)
 	s.items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return item.DeletionTimestamp != nil })
 	for i, item := range s.items {
-		if s.known.Behind(item, s.clock.Now()) {
+		if s.versions.Behind(item, s.clock.Now()) {
 			return errStaleCache
 		}
 		if s.task == nil || !datesource.NeedsManagedFields(item) {
@@ -169,9 +169,9 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 }
 
 func (s *objectSync) deleteItems(ctx context.Context, items []*v1alpha1.WorkItem) error {
-	reason := s.work.watchFailure().reason
+	reason := s.state.watchFailure().reason
 	if mayBeStale := reason != "" && reason != v1alpha1.ReasonKindNotInstalled; mayBeStale && len(items) > 0 {
-		s.requeueWithin(refusedRetry) // The date may have returned unnoticed.
+		s.requeueWithin(rejectionBackoff) // The date may have returned unnoticed.
 		return nil
 	}
 	for _, item := range items {
@@ -188,7 +188,7 @@ func (s *objectSync) classifyError(item *v1alpha1.WorkItem, err error) error {
 	switch {
 	case apierrors.IsConflict(err):
 		metrics.Conflict(v1alpha1.KindWorkItem)
-		s.known.Outdated(item, s.clock.Now())
+		s.versions.Outdated(item, s.clock.Now())
 		return errStaleCache
 	case apierrors.IsNotFound(err):
 		return errStaleCache

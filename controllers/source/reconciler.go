@@ -37,10 +37,10 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
-	// staleRetry is the pause before an item is processed whose newer version is not in the cache yet.
-	staleRetry = kube.ConflictFor
-	// refusedRetry is the pause after the API server has refused an item.
-	refusedRetry = time.Minute
+	// staleCacheDelay is the pause before an item is processed whose newer version is not in the cache yet.
+	staleCacheDelay = kube.ConflictFor
+	// rejectionBackoff is the pause after the API server has refused an item.
+	rejectionBackoff = time.Minute
 )
 
 // Reconciler reconciles WorkItemSources.
@@ -49,43 +49,43 @@ type Reconciler struct {
 	api      client.Reader
 	clock    clock.WithTicker
 	events   kube.Recorder
-	feeds    *feeds
+	feeds    *feedRegistry
 	queue    workqueue.TypedRateLimitingInterface[ctrl.Request]
-	known    kube.Versions
+	versions kube.Versions
 	warnings *warnings
 
 	mu sync.Mutex
-	// works are the sources at work, by name.
-	works map[string]*work
+	// states are the sources at work, by name.
+	states map[string]*sourceState
 }
 
 // New returns a Reconciler.
 func New(mgr ctrl.Manager, clk clock.WithTicker, recorder kube.Recorder) *Reconciler {
-	return &Reconciler{client: mgr.GetClient(), api: mgr.GetAPIReader(), clock: clk, events: recorder, warnings: newWarnings(), works: map[string]*work{}}
+	return &Reconciler{client: mgr.GetClient(), api: mgr.GetAPIReader(), clock: clk, events: recorder, warnings: newWarnings(), states: map[string]*sourceState{}}
 }
 
 // Reconcile makes one pass over a source, or over the items of one of its objects.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	source, object, about := strings.Cut(req.Name, "/")
-	if !about {
+	source, object, isForObject := strings.Cut(req.Name, "/")
+	if !isForObject {
 		return r.reconcileSource(ctx, req)
 	}
-	w := r.at(source)
-	if w == nil {
+	state := r.getState(source)
+	if state == nil {
 		return r.warnIfOrphaned(ctx, req, source)
 	}
-	defer r.queue.AddAfter(requestFor(source), gather)
-	if !w.hasBegun() {
+	defer r.queue.AddAfter(newSourceRequest(source), debounceDelay)
+	if !state.hasStarted() {
 		r.warnings.forgetRequest(req.NamespacedName)
 		return ctrl.Result{}, nil // The source enqueues all objects and items when it begins.
 	}
-	return r.reconcileObject(ctx, w, req, object)
+	return r.reconcileObject(ctx, state, req, object)
 }
 
-func (r *Reconciler) at(source string) *work {
+func (r *Reconciler) getState(source string) *sourceState {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.works[source]
+	return r.states[source]
 }
 
 // getSource returns nil if the source does not exist or is being deleted.
@@ -107,86 +107,86 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 		return ctrl.Result{}, err
 	}
 	if src == nil {
-		r.employ(req.Name, nil)
+		r.replaceState(req.Name, nil)
 		orphans, err := r.listItemRequests(ctx, req.Name)
 		r.enqueueAll(orphans)
 		return ctrl.Result{}, err
 	}
-	w := r.at(src.Name)
-	if w == nil || w.source.UID != src.UID || w.source.Generation != src.Generation {
-		w = r.open(src)
-		r.employ(src.Name, w)
+	state := r.getState(src.Name)
+	if state == nil || state.source.UID != src.UID || state.source.Generation != src.Generation {
+		state = r.newState(src)
+		r.replaceState(src.Name, state)
 	}
-	if w.ready() && !w.hasBegun() {
-		if err := r.beginWork(ctx, w); err != nil {
+	if state.hasSynced() && !state.hasStarted() {
+		if err := r.startSource(ctx, state); err != nil {
 			return ctrl.Result{}, err
 		}
 	}
-	return r.updateStatus(ctx, src, w)
+	return r.updateStatus(ctx, src, state)
 }
 
-// open reads the rules of a source, and opens its feeds.
-func (r *Reconciler) open(src *v1alpha1.WorkItemSource) *work {
-	w := &work{
-		source: src, results: map[types.NamespacedName]objectResult{}, unseen: map[types.NamespacedName]string{},
-		places: map[string]*place{},
+// newState reads the rules of a source, and opens its feeds.
+func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
+	state := &sourceState{
+		source: src, results: map[types.NamespacedName]objectResult{}, uncached: map[types.NamespacedName]string{},
+		namespaceStates: map[string]*namespaceState{},
 	}
-	if w.rules, w.mistake = datesource.Compile(src); w.mistake != nil || src.Spec.Suspend {
-		return w
+	if state.rules, state.compileError = datesource.Compile(src); state.compileError != nil || src.Spec.Suspend {
+		return state
 	}
 	kind := schema.GroupVersionResource(src.Spec.Resource)
 	if kind.Group == "" {
 		kind.Version = cmp.Or(kind.Version, "v1") // The core group has no other version.
 	}
-	w.objects = r.feeds.join(kind, src.Name)
-	w.namespaces = r.feeds.join(namespaces, src.Name)
-	return w
+	state.objects = r.feeds.subscribe(kind, src.Name)
+	state.namespaces = r.feeds.subscribe(namespaces, src.Name)
+	return state
 }
 
-// employ replaces what is known of a source. Feeds that both need stay open.
-func (r *Reconciler) employ(source string, w *work) {
+// replaceState replaces what is known of a source. Feeds that both need stay open.
+func (r *Reconciler) replaceState(source string, state *sourceState) {
 	r.mu.Lock()
-	old := r.works[source]
-	if r.works[source] = w; w == nil {
-		delete(r.works, source)
+	old := r.states[source]
+	if r.states[source] = state; state == nil {
+		delete(r.states, source)
 	}
 	r.mu.Unlock()
 	if old == nil {
 		return
 	}
-	for _, one := range []*feed{old.objects, old.namespaces} {
-		if one != nil && (w == nil || one != w.objects && one != w.namespaces) {
-			r.feeds.leave(one, source)
+	for _, fd := range []*feed{old.objects, old.namespaces} {
+		if fd != nil && (state == nil || fd != state.objects && fd != state.namespaces) {
+			r.feeds.unsubscribe(fd, source)
 		}
 	}
 }
 
-// beginWork enqueues all objects of a source and all its items, whose objects may be gone. It does nothing
+// startSource enqueues all objects of a source and all its items, whose objects may be gone. It does nothing
 // while the spec seems to have a typo.
-func (r *Reconciler) beginWork(ctx context.Context, w *work) error {
-	items, err := r.listItems(ctx, w.source.Name)
+func (r *Reconciler) startSource(ctx context.Context, state *sourceState) error {
+	items, err := r.listItems(ctx, state.source.Name)
 	if err != nil {
 		return err
 	}
-	w.editError = w.rules.CheckEdit(items, func(item *v1alpha1.WorkItem) *datesource.Object {
-		if object := w.find(item.Namespace, item.Annotations[v1alpha1.AnnotationObject]); object != nil {
-			return w.describe(object)
+	state.editError = state.rules.CheckEdit(items, func(item *v1alpha1.WorkItem) *datesource.Object {
+		if object := state.findObject(item.Namespace, item.Annotations[v1alpha1.AnnotationObject]); object != nil {
+			return state.toRuleObject(object)
 		}
 		return nil
 	})
-	if w.editError != nil {
+	if state.editError != nil {
 		return nil //nolint:nilerr // The status reports it, and only a change can fix it.
 	}
-	w.markBegun() // Requests were dropped until now, so the lists below must come afterwards.
-	all, err := r.listItemRequests(ctx, w.source.Name)
+	state.markStarted() // Requests were dropped until now, so the lists below must come afterwards.
+	all, err := r.listItemRequests(ctx, state.source.Name)
 	if err != nil {
-		w.again()
+		state.requestResync()
 		return err
 	}
-	for _, object := range w.in("") {
-		all[w.request(object).NamespacedName] = struct{}{}
+	for _, object := range state.listObjects("") {
+		all[state.objectRequest(object).NamespacedName] = struct{}{}
 	}
-	w.expect(maps.Clone(all))
+	state.setPending(maps.Clone(all))
 	r.enqueueAll(all)
 	return nil
 }
@@ -202,7 +202,7 @@ func (r *Reconciler) listItemRequests(ctx context.Context, source string) (map[t
 	items, err := r.listCachedItems(ctx, source)
 	requests := map[types.NamespacedName]struct{}{}
 	for i := range items {
-		for _, req := range objectOf(ctx, &items[i]) {
+		for _, req := range mapItemToObject(ctx, &items[i]) {
 			requests[req.NamespacedName] = struct{}{}
 		}
 	}

@@ -41,64 +41,64 @@ const (
 // reconciler works only while this replica leads. election is nil if there is none.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	httpClient := kube.WithoutRetries(mgr.GetHTTPClient())
-	objects, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), httpClient)
+	dynamicClient, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
 		return fmt.Errorf("making a client for objects of any kind: %w", err)
 	}
-	parts, err := metadata.NewForConfigAndClient(mgr.GetConfig(), httpClient)
+	metadataClient, err := metadata.NewForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
 		return fmt.Errorf("making a client for metadata: %w", err)
 	}
-	served, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), httpClient)
+	discoveryClient, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
 		return fmt.Errorf("creating a discovery client: %w", err)
 	}
-	if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItem{}, indexSource, sourceOf); err != nil {
+	if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItem{}, indexSource, indexItemBySource); err != nil {
 		return fmt.Errorf("indexing WorkItems by source: %w", err)
 	}
-	r.feeds = &feeds{dynamic: objects, metadata: parts, discovery: served, clock: r.clock, begin: make(chan *feed), open: map[schema.GroupVersionResource]*feed{}}
+	r.feeds = &feedRegistry{dynamic: dynamicClient, metadata: metadataClient, discovery: discoveryClient, clock: r.clock, toStart: make(chan *feed), byKind: map[schema.GroupVersionResource]*feed{}}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemsource").
 		// Status changes count too: a reconcile that compared with a stale status must be repeated.
 		For(&v1alpha1.WorkItemSource{}).
-		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(objectOf), builder.WithPredicates(matters)).
-		WatchesRawSource(crsource.Func(r.feed)).
+		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(mapItemToObject), builder.WithPredicates(relevantItemChanges)).
+		WatchesRawSource(crsource.Func(r.startFeeds)).
 		WithOptions(kube.ControllerOptions(workers))
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.EachTerm(r.everySource)).Complete(election.Only(r))
+	return controller.WatchesRawSource(election.EachTerm(r.resyncSources)).Complete(election.Only(r))
 }
 
-// feed has the feeds fill the queue.
-func (r *Reconciler) feed(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+// startFeeds has the feeds fill the queue.
+func (r *Reconciler) startFeeds(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	r.queue = queue
-	r.feeds.state = func(source string) { queue.Add(requestFor(source)) }
-	r.feeds.object = r.changed
+	r.feeds.onStateChange = func(source string) { queue.Add(newSourceRequest(source)) }
+	r.feeds.onObjectChange = r.enqueueAffectedObjects
 	go r.feeds.run(ctx)
 	return nil
 }
 
-// changed has the items looked at that a change of an object may concern. source is one of those that read
+// enqueueAffectedObjects has the items looked at that a change of an object may concern. source is one of those that read
 // its kind.
-func (r *Reconciler) changed(source string, kind schema.GroupVersionResource, object *unstructured.Unstructured) {
-	w := r.at(source)
-	if w == nil || w.objects == nil {
+func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVersionResource, object *unstructured.Unstructured) {
+	state := r.getState(source)
+	if state == nil || state.objects == nil {
 		return // Once it is at work, it looks at all objects.
 	}
-	if kind == w.objects.kind {
-		kube.AskLater(r.queue, w.request(object))
+	if kind == state.objects.kind {
+		kube.AskLater(r.queue, state.objectRequest(object))
 	}
 	if kind == namespaces {
-		for _, inside := range w.in(object.GetName()) {
-			kube.AskLater(r.queue, w.request(inside))
+		for _, member := range state.listObjects(object.GetName()) {
+			kube.AskLater(r.queue, state.objectRequest(member))
 		}
 	}
 }
 
-// everySource lists all sources for a new leader. Their objects are looked at again, because requests
+// resyncSources lists all sources for a new leader. Their objects are looked at again, because requests
 // were dropped meanwhile.
-func (r *Reconciler) everySource(ctx context.Context) []ctrl.Request {
+func (r *Reconciler) resyncSources(ctx context.Context) []ctrl.Request {
 	var list v1alpha1.WorkItemSourceList
 	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil { // A cache that has started makes no request.
 		logf.FromContext(ctx).Error(err, "Could not list the WorkItemSources that the new leader has to process")
@@ -106,24 +106,24 @@ func (r *Reconciler) everySource(ctx context.Context) []ctrl.Request {
 	}
 	out := make([]ctrl.Request, 0, len(list.Items))
 	for i := range list.Items {
-		if w := r.at(list.Items[i].Name); w != nil {
-			w.again()
+		if state := r.getState(list.Items[i].Name); state != nil {
+			state.requestResync()
 		}
-		out = append(out, requestFor(list.Items[i].Name))
+		out = append(out, newSourceRequest(list.Items[i].Name))
 	}
 	return out
 }
 
-func requestFor(source string) ctrl.Request {
+func newSourceRequest(source string) ctrl.Request {
 	return ctrl.Request{NamespacedName: client.ObjectKey{Name: source}}
 }
 
-// requestAbout is for the items of an object, in their namespace.
-func requestAbout(source, namespace, object string) ctrl.Request {
+// newObjectRequest is for the items of an object, in their namespace.
+func newObjectRequest(source, namespace, object string) ctrl.Request {
 	return ctrl.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: source + "/" + object}}
 }
 
-func sourceOf(obj client.Object) []string {
+func indexItemBySource(obj client.Object) []string {
 	source := obj.GetLabels()[v1alpha1.LabelSource]
 	if source == "" {
 		return nil
@@ -131,16 +131,16 @@ func sourceOf(obj client.Object) []string {
 	return []string{source, source + "/" + obj.GetAnnotations()[v1alpha1.AnnotationObject]}
 }
 
-func objectOf(_ context.Context, obj client.Object) []reconcile.Request {
+func mapItemToObject(_ context.Context, obj client.Object) []reconcile.Request {
 	source, object := obj.GetLabels()[v1alpha1.LabelSource], obj.GetAnnotations()[v1alpha1.AnnotationObject]
 	if source == "" || object == "" {
 		return nil
 	}
-	return []reconcile.Request{requestAbout(source, obj.GetNamespace(), object)}
+	return []reconcile.Request{newObjectRequest(source, obj.GetNamespace(), object)}
 }
 
-// matters passes the changes of an item but those of the status of one that is not cancelled.
-var matters = predicate.Funcs{
+// relevantItemChanges passes the changes of an item but those of the status of one that is not cancelled.
+var relevantItemChanges = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		item, ok := e.ObjectNew.(*v1alpha1.WorkItem)
 		return !ok || item.Generation != e.ObjectOld.GetGeneration() || item.Spec.State == v1alpha1.StateCancelled ||

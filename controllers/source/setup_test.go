@@ -16,26 +16,26 @@ import (
 
 // A source joins its feeds before it is at work, and leaves them after that. So there are changes for one that
 // is suspended, or has a mistake.
-func TestAChangeForASourceThatIsNotAtWork(t *testing.T) {
+func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 	t.Parallel()
 	object := &unstructured.Unstructured{}
 	object.SetName("shop")
 	for name, tc := range map[string]struct {
-		work *work
+		work *sourceState
 		want int
 	}{
 		"it is gone":       {nil, 0},
-		"it is suspended":  {&work{source: &v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{Suspend: true}}}, 0},
-		"it has a mistake": {&work{source: &v1alpha1.WorkItemSource{}, mistake: errors.New("no such field")}, 0},
-		"it is at work":    {&work{source: &v1alpha1.WorkItemSource{}, objects: &feed{kind: secrets}}, 1},
+		"it is suspended":  {&sourceState{source: &v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{Suspend: true}}}, 0},
+		"it has a mistake": {&sourceState{source: &v1alpha1.WorkItemSource{}, compileError: errors.New("no such field")}, 0},
+		"it is at work":    {&sourceState{source: &v1alpha1.WorkItemSource{}, objects: &feed{kind: secrets}}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[ctrl.Request]())
 			defer queue.ShutDown()
-			r := &Reconciler{queue: queue, works: map[string]*work{}}
-			r.employ("reviews", tc.work)
-			r.changed("reviews", secrets, object)
+			r := &Reconciler{queue: queue, states: map[string]*sourceState{}}
+			r.replaceState("reviews", tc.work)
+			r.enqueueAffectedObjects("reviews", secrets, object)
 			if got := queue.Len(); got != tc.want {
 				t.Errorf("%d objects are looked at, want %d", got, tc.want)
 			}

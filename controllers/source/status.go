@@ -22,56 +22,56 @@ import (
 )
 
 const (
-	// gather is how long changes of objects are gathered before they are counted.
-	gather = time.Second
-	// reportEvery is the shortest time between two writes of a status with the same spec and Ready reason.
-	reportEvery = 5 * time.Second
+	// debounceDelay is how long changes of objects are gathered before they are counted.
+	debounceDelay = time.Second
+	// minStatusInterval is the shortest time between two writes of a status with the same spec and Ready reason.
+	minStatusInterval = 5 * time.Second
 )
 
 // problemConditions are present only while they are True.
 var problemConditions = []string{v1alpha1.ConditionObjectsFailed, v1alpha1.ConditionLimitReached, v1alpha1.ConditionItemsOutdated}
 
 // updateStatus writes the status of a source if it has changed, at a limited rate.
-func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSource, w *work) (ctrl.Result, error) {
+func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSource, state *sourceState) (ctrl.Result, error) {
 	items, err := r.listCachedItems(ctx, src.Name)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	now, sum := r.clock.Now(), w.summarizeResults(items)
+	now, sum := r.clock.Now(), state.summarizeResults(items)
 	for _, request := range sum.retryable {
 		r.queue.Add(ctrl.Request{NamespacedName: request})
 	}
-	failure := w.watchFailure()
+	failure := state.watchFailure()
 	if grace := failure.reportTime.Sub(now); grace > 0 {
 		return ctrl.Result{RequeueAfter: grace}, nil // Neither success nor failure is certain yet.
 	}
-	ready, previous := w.computeReadiness(&sum, failure), findReason(src, v1alpha1.ConditionReady)
-	w.isInitialized = w.isInitialized || ready.reason != v1alpha1.ReasonReadingObjects
-	if isRestart := !w.isInitialized && src.Status.ObservedGeneration == src.Generation; isRestart && previous != ready.reason {
+	ready, previous := state.computeReadiness(&sum, failure), findReason(src, v1alpha1.ConditionReady)
+	state.isInitialized = state.isInitialized || ready.reason != v1alpha1.ReasonReadingObjects
+	if isRestart := !state.isInitialized && src.Status.ObservedGeneration == src.Generation; isRestart && previous != ready.reason {
 		return ctrl.Result{}, nil // Keep the result of the previous process until this one has its own.
 	}
 	updated := src.DeepCopy()
 	setReadiness(updated, ready, now)
-	if w.hasBegun() && sum.pending == 0 {
+	if state.hasStarted() && sum.pending == 0 {
 		setSummary(updated, &sum, now)
 	}
 	if equality.Semantic.DeepEqual(updated.Status, src.Status) {
 		return ctrl.Result{}, nil
 	}
-	interval := reportEvery
+	interval := minStatusInterval
 	if ready.reason != previous {
-		interval = gather
+		interval = debounceDelay
 	}
-	if wait := w.reported.Add(interval).Sub(now); wait > 0 {
+	if wait := state.lastStatusWrite.Add(interval).Sub(now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
 	if err := r.client.Status().Update(ctx, updated); apierrors.IsConflict(err) {
 		metrics.Conflict(v1alpha1.KindWorkItemSource)
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
+		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	} else if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	w.reported = now
+	state.lastStatusWrite = now
 	r.warnAboutNewProblems(src, updated)
 	return ctrl.Result{}, nil
 }
@@ -101,22 +101,22 @@ type readiness struct {
 	reason, message string
 }
 
-func (w *work) computeReadiness(sum *summary, failure watchFailure) readiness {
+func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) readiness {
 	const stalled, reconciling = v1alpha1.ConditionStalled, v1alpha1.ConditionReconciling
 	switch {
-	case w.mistake != nil:
-		return readiness{stalled, v1alpha1.ReasonExpressionInvalid, w.mistake.Error()}
-	case w.source.Spec.Suspend:
+	case st.compileError != nil:
+		return readiness{stalled, v1alpha1.ReasonExpressionInvalid, st.compileError.Error()}
+	case st.source.Spec.Suspend:
 		return readiness{"", v1alpha1.ReasonSuspended, "spec.suspend is set: no item is created or updated"}
 	case failure.isStalled:
 		return readiness{stalled, failure.reason, failure.message}
 	case failure.reason != "":
 		return readiness{reconciling, failure.reason, failure.message}
-	case w.editError != nil:
+	case st.editError != nil:
 		return readiness{stalled, v1alpha1.ReasonDateFieldMissing, fmt.Sprintf(
 			"spec.dueTimeExpression may have a typo: it gives %v. No item is created or updated until you fix it; "+
-				"to withdraw the items, return null or use optional syntax (.?)", w.editError)}
-	case !w.hasBegun():
+				"to withdraw the items, return null or use optional syntax (.?)", st.editError)}
+	case !st.hasStarted():
 		return readiness{reconciling, v1alpha1.ReasonReadingObjects, "listing the objects"}
 	case sum.pending > 0:
 		return readiness{reconciling, v1alpha1.ReasonReadingObjects, fmt.Sprintf("%d objects are not reconciled yet", sum.pending)}
@@ -164,7 +164,7 @@ func setSummary(src *v1alpha1.WorkItemSource, sum *summary, now time.Time) {
 }
 
 func setCondition(src *v1alpha1.WorkItemSource, c metav1.Condition, now time.Time) {
-	c.Message, c.ObservedGeneration = clip(c.Message), src.Generation
+	c.Message, c.ObservedGeneration = truncateMessage(c.Message), src.Generation
 	c.LastTransitionTime = metav1.Time{Time: now.UTC().Truncate(time.Second)}
 	meta.SetStatusCondition(&src.Status.Conditions, c)
 }
@@ -176,13 +176,13 @@ func findReason(src *v1alpha1.WorkItemSource, kind string) string {
 	return ""
 }
 
-// maxMessage is how long the message of a condition is at most. The API server accepts more, but nobody
+// maxMessageBytes is how long the message of a condition is at most. The API server accepts more, but nobody
 // reads that.
-const maxMessage = 2048
+const maxMessageBytes = 2048
 
-func clip(message string) string {
-	if len(message) > maxMessage {
-		return strings.ToValidUTF8(message[:maxMessage], "") + "…"
+func truncateMessage(message string) string {
+	if len(message) > maxMessageBytes {
+		return strings.ToValidUTF8(message[:maxMessageBytes], "") + "…"
 	}
 	return message
 }

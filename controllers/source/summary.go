@@ -35,11 +35,11 @@ type summary struct {
 	missingField string
 }
 
-func (w *work) summarizeResults(items []v1alpha1.WorkItem) summary {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	s := summary{pending: len(w.left)}
-	for request, result := range w.results {
+func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	s := summary{pending: len(st.pending)}
+	for request, result := range st.results {
 		s.addResult(request, result)
 	}
 	slices.Sort(s.failed)
@@ -54,7 +54,7 @@ func (w *work) summarizeResults(items []v1alpha1.WorkItem) summary {
 		}
 	}
 	for _, request := range s.overLimit {
-		if used[request.Namespace]++; used[request.Namespace] <= w.source.Spec.LimitPerNamespace {
+		if used[request.Namespace]++; used[request.Namespace] <= st.source.Spec.LimitPerNamespace {
 			s.retryable = append(s.retryable, request)
 		}
 	}

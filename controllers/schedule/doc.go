@@ -1,20 +1,17 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package schedule reconciles WorkItemSchedules: it makes a WorkItem each time that work comes back.
+// Package schedule reconciles WorkItemSchedules: it creates WorkItems for each due time of a recurring schedule.
 //
-// One pass has these steps, in this order:
+// A reconcile runs these steps in order:
 //
-//  1. Decide which due times need their items, with the rules of internal/rules/recurrence. If there are any,
-//     read the schedule from the API server and decide again: in an old one from the cache, a due time
-//     would be open whose item somebody has deleted since.
-//  2. Create the items. Their names follow from the due time, so an item that another replica has made, or
-//     this one before it ended or lost the answer, is not made twice.
-//  3. Commit in the status that the due times are dealt with, or which items were refused: only those are tried
-//     again. The write carries the resourceVersion that was read.
-//
-// Before the commit, a pass deletes items that are done and have been kept long enough, unless step 2 would make
-// them again.
+//  1. Decide which due times need items, using internal/rules/recurrence. If any do, read the schedule from the API
+//     server and decide again: a stale cached status could recreate an item that a user has since deleted.
+//  2. Create the items. Their names are derived from the due time, so no duplicate is created if another replica got
+//     there first, or if this one crashed or lost the response.
+//  3. Delete finished items whose retention has expired, unless step 2 would recreate them.
+//  4. Record in the status which due times are done and which items were rejected; only the latter are retried. The
+//     write uses the resourceVersion that was read.
 //
 // Only this package writes WorkItemSchedule.status.
 package schedule

@@ -21,7 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// listItems reads the items that the schedule has made.
+// listItems loads the schedule's items from the cache.
 func (p *reconciliation) listItems(ctx context.Context) error {
 	var list v1alpha1.WorkItemList
 	err := p.client.List(ctx, &list, client.InNamespace(p.schedule.Namespace),
@@ -38,7 +38,7 @@ func (p *reconciliation) listItems(ctx context.Context) error {
 	return nil
 }
 
-// createDueItems creates the items that are missing. One that is refused stops no other.
+// createDueItems creates the missing items of each due time. A rejected item does not block the others.
 func (p *reconciliation) createDueItems(ctx context.Context) error {
 	p.reached = len(p.decision.Due)
 	for i, due := range p.decision.Due {
@@ -59,7 +59,7 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 	return nil
 }
 
-// createItemsForDueTime creates the missing items of one due time. missing are the entries whose items are refused.
+// createItemsForDueTime creates the missing items of one due time. missing lists the entries whose items were rejected.
 func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Time) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
 	for _, entry := range recurrence.Owed(p.schedule, due) {
 		item := recurrence.Item(p.schedule, entry, due)
@@ -88,7 +88,7 @@ func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
 	return fmt.Sprintf("Made %d WorkItems, due at %s; the first one is %s", len(created), due.UTC().Format(time.RFC3339), created[0].Name)
 }
 
-// createItem makes an item, and notes it in items unless it is refused.
+// createItem creates an item and adds it to p.items, unless it is rejected.
 func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem) (created bool, err error) {
 	if p.isBackingOff(item) {
 		return false, nil
@@ -108,12 +108,13 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 	return false, fmt.Errorf("creating WorkItem %s: %w", item.Name, err)
 }
 
-// resolveNameConflict looks at the object that has the name of an item already.
+// resolveNameConflict handles AlreadyExists: it accepts the existing item if it belongs to the schedule, and records a
+// rejection otherwise.
 func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem) error {
 	live := &v1alpha1.WorkItem{}
 	err := p.api.Get(ctx, client.ObjectKeyFromObject(item), live)
 	switch {
-	case apierrors.IsNotFound(err): // It was there, and somebody has deleted it.
+	case apierrors.IsNotFound(err): // It was created and has since been deleted.
 		p.items[item.Name] = item
 		return nil
 	case err != nil:
@@ -127,7 +128,7 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 	return nil
 }
 
-// deleteExpired deletes the items that are done and have been kept long enough.
+// deleteExpired deletes finished items whose retention (spec.keepFinished) has expired.
 func (p *reconciliation) deleteExpired(ctx context.Context) error {
 	for _, item := range p.items {
 		expires := recurrence.Expires(p.schedule, item)
@@ -142,12 +143,12 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 		if p.isBackingOff(item) {
 			continue
 		}
-		// Not a version that somebody has reopened.
+		// The preconditions protect an item that a user has reopened in the meantime.
 		err := p.client.Delete(ctx, item.DeepCopy(), client.Preconditions{UID: &item.UID, ResourceVersion: &item.ResourceVersion})
 		switch {
 		case err == nil:
 			logf.FromContext(ctx).Info("Deleted WorkItem, which was kept long enough", "workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
-		case apierrors.IsNotFound(err), apierrors.IsConflict(err): // Its new version causes the next pass.
+		case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
 		case kube.Refused(err):
 			p.recordRejection(item, "be deleted", err)
 		default:
@@ -157,14 +158,15 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 	return nil
 }
 
-// recordRejection notes that something cannot be done with an item for now.
+// recordRejection records that an item could not be created or deleted, and starts its backoff.
 func (p *reconciliation) recordRejection(item *v1alpha1.WorkItem, action string, err error) {
 	until := p.now.Add(rejectionBackoff)
 	p.requeueBy(until)
 	p.reportRejection(p.rejections.Note(p.rejectionKey(item), fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err), until))
 }
 
-// isBackingOff tells whether it is too early to try again what was refused.
+// isBackingOff reports whether it is too early to retry a rejected item. If so, it keeps the rejection in the status
+// and schedules the retry.
 func (p *reconciliation) isBackingOff(item *v1alpha1.WorkItem) bool {
 	message, until, isActive := p.rejections.Standing(p.rejectionKey(item), p.now)
 	if isActive {
@@ -174,14 +176,15 @@ func (p *reconciliation) isBackingOff(item *v1alpha1.WorkItem) bool {
 	return isActive
 }
 
-// reportRejection keeps the same one of several complaints, so that the status stays as it is.
+// reportRejection keeps the message that sorts first, so that the status is stable when several items are rejected.
 func (p *reconciliation) reportRejection(message string) {
 	if p.rejection == "" || message < p.rejection {
 		p.rejection = message
 	}
 }
 
-// rejectionKey is what a refusal is remembered by. After a change of the schedule, nothing stands.
+// rejectionKey returns the backoff key of an item. It includes the generation, so editing the schedule resets the
+// backoff.
 func (p *reconciliation) rejectionKey(item *v1alpha1.WorkItem) types.NamespacedName {
 	return types.NamespacedName{Namespace: item.Namespace, Name: item.Name + "/" + strconv.FormatInt(p.schedule.Generation, 10)}
 }

@@ -26,12 +26,11 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
-	// maxRequeueDelay is how long a schedule that waits for its time is left alone at most. So the operator
-	// recovers when the clock jumps.
+	// maxRequeueDelay caps the wait for a schedule's next due time, so that the controller recovers from clock jumps.
 	maxRequeueDelay = time.Hour
-	// rejectionBackoff is the pause after an item could not be made or deleted.
+	// rejectionBackoff is the delay before retrying a rejected create or delete.
 	rejectionBackoff = time.Minute
-	// staleCacheDelay is the pause before a schedule is processed whose newer version is not in the cache yet.
+	// staleCacheDelay is the requeue delay while the cache lacks the latest version of a schedule.
 	staleCacheDelay = kube.ConflictFor
 )
 
@@ -45,12 +44,12 @@ type Reconciler struct {
 	rejections kube.Refusals
 }
 
-// New returns a Reconciler. It reads from the cache of c, and from api where a cached object may be too old.
+// New returns a Reconciler. It reads from the cache of c, and from api where a stale read would be unsafe.
 func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube.Recorder) *Reconciler {
 	return &Reconciler{client: c, api: api, clock: clk, events: recorder}
 }
 
-// Reconcile makes one pass over one schedule. The package comment has its steps.
+// Reconcile reconciles one schedule. See the package comment for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	s := &v1alpha1.WorkItemSchedule{}
 	if err := r.client.Get(ctx, req.NamespacedName, s); err != nil {
@@ -65,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	p := &reconciliation{Reconciler: r, schedule: s, now: r.clock.Now(), uncommitted: map[string]bool{}}
 	err := p.run(ctx)
 	switch {
-	case apierrors.IsNotFound(err): // It was deleted meanwhile.
+	case apierrors.IsNotFound(err): // The schedule was deleted during the reconcile.
 		return ctrl.Result{}, nil
 	case apierrors.IsConflict(err):
 		logf.FromContext(ctx).V(1).Info("WorkItemSchedule changed meanwhile, deciding again")
@@ -78,30 +77,30 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return p.requeueResult(), nil
 }
 
-// reconciliation is one pass over one schedule.
+// reconciliation holds the state of a single Reconcile call.
 type reconciliation struct {
 	*Reconciler
 	schedule *v1alpha1.WorkItemSchedule
 	now      time.Time
 	decision recurrence.Decision
-	// invalid says why the schedule cannot be followed; nil if it can.
+	// invalid is the schedule's validation error, if any.
 	invalid error
-	// items are those of the schedule, by name: from the cache, and those that this pass has made.
+	// items are the schedule's items by name, both cached and newly created.
 	items map[string]*v1alpha1.WorkItem
-	// uncommitted has the names of the items of which the status does not say that they were made. One that is
-	// deleted before that would be made again.
+	// uncommitted holds the names of items whose creation is not yet recorded in the status. If deleted now, they would
+	// be recreated.
 	uncommitted map[string]bool
-	// reached is how many of the decision's due times have all their items. started are those after them that
-	// have any.
+	// reached is the number of leading due times in the decision that have all their items. started lists the later
+	// ones that have at least one.
 	reached int
 	started []v1alpha1.StartedDueTime
-	// rejection says which item could not be made or deleted, and why.
+	// rejection describes an item that could not be created or deleted, and why.
 	rejection string
-	// requeueAt is when the schedule has to be processed again; zero means never.
+	// requeueAt is the time of the next reconcile; zero means none.
 	requeueAt time.Time
 }
 
-// requeueBy makes sure that the schedule is processed again at t, or before that. A zero t changes nothing.
+// requeueBy schedules the next reconcile no later than t. A zero t is ignored.
 func (p *reconciliation) requeueBy(t time.Time) {
 	if !t.IsZero() && (p.requeueAt.IsZero() || t.Before(p.requeueAt)) {
 		p.requeueAt = t
@@ -139,12 +138,12 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	return nil
 }
 
-// requeueResult returns when the schedule has to be processed again: never, if it waits for nothing.
+// requeueResult returns the result that schedules the next reconcile, if one is needed.
 func (p *reconciliation) requeueResult() ctrl.Result {
 	p.requeueBy(p.decision.Wake)
 	if p.requeueAt.IsZero() {
 		return ctrl.Result{}
 	}
-	// A time that has passed means soon. Zero would mean never.
+	// RequeueAfter must be positive even for a time in the past, because zero disables the requeue.
 	return ctrl.Result{RequeueAfter: min(max(p.requeueAt.Sub(p.now), time.Millisecond), maxRequeueDelay)}
 }

@@ -26,19 +26,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// noon is when each test begins. Its schedules are due at 09:00.
+// noon is the start time of each test. Schedules are due at 09:00.
 var noon = time.Date(2027, 3, 1, 12, 0, 0, 0, time.UTC)
 
-// fixture has a schedule in a namespace that accepts only some items.
+// fixture is a schedule in a namespace whose API server rejects some items.
 type fixture struct {
 	*testing.T
 	client client.Client
 	clock  *testclock.FakeClock
-	// accepts tells whether the API server accepts a new item beside others.
+	// accepts reports whether the API server admits a new item, given the existing ones.
 	accepts func(name string, others []string) bool
 }
 
-// newFixture makes a schedule that was followed until two days ago.
+// newFixture creates a daily schedule whose last recorded due time was yesterday.
 func newFixture(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *fixture {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -63,12 +63,12 @@ func newFixture(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *fixture 
 	return l
 }
 
-// quota accepts so many items at once.
+// quota admits at most n items at a time.
 func quota(n int) func(string, []string) bool {
 	return func(_ string, others []string) bool { return len(others) < n }
 }
 
-// reconcile has an operator that has just started make a pass, two minutes after the one before.
+// reconcile advances the clock by two minutes and runs a new Reconciler once, as after a restart.
 func (l *fixture) reconcile() {
 	l.Helper()
 	l.clock.Step(2 * time.Minute)
@@ -78,7 +78,7 @@ func (l *fixture) reconcile() {
 	}
 }
 
-// listItemNames are the names of the items that exist, in order.
+// listItemNames returns the sorted names of all items.
 func (l *fixture) listItemNames(ctx context.Context) []string {
 	l.Helper()
 	var list v1alpha1.WorkItemList
@@ -107,7 +107,7 @@ func (l *fixture) status() *v1alpha1.WorkItemScheduleStatus {
 	return &l.schedule().Status
 }
 
-// deleteItem deletes an item as a person does.
+// deleteItem deletes an item as a user would.
 func (l *fixture) deleteItem(name string) {
 	l.Helper()
 	if err := l.client.Delete(l.Context(), &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ops"}}); err != nil {
@@ -122,7 +122,7 @@ func (l *fixture) expectItems(what string, names ...string) {
 	}
 }
 
-// A quota that is full of items whose time is up is no reason to keep them.
+// A rejected create must not block the deletion of the expired items that fill the quota.
 func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.KeepFinished = "1w" })
@@ -141,8 +141,7 @@ func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	l.expectItems("there is room", "review-20270301t0900")
 }
 
-// An entry is refused until somebody finishes the item of another one, and deletes it to make room. Nobody has
-// to do that again.
+// One entry is rejected until a user deletes another entry's item to free quota. That item must not be recreated.
 func TestItemDeletedToFreeQuotaIsNotRecreated(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
@@ -162,8 +161,8 @@ func TestItemDeletedToFreeQuotaIsNotRecreated(t *testing.T) {
 	}
 }
 
-// While an item is refused, those of later due times are made once, too, also if the schedule is suspended
-// meanwhile.
+// While one item is being rejected, items of later due times are still created only once, even if the schedule is
+// suspended and resumed.
 func TestRejectedItemDoesNotRecreateLaterItems(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {

@@ -24,15 +24,14 @@ import (
 )
 
 const (
-	// workers is how many schedules are reconciled at once.
+	// workers is the number of concurrent reconciles.
 	workers = 4
-	// debounceDelay is how long changes of items are gathered before their schedule counts them. A schedule may
-	// make 200 at once.
+	// debounceDelay batches item events before their schedule is reconciled. A schedule may create 200 items at once.
 	debounceDelay = 2 * time.Second
 )
 
-// SetupWithManager adds the reconciler and its watches to a manager. With an election, the reconciler works
-// only while this replica leads. election is nil if there is none.
+// SetupWithManager registers the reconciler and its watches with a manager. If election is not nil, the reconciler runs
+// only while this replica is the leader.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
@@ -53,7 +52,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, elect
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// enqueueScheduleOf has the schedule processed soon that an item is of.
+// enqueueScheduleOf enqueues the schedule that an item belongs to, after debounceDelay.
 func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, q requestQueue) {
 	label := item.GetLabels()[v1alpha1.LabelSchedule]
 	if label == "" {
@@ -66,13 +65,13 @@ func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, 
 	}
 }
 
-// listAllRequests lists all schedules of the cache.
+// listAllRequests returns a request for every cached schedule.
 func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request { return r.listRequests(ctx) }
 
 func (r *Reconciler) listRequests(ctx context.Context, options ...client.ListOption) []ctrl.Request {
 	var list v1alpha1.WorkItemScheduleList
 	if err := r.client.List(ctx, &list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
-		// A cache that has started makes no request, so this does not happen.
+		// Not expected: a started cache serves lists from memory.
 		logf.FromContext(ctx).Error(err, "Could not list the WorkItemSchedules to process")
 		return nil
 	}

@@ -20,17 +20,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// maxStarted is how many startedDueTimes a status may have.
+// maxStarted is the maximum length of status.startedDueTimes.
 const maxStarted = 100
 
-// The reason and the actions of Events that no condition has.
+// Event reasons and actions. Warning Events use the reason of their condition.
 const (
 	reasonItemsCreated = "ItemsMade"
 	actionCreateItems  = "MakeItems"
 	actionFollow       = "FollowSchedule"
 )
 
-// commitStatus writes the status, if it changes, and announces what people have to know.
+// commitStatus writes the status if it has changed, and emits a Warning for each new or changed problem.
 func (p *reconciliation) commitStatus(ctx context.Context) error {
 	before := p.schedule
 	after := before.DeepCopy()
@@ -55,7 +55,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	return nil
 }
 
-// computeStatus is what is to be recorded after this pass.
+// computeStatus returns the status that results from this reconcile.
 func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
@@ -82,8 +82,8 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	return st
 }
 
-// startedDueTimes are those that this pass has found, and earlier ones that may matter again: the schedule may be
-// suspended, or have changed.
+// startedDueTimes returns the started due times of this reconcile, plus recorded ones that may be needed again after
+// the schedule was suspended or edited.
 func (p *reconciliation) startedDueTimes() []v1alpha1.StartedDueTime {
 	all := p.started
 	for _, previous := range p.schedule.Status.StartedDueTimes {
@@ -116,7 +116,7 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 	}
 }
 
-// computeReadiness says whether the schedule is followed, and why not.
+// computeReadiness returns the status, reason and message of the Ready condition.
 func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reason, message string) {
 	switch {
 	case p.invalid != nil:
@@ -131,8 +131,8 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items are made at " + p.decision.Wake.UTC().Format(time.RFC3339)
 }
 
-// describeMissedTimes names the due times that passed without items; it is empty if there are none. Items may exist
-// although the status did not say so: whoever made them ended too early.
+// describeMissedTimes lists the due times that passed without items, or returns "" if there are none. It checks the
+// items too, because a replica may have created them and stopped before it wrote the status.
 func (p *reconciliation) describeMissedTimes() string {
 	var times []string
 	for _, due := range p.decision.Missed {
@@ -152,7 +152,7 @@ func (p *reconciliation) describeMissedTimes() string {
 	return text + ": no operator ran, or the items were refused. Only the latest due time that has passed gets its items"
 }
 
-// toAPITime returns a time as the API stores it, in UTC and whole seconds; nil if it is zero.
+// toAPITime converts t to the form the API stores: UTC in whole seconds, or nil for the zero time.
 func toAPITime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil

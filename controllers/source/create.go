@@ -127,7 +127,7 @@ func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedNam
 	}
 }
 
-// pageSize is how many items the API server is asked for at once.
+// pageSize is the page size for listing items from the API server.
 const pageSize = 500
 
 // reserveCapacity counts an item towards the namespace's limit, and reports whether it fits. It recounts the existing items
@@ -162,12 +162,12 @@ func (s *objectSync) reserveCapacity(ctx context.Context, item *v1alpha1.WorkIte
 	return true, nil
 }
 
-// releaseReservation undoes reserve.
+// releaseReservation undoes reserveCapacity.
 func (st *sourceState) releaseReservation(item types.NamespacedName) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	delete(st.uncached, item)
-	if ns := st.namespaceState(item.Namespace); ns.remaining > 0 { // Otherwise the next one counts anew.
+	if ns := st.namespaceState(item.Namespace); ns.remaining > 0 { // Otherwise the next reservation recounts.
 		ns.remaining++
 	}
 }

@@ -39,7 +39,7 @@ func discoverResources(ctx context.Context, client discovery.ServerResourcesInte
 	}
 	var served servedResources
 	for _, list := range lists {
-		gv, _ := schema.ParseGroupVersion(list.GroupVersion) // The discovery client has built it.
+		gv, _ := schema.ParseGroupVersion(list.GroupVersion) // The discovery client returns valid values.
 		for _, r := range list.APIResources {
 			if r.Group, r.Version = gv.Group, gv.Version; !strings.Contains(r.Name, "/") {
 				served = append(served, r)

@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package source makes a WorkItem for each date that other objects have, as WorkItemSources say.
+// Package source reconciles WorkItemSources: it creates a WorkItem for each date found in the selected objects.
 //
-// There are two kinds of requests in its queue. One is for a source: it reads the rules, opens and closes
-// the feeds of objects, and writes the status. The other is for the items of one object of a source; its
-// name has a slash. package dates says what has to be done about them.
+// The queue holds two kinds of request. A source request compiles the source's rules, starts and stops the watches
+// (feeds) and writes the status. An object request, named "SOURCE/OBJECT", syncs the items of one object, as decided by
+// internal/rules/datesource.
 //
-// The caches of items and of objects say whether anything has to be done. What makes a step safe is not the
-// cache: a change carries the resourceVersion that was read, the name of a new item follows from the object
-// and its date, and before an item is made, the API server is asked whether the cache lacks one: once a minute for all
-// items of a namespace, and for those of one object if it does.
+// The caches only determine whether there is work to do. Safety does not depend on them: updates use the
+// resourceVersion that was read, item names are derived from the object and its date, and before creating an item the
+// controller checks the API server for items missing from the cache. It lists a namespace's items at most once a
+// minute, and reads an object's items individually if the cache lacks any of them.
 package source

@@ -40,17 +40,17 @@ func isMetadataOnly(kind schema.GroupVersionResource) bool {
 	return ok
 }
 
-// feedRegistry has the objects of each kind that a source reads. A kind is watched once, however many sources
-// read it, and no longer than one does.
+// feedRegistry manages one feed per watched kind. Sources that read the same kind share its feed, which stops when the
+// last of them unsubscribes.
 type feedRegistry struct {
 	dynamic   dynamic.Interface
 	metadata  metadata.Interface
 	discovery discovery.ServerResourcesInterfaceWithContext
 	clock     clock.Clock
-	// toStart takes the feeds that have to be run.
+	// toStart receives new feeds for run to start.
 	toStart chan *feed
-	// onObjectChange is called for each change of an object, and state when a feed has synced, or cannot be
-	// read, or can be read again. source is one of those that read it.
+	// onObjectChange is called when an object changes, and onStateChange when a feed syncs, fails or recovers. Both are
+	// called once per subscribed source.
 	onObjectChange func(source string, kind schema.GroupVersionResource, obj *unstructured.Unstructured)
 	onStateChange  func(source string)
 
@@ -58,11 +58,11 @@ type feedRegistry struct {
 	byKind map[schema.GroupVersionResource]*feed
 }
 
-// feed has the objects of one kind.
+// feed watches and caches the objects of one kind.
 type feed struct {
 	kind     schema.GroupVersionResource
 	informer cache.SharedIndexInformer
-	// retryNow ends the pause before the kind is tried again.
+	// retryNow cuts short the backoff after a failed list.
 	retryNow chan struct{}
 	stopped  chan struct{}
 
@@ -72,7 +72,7 @@ type feed struct {
 	failure     watchFailure
 }
 
-// run runs the feeds until ctx ends.
+// run starts new feeds until ctx is cancelled. It also watches CRDs, under an empty subscriber name.
 func (f *feedRegistry) run(ctx context.Context) {
 	f.subscribe(crds, "")
 	for {
@@ -85,7 +85,7 @@ func (f *feedRegistry) run(ctx context.Context) {
 	}
 }
 
-// runFeed runs one feed until nobody reads it.
+// runFeed runs a feed's informer until its last subscriber leaves or ctx is cancelled.
 func (f *feedRegistry) runFeed(ctx context.Context, fd *feed) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -104,7 +104,7 @@ func (f *feedRegistry) runFeed(ctx context.Context, fd *feed) {
 	}
 }
 
-// subscribe returns the feed of a kind, and notes who reads it.
+// subscribe subscribes a source to the feed of a kind, starting the feed if necessary.
 func (f *feedRegistry) subscribe(kind schema.GroupVersionResource, source string) *feed {
 	f.mu.Lock()
 	fd, known := f.byKind[kind]
@@ -122,7 +122,7 @@ func (f *feedRegistry) subscribe(kind schema.GroupVersionResource, source string
 	return fd
 }
 
-// unsubscribe notes that somebody reads a kind no longer.
+// unsubscribe removes a source from a feed, and stops the feed if it has no subscribers left.
 func (f *feedRegistry) unsubscribe(fd *feed, source string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -144,7 +144,7 @@ func (f *feedRegistry) newFeed(kind schema.GroupVersionResource) *feed {
 	}
 	fd.informer = kube.NewInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
 		example, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
-	// Both fail only for an informer that runs already.
+	// These two calls cannot fail before the informer has started.
 	_ = fd.informer.SetTransform(fd.trimObject)
 	_, _ = fd.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc: func(obj any) { f.handleObjectChange(fd, obj) },
@@ -211,7 +211,7 @@ func (f *feedRegistry) retryGroupOf(crdName string) {
 	}
 }
 
-// listSubscribers returns who reads the kind.
+// listSubscribers returns the names of the subscribed sources.
 func (fd *feed) listSubscribers() []string {
 	fd.mu.Lock()
 	defer fd.mu.Unlock()
@@ -224,14 +224,14 @@ func (fd *feed) currentFailure() watchFailure {
 	return fd.failure
 }
 
-// getObject returns an object; nil if there is none.
+// getObject returns a cached object, or nil if it does not exist.
 func (fd *feed) getObject(namespace, name string) *unstructured.Unstructured {
 	found, _, _ := fd.informer.GetStore().GetByKey(cache.NewObjectName(namespace, name).String())
 	object, _ := found.(*unstructured.Unstructured)
 	return object
 }
 
-// trimObject removes what expressions cannot need.
+// trimObject converts metadata-only objects to unstructured ones and drops fields that expressions do not need.
 func (fd *feed) trimObject(obj any) (any, error) {
 	if partial, ok := obj.(*metav1.PartialObjectMetadata); ok {
 		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(partial)

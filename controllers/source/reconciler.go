@@ -26,9 +26,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
-// The rights to read other kinds come from ClusterRoles with the label
-// workitem.dev/aggregate-to-source. To change items takes update, too: those who may only patch may only
-// answer.
+// Permission to read other kinds comes from ClusterRoles labelled workitem.dev/aggregate-to-source. The controller
+// needs update on items as well as patch, because a subject with only patch is limited to user actions such as
+// acknowledging.
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemsources,verbs=get;list;watch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemsources/status,verbs=update
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;create;update;patch;delete
@@ -37,9 +37,9 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
-	// staleCacheDelay is the pause before an item is processed whose newer version is not in the cache yet.
+	// staleCacheDelay is the requeue delay while the cache lacks the latest version of an item.
 	staleCacheDelay = kube.ConflictFor
-	// rejectionBackoff is the pause after the API server has refused an item.
+	// rejectionBackoff is the delay before retrying a write that the API server rejected.
 	rejectionBackoff = time.Minute
 )
 
@@ -55,7 +55,7 @@ type Reconciler struct {
 	warnings *warnings
 
 	mu sync.Mutex
-	// states are the sources at work, by name.
+	// states holds the state of each known source, by name.
 	states map[string]*sourceState
 }
 
@@ -64,7 +64,7 @@ func New(mgr ctrl.Manager, clk clock.WithTicker, recorder kube.Recorder) *Reconc
 	return &Reconciler{client: mgr.GetClient(), api: mgr.GetAPIReader(), clock: clk, events: recorder, warnings: newWarnings(), states: map[string]*sourceState{}}
 }
 
-// Reconcile makes one pass over a source, or over the items of one of its objects.
+// Reconcile reconciles a source, or the items of one of its objects.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	source, object, isForObject := strings.Cut(req.Name, "/")
 	if !isForObject {
@@ -77,7 +77,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	defer r.queue.AddAfter(newSourceRequest(source), debounceDelay)
 	if !state.hasStarted() {
 		r.warnings.forgetRequest(req.NamespacedName)
-		return ctrl.Result{}, nil // The source enqueues all objects and items when it begins.
+		return ctrl.Result{}, nil // The source enqueues all objects and items when it starts.
 	}
 	return r.reconcileObject(ctx, state, req, object)
 }
@@ -125,7 +125,7 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 	return r.updateStatus(ctx, src, state)
 }
 
-// newState reads the rules of a source, and opens its feeds.
+// newState compiles a source and, unless it is invalid or suspended, subscribes it to its feeds.
 func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	state := &sourceState{
 		source: src, results: map[types.NamespacedName]objectResult{}, uncached: map[types.NamespacedName]string{},
@@ -143,7 +143,8 @@ func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	return state
 }
 
-// replaceState replaces what is known of a source. Feeds that both need stay open.
+// replaceState replaces the state of a source, or removes it if state is nil. Feeds that both the old and the new state
+// use keep running.
 func (r *Reconciler) replaceState(source string, state *sourceState) {
 	r.mu.Lock()
 	old := r.states[source]

@@ -30,15 +30,14 @@ import (
 )
 
 const (
-	// indexSource finds the items of a source by its name, and those of one of its objects by both
-	// names, with a slash between them.
+	// indexSource indexes items under two keys: "SOURCE" and "SOURCE/OBJECT".
 	indexSource = "metadata.labels.source"
-	// workers is how many requests are processed at once.
+	// workers is the number of concurrent reconciles.
 	workers = 8
 )
 
-// SetupWithManager adds the reconciler, its index and its watches to a manager. With an election, the
-// reconciler works only while this replica leads. election is nil if there is none.
+// SetupWithManager registers the reconciler, its index and its watches with a manager. If election is not nil, the
+// reconciler runs only while this replica is the leader.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	httpClient := kube.WithoutRetries(mgr.GetHTTPClient())
 	dynamicClient, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), httpClient)
@@ -70,7 +69,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	return controller.WatchesRawSource(election.EachTerm(r.resyncSources)).Complete(election.Only(r))
 }
 
-// startFeeds has the feeds fill the queue.
+// startFeeds connects the feeds to the controller's queue and starts them.
 func (r *Reconciler) startFeeds(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	r.queue = queue
 	r.feeds.onStateChange = func(source string) { queue.Add(newSourceRequest(source)) }
@@ -79,12 +78,12 @@ func (r *Reconciler) startFeeds(ctx context.Context, queue workqueue.TypedRateLi
 	return nil
 }
 
-// enqueueAffectedObjects has the items looked at that a change of an object may concern. source is one of those that read
-// its kind.
+// enqueueAffectedObjects enqueues a changed object for one subscribed source. For a namespace, it also enqueues the
+// objects in it.
 func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVersionResource, object *unstructured.Unstructured) {
 	state := r.getState(source)
 	if state == nil || state.objects == nil {
-		return // Once it is at work, it looks at all objects.
+		return // The source enqueues all objects when it starts.
 	}
 	if kind == state.objects.kind {
 		kube.AskLater(r.queue, state.objectRequest(object))
@@ -96,11 +95,11 @@ func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVers
 	}
 }
 
-// resyncSources lists all sources for a new leader. Their objects are looked at again, because requests
-// were dropped meanwhile.
+// resyncSources returns a request for every source when this replica becomes the leader. It also marks their objects
+// for a resync, because requests were dropped while it was not leading.
 func (r *Reconciler) resyncSources(ctx context.Context) []ctrl.Request {
 	var list v1alpha1.WorkItemSourceList
-	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil { // A cache that has started makes no request.
+	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil { // A started cache serves lists from memory.
 		logf.FromContext(ctx).Error(err, "Could not list the WorkItemSources that the new leader has to process")
 		return nil
 	}
@@ -118,7 +117,7 @@ func newSourceRequest(source string) ctrl.Request {
 	return ctrl.Request{NamespacedName: client.ObjectKey{Name: source}}
 }
 
-// newObjectRequest is for the items of an object, in their namespace.
+// newObjectRequest returns the request for an object's items. namespace is the namespace of the items.
 func newObjectRequest(source, namespace, object string) ctrl.Request {
 	return ctrl.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: source + "/" + object}}
 }
@@ -139,7 +138,7 @@ func mapItemToObject(_ context.Context, obj client.Object) []reconcile.Request {
 	return []reconcile.Request{newObjectRequest(source, obj.GetNamespace(), object)}
 }
 
-// relevantItemChanges passes the changes of an item but those of the status of one that is not cancelled.
+// relevantItemChanges filters out status-only updates, unless the item is cancelled.
 var relevantItemChanges = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		item, ok := e.ObjectNew.(*v1alpha1.WorkItem)

@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// A source joins its feeds before it is at work, and leaves them after that. So there are changes for one that
-// is suspended, or has a mistake.
+// A source subscribes to its feeds before its state is stored, and unsubscribes after the state is replaced. Events can
+// therefore arrive for a source that is deleted, suspended or invalid.
 func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 	t.Parallel()
 	object := &unstructured.Unstructured{}

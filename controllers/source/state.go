@@ -18,14 +18,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
-// sourceState is one generation of a source at work.
+// sourceState is the in-memory state of one generation of a source.
 type sourceState struct {
 	source *v1alpha1.WorkItemSource
 	rules  *datesource.Source
-	// compileError is why the rules cannot be read.
+	// compileError is set if the source's spec is invalid.
 	compileError error
-	// objects and namespaces are the feeds that the source reads; nil while it is suspended, or if there
-	// is a mistake.
+	// objects and namespaces are the feeds that the source reads. They are nil if it is suspended or invalid.
 	objects, namespaces *feed
 
 	// Only reconciles of the source itself use the next three fields, and those never overlap.
@@ -34,32 +33,31 @@ type sourceState struct {
 	editError error
 	// isInitialized is set once the Ready condition was something other than ReadingObjects.
 	isInitialized bool
-	// lastStatusWrite is when the status was written last.
+	// lastStatusWrite is used to rate-limit status writes.
 	lastStatusWrite time.Time
 
 	mu sync.Mutex
-	// started tells that all objects are being looked at, or have been. left has those that have not.
+	// started is set when the source enqueues all its objects. pending holds those that are not reconciled yet.
 	started bool
 	pending map[types.NamespacedName]struct{}
 	// results has the result of each selected or failing object, by its request.
 	results map[types.NamespacedName]objectResult
-	// uncached has the items that the API server has, and that may not be in the cache yet, each with the UID of
-	// its object.
+	// uncached maps items that exist on the API server, but may not be cached yet, to the UID of their object.
 	uncached map[types.NamespacedName]string
-	// namespaceStates has what is known of each namespace that items are made in.
+	// namespaceStates has an entry for each namespace in which the source creates items.
 	namespaceStates map[string]*namespaceState
 }
 
-// namespaceState is what is known of the items of a source in one namespace. The mutex of the work guards all but asking.
+// namespaceState tracks a source's items in one namespace. sourceState.mu guards all fields except listMu.
 type namespaceState struct {
-	// listMu is held while the API server is asked which items there are, and asked is when that was.
+	// listMu is held while items are listed from the API server, and lastList is the time of the latest list.
 	listMu   sync.Mutex
 	lastList time.Time
-	// remaining is how many more there may be, as far as is known.
+	// remaining is the estimated number of items that still fit under spec.limitPerNamespace.
 	remaining int
 }
 
-// hasSynced tells whether all objects are known.
+// hasSynced reports whether both informers have synced.
 func (st *sourceState) hasSynced() bool {
 	return st.objects != nil && st.objects.informer.HasSynced() && st.namespaces.informer.HasSynced()
 }
@@ -85,15 +83,15 @@ func (st *sourceState) markStarted() {
 	st.started = true
 }
 
-// requestResync has all objects looked at once more.
+// requestResync makes the next reconcile of the source enqueue all objects again.
 func (st *sourceState) requestResync() {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	st.started = false
-	clear(st.namespaceStates) // Another process may have made items meanwhile.
+	clear(st.namespaceStates) // Another replica may have created items in the meantime.
 }
 
-// setPending notes what has to be looked at.
+// setPending records the object requests that are waiting to be reconciled.
 func (st *sourceState) setPending(requests map[types.NamespacedName]struct{}) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
@@ -110,14 +108,14 @@ func (st *sourceState) recordResult(request types.NamespacedName, result objectR
 	}
 }
 
-// listObjects returns the objects in a namespace, or all objects.
+// listObjects returns the cached objects in a namespace, or all of them if namespace is empty.
 func (st *sourceState) listObjects(namespace string) []*unstructured.Unstructured {
 	if st.objects == nil {
 		return nil
 	}
 	found := st.objects.informer.GetIndexer().List()
 	if namespace != "" {
-		// The index exists.
+		// ByIndex cannot fail, because newFeed adds the index.
 		found, _ = st.objects.informer.GetIndexer().ByIndex(cache.NamespaceIndex, namespace)
 	}
 	out := make([]*unstructured.Unstructured, 0, len(found))
@@ -129,7 +127,8 @@ func (st *sourceState) listObjects(namespace string) []*unstructured.Unstructure
 	return out
 }
 
-// itemNamespace is the namespace of an object's item; empty if nobody has named one.
+// itemNamespace returns the namespace for an object's items. It is empty if a cluster-scoped object needs
+// spec.itemNamespace and that is not set.
 func (st *sourceState) itemNamespace(object *unstructured.Unstructured) string {
 	switch {
 	case object.GetNamespace() != "":
@@ -140,7 +139,7 @@ func (st *sourceState) itemNamespace(object *unstructured.Unstructured) string {
 	return st.source.Spec.ItemNamespace
 }
 
-// objectRequest is for the items of an object.
+// objectRequest returns the request that syncs an object's items.
 func (st *sourceState) objectRequest(object *unstructured.Unstructured) ctrl.Request {
 	return newObjectRequest(st.source.Name, st.itemNamespace(object), object.GetName())
 }
@@ -156,7 +155,7 @@ func (st *sourceState) findObject(namespace, name string) *unstructured.Unstruct
 	return nil
 }
 
-// toRuleObject returns an object as the rules see it.
+// toRuleObject converts an object and its namespace to the input of the datesource rules.
 func (st *sourceState) toRuleObject(object *unstructured.Unstructured) *datesource.Object {
 	out := &datesource.Object{
 		Content: object.Object, Name: object.GetName(), UID: string(object.GetUID()), Labels: object.GetLabels(),
@@ -172,7 +171,7 @@ func (st *sourceState) toRuleObject(object *unstructured.Unstructured) *datesour
 	return out
 }
 
-// namespaceState returns what is known of a namespace. The caller holds the mutex.
+// namespaceState returns the state of a namespace, creating it if necessary. The caller must hold mu.
 func (st *sourceState) namespaceState(namespace string) *namespaceState {
 	if st.namespaceStates[namespace] == nil {
 		st.namespaceStates[namespace] = &namespaceState{}
@@ -180,7 +179,7 @@ func (st *sourceState) namespaceState(namespace string) *namespaceState {
 	return st.namespaceStates[namespace]
 }
 
-// markCached notes that the cache has these items.
+// markCached records that the items have appeared in the cache.
 func (st *sourceState) markCached(items []*v1alpha1.WorkItem) {
 	st.mu.Lock()
 	defer st.mu.Unlock()

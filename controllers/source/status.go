@@ -22,9 +22,9 @@ import (
 )
 
 const (
-	// debounceDelay is how long changes of objects are gathered before they are counted.
+	// debounceDelay batches object results before the source's status is recomputed.
 	debounceDelay = time.Second
-	// minStatusInterval is the shortest time between two writes of a status with the same spec and Ready reason.
+	// minStatusInterval is the minimum time between status writes with the same spec and Ready reason.
 	minStatusInterval = 5 * time.Second
 )
 
@@ -176,8 +176,7 @@ func findReason(src *v1alpha1.WorkItemSource, kind string) string {
 	return ""
 }
 
-// maxMessageBytes is how long the message of a condition is at most. The API server accepts more, but nobody
-// reads that.
+// maxMessageBytes limits condition messages to a readable length. The API server accepts more.
 const maxMessageBytes = 2048
 
 func truncateMessage(message string) string {

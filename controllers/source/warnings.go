@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// The reasons and actions of Events that no condition has.
+// Event reasons and actions that do not come from a condition.
 const (
 	reasonDateGone       = "DateGone"
 	reasonItemFailed     = "WorkItemFailed"

@@ -156,7 +156,7 @@ func (r *Reconciler) replaceState(source string, state *sourceState) {
 		return
 	}
 	for _, fd := range []*feed{old.objects, old.namespaces} {
-		if fd != nil && (state == nil || fd != state.objects && fd != state.namespaces) {
+		if fd != nil && (state == nil || (fd != state.objects && fd != state.namespaces)) {
 			r.feeds.unsubscribe(fd, source)
 		}
 	}

@@ -103,7 +103,7 @@ func TestFrozenWithALeaseThatIsRenewed(t *testing.T) {
 	w.wantCalls(1)
 }
 
-func TestFrozenWithAnOutboxThatWasUnsentAndAnItemThatSaysSent(t *testing.T) {
+func TestFrozenWithAnUnsentOutboxAndAnItemThatReportsSent(t *testing.T) {
 	t.Parallel()
 	w, holder, gate := inCall(t, 2, answered)
 	stale := w.other(holder)

@@ -91,7 +91,7 @@ func killAtAWrite(t *testing.T, p point, s side) {
 	w.wantCalls(p.calls[s])
 }
 
-func TestKillInTheCall(t *testing.T) {
+func TestKillDuringDelivery(t *testing.T) {
 	t.Parallel()
 	for name, what := range map[string]script{"with effect": effective, "without effect": futile} {
 		t.Run(name, func(t *testing.T) {

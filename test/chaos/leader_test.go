@@ -61,9 +61,9 @@ func TestPartitionOfTheLeader(t *testing.T) {
 	w.live(time.Second)
 }
 
-// TestOutageBeyondTheLock takes the API server away from everybody for longer than anybody
+// TestOutageLongerThanTheLeaderLease takes the API server away from everybody for longer than anybody
 // can lead, during a call that is answered meanwhile.
-func TestOutageBeyondTheLock(t *testing.T) {
+func TestOutageLongerThanTheLeaderLease(t *testing.T) {
 	t.Parallel()
 	plane, recorder := ownPlane(t)
 	w := newWorldOn(t, plane, recorder)

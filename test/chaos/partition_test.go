@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestPartitionDuringACall(t *testing.T) {
+func TestPartitionDuringDelivery(t *testing.T) {
 	t.Parallel()
 	w, victim, gate := inCall(t, 3, effective)
 	ob := w.OutboxOf("report", providerName)

@@ -57,7 +57,7 @@ func (w *world) lateResult() {
 	w.EventuallyEvent(v1alpha1.KindNotificationOutbox, w.OutboxOf(onlyItem, providerName).Name, "LateResult")
 }
 
-func TestStopInTheCall(t *testing.T) {
+func TestStopDuringDelivery(t *testing.T) {
 	t.Parallel()
 	w, victim, gate := inCall(t, 2, answered)
 	resume := w.stop(victim)
@@ -70,7 +70,7 @@ func TestStopInTheCall(t *testing.T) {
 	w.wantCalls(2)
 }
 
-func TestStopBetweenClaimAndCall(t *testing.T) {
+func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.receive(acceptAll)
@@ -88,7 +88,7 @@ func TestStopBetweenClaimAndCall(t *testing.T) {
 	w.wantCalls(1)
 }
 
-func TestStopWhileTheOutcomeIsInTheNetwork(t *testing.T) {
+func TestStopWhileTheOutcomeWriteIsInFlight(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.receive(acceptAll)

@@ -31,7 +31,7 @@ func (w *world) terminate(p *framework.Process) (over func()) {
 	return over
 }
 
-func TestTermWithAGraceShorterThanTheCall(t *testing.T) {
+func TestTermWithAGracePeriodShorterThanTheRequest(t *testing.T) {
 	t.Parallel()
 	w, victim, gate := inCall(t, 2, effective, "--grace-period=1s")
 	over := w.terminate(victim)
@@ -49,7 +49,7 @@ func TestTermWithAGraceShorterThanTheCall(t *testing.T) {
 	w.wantCalls(2)
 }
 
-func TestTermWithAGraceLongerThanTheCall(t *testing.T) {
+func TestTermWithAGracePeriodLongerThanTheRequest(t *testing.T) {
 	t.Parallel()
 	w, victim, gate := inCall(t, 2, answered, "--grace-period=1m")
 	place := w.placeOf(victim)

@@ -91,10 +91,10 @@ func TestStrict(t *testing.T) {
 	}
 }
 
-// TestUpgradeUpdatesDefinitions goes through the life of a release that began
+// TestUpgradeUpdatesCRDs goes through the life of a release that began
 // with older definitions, which lack a field. An API server drops such a field without
 // a word, so definitions that an upgrade leaves alone lose data.
-func TestUpgradeUpdatesDefinitions(t *testing.T) {
+func TestUpgradeUpdatesCRDs(t *testing.T) {
 	c := newCluster(t)
 	older := olderChart(t)
 	c.helm(t, "install", release, older, "--create-namespace")

@@ -160,7 +160,7 @@ func TestNames(t *testing.T) {
 	}
 }
 
-func TestSchemaRefuses(t *testing.T) {
+func TestSchemaRejectsInvalidValues(t *testing.T) {
 	for name, value := range map[string]string{
 		"an unknown key":             "replicaCount=3",
 		"an unknown key further in":  "image.name=x",

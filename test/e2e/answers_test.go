@@ -22,8 +22,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestThePageForAnswers turns the page on as docs/answers.md says, and tries what it is for and what it must not do.
-func TestThePageForAnswers(t *testing.T) {
+// TestActionPage turns the page on as docs/answers.md says, and tries what it is for and what it must not do.
+func TestActionPage(t *testing.T) {
 	deployedWithAnswers(t)
 	w := worldOf(t, 0, linked)
 	w.answerOnce()

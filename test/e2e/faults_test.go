@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-func TestManyAtOnce(t *testing.T) {
+func TestManyItemsDueAtOnce(t *testing.T) {
 	w := newWorld(t, 3, 50*time.Millisecond)
 	w.create(200, time.Now().Add(10*time.Second))
 	r := w.finish("200 items due at once, 3 replicas")
@@ -45,7 +45,7 @@ func inCalls(t *testing.T) (w *world, victim string) {
 	return w, cluster.fleet.caller(w.endpoint.await(12).Calls[0])
 }
 
-func TestPodDeletedInItsCalls(t *testing.T) {
+func TestPodDeletedDuringDelivery(t *testing.T) {
 	w, victim := inCalls(t)
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--wait=false")
 	w.says(victim, "Stopping and waiting")
@@ -55,7 +55,7 @@ func TestPodDeletedInItsCalls(t *testing.T) {
 	}
 }
 
-func TestPodDeletedByForceInItsCalls(t *testing.T) {
+func TestPodForceDeletedDuringDelivery(t *testing.T) {
 	w, victim := inCalls(t)
 	cluster.fleet.happens(forced, victim)
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--grace-period=0", "--force")
@@ -64,7 +64,7 @@ func TestPodDeletedByForceInItsCalls(t *testing.T) {
 	w.finish("pod deleted by force in its calls")
 }
 
-func TestKillInCalls(t *testing.T) {
+func TestKillDuringDelivery(t *testing.T) {
 	needsNode(t)
 	w, victim := inCalls(t)
 	cluster.fleet.happens(killed, victim)

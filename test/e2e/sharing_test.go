@@ -18,9 +18,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestATeamUsesTheProviderOfThePlatform has items of two namespaces name one provider. That of the namespace that
+// TestProviderIsSharedAcrossNamespaces has items of two namespaces name one provider. That of the namespace that
 // the provider selects is sent, with the rights that are installed. The other one reads as if there were none.
-func TestATeamUsesTheProviderOfThePlatform(t *testing.T) {
+func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 	team, stranger := framework.In(t, cluster.config), framework.In(t, cluster.config)
 	t.Cleanup(func() {
 		ctx, stop := framework.Afterwards()

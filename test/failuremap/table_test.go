@@ -17,7 +17,7 @@ var (
 	lines   = []line{{"W1: one", []string{"1 call; no claim", ""}}, {"W2: two", []string{"2 calls, 1 key", "0 calls"}}}
 )
 
-func TestTable_WhatIsWrittenIsRead(t *testing.T) {
+func TestTable_RoundTrips(t *testing.T) {
 	t.Parallel()
 	page := "# Title\n\n" + beginMark + "\nwhatever was here\n" + endMark + "\n\ntext\n"
 	written, err := writeTable(page, head, lines, remarks)
@@ -45,7 +45,7 @@ func TestTable_WhatIsWrittenIsRead(t *testing.T) {
 	}
 }
 
-func TestTable_APageWithoutMarksIsRefused(t *testing.T) {
+func TestTable_PageWithoutMarkersIsRejected(t *testing.T) {
 	t.Parallel()
 	for _, page := range []string{"", "text\n", beginMark + "\n| a |\n", endMark + "\n" + beginMark + "\n"} {
 		if _, err := readTable(page); !errors.Is(err, errNoBlock) {
@@ -71,7 +71,7 @@ func TestTable_PlainTextFits(t *testing.T) {
 	}
 }
 
-func TestCell_SaysWhatWasMeasured(t *testing.T) {
+func TestCell_ShowsTheMeasurement(t *testing.T) {
 	t.Parallel()
 	for want, c := range map[string]cell{
 		"1 transition, 2 calls, 0 effects":                               {Transitions: new(1), Calls: new(2), Effects: new(0)},
@@ -87,7 +87,7 @@ func TestCell_SaysWhatWasMeasured(t *testing.T) {
 	}
 }
 
-func TestWindows_HaveNamesOfTheirOwnThatFitATable(t *testing.T) {
+func TestWindows_HaveUniqueNamesThatFitATable(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
 	for _, w := range windows() {
@@ -101,7 +101,7 @@ func TestWindows_HaveNamesOfTheirOwnThatFitATable(t *testing.T) {
 	}
 }
 
-func TestWindows_ThePageHasThemAndNoOthers(t *testing.T) {
+func TestWindows_MatchTheDocs(t *testing.T) {
 	t.Parallel()
 	if *write {
 		t.Skip("the page is about to be written")

@@ -32,7 +32,7 @@ mutations:
       		return err
       	}
     package: ./test/integration/delivery
-    tests: ^TestI1_OneTransitionHoweverManyEntrantsRace$
+    tests: ^TestI1_ConcurrentReconcilesCommitOneTransition$
 
   - name: intents-in-a-second-write
     protects: [I2, W2]
@@ -59,7 +59,7 @@ mutations:
     old: if p.committed {
     new: if p.item != nil {
     package: ./test/integration/delivery
-    tests: ^TestI10_AnItemOlderThanItsReportMakesNoOutboxAgain$
+    tests: ^TestI10_StaleItemDoesNotRecreateAReportedOutbox$
 
   - name: old-outbox-opens-the-intent-again
     protects: [I9, I10]
@@ -69,7 +69,7 @@ mutations:
     old: if !lifecycle.IsReopened(in, p.facts.Outboxes[in.OutboxName]) {
     new: if !lifecycle.IsReopened(in, nil) {
     package: ./test/integration/delivery
-    tests: ^TestI9_AnOutboxOlderThanItsReportOpensNothingAgain$
+    tests: ^TestI9_StaleOutboxDoesNotReopenAReportedNotification$
 
   - name: every-pass-writes
     protects: [I10]
@@ -79,7 +79,7 @@ mutations:
     old: if plan.Write {
     new: if plan.Write || p.at.IsZero() {
     package: ./test/integration/delivery
-    tests: ^TestI10_ASecondPassSendsAndWritesNothing$
+    tests: ^TestI10_SecondReconcileSendsAndWritesNothing$
 
   - name: every-pass-is-an-occurrence
     protects: [I1, I10]
@@ -115,7 +115,7 @@ mutations:
       		r.pauses.Check(provider)
       	}
     package: ./test/integration/delivery
-    tests: ^TestSettledItemsCostNothing$
+    tests: ^TestIdleItemsCauseNoAPIRequests$
 
   # --- The identity of a notification, and its request.
 
@@ -177,7 +177,7 @@ mutations:
     old: if outbox.MatchesIntent(ob, p.item, in) {
     new: if outbox.MatchesIntent(ob, p.item, in) || ob.Name == in.OutboxName {
     package: ./test/integration/delivery
-    tests: ^TestI3_ASquatterIsReportedAndNeverSent$
+    tests: ^TestI3_ForeignOutboxIsReportedAndNeverSent$
 
   - name: outbox-without-an-intent
     protects: [I2]
@@ -217,7 +217,7 @@ mutations:
     old: 'Key: f.Outbox.Spec.IdempotencyKey,'
     new: 'Key: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),'
     package: ./test/integration/delivery
-    tests: ^TestW4_AnAcceptanceWhoseAnswerIsLostIsRepeatedWithTheSameKey$/^IETF$
+    tests: ^TestW4_LostResponseIsRetriedWithTheSameKey$/^IETF$
 
   - name: replay-with-a-new-key
     protects: [I4]
@@ -233,7 +233,7 @@ mutations:
       				return f.Outbox.Spec.IdempotencyKey
       			}(),
     package: ./test/integration/delivery
-    tests: ^TestAReplayAfterEffectIsLeftToTheProvider$
+    tests: ^TestReplayAfterAnEffectIsDeduplicatedByTheReceiver$
 
   - name: bare-key-on-the-wire
     protects: [I4, W4]
@@ -281,7 +281,7 @@ mutations:
     old: return held.created && untouched(f.Outbox)
     new: return untouched(f.Outbox)
     package: ./test/integration/delivery
-    tests: ^TestI5_AStaleCacheOfOutboxesCausesNoCall$
+    tests: ^TestI5_StaleOutboxCacheCausesNoDelivery$
 
   - name: late-cache-is-trusted
     protects: [I5]
@@ -291,7 +291,7 @@ mutations:
     old: const trustCacheFor = 2 * time.Second
     new: const trustCacheFor = 150 * time.Second
     package: ./test/integration/delivery
-    tests: ^TestI5_AStaleCacheOfWhatIsDeletedCausesNoCall$
+    tests: ^TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery$
 
   - name: silent-cache-is-trusted
     protects: [I5]
@@ -326,7 +326,7 @@ mutations:
     old: err := r.claims.renew(bounded, j.held, j.outbox)
     new: err := bounded.Err()
     package: ./test/integration/delivery
-    tests: ^TestW5_SIGTERMLetsACallEndWithinTheGracePeriod$
+    tests: ^TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod$
 
   - name: no-cancellation
     protects: [I6]
@@ -339,7 +339,7 @@ mutations:
     new: |-
       return
     package: ./test/integration/delivery
-    tests: ^TestACallEndsBeforeAClaimThatCannotBeRenewed$/^renewals_fail$
+    tests: ^TestRequestEndsBeforeAnUnrenewableClaimExpires$/^renewals_fail$
 
   - name: no-margin
     protects: [I6]
@@ -369,7 +369,7 @@ mutations:
     old: uuid.NewString()
     new: uuid.Nil.String()
     package: ./test/integration/delivery
-    tests: ^TestARestartOnTheSameHostIsAnotherProcess$
+    tests: ^TestRestartOnTheSameHostGetsANewIdentity$
 
   - name: own-claim-taken-for-anothers
     protects: [I8, I9]
@@ -379,7 +379,7 @@ mutations:
     old: if claim.HeldBy(lease, c.self, ob.UID) && !own.made {
     new: if claim.HeldBy(lease, c.self, ob.UID) && own.made {
     package: ./test/integration/delivery
-    tests: ^TestI9_ALostAnswerToAnyWriteNeitherLosesNorRepeats$/^claim_
+    tests: ^TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate$/^claim_
 
   # --- The attempt.
 
@@ -391,7 +391,7 @@ mutations:
     old: if err := r.updateStatus(ctx, updated); err != nil {
     new: if err := ctx.Err(); err != nil {
     package: ./test/integration/delivery
-    tests: ^TestI8_ACrashInTheCallCountsAsAnAttempt$
+    tests: ^TestI8_CrashDuringARequestCountsAsAnAttempt$
 
   - name: claim-without-a-call-unsaid
     protects: [I8, W5]
@@ -482,7 +482,7 @@ mutations:
       	updated.ResourceVersion = live.ResourceVersion
       	err := r.updateStatus(ctx, updated)
     package: ./test/integration/delivery
-    tests: ^TestI6_TheLateSuccessOfAnOvertakenHolderChangesNothing$
+    tests: ^TestI6_LateSuccessOfAFencedHolderChangesNothing$
 
   - name: late-outcome-recorded
     protects: [I6]
@@ -515,7 +515,7 @@ mutations:
       		}
       		r.announce(j, updated, res)
     package: ./test/integration/delivery
-    tests: ^TestI12_AfterAnAmbiguousOutcomeNobodySendsBeforeTheClaimRunsOut$/^500$
+    tests: ^TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires$/^500$
 
   - name: sends-before-the-claim-runs-out
     protects: [I12]
@@ -540,7 +540,7 @@ mutations:
       		_ = r.Client.Delete(context.WithoutCancel(ctx), j.held.lease)
       	}
     package: ./test/integration/delivery
-    tests: ^TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous$
+    tests: ^TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous$
 
   - name: stop-hands-over-what-is-in-doubt
     protects: [I12, W5]
@@ -550,7 +550,7 @@ mutations:
     old: return !apiutil.IsFinished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
     new: return !apiutil.IsFinished(&ob.Status)
     package: ./test/integration/delivery
-    tests: ^TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous$
+    tests: ^TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous$
 
   - name: lost-answer-is-a-no
     protects: [I12, W4]
@@ -664,7 +664,7 @@ mutations:
     old: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)}"
     new: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait), Counting: true}"
     package: ./test/integration/delivery
-    tests: ^TestProvider_TimeParkedIsNoRetryTime$
+    tests: ^TestProvider_PauseDoesNotCountTowardsTheRetryDeadline$
 
   - name: retry-after-ignored
     protects: [I9]

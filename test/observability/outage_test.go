@@ -18,9 +18,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestAnSREHearsOfAnOutage breaks a receiver, names a provider that does not exist, and takes the operator away. Each
+// TestOutageFiresTheExpectedAlerts breaks a receiver, names a provider that does not exist, and takes the operator away. Each
 // time the right alert rings, and no other. Then it does what the alert's section of the runbook says.
-func TestAnSREHearsOfAnOutage(t *testing.T) {
+func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	t.Parallel()
 	program(t, "prometheus")
 	env := framework.New(t)

@@ -134,7 +134,7 @@ func leadElsewhere(env *framework.Env) {
 	})
 }
 
-func TestWithoutACollectorNothingTellsOfTraces(t *testing.T) {
+func TestTracingIsOffWithoutACollector(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	endpoint := env.Provider("ops", deliverytest.Sequence())

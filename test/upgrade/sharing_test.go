@@ -16,10 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestASharedProviderBesideTheReleasedManager has notifications through a provider of another namespace, while a
+// TestSharedProviderAlongsideTheReleasedManager has notifications through a provider of another namespace, while a
 // released manager dispatches, too. That finds no provider of such a name and waits: it neither sends nor ends
 // anything, and the two do not go on correcting each other.
-func TestASharedProviderBesideTheReleasedManager(t *testing.T) {
+func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)
 	env, platform := framework.New(t), framework.New(t)

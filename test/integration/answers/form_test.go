@@ -61,7 +61,7 @@ func sealIn(t *testing.T, page string) string {
 
 // Whatever fails between the click and the written answer, the answer is written once, or the page does not say that it was.
 // Whoever presses the button again on another replica has answered once.
-func TestAnAnswerIsWrittenOnceWhateverFails(t *testing.T) {
+func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 	t.Parallel()
 	inject := func(fault wire.Fault) func(*framework.Manager, wire.Match) {
 		return func(m *framework.Manager, match wire.Match) { m.Wire.Inject(match, 1, fault) }

@@ -103,7 +103,7 @@ func linkIn(t *testing.T, raw []byte) string {
 }
 
 // Whoever is told has a phone, and no kubectl.
-func TestTheLinkInAMessageLeadsToAnAnswer(t *testing.T) {
+func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	t.Parallel()
 	path, ok := browser.Find()
 	if !ok {

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-func TestThePageReportsAnOutdatedCRD(t *testing.T) {
+func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	t.Parallel()
 	env := framework.NewPlane(t).New(t)
 	env.RemoveSpecFields(v1alpha1.KindWorkItem, "snoozedUntil", "acknowledgement", "completion")

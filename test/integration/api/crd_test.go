@@ -54,7 +54,7 @@ func walk(path string, schema *apiextensionsv1.JSONSchemaProps, visit func(path 
 	}
 }
 
-func TestCRDsAreStructuredAsPromised(t *testing.T) {
+func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 	type column struct{ Name, JSONPath string }
 	type shape struct {
 		Kind, ShortName string
@@ -208,7 +208,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 	}
 }
 
-func TestEveryRuleSaysWhatToWrite(t *testing.T) {
+func TestEveryValidationRuleHasAnActionableMessage(t *testing.T) {
 	rules := 0
 	for plural, crd := range readCRDs(t) {
 		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
@@ -308,9 +308,9 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 	}
 }
 
-// TestAPIServerTakesTheSchemas fails when the API server drops what it does not
+// TestAPIServerAcceptsTheSchemas fails when the API server drops what it does not
 // understand, or will not serve the kind.
-func TestAPIServerTakesTheSchemas(t *testing.T) {
+func TestAPIServerAcceptsTheSchemas(t *testing.T) {
 	for plural, want := range readCRDs(t) {
 		t.Run(plural, func(t *testing.T) {
 			answer, err := apiServer.Get().AbsPath("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", want.Name).

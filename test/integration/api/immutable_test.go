@@ -157,7 +157,7 @@ func checkSpecStays(t *testing.T, before object) {
 	}
 }
 
-func TestI4_EveryFieldOfTheOutboxSpecIsTried(t *testing.T) {
+func TestI4_EveryFieldOfTheOutboxSpecIsCovered(t *testing.T) {
 	tried := map[string]bool{}
 	for _, table := range []map[string]string{otherSpecs, brokenSpecs} {
 		for field := range table {
@@ -198,7 +198,7 @@ func TestOutboxMetadataAndStatusMayChange(t *testing.T) {
 	}
 }
 
-func TestStatusAndSpecAreWrittenApart(t *testing.T) {
+func TestStatusAndSpecAreWrittenSeparately(t *testing.T) {
 	_, name := outbox.created(t, encode(t, outbox.with(t, "")))
 	setPhase(t, name, "Pending")
 	before := outbox.get(t, name)

@@ -65,9 +65,9 @@ var badAcknowledgements = map[string]refusal{
 	"an acknowledgement has no other fields":     {`spec: {acknowledgement: {occurrence: 1, reason: x}}`, "spec.acknowledgement.reason", "unknown field"},
 }
 
-// TestThePeriodsOfTheAPIAreThoseOfTheOperator wants what the API server accepts to be what the
+// TestAPIServerAndOperatorAcceptTheSamePeriods wants what the API server accepts to be what the
 // operator can read: an item with a reminder that it cannot read would remind nobody.
-func TestThePeriodsOfTheAPIAreThoseOfTheOperator(t *testing.T) {
+func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	periods := []string{
 		"1m", "0m", "59m", "90m", "5241600m", "5241601m", "05241600m", "1h", "87360h", "87361h", "087360h", "1d", "3640d", "3641d", "9999d", "1w", "520w", "521w",
 		"519w6d24h", "519w7d1m", "520w0m", "0w0d0h1m", "0w0d0h0m", "1d12h", "1w1d1h1m", "1h1d", "1d1d", "1D", "1M", "1y", "1s", "1d ", " 1d", "1 d", "1d\n", "d", "30",
@@ -100,7 +100,7 @@ func TestThePeriodsOfTheAPIAreThoseOfTheOperator(t *testing.T) {
 	checkSome(t, accepted, 2*len(periods))
 }
 
-func TestRemindersAndAnswersAreAccepted(t *testing.T) {
+func TestRemindersAndActionsAreAccepted(t *testing.T) {
 	for _, patch := range []string{
 		`spec: {reminders: [], repeatEvery: 5m}`,
 		`spec: {reminders: ` + list(8, `{before: 1%dd, notify: [{providerName: a}]}`) + `}`,

@@ -38,8 +38,8 @@ func TestSamplesAreAccepted(t *testing.T) {
 	}
 }
 
-// TestManifestsOfThePageOfProvidersAreAccepted takes them as people copy them.
-func TestManifestsOfThePageOfProvidersAreAccepted(t *testing.T) {
+// TestManifestsInTheProviderDocsAreAccepted takes them as people copy them.
+func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/providers.md")
 	if err != nil {
 		t.Fatal(err)
@@ -103,9 +103,9 @@ func TestKustomizationListsEverySample(t *testing.T) {
 	}
 }
 
-// TestSamplesFitTogether wants every name that a sample uses to be given by
+// TestSampleReferencesResolve wants every name that a sample uses to be given by
 // another one, so that a demo needs nothing else.
-func TestSamplesFitTogether(t *testing.T) {
+func TestSampleReferencesResolve(t *testing.T) {
 	there := map[string]bool{}
 	var used []string
 	for _, file := range sampleFiles(t) {

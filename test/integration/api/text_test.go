@@ -28,7 +28,7 @@ func TestCarriageReturnsAreText(t *testing.T) {
 }
 
 // Each mistake in a time or a duration gets its own advice.
-func TestEachMistakeIsNamed(t *testing.T) {
+func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 	for patch, says := range map[string]string{
 		`spec: {dueTime: 2027-03-01}`:                                               "dueTime lacks a time of day: write 2027-03-01T09:00:00Z",
 		`spec: {dueTime: "2027-01-04 09:00"}`:                                       "dueTime has a space between the date and the time",
@@ -46,7 +46,7 @@ func TestEachMistakeIsNamed(t *testing.T) {
 }
 
 // A leap year's day exists.
-func TestADayThatExistsIsTaken(t *testing.T) {
+func TestLeapDayIsAccepted(t *testing.T) {
 	for _, at := range []string{"2028-02-29T09:00:00Z", "2000-02-29T09:00:00Z", "2027-12-31T23:59:59+14:00", "2027-04-30T00:00:00.000Z"} {
 		if _, err := workItem.create(t, encode(t, workItem.with(t, `spec: {dueTime: "`+at+`"}`)), dryRun); err != nil {
 			t.Errorf("%s: %v", at, err)
@@ -55,6 +55,6 @@ func TestADayThatExistsIsTaken(t *testing.T) {
 }
 
 // What was saved in another encoding arrives with replacement characters.
-func TestATitleInAnotherEncodingIsRefused(t *testing.T) {
+func TestTitleInAnotherEncodingIsRejected(t *testing.T) {
 	checkRefused(t, workItem, refusal{`spec: {title: "Zertifikat verl\ufffdngern"}`, "spec.title", "save the file as UTF-8"})
 }

@@ -41,7 +41,7 @@ func manual(t *testing.T, name string) string {
 	return string(page)
 }
 
-func TestTheManifestsOfThePagesWorkAsTheyStand(t *testing.T) {
+func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	page := itemsPage(t) + manual(t, "providers.md") + manual(t, "jobs.md") + manual(t, "schedules.md")
@@ -66,7 +66,7 @@ func TestTheManifestsOfThePagesWorkAsTheyStand(t *testing.T) {
 	}
 }
 
-func TestThePageExplainsEachWordOfTheColumn(t *testing.T) {
+func TestDocsExplainEveryNoticeValue(t *testing.T) {
 	t.Parallel()
 	page := itemsPage(t)
 	for _, n := range diagnosis.Notices {
@@ -76,7 +76,7 @@ func TestThePageExplainsEachWordOfTheColumn(t *testing.T) {
 	}
 }
 
-func TestWhatWasMeantIsDone(t *testing.T) {
+func TestAlternativeCommandFormsAreAccepted(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	for _, name := range []string{"renew-ingress-certificate", "rotate-database-password"} {

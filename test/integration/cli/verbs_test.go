@@ -122,7 +122,7 @@ func TestSnooze(t *testing.T) {
 	formats(term, "snooze renew-ingress-certificate --until 2030-12-02T09:00:00Z", "snooze")
 }
 
-func TestUser01And02_AnswersAreWrittenBesideTheManifest(t *testing.T) {
+func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Minute))
@@ -149,7 +149,7 @@ func TestUser01And02_AnswersAreWrittenBesideTheManifest(t *testing.T) {
 	}
 }
 
-func TestARefusalNamesTheMissingPermission(t *testing.T) {
+func TestForbiddenErrorNamesTheMissingPermission(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	term.Item("renew-ingress-certificate")

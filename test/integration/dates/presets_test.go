@@ -48,7 +48,7 @@ func apply(env *framework.Env, manifest string) []string {
 
 // Each ready-made source makes the items that its comment promises, and no others, of objects that its
 // project's own definition takes.
-func TestReadyMadeSources(t *testing.T) {
+func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	for _, definition := range []published{exceptions, celExceptions, rollouts, customRuns, machines} {
@@ -148,7 +148,7 @@ func TestReadyMadeSources(t *testing.T) {
 var example = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
 // What docs/sources.md says works as it is there.
-func TestTheManual(t *testing.T) {
+func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
 	text, err := os.ReadFile(repository + "/docs/sources.md")

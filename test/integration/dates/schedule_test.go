@@ -130,7 +130,7 @@ func itemNames(env *framework.Env) []string {
 	return names
 }
 
-func TestSchedule_TheTimerMakesTheItemWhenItIsDue(t *testing.T) {
+func TestSchedule_TimerCreatesTheItemOnTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	clk := beforeTheMinute()
@@ -148,7 +148,7 @@ func TestSchedule_TheTimerMakesTheItemWhenItIsDue(t *testing.T) {
 	}
 }
 
-func TestSchedule_TwoReplicasMakeEachItemOnce(t *testing.T) {
+func TestSchedule_TwoReplicasCreateEachItemOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	barrier := wire.NewBarrier(2)
@@ -187,7 +187,7 @@ func TestSchedule_ACrashBeforeTheStatusIsWritten(t *testing.T) {
 	}
 }
 
-func TestSchedule_ALostAnswer(t *testing.T) {
+func TestSchedule_LostCreateResponseCausesNoDuplicate(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := planner(env, &shifted{})
@@ -199,7 +199,7 @@ func TestSchedule_ALostAnswer(t *testing.T) {
 	}
 }
 
-func TestSchedule_WhatAPersonDeletesStaysDeleted(t *testing.T) {
+func TestSchedule_DeletedItemIsNotRecreated(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	first := planner(env, &shifted{})
@@ -219,7 +219,7 @@ func TestSchedule_WhatAPersonDeletesStaysDeleted(t *testing.T) {
 	}
 }
 
-func TestSchedule_ARefusedItemStopsNoOther(t *testing.T) {
+func TestSchedule_RejectedItemDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := planner(env, &shifted{})
@@ -238,7 +238,7 @@ func TestSchedule_ARefusedItemStopsNoOther(t *testing.T) {
 	}
 }
 
-func TestSchedule_AnItemOfTheSameNameIsNotTaken(t *testing.T) {
+func TestSchedule_ItemWithTheSameNameIsNotAdopted(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	s := newSchedule(env, "review", "0 9 * * *", aDayAhead)
@@ -256,7 +256,7 @@ func TestSchedule_AnItemOfTheSameNameIsNotTaken(t *testing.T) {
 	}
 }
 
-func TestSchedule_OneThatNeverComesSaysSo(t *testing.T) {
+func TestSchedule_InvalidScheduleIsReported(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	planner(env, &shifted{})
@@ -287,7 +287,7 @@ func TestSchedule_SuspendAndResume(t *testing.T) {
 	}
 }
 
-func TestSchedule_FinishedItemsGoAfterTheirTime(t *testing.T) {
+func TestSchedule_FinishedItemsAreDeletedAfterRetention(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	clk := &shifted{}

@@ -24,8 +24,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/source"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
@@ -201,7 +201,7 @@ func TestARenewalMovesTheItem(t *testing.T) {
 }
 
 // When an object goes, its item is cancelled, everybody who was told hears that, and only then it goes.
-func TestAnObjectThatGoes(t *testing.T) {
+func TestDeletingAnObjectCancelsAndDeletesItsItem(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	pager := env.Provider("pager", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
@@ -228,7 +228,7 @@ func TestAnObjectThatGoes(t *testing.T) {
 
 // An item stays as long as a person has to decide about the end of its incident: what there is to send again
 // would go with it.
-func TestIncidentsWhoseEndIsRefused(t *testing.T) {
+func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	var repaired atomic.Bool
@@ -272,7 +272,7 @@ func TestIncidentsWhoseEndIsRefused(t *testing.T) {
 }
 
 // One object of 200 has a field with which the expression cannot do anything. All others have their items.
-func TestOneObjectFails(t *testing.T) {
+func TestFailingObjectDoesNotBlockOthers(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	const n = 200
@@ -321,7 +321,7 @@ func TestAKindThatIsInstalledLater(t *testing.T) {
 }
 
 // Without the right to read a kind, the source says which one is missing. It goes on as soon as it is there.
-func TestAKindThatMustNotBeRead(t *testing.T) {
+func TestMissingPermissionForAKindIsReported(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	certificate(env, certManager, "web", day(10))
@@ -341,7 +341,7 @@ func TestAKindThatMustNotBeRead(t *testing.T) {
 }
 
 // A namespace has so many items of a source, and no more. As soon as one is done, there is room.
-func TestTheLimitOfANamespace(t *testing.T) {
+func TestItemLimitPerNamespace(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	for i := range 5 {
@@ -390,7 +390,7 @@ func TestTwoSourcesAndTwoManagers(t *testing.T) {
 }
 
 // What can never work is refused at once, or named in the status.
-func TestWhatASourceMustNotSay(t *testing.T) {
+func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
 	for want, change := range map[string]func(*v1alpha1.WorkItemSource){
@@ -445,7 +445,7 @@ func TestFillingASourceListsItsItemsOnce(t *testing.T) {
 }
 
 // While nothing changes, nothing is asked and nothing is written, by a manager that has just started either.
-func TestNothingHappensWhileNothingChanges(t *testing.T) {
+func TestIdleSourceCausesNoAPIRequests(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	for i := range 10 {

@@ -25,7 +25,7 @@ var dialects = map[deliverytest.Dialect][]wrappers.ProviderChange{
 	deliverytest.None:         nil,
 }
 
-func TestW4_AnAcceptanceWhoseAnswerIsLostIsRepeatedWithTheSameKey(t *testing.T) {
+func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 	t.Parallel()
 	for dialect, how := range dialects {
 		t.Run(string(dialect), func(t *testing.T) {
@@ -57,7 +57,7 @@ func TestW4_AnAcceptanceWhoseAnswerIsLostIsRepeatedWithTheSameKey(t *testing.T) 
 	}
 }
 
-func TestI12_AfterAnAmbiguousOutcomeNobodySendsBeforeTheClaimRunsOut(t *testing.T) {
+func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 	t.Parallel()
 	for name, answer := range map[string]deliverytest.Answer{
 		"500": {Status: 500}, "502": {Status: 502}, "504": {Status: 504}, "409": {Status: 409}, "599": {Status: 599},
@@ -114,7 +114,7 @@ func TestI12_ADefiniteRejectionIsRetriedByItsHolderAtOnce(t *testing.T) {
 	wantCalls(t, provider, 4, 1)
 }
 
-func TestI12_HoldLeavesAnAmbiguousOutcomeToAPerson(t *testing.T) {
+func TestI12_HoldRequiresAManualDecisionOnAnAmbiguousOutcome(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", failing(1, 500), wrappers.HoldAmbiguous)
@@ -135,7 +135,7 @@ func TestI12_HoldLeavesAnAmbiguousOutcomeToAPerson(t *testing.T) {
 	wantCalls(t, provider, 1, 0)
 }
 
-func TestNothingIsSentWithoutAnAcceptance(t *testing.T) {
+func TestOutboxIsNotMarkedSentWithoutAnAcceptance(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))

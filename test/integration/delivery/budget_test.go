@@ -78,7 +78,7 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 	}
 }
 
-func TestBudget_EndsThatAreCloseAreReportedTogether(t *testing.T) {
+func TestBudget_NearbyOutcomesAreReportedTogether(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	names := []string{"a", "b", "c", "d"}
@@ -102,7 +102,7 @@ func TestBudget_EndsThatAreCloseAreReportedTogether(t *testing.T) {
 }
 
 // The test is not parallel, because its burst would delay the requests of other tests past their Leases.
-func TestSettledItemsCostNothing(t *testing.T) {
+func TestIdleItemsCauseNoAPIRequests(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.MaxInFlight(50))
 	m := env.StartManager()

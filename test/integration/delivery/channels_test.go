@@ -63,7 +63,7 @@ func posted(deliverytest.Call) deliverytest.Answer {
 	return deliverytest.Answer{Body: `{"ok":true,"channel":"C1","ts":"1796115600.000100"}`}
 }
 
-func TestChannels_EachIsToldOnceAndAnEscalationJoinsTheThread(t *testing.T) {
+func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	endpoints := channels(env, posted)
@@ -107,7 +107,7 @@ func TestChannels_EachIsToldOnceAndAnEscalationJoinsTheThread(t *testing.T) {
 
 // Slack takes one message a second for each channel. A burst is spread from the first call on, so that
 // hardly one is refused, and none is lost. With WORKITEM_TEST_FULL there are 1,000 items.
-func TestChannels_ABurstIsSpread(t *testing.T) {
+func TestChannels_BurstIsRateLimited(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	all := 50
@@ -157,7 +157,7 @@ func TestChannels_ABurstIsSpread(t *testing.T) {
 
 // A fault of the provider is the provider's alone: it says what to do, and what waits goes out after
 // the correction.
-func TestChannels_AWrongChannelIsSaidAndCorrected(t *testing.T) {
+func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Answer {

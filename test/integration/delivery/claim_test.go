@@ -72,7 +72,7 @@ func (p *pair) finish() {
 	}
 }
 
-func TestW3_ACallLongerThanTheClaimIsMadeOnce(t *testing.T) {
+func TestW3_RequestLongerThanTheClaimIsSentOnce(t *testing.T) {
 	t.Parallel()
 	p := holdCall(t)
 	p.awaitRenewals(renewalsIn(3))
@@ -92,7 +92,7 @@ func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 	p.finish()
 }
 
-func TestAProviderSlowerThanTheClaimIsCalledOnce(t *testing.T) {
+func TestProviderSlowerThanTheClaimGetsOneRequest(t *testing.T) {
 	t.Parallel()
 	p := holdCall(t)
 	p.awaitRenewals(renewalsIn(int(long(4, 10))))
@@ -112,7 +112,7 @@ func TestASweepLeavesALiveClaimAlone(t *testing.T) {
 	p.finish()
 }
 
-func TestAWrongClockTakesNoLiveClaim(t *testing.T) {
+func TestClockSkewCausesNoTakeoverOfALiveClaim(t *testing.T) {
 	t.Parallel()
 	for name, by := range map[string]time.Duration{"ahead": 10 * time.Minute, "behind": -10 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
@@ -124,7 +124,7 @@ func TestAWrongClockTakesNoLiveClaim(t *testing.T) {
 	}
 }
 
-func TestACallEndsBeforeAClaimThatCannotBeRenewed(t *testing.T) {
+func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 	t.Parallel()
 	for name, fault := range map[string]func(*wire.Gate) wire.Fault{
 		"renewals fail": func(*wire.Gate) wire.Fault { return wire.Unreachable() },

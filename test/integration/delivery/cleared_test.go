@@ -87,7 +87,7 @@ func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 
 // An incident can only be resolved with the key that opened it. While the Secret has both keys, it is;
 // without the old one a person is told which incident stays open.
-func TestCleared_KnowsTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
+func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	endpoints := channels(env, posted)

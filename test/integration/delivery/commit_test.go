@@ -62,7 +62,7 @@ func race(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
 }
 
 // Not parallel: it reads counters that all managers of this process share.
-func TestI1_OneTransitionHoweverManyEntrantsRace(t *testing.T) {
+func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
 	conflicts := map[string]string{"kind": v1alpha1.KindWorkItem}
@@ -98,7 +98,7 @@ func TestI1_OneTransitionHoweverManyEntrantsRace(t *testing.T) {
 	}
 }
 
-func TestAConflictIsNoFailure(t *testing.T) {
+func TestConflictIsNotAFailure(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", ok)

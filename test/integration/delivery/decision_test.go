@@ -78,7 +78,7 @@ func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestAReplayAfterEffectIsLeftToTheProvider(t *testing.T) {
+func TestReplayAfterAnEffectIsDeduplicatedByTheReceiver(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// It had the effect, said 500, and its policy is Hold: a person decides.
@@ -98,7 +98,7 @@ func TestAReplayAfterEffectIsLeftToTheProvider(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestDecision_MarkSentAndAbandonEndWithoutACall(t *testing.T) {
+func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 	t.Parallel()
 	for action, want := range map[v1alpha1.DecisionAction]struct {
 		phase  v1alpha1.OutboxPhase
@@ -145,7 +145,7 @@ func TestDecision_MarkSentAndAbandonEndWithoutACall(t *testing.T) {
 }
 
 // The annotation decision-by may be left out. The API server knows which program set the decision.
-func TestDecision_WithoutANameItIsTheClients(t *testing.T) {
+func TestDecision_AuthorDefaultsToTheFieldManager(t *testing.T) {
 	t.Parallel()
 	for name, by := range map[string]string{"none": "", "blanks": "  "} {
 		t.Run(name, func(t *testing.T) {
@@ -184,7 +184,7 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestDecision_OneThatDoesNotApplyIsRefused(t *testing.T) {
+func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		action v1alpha1.DecisionAction
@@ -226,7 +226,7 @@ func TestDecision_OneThatDoesNotApplyIsRefused(t *testing.T) {
 	}
 }
 
-func TestDecision_ALostAnswerIsNotCarriedOutTwice(t *testing.T) {
+func TestDecision_IsAppliedOnceDespiteALostResponse(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", failing(1, 400))
@@ -246,7 +246,7 @@ func TestDecision_ALostAnswerIsNotCarriedOutTwice(t *testing.T) {
 	}
 }
 
-func TestI9_EveryNotificationEndsVisibly(t *testing.T) {
+func TestI9_EveryNotificationReachesAVisibleOutcome(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("sent", ok)

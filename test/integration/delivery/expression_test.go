@@ -26,7 +26,7 @@ func tells(body string) wrappers.ProviderChange {
 
 // A provider whose expression does not compile is told nothing. With the correction it is told what
 // it missed, at once. An expression that fails for that event does not keep it from arriving.
-func TestAnExpressionIsCorrected(t *testing.T) {
+func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	hook := env.Provider("ops", ok, tells("{'text': event.data.titel}"))

@@ -19,7 +19,7 @@ import (
 
 // A notification that waits for its next attempt while its holder stops in an orderly way
 // is not kept from the other replicas: no call of it is in flight.
-func TestW5_AnOrderlyStopLeavesARetryToOthers(t *testing.T) {
+func TestW5_GracefulShutdownLeavesARetryToOtherReplicas(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	refused := wire.NewGate()

@@ -46,7 +46,7 @@ func squat(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOu
 	return ob
 }
 
-func TestI3_ASquatterIsReportedAndNeverSent(t *testing.T) {
+func TestI3_ForeignOutboxIsReportedAndNeverSent(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestKeyless_RepeatedUnclearResponseIsHeld(t *testing.T) {
+func TestKeyless_RepeatedAmbiguousResponseIsHeld(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	slack := channels(env, deliverytest.Always(deliverytest.Answer{Body: "<html>Posted</html>"}))["slack"]

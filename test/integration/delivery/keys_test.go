@@ -51,7 +51,7 @@ func sentAs(dialect deliverytest.Dialect, key string) string {
 	return key
 }
 
-func TestAKeyThatIsKnownWithAnotherBody(t *testing.T) {
+func TestIdempotencyKeyReusedWithAnotherBody(t *testing.T) {
 	t.Parallel()
 	for dialect, want := range map[deliverytest.Dialect]struct {
 		phase  v1alpha1.OutboxPhase
@@ -82,7 +82,7 @@ func TestAKeyThatIsKnownWithAnotherBody(t *testing.T) {
 	}
 }
 
-func TestAKeyThatIsInProgressIsAskedForAgain(t *testing.T) {
+func TestIdempotencyKeyInProgressIsRetried(t *testing.T) {
 	t.Parallel()
 	for _, dialect := range []deliverytest.Dialect{deliverytest.IETF, deliverytest.Raw, deliverytest.SilentReplay} {
 		t.Run(string(dialect), func(t *testing.T) {

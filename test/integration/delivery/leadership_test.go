@@ -70,7 +70,7 @@ func TestI9_ALostLeadershipLosesNoOutcome(t *testing.T) {
 
 // A replica of an earlier version elects by controller-runtime's own means, and may lead while
 // a deployment is rolled out.
-func TestAReplicaOfAnEarlierVersionIsFollowed(t *testing.T) {
+func TestLeaderElectionIsCompatibleWithEarlierVersions(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	sum := sha256.Sum256([]byte(env.Namespace)) // Of the namespaces that are watched.

@@ -61,7 +61,7 @@ func superseded(t *testing.T, env *framework.Env, phase v1alpha1.WorkItemPhase, 
 	}
 }
 
-func TestEnd_BeforeTheOutboxExists(t *testing.T) {
+func TestTerminalPhase_BeforeTheOutboxExists(t *testing.T) {
 	t.Parallel()
 	forEachEnd(t, func(x ending) {
 		t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
@@ -80,7 +80,7 @@ func TestEnd_BeforeTheOutboxExists(t *testing.T) {
 	})
 }
 
-func TestEndedWhilePendingIsSupersededNotForgotten(t *testing.T) {
+func TestTerminalPhase_SupersedesAPendingNotification(t *testing.T) {
 	t.Parallel()
 	forEachEnd(t, func(x ending) {
 		t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
@@ -100,7 +100,7 @@ func TestEndedWhilePendingIsSupersededNotForgotten(t *testing.T) {
 	})
 }
 
-func TestEnd_AfterAFailedAttempt(t *testing.T) {
+func TestTerminalPhase_AfterAFailedAttempt(t *testing.T) {
 	t.Parallel()
 	for name, status := range map[string]int{"rejected": 425, "ambiguous": 500} {
 		t.Run(name, func(t *testing.T) {
@@ -123,7 +123,7 @@ func TestEnd_AfterAFailedAttempt(t *testing.T) {
 	}
 }
 
-func TestEnd_InFlight(t *testing.T) {
+func TestTerminalPhase_DuringAnAttempt(t *testing.T) {
 	t.Parallel()
 	forEachEnd(t, func(x ending) {
 		t, env, end, phase := x.env.T, x.env, x.end, x.phase
@@ -146,7 +146,7 @@ func TestEnd_InFlight(t *testing.T) {
 	})
 }
 
-func TestEnd_AfterItWasSent(t *testing.T) {
+func TestTerminalPhase_AfterDelivery(t *testing.T) {
 	t.Parallel()
 	forEachEnd(t, func(x ending) {
 		t, env, end, phase := x.env.T, x.env, x.end, x.phase
@@ -164,7 +164,7 @@ func TestEnd_AfterItWasSent(t *testing.T) {
 	})
 }
 
-func TestEnd_DeletedIsNotSent(t *testing.T) {
+func TestDeletedItemSendsNoNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.Suspended)
@@ -279,7 +279,7 @@ func TestEscalation_FiresInOrderAndEndsWithTheItem(t *testing.T) {
 	wantCalls(t, pager, 1, 1)
 }
 
-func TestWhatEndedBeforeARestartIsCollected(t *testing.T) {
+func TestOutboxFinishedBeforeARestartIsCollected(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, func(p *v1alpha1.NotificationProvider) { p.Spec.TTLAfterFinished.Duration = 10 * time.Minute })

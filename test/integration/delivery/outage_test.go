@@ -45,7 +45,7 @@ func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	}
 }
 
-func TestI5_AStaleCacheOfLeasesTakesNoLiveClaim(t *testing.T) {
+func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 	t.Parallel()
 	for name, before := range map[string]bool{"that shows the claim": false, "that does not show it": true} {
 		t.Run(name, func(t *testing.T) {
@@ -84,7 +84,7 @@ func TestI5_AStaleCacheOfLeasesTakesNoLiveClaim(t *testing.T) {
 // beginning is the write that counts a further attempt.
 var beginning = recordOutbox.And(wire.BodyHas(`"reason":"AttemptRunning"`))
 
-func TestI8_AnAttemptWhoseBeginningIsInDoubtIsNotMade(t *testing.T) {
+func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		crash bool
@@ -141,7 +141,7 @@ func TestI9_ADueTimeThatPassesDuringAPartitionIsNotMissed(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestI10_WhatIsNotReportedIsNotCollected(t *testing.T) {
+func TestI10_UnreportedOutboxIsNotCollected(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(env.NewProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.TTLAfterFinished.Duration = 10 * time.Minute }))
@@ -173,7 +173,7 @@ func TestI10_WhatIsNotReportedIsNotCollected(t *testing.T) {
 	}
 }
 
-func TestProvider_AWrongAddressParksItUntilItsSpecChanges(t *testing.T) {
+func TestProvider_WrongAddressPausesItUntilItsSpecChanges(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		status int
@@ -206,7 +206,7 @@ func TestProvider_AWrongAddressParksItUntilItsSpecChanges(t *testing.T) {
 
 // A credential that expired over the weekend: each time that the pause ends one notification
 // probes, and for none of the others does the time count towards its retry deadline.
-func TestProvider_TimeParkedIsNoRetryTime(t *testing.T) {
+func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	t.Parallel()
 	const items, probes, deadline = 5, 8, 4 * time.Second
 	env := framework.New(t)

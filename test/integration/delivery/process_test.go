@@ -83,7 +83,7 @@ func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Pro
 	return p, provider, gate, env.OutboxOf("report", "ops")
 }
 
-func TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
+func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	p, provider, gate, ob := inFlight(t, env, "--grace-period=1s")
@@ -114,7 +114,7 @@ func TestSIGTERMInACallLeavesTheClaimAndIsAmbiguous(t *testing.T) {
 	}
 }
 
-func TestW5_SIGTERMLetsACallEndWithinTheGracePeriod(t *testing.T) {
+func TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	p, provider, gate, ob := inFlight(t, env, "--grace-period=1m")
@@ -141,7 +141,7 @@ func TestW5_SIGTERMLetsACallEndWithinTheGracePeriod(t *testing.T) {
 	wantCalls(t, provider, 2, 2)
 }
 
-func TestARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
+func TestRestartOnTheSameHostGetsANewIdentity(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	killed, provider, gate, ob := inFlight(t, env)
@@ -166,7 +166,7 @@ func TestARestartOnTheSameHostIsAnotherProcess(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestAStoppedProcessGoesOnTooLate(t *testing.T) {
+func TestProcessResumedAfterATakeoverChangesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	stopped, provider, gate, ob := inFlight(t, env)

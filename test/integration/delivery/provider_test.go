@@ -92,7 +92,7 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 	}
 }
 
-func TestASenselessRetryAfterIsIgnored(t *testing.T) {
+func TestInvalidRetryAfterDoesNotBlockDelivery(t *testing.T) {
 	t.Parallel()
 	for name, value := range map[string]string{"negative": "-1", "words": "soon", "enormous": "1000000000"} {
 		t.Run(name, func(t *testing.T) {
@@ -167,7 +167,7 @@ func TestAnOpenBreakerUsesUpNoAttempts(t *testing.T) {
 	}
 }
 
-func TestADeadProviderIsProbedAndNothingIsGivenUp(t *testing.T) {
+func TestUnavailableProviderIsProbedAndNothingIsDeadLettered(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Unavailable()))
@@ -187,7 +187,7 @@ func TestADeadProviderIsProbedAndNothingIsGivenUp(t *testing.T) {
 	env.Reported("report", v1alpha1.NotificationSent, 1)
 }
 
-func TestRetriesKeepTheirDistanceAndEndAtTheDeadline(t *testing.T) {
+func TestRetriesBackOffAndStopAtTheDeadline(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	const base = 500 * time.Millisecond
@@ -212,7 +212,7 @@ func TestRetriesKeepTheirDistanceAndEndAtTheDeadline(t *testing.T) {
 	})
 }
 
-func TestADeadLetterIsSeenOnTheWorkItem(t *testing.T) {
+func TestDeadLetterIsReportedOnTheWorkItem(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), wrappers.Retry(2*time.Second, 500*time.Millisecond, time.Second))
@@ -245,7 +245,7 @@ func TestADeadLetterIsSeenOnTheWorkItem(t *testing.T) {
 	}
 }
 
-func TestI11_TheGuaranteeIsWhatHoldsNow(t *testing.T) {
+func TestI11_StatusReportsTheEffectiveGuarantee(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	window := func(d time.Duration) wrappers.ProviderChange {
@@ -273,7 +273,7 @@ func TestI11_TheGuaranteeIsWhatHoldsNow(t *testing.T) {
 	env.StartManager()
 }
 
-func TestOneBadConfigurationStopsNobodyElse(t *testing.T) {
+func TestMisconfiguredProviderDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
 	env, neighbour := framework.New(t), framework.New(t)
 	env.Create(signingSecret(env, "no key at all"))

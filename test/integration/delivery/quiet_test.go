@@ -20,7 +20,7 @@ func quietNow() wrappers.ProviderChange {
 	return wrappers.Quiet(now.Add(-time.Hour).Format("15:04"), now.Add(2*time.Hour).Format("15:04"))
 }
 
-func TestQuietHours_DelayAndTellTheNewest(t *testing.T) {
+func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	team, boss := env.Provider("team", ok, quietNow()), env.Provider("boss", ok)
@@ -71,7 +71,7 @@ func TestQuietHours_DelayAndTellTheNewest(t *testing.T) {
 	wantCalls(t, team, 1, 1)
 }
 
-func TestQuietHours_EndAtOnceWithoutThem(t *testing.T) {
+func TestQuietHours_RemovalResumesDeliveryImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	team := env.Provider("team", ok, quietNow())

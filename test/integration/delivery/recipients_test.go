@@ -45,7 +45,7 @@ func byItem(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost
 
 // Each assignee hears where the provider says, up to the end. Whoever cannot be reached is stood in for
 // by the usual channel, and nobody else notices.
-func TestRecipients_HearByAssigneeUpToTheEnd(t *testing.T) {
+func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	slack := channels(env, func(call deliverytest.Call) deliverytest.Answer {

@@ -69,7 +69,7 @@ func readyOf(env *framework.Env, name string) metav1.Condition {
 	return metav1.Condition{}
 }
 
-func TestProviderAndSecretComeLate(t *testing.T) {
+func TestDeliveryWaitsForAMissingProviderAndSecret(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
@@ -142,7 +142,7 @@ func TestSecret_ARotatedKeyIsUsedSoon(t *testing.T) {
 	}
 }
 
-func TestSecret_ANewSecretEndsAParkedProvider(t *testing.T) {
+func TestSecret_UpdateResumesAPausedProvider(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(signingSecret(env, keyA))

@@ -73,7 +73,7 @@ func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 
 // What is not there and what is not shared read the same, wherever somebody of the team may look. Whoever
 // makes the difference wakes what waits: the label of the namespace, and the provider's selector.
-func TestAProviderThatIsNotShared(t *testing.T) {
+func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	pager := platform.Provider("pager", ok, sharedByTier)
@@ -110,7 +110,7 @@ func TestAProviderThatIsNotShared(t *testing.T) {
 }
 
 // Once a provider is not shared any more, an outbox that waits reads as if it had been deleted.
-func TestAProviderIsSharedNoLonger(t *testing.T) {
+func TestProviderAppearsDeletedWhenSharingIsRevoked(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
@@ -141,7 +141,7 @@ func TestAProviderIsSharedNoLonger(t *testing.T) {
 
 // Without the right to read the labels of namespaces nothing is shared, and the item says why. That is so in an
 // installation for some namespaces. Everything else works.
-func TestNothingIsSharedWithoutTheLabels(t *testing.T) {
+func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
@@ -169,7 +169,7 @@ func TestNothingIsSharedWithoutTheLabels(t *testing.T) {
 
 // While the API server does not list the namespaces, what concerns a team's own providers goes on. The shared one
 // hears of the end later.
-func TestASharedProviderHoldsUpNoOther(t *testing.T) {
+func TestSharedProviderDoesNotBlockLocalProviders(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
@@ -193,7 +193,7 @@ func TestASharedProviderHoldsUpNoOther(t *testing.T) {
 
 // What the service answers, where it is and which Secret it needs stand in the provider's namespace alone. The
 // team sees that it failed.
-func TestATeamDoesNotSeeIntoASharedProvider(t *testing.T) {
+func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
@@ -223,7 +223,7 @@ func TestATeamDoesNotSeeIntoASharedProvider(t *testing.T) {
 
 // One team's words that a firewall refuses keep no other team from being heard. Once two teams get the same answer,
 // the provider is parked, and its status says what to correct.
-func TestOneTeamDoesNotParkASharedProvider(t *testing.T) {
+func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	t.Parallel()
 	platform, team, other := framework.New(t), framework.New(t), framework.New(t)
 	sharedWith(team)
@@ -260,7 +260,7 @@ func TestOneTeamDoesNotParkASharedProvider(t *testing.T) {
 }
 
 // A platform team breaks the provider that one team alone uses. What was refused is sent once that is repaired.
-func TestASharedProviderThatRefusesAllLosesNothing(t *testing.T) {
+func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)

@@ -33,7 +33,7 @@ func sawOutbox(env *framework.Env, m *framework.Manager, name string) {
 	})
 }
 
-func TestI5_AStaleCacheOfOutboxesCausesNoCall(t *testing.T) {
+func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 	t.Parallel()
 	for name, frozen := range map[string][]string{
 		"outboxes":            {"notificationoutboxes", "workitems"},
@@ -79,7 +79,7 @@ func TestI5_AStaleCacheOfOutboxesCausesNoCall(t *testing.T) {
 // A deleted item takes its outbox and the Lease along at once, however short their lives
 // were. A replica whose watches are late by a few seconds creates the Lease anew, and that
 // proves nothing.
-func TestI5_AStaleCacheOfWhatIsDeletedCausesNoCall(t *testing.T) {
+func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.Suspended)
@@ -155,7 +155,7 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 	wantNoComplaint(t, env, first, stale)
 }
 
-func TestI10_ASecondPassSendsAndWritesNothing(t *testing.T) {
+func TestI10_SecondReconcileSendsAndWritesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
@@ -180,7 +180,7 @@ func TestI10_ASecondPassSendsAndWritesNothing(t *testing.T) {
 	wantCalls(t, provider, 2, 2)
 }
 
-func TestI9_AnOutboxOlderThanItsReportOpensNothingAgain(t *testing.T) {
+func TestI9_StaleOutboxDoesNotReopenAReportedNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.Suspended)
@@ -209,7 +209,7 @@ func TestI9_AnOutboxOlderThanItsReportOpensNothingAgain(t *testing.T) {
 	wantNoComplaint(t, env, first, stale)
 }
 
-func TestI10_AnItemOlderThanItsReportMakesNoOutboxAgain(t *testing.T) {
+func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.Suspended, func(p *v1alpha1.NotificationProvider) {

@@ -38,7 +38,7 @@ func orphan(env *framework.Env, ob *v1alpha1.NotificationOutbox, owner types.UID
 	})
 }
 
-func TestAnOrphanedClaimIsTakenOverOnceItWasWatched(t *testing.T) {
+func TestOrphanedClaimIsTakenOverAfterItsObservedExpiry(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
@@ -89,7 +89,7 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestI7_TheClaimOfAnotherLifeIsWaitedOut(t *testing.T) {
+func TestI7_ClaimOfAnEarlierOutboxMustExpireFirst(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
@@ -111,7 +111,7 @@ func TestI7_TheClaimOfAnotherLifeIsWaitedOut(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestAnEmptyHolderIsNobody(t *testing.T) {
+func TestClaimWithAnEmptyHolderMustExpireFirst(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
@@ -126,7 +126,7 @@ func TestAnEmptyHolderIsNobody(t *testing.T) {
 	wantCalls(t, provider, 1, 1)
 }
 
-func TestI8_ACrashInTheCallCountsAsAnAttempt(t *testing.T) {
+func TestI8_CrashDuringARequestCountsAsAnAttempt(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// An endpoint that kept keys would answer the second call at once, with 409.
@@ -199,7 +199,7 @@ func TestW5_ACrashAtAnyWriteIsResumed(t *testing.T) {
 	}
 }
 
-func TestW5_AStopEndsInTimeAlthoughTheAPIServerDoesNotAnswer(t *testing.T) {
+func TestW5_ShutdownFinishesInTimeWithAnUnresponsiveAPIServer(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)

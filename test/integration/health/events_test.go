@@ -38,7 +38,7 @@ func told(events []eventsv1.Event) []string {
 	return out
 }
 
-func TestEvents_OneForEachTransitionAndEndAndNoneForARetry(t *testing.T) {
+func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	flaky := env.Provider("flaky", deliverytest.Sequence(

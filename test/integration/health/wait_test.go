@@ -21,7 +21,7 @@ func waits(env *framework.Env, condition, object, timeout string) (string, error
 	return env.Kubectl("", "-n", env.Namespace, "wait", "--for=condition="+condition, object, "--timeout="+timeout)
 }
 
-func TestKubectlWait_KnowsEveryCondition(t *testing.T) {
+func TestKubectlWait_SupportsEveryCondition(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	gate := wire.NewGate()
@@ -58,7 +58,7 @@ func TestKubectlWait_KnowsEveryCondition(t *testing.T) {
 }
 
 // A status that answers to an older spec says nothing about the present one.
-func TestKubectlWait_IsNotTakenInByAnOldStatus(t *testing.T) {
+func TestKubectlWait_IgnoresAStaleStatus(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := env.StartManager()

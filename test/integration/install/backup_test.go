@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestABackupLeavesOutWhatTheOperatorMakes looks for the label that Velero reads.
-func TestABackupLeavesOutWhatTheOperatorMakes(t *testing.T) {
+// TestBackupExcludesObjectsCreatedByTheOperator looks for the label that Velero reads.
+func TestBackupExcludesObjectsCreatedByTheOperator(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	operate(env)

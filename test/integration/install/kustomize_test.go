@@ -96,9 +96,9 @@ func (i *installation) keepsOthersAway() {
 	})
 }
 
-// TestANamespaceOfOthersIsLeftAlone builds the overlay for a namespace that the operator
+// TestSharedNamespaceIsNotModified builds the overlay for a namespace that the operator
 // shares: neither an installation nor its end may touch it.
-func TestANamespaceOfOthersIsLeftAlone(t *testing.T) {
+func TestSharedNamespaceIsNotModified(t *testing.T) {
 	t.Parallel()
 	manifests := buildOverlay(t, `
 namespace: platform

@@ -153,9 +153,9 @@ func flags(t *testing.T, args []string) options.Options {
 	return o
 }
 
-// TestRolesOfUsersJoinTheBuiltInOnes compares the labels of the roles for people with what
+// TestUserRolesAggregateToTheBuiltInRoles compares the labels of the roles for people with what
 // the API server's own roles select.
-func TestRolesOfUsersJoinTheBuiltInOnes(t *testing.T) {
+func TestUserRolesAggregateToTheBuiltInRoles(t *testing.T) {
 	env := framework.New(t)
 	for _, role := range each[rbacv1.ClusterRole](t, released(t), "ClusterRole") {
 		builtIn, joins := map[string]string{"workitem-viewer": "view", "workitem-editor": "edit", "workitem-admin": "admin"}[role.Name]

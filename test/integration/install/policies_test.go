@@ -182,7 +182,7 @@ func TestOnlyTheOperatorWritesItsRecords(t *testing.T) {
 	})
 }
 
-func TestADecisionSaysWhyAndWhoseItIs(t *testing.T) {
+func TestDecisionMustNameItsReasonAndAuthor(t *testing.T) {
 	env := guarded(t)
 	ob := desired(env, env.GetItem("report"))
 	env.Bind("workitem-editor", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.GroupKind, Name: "editors"})

@@ -42,7 +42,7 @@ func slow(p *v1alpha1.NotificationProvider) {
 	wrappers.Retry(time.Hour, 10*time.Minute, 10*time.Minute)(p)
 }
 
-func TestExplain_SaysWhatHoldsANotificationUp(t *testing.T) {
+func TestExplain_ReportsWhatBlocksANotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	u := login(env, framework.Config())
@@ -81,7 +81,7 @@ func TestExplain_SaysWhatHoldsANotificationUp(t *testing.T) {
 	u.says("suspended", "", explain.State(v1alpha1.PhaseCompleted))
 }
 
-func TestExplain_SaysWhyAnItemIsNotOverdue(t *testing.T) {
+func TestExplain_ReportsWhyAnItemIsNotOverdue(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	u := login(env, framework.Config())
@@ -96,7 +96,7 @@ func TestExplain_SaysWhyAnItemIsNotOverdue(t *testing.T) {
 	u.says("late", "", explain.Snoozed)
 }
 
-func TestExplain_SaysThatANameIsTaken(t *testing.T) {
+func TestExplain_ReportsANameConflict(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", nil)
@@ -114,7 +114,7 @@ func TestExplain_SaysThatANameIsTaken(t *testing.T) {
 	login(env, framework.Config()).says("report", "ops", explain.State(v1alpha1.ReasonOutboxNameTaken))
 }
 
-func TestExplain_SaysThatTheCircuitBreakerIsOpen(t *testing.T) {
+func TestExplain_ReportsAnOpenCircuitBreaker(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	u := login(env, framework.Config())
@@ -143,7 +143,7 @@ func TestExplain_SaysThatTheCircuitBreakerIsOpen(t *testing.T) {
 	})
 }
 
-func TestExplain_SaysThatNobodyLooks(t *testing.T) {
+func TestExplain_ReportsThatNoManagerIsRunning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	u := login(env, framework.Config())

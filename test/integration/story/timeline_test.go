@@ -46,7 +46,7 @@ func (u user) tells(item, want string) []timeline.Fact {
 	return facts
 }
 
-func TestTimeline_TellsALostAcknowledgement(t *testing.T) {
+func TestTimeline_ShowsALostResponse(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	lost := deliverytest.Answer{Effect: true, Drop: true}
@@ -64,7 +64,7 @@ func TestTimeline_TellsALostAcknowledgement(t *testing.T) {
 	}
 }
 
-func TestTimeline_TellsATakeoverAfterACrash(t *testing.T) {
+func TestTimeline_ShowsATakeoverAfterACrash(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	gate := wire.NewGate()
@@ -84,7 +84,7 @@ func TestTimeline_TellsATakeoverAfterACrash(t *testing.T) {
 	}
 }
 
-func TestTimeline_NeedsNoMoreThanTheRightToReadTheItem(t *testing.T) {
+func TestTimeline_RequiresOnlyPermissionToReadTheItem(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", nil)
@@ -105,7 +105,7 @@ func TestTimeline_NeedsNoMoreThanTheRightToReadTheItem(t *testing.T) {
 }
 
 // The item itself forgets the evidence when it is opened again.
-func TestTimeline_KeepsThePersonsNoteAfterAReopen(t *testing.T) {
+func TestTimeline_KeepsTheUsersNoteAfterAReopen(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()

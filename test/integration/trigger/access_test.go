@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-func TestWhoIsLetIn(t *testing.T) {
+func TestAuthenticationAndAuthorization(t *testing.T) {
 	t.Parallel()
 	env, other := framework.New(t), framework.New(t)
 	env.Provider("ops", nil)
@@ -74,7 +74,7 @@ func wantProblem(t *testing.T, got answer, says string) {
 	}
 }
 
-func TestATokenOfARightThatWasTakenAwayIsOfNoUse(t *testing.T) {
+func TestTokenIsDeniedAfterItsPermissionIsRevoked(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := env.OnCall()

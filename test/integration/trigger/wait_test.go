@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-func TestWaitTellsWhatFailed(t *testing.T) {
+func TestWaitReportsFailures(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	gate := wire.NewGate()
@@ -38,7 +38,7 @@ func TestWaitTellsWhatFailed(t *testing.T) {
 }
 
 // Without wait, the answer tells what could not be recorded as an outbox.
-func TestWithoutWaitAMissingProviderIsTold(t *testing.T) {
+func TestMissingProviderIsReportedWithoutWait(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := env.OnCall()

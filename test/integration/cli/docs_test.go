@@ -28,7 +28,7 @@ const (
 	endMark   = "<!-- commands: end -->\n"
 )
 
-func TestThePageHasEveryCommandAndWhatItShows(t *testing.T) {
+func TestDocsCoverEveryCommandAndItsOutput(t *testing.T) {
 	t.Parallel()
 	if *write {
 		t.Skip("the page is about to be written")
@@ -124,7 +124,7 @@ func ownFlags(cmd *cobra.Command) *pflag.FlagSet {
 	return its
 }
 
-func TestThePageExplainsTheSharedFlags(t *testing.T) {
+func TestDocsExplainTheSharedFlags(t *testing.T) {
 	t.Parallel()
 	_, page, err := readPage()
 	if err != nil {

@@ -39,7 +39,7 @@ func observed(t *testing.T, name, namespace string) (count uint64, sum time.Dura
 	return count, sum
 }
 
-func TestMetricsSayWhoWasToldWhenAndWhoWasNot(t *testing.T) {
+func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// The first call fails, so that the call and the acceptance are two times.

@@ -33,9 +33,9 @@ func deployment(t *testing.T, manifests, name string) *appsv1.Deployment {
 	return out
 }
 
-// TestNumbersAreTakenAsText gives the chart numbers, yes and no where text is wanted,
+// TestNumbersAreAcceptedAsStrings gives the chart numbers, yes and no where text is wanted,
 // from the command line and from a file.
-func TestNumbersAreTakenAsText(t *testing.T) {
+func TestNumbersAreAcceptedAsStrings(t *testing.T) {
 	const image = "ghcr.io/workitem-operator/manager:20261201"
 	set := deployment(t, render(t, "--set", "image.tag=20261201", "--set", `podAnnotations.prometheus\.io/scrape=true`), "workitem-operator")
 	if got := set.Spec.Template.Spec.Containers[0].Image; got != image {
@@ -59,9 +59,9 @@ func TestNumbersAreTakenAsText(t *testing.T) {
 	}
 }
 
-// TestNothingIsTheDefault leaves every value empty, as a values file does in which all
+// TestEmptyValuesUseTheDefaults leaves every value empty, as a values file does in which all
 // lines below a key are comments, and as --set key= does.
-func TestNothingIsTheDefault(t *testing.T) {
+func TestEmptyValuesUseTheDefaults(t *testing.T) {
 	content, err := os.ReadFile(chartDir + "/values.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -114,9 +114,9 @@ overdue:
   metrics: null
 `
 
-// TestAChartAroundThisOneChangesNothing renders the chart as a dependency with an
+// TestRendersTheSameAsASubchart renders the chart as a dependency with an
 // alias, with everything that Helm hands down.
-func TestAChartAroundThisOneChangesNothing(t *testing.T) {
+func TestRendersTheSameAsASubchart(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(filepath.Join(dir, "charts", "workitem-operator"), os.DirFS(chartDir)); err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 
 // A provider refuses one call for a limit while another one is prepared, which is not made then.
 // Whoever takes that notification over knows, and does not hold it for a person.
-func TestI8_ACallThatIsKeptBackIsNoLostAttempt(t *testing.T) {
+func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		// answer is that to the first call for the notification; preparing is the request that

@@ -25,7 +25,7 @@ func accepting(env *framework.Env, names ...string) map[string]*deliverytest.End
 }
 
 // The pager is suspended, so that its notification waits while people change their minds.
-func TestWhoIsTakenOutIsNotToldUnlessPutBack(t *testing.T) {
+func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	pager := env.Provider("pager", deliverytest.Always(deliverytest.Answer{}), wrappers.Suspended)
@@ -55,7 +55,7 @@ func TestWhoIsTakenOutIsNotToldUnlessPutBack(t *testing.T) {
 	}
 }
 
-func TestNothingIsSaidWithinASnooze(t *testing.T) {
+func TestNothingIsSentDuringASnooze(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	pager := env.Provider("pager", deliverytest.Always(deliverytest.Answer{}), wrappers.Suspended)
@@ -81,7 +81,7 @@ func TestNothingIsSaidWithinASnooze(t *testing.T) {
 
 // A later due time than the one that was completed is a new duty; state alone stays, and
 // somebody hears that it does.
-func TestNextYearsDutyIsNotTakenForDone(t *testing.T) {
+func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	a := accepting(env, "a")["a"]

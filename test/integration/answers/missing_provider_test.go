@@ -69,7 +69,7 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	}
 }
 
-func TestACorrectedNameIsComplainedOfNoMore(t *testing.T) {
+func TestWarningClearsWhenTheProviderNameIsFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops-webhook", deliverytest.Always(deliverytest.Answer{}))
@@ -90,7 +90,7 @@ func TestACorrectedNameIsComplainedOfNoMore(t *testing.T) {
 	}
 }
 
-func TestAppliedTogetherIsNoFalseAlarm(t *testing.T) {
+func TestItemAppliedWithItsProviderCausesNoWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()

@@ -17,7 +17,7 @@ const meetings = 10
 
 // The schedule of one replica and the trigger of another have both read the item before it is Overdue,
 // and send their commits at the same instant.
-func TestI1_TheTriggerAndTheScheduleMeetAtTheCommit(t *testing.T) {
+func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 	t.Parallel()
 	for n := range meetings {
 		t.Run(fmt.Sprint(n+1), func(t *testing.T) {
@@ -63,7 +63,7 @@ func TestI1_TheTriggerAndTheScheduleMeetAtTheCommit(t *testing.T) {
 // recordsIntents tells a transition from a later report of the same item.
 func recordsIntents(r *wire.Request) bool { return wire.BodyHas(`"phase":"Recorded"`)(r) }
 
-func TestI10_ASecondTriggerAnswersZeroAndZero(t *testing.T) {
+func TestI10_SecondTriggerReportsNoChanges(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)
@@ -94,7 +94,7 @@ func reviewsAside(requests []wire.Request) (out []wire.Request) {
 }
 
 // A replica that does not lead, or has no dispatcher, makes passes too.
-func TestAReplicaWithoutADispatcherMakesPasses(t *testing.T) {
+func TestReplicaWithoutADispatcherServesTheTrigger(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)

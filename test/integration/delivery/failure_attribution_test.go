@@ -59,7 +59,7 @@ func refusing(word string, status int) deliverytest.Script {
 	}
 }
 
-func TestAMovedAddressIsTheProvidersFault(t *testing.T) {
+func TestMovedAddressIsAttributedToTheProvider(t *testing.T) {
 	t.Parallel()
 	for _, status := range []int{http.StatusMovedPermanently, http.StatusPermanentRedirect} {
 		t.Run(http.StatusText(status), func(t *testing.T) {
@@ -83,7 +83,7 @@ func TestAMovedAddressIsTheProvidersFault(t *testing.T) {
 	}
 }
 
-func TestWhatIsAlwaysRefusedIsTheProvidersFault(t *testing.T) {
+func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(http.StatusBadRequest), slowly, wrappers.MaxInFlight(1))
@@ -113,7 +113,7 @@ func TestWhatIsAlwaysRefusedIsTheProvidersFault(t *testing.T) {
 }
 
 // Some notifications are refused for what they say. Another one shows that.
-func TestANotificationsOwnFaultKeepsNoOtherBack(t *testing.T) {
+func TestRejectedNotificationDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
 	const odd = 3 // As many as it takes for the provider not to be Ready.
 	// What is refused for good ends without a deadline. What waits alone has one, which counts.
@@ -148,7 +148,7 @@ func TestANotificationsOwnFaultKeepsNoOtherBack(t *testing.T) {
 	}
 }
 
-func TestAReceiverThatAnswersTooLateIsCalledSeldom(t *testing.T) {
+func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 	t.Parallel()
 	for name, items := range map[string]int{"one notification": 1, "several": 5} {
 		t.Run(name, func(t *testing.T) {
@@ -185,7 +185,7 @@ func TestAReceiverThatAnswersTooLateIsCalledSeldom(t *testing.T) {
 	}
 }
 
-func TestABodyThatIsTooLargeNamesTheWayOut(t *testing.T) {
+func TestOversizedBodyIsReportedWithARemedy(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", refusing("long", http.StatusRequestEntityTooLarge), slowly)

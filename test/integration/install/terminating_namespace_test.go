@@ -20,10 +20,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestAnEndingNamespaceIsNoError has an item fall due, and a notification become free
+// TestTerminatingNamespaceIsNotAnError has an item fall due, and a notification become free
 // to go, in a namespace that is being deleted: nothing can be created there any more. Then the
 // objects go, as the namespace's controller has them go.
-func TestAnEndingNamespaceIsNoError(t *testing.T) {
+func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	manager, proxy := operate(env)

@@ -46,7 +46,7 @@ var badManifests = []struct {
 	{workSource, badTemplates},
 }
 
-func TestBadManifestsAreRefused(t *testing.T) {
+func TestInvalidManifestsAreRejected(t *testing.T) {
 	total := 0
 	for _, group := range badManifests {
 		total += len(group.refusals)
@@ -72,9 +72,9 @@ func TestChannelsAreAccepted(t *testing.T) {
 	}
 }
 
-// TestEveryRuleOfASpecIsBroken wants a bad manifest for each rule, so that a rule
+// TestEveryValidationRuleHasAnInvalidManifest wants a bad manifest for each rule, so that a rule
 // that goes missing is missed.
-func TestEveryRuleOfASpecIsBroken(t *testing.T) {
+func TestEveryValidationRuleHasAnInvalidManifest(t *testing.T) {
 	for plural, crd := range readCRDs(t) {
 		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			for _, rule := range schema.XValidations {

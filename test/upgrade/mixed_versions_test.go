@@ -23,10 +23,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestBesideTheReleasedManager runs a released manager and this one side by side, as a rolling
+// TestRunsAlongsideTheReleasedManager runs a released manager and this one side by side, as a rolling
 // update does, and without an election, so that both work on everything. Items fall due
 // meanwhile. Each provider hears of each once, and the two do not go on correcting each other.
-func TestBesideTheReleasedManager(t *testing.T) {
+func TestRunsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	for _, commit := range releases {
 		t.Run(commit, func(t *testing.T) {
@@ -102,10 +102,10 @@ func checkCalm(t *testing.T, env *framework.Env, old, present *launch.Proxy) {
 	}
 }
 
-// TestNewTransitionsBesideTheReleasedManager has notifications that the released manager does not know:
+// TestNewTransitionsAlongsideTheReleasedManager has notifications that the released manager does not know:
 // reminders, and the word that an item has ended. It may drop what it does not know, and must neither send
 // nor end them. Each is sent once.
-func TestNewTransitionsBesideTheReleasedManager(t *testing.T) {
+func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)
 	env := framework.New(t)

@@ -27,10 +27,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestTheManagerHasTheRightsThatItUsesAndNoOther runs each installation through everything
+// TestManagerHasExactlyThePermissionsItUses runs each installation through everything
 // that needs a right, and compares three sets: what the ServiceAccounts may do, what their
 // processes did, and what testdata/rights.txt says and gives a reason for.
-func TestTheManagerHasTheRightsThatItUsesAndNoOther(t *testing.T) {
+func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 	t.Parallel()
 	const everyNamespace, itsNamespace = true, false
 	for name, c := range map[string]struct {

@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// TestThePageForAnswersIsMeasured runs the page with its installed rights and flags, and reads how it does as Prometheus would.
-func TestThePageForAnswersIsMeasured(t *testing.T) {
+// TestActionPageExportsMetrics runs the page with its installed rights and flags, and reads how it does as Prometheus would.
+func TestActionPageExportsMetrics(t *testing.T) {
 	t.Parallel()
 	i := newInstallation(t, withAnswers(t))
 	i.wantGranted("workitem-operator-answers", []string{"answers"}, true, everybodys(i.Env))

@@ -68,7 +68,7 @@ func (o byKey) add(item *v1alpha1.WorkItem, provider string) {
 
 // A receiver takes so many calls a second and then answers 429: few are refused, and those of the
 // critical items are not among the last.
-func TestALimitedReceiverIsCalledAtItsPace(t *testing.T) {
+func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	const rate, all, critical = 10, 120, 6
@@ -108,7 +108,7 @@ func TestALimitedReceiverIsCalledAtItsPace(t *testing.T) {
 }
 
 // What waited when a manager starts goes by priority, then by age, and not after what is new.
-func TestWhatWaitedGoesFirstAfterARestart(t *testing.T) {
+func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.MaxInFlight(1), wrappers.Suspended)
@@ -145,7 +145,7 @@ func TestWhatWaitedGoesFirstAfterARestart(t *testing.T) {
 
 // A provider that refuses one notification in ten once, with the wish to be called later, does not
 // hold up the others, nor those for long.
-func TestOneRefusalHoldsUpOneNotification(t *testing.T) {
+func TestSporadicRejectionDelaysOnlyItsNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	const all = 60

@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestI9_ALostAnswerToAnyWriteNeitherLosesNorRepeats(t *testing.T) {
+func TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate(t *testing.T) {
 	t.Parallel()
 	writes := map[string]wire.Match{
 		"transition": transition,
@@ -50,7 +50,7 @@ func TestI9_ALostAnswerToAnyWriteNeitherLosesNorRepeats(t *testing.T) {
 	}
 }
 
-func TestI9_AnAPIServerThatIsAwayDelaysAndLosesNothing(t *testing.T) {
+func TestI9_APIServerOutageDelaysButLosesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))

@@ -3,9 +3,7 @@
 
 package api
 
-import (
-	"strings"
-)
+import "strings"
 
 // aSecret is a value in a Secret, in a flow of YAML.
 const aSecret = `{secretKeyRef: {name: s, key: k}}`

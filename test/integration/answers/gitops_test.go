@@ -241,7 +241,7 @@ func TestACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, answers
 func TestAHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, answers[2]) }
 
 // What the docs name as undoing an answer does so: else they would warn of nothing.
-func TestWhatUndoesAnAnswer(t *testing.T) {
+func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := manifest{title: "Renew", due: time.Now().Add(time.Hour)}

@@ -59,7 +59,7 @@ func sendNow(env *framework.Env) {
 	})
 }
 
-func TestACorrectedProviderIsUsedAtOnce(t *testing.T) {
+func TestProviderChangeTakesEffectImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, slowly, calling(nowhere(env)))
@@ -74,7 +74,7 @@ func TestACorrectedProviderIsUsedAtOnce(t *testing.T) {
 }
 
 // The address stands in a Secret, which nobody watches.
-func TestACorrectedSecretIsUsedAtOnce(t *testing.T) {
+func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: map[string]string{"url": nowhere(env)}})
@@ -94,7 +94,7 @@ func TestACorrectedSecretIsUsedAtOnce(t *testing.T) {
 
 // A correction ends a backoff. It does not end the claim of a call that may have had its
 // effect.
-func TestACorrectionWaitsForTheClaimOfAnUnclearCall(t *testing.T) {
+func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(500), slowly)
@@ -110,7 +110,7 @@ func TestACorrectionWaitsForTheClaimOfAnUnclearCall(t *testing.T) {
 }
 
 // Neither a manager that starts nor a status that an older one wrote is a correction.
-func TestAStartCorrectsNothing(t *testing.T) {
+func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), slowly)
@@ -131,7 +131,7 @@ func TestAStartCorrectsNothing(t *testing.T) {
 }
 
 // The receiver was wrong and is right again, which nobody here can see.
-func TestAPersonSaysNow(t *testing.T) {
+func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(403), slowly)

@@ -20,9 +20,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestAResponderAnswersAndNothingElse tries what the role workitem-responder is for, and what
+// TestResponderRoleAllowsOnlyActions tries what the role workitem-responder is for, and what
 // it is to keep from those who have it.
-func TestAResponderAnswersAndNothingElse(t *testing.T) {
+func TestResponderRoleAllowsOnlyActions(t *testing.T) {
 	env := framework.New(t)
 	apply(env, released(t))
 	for _, role := range []string{"responder", "editor"} {
@@ -64,9 +64,9 @@ func TestAResponderAnswersAndNothingElse(t *testing.T) {
 	})
 }
 
-// TestThePageForAnswersAnswersAndNothingElse tries everything that the page could do with its rights if it were not the
+// TestActionPageMayOnlyWriteActions tries everything that the page could do with its rights if it were not the
 // operator's own program.
-func TestThePageForAnswersAnswersAndNothingElse(t *testing.T) {
+func TestActionPageMayOnlyWriteActions(t *testing.T) {
 	env := framework.New(t)
 	apply(env, released(t))
 	apply(env, build(t, "config/answers/rbac"))
@@ -117,9 +117,9 @@ func TestThePageForAnswersAnswersAndNothingElse(t *testing.T) {
 	})
 }
 
-// TestAnAnswerByKubectlIsWarnedOf looks at what somebody reads who answers in a way that Flux
+// TestActionByKubectlReturnsAWarning looks at what somebody reads who answers in a way that Flux
 // undoes.
-func TestAnAnswerByKubectlIsWarnedOf(t *testing.T) {
+func TestActionByKubectlReturnsAWarning(t *testing.T) {
 	env := framework.New(t)
 	apply(env, released(t))
 	env.Item("renew")

@@ -73,7 +73,7 @@ func refuse(env *framework.Env, group, resource, expression string, probe client
 	})
 }
 
-func TestRefusal_OfAnOutboxIsACondition(t *testing.T) {
+func TestDeniedOutboxCreationIsReportedAsACondition(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
@@ -111,7 +111,7 @@ func recordedLater(env *framework.Env, item string) *v1alpha1.NotificationOutbox
 	return desired(env, it, 1)
 }
 
-func TestRefusal_OfAClaimIsACondition(t *testing.T) {
+func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)

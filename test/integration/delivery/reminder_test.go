@@ -78,7 +78,7 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 
 // Somebody who answers without naming the phase, as with kubectl patch, has the item in the phase in which they did,
 // also when somebody had it before it was due.
-func TestAcknowledgement_WithoutAPhaseHoldsAgainAfterTheDueTime(t *testing.T) {
+func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("hook", ok)
@@ -109,7 +109,7 @@ func TestAcknowledgement_WithoutAPhaseHoldsAgainAfterTheDueTime(t *testing.T) {
 
 // Somebody has the item for a while, and the boss could not be told before. Once nobody has it any more, the boss
 // hears after all.
-func TestAcknowledgement_WhoseEndTellsWhomAServiceHadRefusedToTell(t *testing.T) {
+func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	boss := env.Provider("boss", failing(1, 429), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
@@ -134,7 +134,7 @@ func TestAcknowledgement_WhoseEndTellsWhomAServiceHadRefusedToTell(t *testing.T)
 }
 
 // What was missed while the operator was away is said once. While somebody has the item it stays quiet.
-func TestRepeated_IsSaidOnceForAllThatWereMissed(t *testing.T) {
+func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	endpoints := channels(env, posted)
@@ -160,7 +160,7 @@ func TestRepeated_IsSaidOnceForAllThatWereMissed(t *testing.T) {
 }
 
 // Items that wait for a reminder, or for the next repetition, cost no request.
-func TestReminder_WaitingForItCostsNothing(t *testing.T) {
+func TestReminder_WaitingCausesNoAPIRequests(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("hook", ok)

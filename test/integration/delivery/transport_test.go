@@ -19,7 +19,7 @@ import (
 
 // The outbox was made for a provider that wanted CloudEvents, as an older operator makes it
 // for any. What was frozen goes out, in the form that the receiver can read by now.
-func TestWhatWaitsIsSentInTheFormatThatWasCorrected(t *testing.T) {
+func TestPendingNotificationIsSentInTheUpdatedFormat(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
@@ -42,7 +42,7 @@ func TestWhatWaitsIsSentInTheFormatThatWasCorrected(t *testing.T) {
 
 // The Secret is one as cert-manager and kubectl make it. It comes late, is broken once, and
 // is put right.
-func TestAReceiverThatWantsAClientCertificate(t *testing.T) {
+func TestDeliveryWithAClientCertificate(t *testing.T) {
 	t.Parallel()
 	identity, err := deliverytest.NewIdentity()
 	if err != nil {
@@ -95,7 +95,7 @@ func TestAReceiverThatWantsAClientCertificate(t *testing.T) {
 // The manager as it is installed, with the flags for a company's proxy. The address stands
 // for this machine, so that a call finds this test's server either way, and is none of those
 // that are never asked of a proxy.
-func TestAReceiverBehindTheCompanysProxy(t *testing.T) {
+func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	hook := server.Endpoint("/hook", deliverytest.None, ok)

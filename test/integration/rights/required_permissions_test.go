@@ -94,9 +94,9 @@ type without struct {
 	page *framework.AnswerPage
 }
 
-// TestEachRightIsNeeded takes one right after the other away. Something breaks each time,
+// TestEachPermissionIsRequired takes one right after the other away. Something breaks each time,
 // and works as soon as the right is given back.
-func TestEachRightIsNeeded(t *testing.T) {
+func TestEachPermissionIsRequired(t *testing.T) {
 	t.Parallel()
 	for part, cases := range needs {
 		if want, got := documented(t, part), slices.Sorted(maps.Keys(cases)); !slices.Equal(want, got) {

@@ -21,7 +21,7 @@ type errStatus int
 func (e errStatus) Error() string { return fmt.Sprintf("the answer is %d", int(e)) }
 
 // The caller goes away while the pass has committed some items and holds another.
-func TestACallerThatGoesAwayLosesNothing(t *testing.T) {
+func TestClientDisconnectLosesNothing(t *testing.T) {
 	t.Parallel()
 	const items = 20
 	env := framework.New(t)
@@ -72,7 +72,7 @@ func TestACallerThatGoesAwayLosesNothing(t *testing.T) {
 }
 
 // A stop of the manager during a pass is answered, and the next replica goes on.
-func TestAStopInAPassIsAnswered503(t *testing.T) {
+func TestShutdownDuringARequestReturns503(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Answer{}))

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestI6_TheLateSuccessOfAnOvertakenHolderChangesNothing(t *testing.T) {
+func TestI6_LateSuccessOfAFencedHolderChangesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
@@ -85,7 +85,7 @@ func TestALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-func TestATakeoverDoesNotOverwriteAnEnd(t *testing.T) {
+func TestTakeoverDoesNotOverwriteATerminalPhase(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
@@ -117,7 +117,7 @@ func TestATakeoverDoesNotOverwriteAnEnd(t *testing.T) {
 	wantNoComplaint(t, env, first, second)
 }
 
-func TestAStalledHolderIsStrangerToItsFormerClaim(t *testing.T) {
+func TestStalledHolderCannotResumeItsFormerClaim(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	gate := wire.NewGate()

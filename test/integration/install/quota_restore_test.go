@@ -82,9 +82,9 @@ func TestAQuotaAdmitsThePods(t *testing.T) {
 	}
 }
 
-// TestARestoreTellsNobodyAnew does what docs/install.md says about backups: an item
+// TestRestoreDoesNotRepeatNotifications does what docs/install.md says about backups: an item
 // that comes back as a new one is not told to those who heard of the old one.
-func TestARestoreTellsNobodyAnew(t *testing.T) {
+func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	operate(env)

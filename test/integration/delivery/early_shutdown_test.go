@@ -15,7 +15,7 @@ import (
 
 // W5: a manager that is stopped before it could list everything, because the API server
 // does not answer or a permission is missing, has nothing to finish.
-func TestW5_SIGTERMBeforeTheCachesAreSyncedEndsAtOnce(t *testing.T) {
+func TestW5_SIGTERMBeforeCacheSyncExitsImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	proxy := env.Proxy("a")

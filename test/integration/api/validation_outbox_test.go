@@ -3,9 +3,7 @@
 
 package api
 
-import (
-	"strings"
-)
+import "strings"
 
 const (
 	keyForm   = "idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>"

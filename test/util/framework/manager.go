@@ -23,10 +23,10 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 

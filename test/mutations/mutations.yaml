@@ -443,7 +443,7 @@ mutations:
       ContentLength: int64(len(r.Body)),
       		GetBody:       func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(r.Body)), nil },
     package: ./internal/notify/provider/httpcall
-    tests: ^TestNoRepetitionOnAKeptConnection$
+    tests: ^TestNoRetryOnReusedConnection$
 
   - name: redirects-followed
     protects: [I12]
@@ -453,7 +453,7 @@ mutations:
     old: c.transport.RoundTrip(req)
     new: '(&http.Client{Transport: c.transport}).Do(req)'
     package: ./internal/notify/provider/webhook
-    tests: ^TestSenderKeepsTheContract$
+    tests: ^TestSenderConformance$
 
   - name: secrets-in-messages
     protects: [I9]

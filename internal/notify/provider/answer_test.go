@@ -27,7 +27,7 @@ func longestLink() (g signedlink.Grant, url string) {
 
 // Every type has the link where its service makes a button of it, also beside the words of a user. Its signature is
 // put in without a change of anything else.
-func TestEveryMessageToPeopleHasTheLink(t *testing.T) {
+func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 	t.Parallel()
 	grant, url := longestLink()
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
@@ -40,7 +40,7 @@ func TestEveryMessageToPeopleHasTheLink(t *testing.T) {
 		for _, text := range []string{"", "'Words: ' + event.data.title"} {
 			p := wrappers.MakeProvider("p", "ops").Obj()
 			p.Spec.Type, p.Spec.Text = kind, text
-			event := saved(message.TypeOverdue, strings.Repeat("ü", 256), strings.Repeat("ü", 4096))
+			event := newEvent(message.TypeOverdue, strings.Repeat("ü", 256), strings.Repeat("ü", 4096))
 			without, err := provider.Payload(p, event)
 			if err != nil {
 				t.Fatal(err)
@@ -65,9 +65,9 @@ func TestEveryMessageToPeopleHasTheLink(t *testing.T) {
 }
 
 // What a webhook gets is often kept where others can read it.
-func TestAWebhookGetsTheLinkIfItAsks(t *testing.T) {
+func TestWebhookAnswerLinkIsOptIn(t *testing.T) {
 	t.Parallel()
-	event := saved(message.TypeOverdue, "Renew", "")
+	event := newEvent(message.TypeOverdue, "Renew", "")
 	before := event.JSON()
 	event.Data.AnswerURL = "https://workitems.example.com/a/abc"
 	for setting, want := range map[v1alpha1.WebhookAnswerURL]string{

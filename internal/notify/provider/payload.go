@@ -13,16 +13,16 @@ import (
 )
 
 const (
-	// maxBody is the longest body in bytes that an expression may make: what webhooks are advised
+	// maxBodyBytes is the longest body in bytes that an expression may make: what webhooks are advised
 	// to take at least.
-	maxBody = 20000
-	// maxError is the longest expressionError in characters.
-	maxError = 1024
+	maxBodyBytes = 20000
+	// maxErrorLength is the longest expressionError in characters.
+	maxErrorLength = 1024
 )
 
-// Custom is a Type that sends whatever body its users make of an event. With any other type, they
+// CustomBodyType is a Type that sends whatever body its users make of an event. With any other type, they
 // may choose the words, in spec.text.
-type Custom interface {
+type CustomBodyType interface {
 	Type
 	// Body is the expression that makes the body; empty if the type makes it.
 	Body(p *v1alpha1.NotificationProvider) string
@@ -30,39 +30,39 @@ type Custom interface {
 	ContentType(p *v1alpha1.NotificationProvider) string
 }
 
-// Discreet is a Type that does not tell every provider by which link people can answer.
-type Discreet interface {
+// AnswerURLFilter is a Type that does not tell every provider by which link people can answer.
+type AnswerURLFilter interface {
 	Type
-	// TakesAnswerURL tells whether a provider is told.
-	TakesAnswerURL(p *v1alpha1.NotificationProvider) bool
+	// ShouldIncludeAnswerURL tells whether a provider is told.
+	ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool
 }
 
-// wish is how the users of a provider want its events to be told.
-type wish struct {
+// customization is how the users of a provider want its events to be told.
+type customization struct {
 	// field has the expression; empty if they leave that to the type.
 	field   string
 	program *expression.Program
-	// whole tells that it makes the body, and not the words.
-	whole bool
+	// isBody tells that it makes the body, and not the words.
+	isBody bool
 	// contentType is the configured media type of the body, if any.
 	contentType string
 }
 
-// wishOf reads the expression of a provider. The error says what is wrong with it.
-func wishOf(t Type, p *v1alpha1.NotificationProvider) (wish, error) {
-	w, source, gives := wish{field: "spec.text"}, p.Spec.Text, expression.Text
-	if custom, ok := t.(Custom); ok {
-		w, source, gives = wish{field: "spec.webhook.body", whole: true, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
+// compileCustomization reads the expression of a provider. The error says what is wrong with it.
+func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customization, error) {
+	c, source, resultType := customization{field: "spec.text"}, p.Spec.Text, expression.Text
+	if custom, ok := t.(CustomBodyType); ok {
+		c, source, resultType = customization{field: "spec.webhook.body", isBody: true, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
 	}
 	if source == "" {
-		return wish{}, nil
+		return customization{}, nil
 	}
-	program, err := expression.Compile(source, gives)
+	program, err := expression.Compile(source, resultType)
 	if err != nil {
-		return wish{}, fmt.Errorf("%s cannot be used: %w", w.field, err)
+		return customization{}, fmt.Errorf("%s cannot be used: %w", c.field, err)
 	}
-	w.program = program
-	return w, nil
+	c.program = program
+	return c, nil
 }
 
 // Check returns an error if nothing can be rendered for a provider, whatever the event: this
@@ -70,7 +70,7 @@ func wishOf(t Type, p *v1alpha1.NotificationProvider) (wish, error) {
 func Check(p *v1alpha1.NotificationProvider) error {
 	t, err := Of(p)
 	if err == nil {
-		_, err = wishOf(t, p)
+		_, err = compileCustomization(t, p)
 	}
 	return err
 }
@@ -83,21 +83,21 @@ func Payload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Pa
 	if err != nil {
 		return v1alpha1.Payload{}, err
 	}
-	w, err := wishOf(t, p)
+	c, err := compileCustomization(t, p)
 	if err != nil {
 		return v1alpha1.Payload{}, err
 	}
-	if discreet, ok := t.(Discreet); ok && !discreet.TakesAnswerURL(p) {
+	if filter, ok := t.(AnswerURLFilter); ok && !filter.ShouldIncludeAnswerURL(p) {
 		event.Data.AnswerURL = ""
 	}
 	payload := v1alpha1.Payload{Format: p.Spec.Type}
-	if w.field != "" {
-		text, contentType, err := w.render(event)
+	if c.field != "" {
+		text, contentType, err := c.render(event)
 		switch {
 		case err != nil:
-			payload.ExpressionError = clip(w.field + " failed: " + err.Error())
+			payload.ExpressionError = truncateError(c.field + " failed: " + err.Error())
 			payload.ProviderGeneration = p.Generation
-		case w.whole:
+		case c.isBody:
 			payload.Body, payload.ContentType = text, contentType
 			return payload, nil
 		default:
@@ -109,29 +109,29 @@ func Payload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Pa
 }
 
 // render is the text or the body for an event, with as much of its description as fits.
-func (w wish) render(event message.Event) (text, contentType string, err error) {
-	text = message.Fit(event, maxBody, func(e message.Event) string {
-		text, contentType, err = w.evaluate(e)
+func (c customization) render(event message.Event) (text, contentType string, err error) {
+	text = message.Fit(event, maxBodyBytes, func(e message.Event) string {
+		text, contentType, err = c.evaluate(e)
 		return text
 	})
-	if err == nil && len(text) > maxBody {
-		err = fmt.Errorf("it gives %d bytes, and at most %d can be sent; make it shorter", len(text), maxBody)
+	if err == nil && len(text) > maxBodyBytes {
+		err = fmt.Errorf("it gives %d bytes, and at most %d can be sent; make it shorter", len(text), maxBodyBytes)
 	}
 	return text, contentType, err
 }
 
-func (w wish) evaluate(event message.Event) (text, contentType string, err error) {
-	value, err := w.program.Evaluate(event)
+func (c customization) evaluate(event message.Event) (text, contentType string, err error) {
+	value, err := c.program.Evaluate(event)
 	if err != nil {
 		return "", "", err
 	}
-	return encodeBody(value, w.contentType)
+	return encodeBody(value, c.contentType)
 }
 
-// clip shortens the words of an error to what an outbox has room for.
-func clip(words string) string {
-	if letters := []rune(strings.ToValidUTF8(words, "\uFFFD")); len(letters) > maxError {
-		return string(letters[:maxError-1]) + "…"
+// truncateError shortens the words of an error to what an outbox has room for.
+func truncateError(text string) string {
+	if runes := []rune(strings.ToValidUTF8(text, "\uFFFD")); len(runes) > maxErrorLength {
+		return string(runes[:maxErrorLength-1]) + "…"
 	}
-	return words
+	return text
 }

@@ -11,13 +11,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// saved is an event about an item as people save them.
-func saved(kind, title, description string, links ...message.Link) message.Event {
+// newEvent is an event about an item as people save them.
+func newEvent(kind, title, description string, links ...message.Link) message.Event {
 	event := message.Event{
 		SpecVersion: "1.0", ID: "work-item:3a92fdb0-e8a9-4b7c-bba1-62a9dc4b97a4:status:Overdue:1:sample",
 		Source: "/namespaces/ops/workitems/renew", Type: kind, Subject: "renew", Time: "2026-12-01T09:00:02Z", DataContentType: "application/json",
@@ -32,16 +32,16 @@ func saved(kind, title, description string, links ...message.Link) message.Event
 	return event
 }
 
-// custom is a webhook with an expression.
-func custom(body string) *v1alpha1.NotificationProvider {
+// newExpressionWebhook is a webhook with an expression.
+func newExpressionWebhook(body string) *v1alpha1.NotificationProvider {
 	p := wrappers.MakeProvider("ops", "ops").Generation(7).Obj()
 	p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, body
 	return p
 }
 
-func TestTheBodyOfAnExpression(t *testing.T) {
+func TestExpressionRendersBody(t *testing.T) {
 	t.Parallel()
-	event := saved(message.TypeOverdue, `<b> & "c"`, "")
+	event := newEvent(message.TypeOverdue, `<b> & "c"`, "")
 	for body, want := range map[string]v1alpha1.Payload{
 		"{'text': event.data.title, 'level': event.data.escalationLevel}": {Body: `{"level":0,"text":"<b> & \"c\""}`, ContentType: "application/json"},
 		"[event.data.priority]":                   {Body: `["Normal"]`, ContentType: "application/json"},
@@ -51,7 +51,7 @@ func TestTheBodyOfAnExpression(t *testing.T) {
 		"event.data.title.matches('(') ? '' : ''": {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 25: error parsing regexp: missing closing ): `(`", ProviderGeneration: 7},
 	} {
 		want.Format = v1alpha1.ProviderWebhook
-		got, err := provider.Payload(custom(body), event)
+		got, err := provider.Payload(newExpressionWebhook(body), event)
 		if err != nil {
 			t.Errorf("%s: %v", body, err)
 		}
@@ -62,25 +62,25 @@ func TestTheBodyOfAnExpression(t *testing.T) {
 }
 
 // Of what is too long, the description is shortened, and nothing else.
-func TestALongBodyIsShortened(t *testing.T) {
+func TestLongBodyIsTruncated(t *testing.T) {
 	t.Parallel()
-	event := saved(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096))
-	got, err := provider.Payload(custom("{'a': event.data.description, 'b': event.data.description, 'c': event.data.title}"), event)
+	event := newEvent(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096))
+	got, err := provider.Payload(newExpressionWebhook("{'a': event.data.description, 'b': event.data.description, 'c': event.data.title}"), event)
 	if err != nil || got.ExpressionError != "" {
 		t.Fatalf("got %v, %s", err, got.ExpressionError)
 	}
 	if len(got.Body) > 20000 || len(got.Body) < 19980 || !strings.HasSuffix(got.Body, `…","c":"Renew"}`) {
 		t.Errorf("%d bytes, which end with %s", len(got.Body), got.Body[len(got.Body)-30:])
 	}
-	got, err = provider.Payload(custom("{'a': '"+strings.Repeat("x", 4000)+"'.replace('x', 'xxxxxx')}"), event)
+	got, err = provider.Payload(newExpressionWebhook("{'a': '"+strings.Repeat("x", 4000)+"'.replace('x', 'xxxxxx')}"), event)
 	if err != nil || !strings.Contains(got.ExpressionError, "it gives 24008 bytes, and at most 20000 can be sent") || !strings.HasPrefix(got.Body, `{"specversion"`) {
 		t.Errorf("got %v, %s", err, got.ExpressionError)
 	}
 }
 
-func TestAnErrorHasRoom(t *testing.T) {
+func TestExpressionErrorIsTruncated(t *testing.T) {
 	t.Parallel()
-	got, err := provider.Payload(custom("{'x': 'y'}[event.data.description]"), saved(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096)))
+	got, err := provider.Payload(newExpressionWebhook("{'x': 'y'}[event.data.description]"), newEvent(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096)))
 	if err != nil || utf8.RuneCountInString(got.ExpressionError) != 1024 || !strings.HasSuffix(got.ExpressionError, "😀…") {
 		t.Errorf("got %v, %q", err, got.ExpressionError)
 	}
@@ -92,7 +92,7 @@ func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 	slack := wrappers.MakeProvider("ops", "ops").Obj()
 	slack.Spec.Type, slack.Spec.Text = v1alpha1.ProviderSlack, "event.data.titel"
 	for want, p := range map[string]*v1alpha1.NotificationProvider{
-		"spec.webhook.body cannot be used: line 1, column 11: undefined field 'titel'; event.data has ": custom("event.data.titel"),
+		"spec.webhook.body cannot be used: line 1, column 11: undefined field 'titel'; event.data has ": newExpressionWebhook("event.data.titel"),
 		"spec.text cannot be used: line 1, column 11: undefined field 'titel'; event.data has ":         slack,
 	} {
 		if err := provider.Check(p); err == nil || !strings.HasPrefix(err.Error(), want) {
@@ -103,7 +103,7 @@ func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 		}
 	}
 	// Webhooks ignore spec.text, and body without the format Expression.
-	p := custom("event.data.titel")
+	p := newExpressionWebhook("event.data.titel")
 	p.Spec.Text, p.Spec.Webhook.Format = "nonsense", v1alpha1.FormatJSON
 	if err := provider.Check(p); err != nil {
 		t.Error(err)
@@ -111,9 +111,9 @@ func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 }
 
 // The types that people read say the words, with the links, and nothing else of the item.
-func TestTheWordsOfAnExpression(t *testing.T) {
+func TestTextExpressionReplacesDefaultText(t *testing.T) {
 	t.Parallel()
-	event := saved(message.TypeOverdue, "Renew", "It expires.", message.Link{Title: "Wiki", URL: "https://wiki.example.com"})
+	event := newEvent(message.TypeOverdue, "Renew", "It expires.", message.Link{Title: "Wiki", URL: "https://wiki.example.com"})
 	for _, kind := range []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderPagerDuty, v1alpha1.ProviderEmail} {
 		p := wrappers.MakeProvider("ops", "ops").Obj()
 		p.Spec.Type, p.Spec.Text = kind, "event.data.title + ' soon\\nBefore ' + event.data.dueTime"
@@ -121,23 +121,23 @@ func TestTheWordsOfAnExpression(t *testing.T) {
 		if err != nil || got.ExpressionError != "" {
 			t.Errorf("%s: %v, %s", kind, err, got.ExpressionError)
 		}
-		for words, want := range map[string]bool{
+		for text, want := range map[string]bool{
 			"Renew soon": true, "Before 2026-12-01T09:00:00Z": true, "https://wiki.example.com": true, "It expires.": false, "kubectl": false, "Assignee": false,
 		} {
-			if strings.Contains(got.Body, words) != want {
-				t.Errorf("%s: %q is in the body: %t, in\n%s", kind, words, !want, got.Body)
+			if strings.Contains(got.Body, text) != want {
+				t.Errorf("%s: %q is in the body: %t, in\n%s", kind, text, !want, got.Body)
 			}
 		}
 	}
 }
 
 // Words that fail leave the type its own.
-func TestWordsThatFail(t *testing.T) {
+func TestFailedTextExpressionFallsBackToDefault(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("ops", "ops").Generation(7).Obj()
 	p.Spec.Type, p.Spec.Slack = v1alpha1.ProviderSlack, &v1alpha1.SlackProvider{}
 	p.Spec.Text = "event.data.title + ' is due\\nAsk ' + event.data.assignee.split('@')[1]"
-	event := saved(message.TypeOverdue, "Renew", "")
+	event := newEvent(message.TypeOverdue, "Renew", "")
 	plain, err := provider.Payload(p, event)
 	if err != nil || !strings.HasPrefix(plain.ExpressionError, "spec.text failed: ") || plain.ProviderGeneration != 7 {
 		t.Errorf("got %+v, %v", plain, err)

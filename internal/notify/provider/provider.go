@@ -58,9 +58,9 @@ type RateLimited interface {
 	DefaultRateLimit() *v1alpha1.RateLimit
 }
 
-// Opener is a Type whose service opens an incident for each notification, which stays open until it
+// IncidentOpener is a Type whose service opens an incident for each notification, which stays open until it
 // is resolved. By default such a provider hears that an item is not overdue any more.
-type Opener interface {
+type IncidentOpener interface {
 	Type
 	// OpensIncidents tells whether the service does that.
 	OpensIncidents() bool
@@ -69,7 +69,7 @@ type Opener interface {
 // OpensIncidents tells whether a provider is an Opener that opens incidents.
 func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
 	t, err := Of(p)
-	opener, ok := t.(Opener)
+	opener, ok := t.(IncidentOpener)
 	return err == nil && ok && opener.OpensIncidents()
 }
 
@@ -81,8 +81,8 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	if err != nil {
 		return
 	}
-	if kept := t.KeepsKeys(p); kept > 0 {
-		p.Spec.Idempotency.Mode, p.Spec.Idempotency.Window = v1alpha1.IdempotencyKeyed, metav1.Duration{Duration: kept}
+	if retention := t.KeepsKeys(p); retention > 0 {
+		p.Spec.Idempotency.Mode, p.Spec.Idempotency.Window = v1alpha1.IdempotencyKeyed, metav1.Duration{Duration: retention}
 	} else {
 		p.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 // Whatever spec.type admits has a line in the table.
-func TestEveryAdmittedTypeIsKnown(t *testing.T) {
+func TestEveryTypeInTheCRDIsRegistered(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile(filepath.Join("..", "..", "..", "config", "crd", "bases", "workitem.dev_notificationproviders.yaml"))
 	if err != nil {
@@ -63,7 +63,7 @@ func TestNothingIsRenderedForAnUnknownType(t *testing.T) {
 }
 
 // A webhook's owner decides: its spec stays as it is.
-func TestSettleLeavesWebhooksAlone(t *testing.T) {
+func TestApplyDefaultsLeavesWebhooksUnchanged(t *testing.T) {
 	t.Parallel()
 	for _, mode := range []v1alpha1.IdempotencyMode{v1alpha1.IdempotencyKeyed, v1alpha1.IdempotencyNone} {
 		p := wrappers.MakeProvider("ops", "ops").Obj()

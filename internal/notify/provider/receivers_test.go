@@ -18,9 +18,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -34,16 +34,16 @@ const (
 // receiver is one of config/samples/receivers.
 type receiver struct {
 	file, program string
-	// needs is a line of the program that fails without the library, and run has the program run a line.
-	needs, run string
+	// importCheck is a line of the program that fails without the library, and run has the program run a line.
+	importCheck, evalFlag string
 }
 
 // start runs the receiver, and returns its URL and the folder of its tickets. It skips the test where the
 // language or the library is missing.
 func (r receiver) start(t *testing.T) (url, tickets string) {
 	t.Helper()
-	if out, err := exec.CommandContext(t.Context(), r.program, r.run, r.needs).CombinedOutput(); err != nil {
-		prerequisite.SkipOrFailf(t, "%s cannot run %q (run make test-tools): %v\n%.300s", r.program, r.needs, err, out)
+	if out, err := exec.CommandContext(t.Context(), r.program, r.evalFlag, r.importCheck).CombinedOutput(); err != nil {
+		prerequisite.SkipOrFailf(t, "%s cannot run %q (run make test-tools): %v\n%.300s", r.program, r.importCheck, err, out)
 	}
 	address, err := launch.FreeAddress(t.Context())
 	if err != nil {
@@ -77,11 +77,11 @@ func (r receiver) start(t *testing.T) (url, tickets string) {
 	return "http://" + address + "/", tickets
 }
 
-func TestReceiversTakeEachNotificationOnce(t *testing.T) {
+func TestSampleReceiversDeduplicateNotifications(t *testing.T) {
 	t.Parallel()
 	for name, r := range map[string]receiver{
-		"Flask":   {file: "receiver.py", program: cmp.Or(os.Getenv("PYTHON"), "python3"), run: "-c", needs: "import flask"},
-		"Express": {file: "receiver.js", program: "node", run: "-e", needs: "require('express')"},
+		"Flask":   {file: "receiver.py", program: cmp.Or(os.Getenv("PYTHON"), "python3"), evalFlag: "-c", importCheck: "import flask"},
+		"Express": {file: "receiver.js", program: "node", evalFlag: "-e", importCheck: "require('express')"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

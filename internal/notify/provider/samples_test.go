@@ -22,9 +22,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 )
 
 const samplesDir = "../../../config/samples/providers"
@@ -112,7 +112,7 @@ func (s sample) listen(t *testing.T, server *deliverytest.Server, script deliver
 }
 
 // Each sample works with the service that it is for, as that describes itself.
-func TestSamplesWorkAsTheyStand(t *testing.T) {
+func TestSamplesMatchServiceAPIs(t *testing.T) {
 	t.Parallel()
 	var names []string
 	for name, s := range services {
@@ -120,47 +120,47 @@ func TestSamplesWorkAsTheyStand(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-			mine := readSample(t, name)
-			mine.fill(t, s.values)
+			providerSample := readSample(t, name)
+			providerSample.fill(t, s.values)
 			takes := true
-			mine.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
+			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
 				if !takes {
-					return s.throttles
+					return s.throttleResponse
 				}
-				return s.answer(call)
+				return s.handler(call)
 			})
 			wiki := message.Link{Title: "Wiki", URL: "https://wiki.example.com/certs?a=1&b=2"}
 			for what, event := range map[string]message.Event{
-				"overdue":      saved(message.TypeOverdue, "Renew the certificate", "It expires.\nSee below.", wiki),
-				"escalated":    saved(message.TypeEscalated, "Renew the certificate", "It expires.", wiki, message.Link{URL: "https://x.example.com"}),
-				"test":         message.OfTest(&mine.provider, "provider-test:1", time.Unix(1796115600, 0)),
-				"a title only": saved(message.TypeOverdue, "Renew", ""),
+				"overdue":      newEvent(message.TypeOverdue, "Renew the certificate", "It expires.\nSee below.", wiki),
+				"escalated":    newEvent(message.TypeEscalated, "Renew the certificate", "It expires.", wiki, message.Link{URL: "https://x.example.com"}),
+				"test":         message.OfTest(&providerSample.provider, "provider-test:1", time.Unix(1796115600, 0)),
+				"a title only": newEvent(message.TypeOverdue, "Renew", ""),
 			} {
-				if got := mine.send(t, server, event); got.Class != outcome.Accepted {
+				if got := providerSample.send(t, server, event); got.Class != outcome.Accepted {
 					t.Errorf("%s: got %+v", what, got)
 				}
 			}
 			for _, letter := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
-				long := saved(message.TypeOverdue, "T"+letters(letter, 255), letters(letter, 4096))
+				long := newEvent(message.TypeOverdue, "T"+repeatToLength(letter, 255), repeatToLength(letter, 4096))
 				for range 8 {
-					long.Data.Links = append(long.Data.Links, message.Link{Title: letters("😀", 128), URL: "https://" + letters("x", 1016)})
+					long.Data.Links = append(long.Data.Links, message.Link{Title: repeatToLength("😀", 128), URL: "https://" + repeatToLength("x", 1016)})
 				}
-				if got := mine.send(t, server, long); got.Class != outcome.Accepted {
+				if got := providerSample.send(t, server, long); got.Class != outcome.Accepted {
 					t.Errorf("as much of %q as there can be: got %+v", letter, got)
 				}
 			}
 			takes = false
-			if got := mine.send(t, server, saved(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.throttled {
-				t.Errorf("too many calls: got %+v, want %s", got, s.throttled)
+			if got := providerSample.send(t, server, newEvent(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.throttleReason {
+				t.Errorf("too many calls: got %+v, want %s", got, s.throttleReason)
 			}
-			if s.wrong == nil {
+			if s.invalidValues == nil {
 				return
 			}
 			other := readSample(t, name)
-			other.fill(t, s.wrong)
-			other.listen(t, server, s.answer)
-			if got := other.send(t, server, saved(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.refuses {
-				t.Errorf("with another credential: got %+v, want %s", got, s.refuses)
+			other.fill(t, s.invalidValues)
+			other.listen(t, server, s.handler)
+			if got := other.send(t, server, newEvent(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.rejectReason {
+				t.Errorf("with another credential: got %+v, want %s", got, s.rejectReason)
 			}
 		})
 	}
@@ -177,11 +177,11 @@ func TestSamplesWorkAsTheyStand(t *testing.T) {
 	}
 }
 
-// letters is a text of a number of characters.
-func letters(of string, n int) string { return string([]rune(strings.Repeat(of, n))[:n]) }
+// repeatToLength is a text of a number of characters.
+func repeatToLength(of string, n int) string { return string([]rune(strings.Repeat(of, n))[:n]) }
 
 // Whatever people write reads as they wrote it, and notifies nobody.
-func TestTextStaysTextInSamples(t *testing.T) {
+func TestSamplesEscapeUserText(t *testing.T) {
 	t.Parallel()
 	const (
 		title       = "@here *Renew* <b>it</b> [a](http://b.example.com) _now_"
@@ -191,17 +191,17 @@ func TestTextStaysTextInSamples(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-			mine := readSample(t, name)
-			mine.fill(t, s.values)
+			providerSample := readSample(t, name)
+			providerSample.fill(t, s.values)
 			var body []byte
-			mine.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
+			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
 				body = call.Body
-				return s.answer(call)
+				return s.handler(call)
 			})
-			if got := mine.send(t, server, saved(message.TypeOverdue, title, description)); got.Class != outcome.Accepted {
+			if got := providerSample.send(t, server, newEvent(message.TypeOverdue, title, description)); got.Class != outcome.Accepted {
 				t.Fatalf("got %+v", got)
 			}
-			read := strings.ReplaceAll(s.reads(t, body), "\r\n", "\n")
+			read := strings.ReplaceAll(s.visibleText(t, body), "\r\n", "\n")
 			for _, want := range []string{title, strings.ReplaceAll(description, "\r\n", "\n")} {
 				if !strings.Contains(read, want) {
 					t.Errorf("people read\n%s\nwant in it\n%s", read, want)
@@ -218,7 +218,7 @@ func (s sample) render(t *testing.T, event message.Event) map[string]any {
 	if err != nil || payload.ExpressionError != "" {
 		t.Fatal(err, payload.ExpressionError)
 	}
-	return decoded[map[string]any](t, []byte(payload.Body))
+	return decodeJSON[map[string]any](t, []byte(payload.Body))
 }
 
 func TestAlertSamplesUseOneKeyPerOccurrenceAndResolveIt(t *testing.T) {
@@ -231,7 +231,7 @@ func TestAlertSamplesUseOneKeyPerOccurrenceAndResolveIt(t *testing.T) {
 	} {
 		s, canResolve := readSample(t, name), tc.stateField != ""
 		render := func(uid, transition string, occurrence int32) map[string]any {
-			event := saved(message.TypeOverdue, "Renew", "")
+			event := newEvent(message.TypeOverdue, "Renew", "")
 			event.ID = fmt.Sprint(uid, transition, occurrence)
 			event.Data.UID, event.Data.Transition, event.Data.Occurrence = uid, transition, occurrence
 			return s.render(t, event)
@@ -262,7 +262,7 @@ func TestTitlesAndLinksCannotInjectMarkupInSamples(t *testing.T) {
 		"grafana-irm": "<!channel>", "jira-service-management": "<!channel>", "incident-io": "<!channel>",
 		"goalert": "Renew", "mattermost": "Renew", "github-issues": "Renew", "discord": "Renew",
 	} {
-		if body := fmt.Sprint(readSample(t, name).render(t, saved(message.TypeOverdue, title, "", link))); strings.Contains(body, "<!channel") {
+		if body := fmt.Sprint(readSample(t, name).render(t, newEvent(message.TypeOverdue, title, "", link))); strings.Contains(body, "<!channel") {
 			t.Errorf("%s: markup in %s", name, body)
 		}
 	}

@@ -23,29 +23,29 @@ import (
 type service struct {
 	// values replace the placeholders of the sample, and wrong are others that the service does
 	// not know; nil if it has no way to refuse a credential. refuses is the reason then.
-	values, wrong map[string]string
-	refuses       string
-	// answer is that to a call.
-	answer deliverytest.Script
-	// throttles is the answer to too many calls, and throttled the reason then.
-	throttles deliverytest.Answer
-	throttled string
-	// reads is what people see of a body.
-	reads func(t *testing.T, body []byte) string
+	values, invalidValues map[string]string
+	rejectReason          string
+	// handler is that to a call.
+	handler deliverytest.Script
+	// throttleResponse is the answer to too many calls, and throttled the reason then.
+	throttleResponse deliverytest.Answer
+	throttleReason   string
+	// visibleText is what people see of a body.
+	visibleText func(t *testing.T, body []byte) string
 }
 
 // services are those of the samples, by the names of the files.
 var services = map[string]service{
 	"google-chat": {
-		values:    map[string]string{"SPACE": "aaa", "KEY": "k", "TOKEN": "secret"},
-		wrong:     map[string]string{"SPACE": "aaa", "KEY": "k", "TOKEN": "other"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    googleChat,
-		throttles: says(429, `{"error": {"code": 429, "status": "RESOURCE_EXHAUSTED"}}`),
-		throttled: outcome.ReasonRateLimited,
-		reads: func(t *testing.T, body []byte) string {
+		values:           map[string]string{"SPACE": "aaa", "KEY": "k", "TOKEN": "secret"},
+		invalidValues:    map[string]string{"SPACE": "aaa", "KEY": "k", "TOKEN": "other"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          googleChat,
+		throttleResponse: newResponse(429, `{"error": {"code": 429, "status": "RESOURCE_EXHAUSTED"}}`),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText: func(t *testing.T, body []byte) string {
 			t.Helper()
-			text := decoded[chatMessage](t, body).Cards[0].Card.Sections[0].Widgets[0].Paragraph.Text
+			text := decodeJSON[chatMessage](t, body).Cards[0].Card.Sections[0].Widgets[0].Paragraph.Text
 			text = strings.ReplaceAll(text, "<br>", "\n")
 			if strings.Contains(text, "<") {
 				t.Errorf("HTML in %q", text)
@@ -54,112 +54,112 @@ var services = map[string]service{
 		},
 	},
 	"discord": {
-		values:    map[string]string{"ID": "1", "TOKEN": "secret"},
-		wrong:     map[string]string{"ID": "1", "TOKEN": "other"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    discord,
-		throttles: later(says(429, `{"message": "You are being rate limited.", "retry_after": 1.5, "global": false}`)),
-		throttled: outcome.ReasonRateLimited,
-		reads: func(t *testing.T, body []byte) string {
+		values:           map[string]string{"ID": "1", "TOKEN": "secret"},
+		invalidValues:    map[string]string{"ID": "1", "TOKEN": "other"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          discord,
+		throttleResponse: withRetryAfter(newResponse(429, `{"message": "You are being rate limited.", "retry_after": 1.5, "global": false}`)),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText: func(t *testing.T, body []byte) string {
 			t.Helper()
-			return unescaped(t, decoded[map[string]any](t, body)["content"].(string))
+			return unescapeMarkdown(t, decodeJSON[map[string]any](t, body)["content"].(string))
 		},
 	},
 	"mattermost": {
-		values:    map[string]string{"KEY": "secret"},
-		wrong:     map[string]string{"KEY": "other"},
-		refuses:   outcome.ReasonRefused,
-		answer:    mattermost,
-		throttles: says(429, "limit exceeded"),
-		throttled: outcome.ReasonRateLimited,
-		reads:     code("text"),
+		values:           map[string]string{"KEY": "secret"},
+		invalidValues:    map[string]string{"KEY": "other"},
+		rejectReason:     outcome.ReasonRefused,
+		handler:          mattermost,
+		throttleResponse: newResponse(429, "limit exceeded"),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readCodeBlock("text"),
 	},
 	"telegram": {
-		values:    map[string]string{"TOKEN": "1:secret", "CHAT": "-1001234567890"},
-		wrong:     map[string]string{"TOKEN": "1:other", "CHAT": "-1001234567890"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    telegram,
-		throttles: later(says(429, `{"ok":false,"error_code":429,"description":"Too Many Requests: retry after 9","parameters":{"retry_after":9}}`)),
-		throttled: outcome.ReasonRateLimited,
-		reads:     plain("text"),
+		values:           map[string]string{"TOKEN": "1:secret", "CHAT": "-1001234567890"},
+		invalidValues:    map[string]string{"TOKEN": "1:other", "CHAT": "-1001234567890"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          telegram,
+		throttleResponse: withRetryAfter(newResponse(429, `{"ok":false,"error_code":429,"description":"Too Many Requests: retry after 9","parameters":{"retry_after":9}}`)),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readPlainField("text"),
 	},
 	"ntfy": {
-		values:    map[string]string{"TOPIC": "ops_x7Yq2"},
-		answer:    ntfy,
-		throttles: says(429, `{"code":42901,"http":429,"error":"limit reached: too many requests"}`),
-		throttled: outcome.ReasonRateLimited,
-		reads:     func(_ *testing.T, body []byte) string { return string(body) },
+		values:           map[string]string{"TOPIC": "ops_x7Yq2"},
+		handler:          ntfy,
+		throttleResponse: newResponse(429, `{"code":42901,"http":429,"error":"limit reached: too many requests"}`),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      func(_ *testing.T, body []byte) string { return string(body) },
 	},
 	"pushover": {
-		values:    map[string]string{"TOKEN": "app", "USER": "ada"},
-		wrong:     map[string]string{"TOKEN": "app", "USER": "nobody"},
-		refuses:   outcome.ReasonRefused,
-		answer:    pushover,
-		throttles: says(429, `{"status":0,"errors":["application is over its quota"]}`),
-		throttled: outcome.ReasonRateLimited,
-		reads:     plain("message"),
+		values:           map[string]string{"TOKEN": "app", "USER": "ada"},
+		invalidValues:    map[string]string{"TOKEN": "app", "USER": "nobody"},
+		rejectReason:     outcome.ReasonRefused,
+		handler:          pushover,
+		throttleResponse: newResponse(429, `{"status":0,"errors":["application is over its quota"]}`),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readPlainField("message"),
 	},
 	"incident-io": {
-		values:    map[string]string{"SOURCE": "01abc", "TOKEN": "secret"},
-		wrong:     map[string]string{"SOURCE": "01abc", "TOKEN": "other"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    incidentIO,
-		throttles: later(says(429, `{"type":"too_many_requests","status":429}`)),
-		throttled: outcome.ReasonRateLimited,
-		reads:     code("description", "title"),
+		values:           map[string]string{"SOURCE": "01abc", "TOKEN": "secret"},
+		invalidValues:    map[string]string{"SOURCE": "01abc", "TOKEN": "other"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          incidentIO,
+		throttleResponse: withRetryAfter(newResponse(429, `{"type":"too_many_requests","status":429}`)),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readCodeBlock("description", "title"),
 	},
 	"jira-service-management": {
-		values:    map[string]string{"KEY": "secret"},
-		wrong:     map[string]string{"KEY": "other"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    jsm,
-		throttles: says(429, `{"message":"You are making too many requests!"}`),
-		throttled: outcome.ReasonRateLimited,
-		reads:     joined("description"),
+		values:           map[string]string{"KEY": "secret"},
+		invalidValues:    map[string]string{"KEY": "other"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          jsm,
+		throttleResponse: newResponse(429, `{"message":"You are making too many requests!"}`),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readJoinedFields("description"),
 	},
 	"grafana-irm": {
-		values:    map[string]string{"TOKEN": "secret"},
-		wrong:     map[string]string{"TOKEN": "other"},
-		refuses:   outcome.ReasonForbidden,
-		answer:    grafana,
-		throttles: says(429, "Rate-limiting has been applied to your account"),
-		throttled: outcome.ReasonRateLimited,
-		reads:     joined("message", "title"),
+		values:           map[string]string{"TOKEN": "secret"},
+		invalidValues:    map[string]string{"TOKEN": "other"},
+		rejectReason:     outcome.ReasonForbidden,
+		handler:          grafana,
+		throttleResponse: newResponse(429, "Rate-limiting has been applied to your account"),
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readJoinedFields("message", "title"),
 	},
 	"goalert": {
-		values:    map[string]string{"TOKEN": "secret"},
-		wrong:     map[string]string{"TOKEN": "other"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    goAlert,
-		throttles: says(429, ""), // Of a proxy: it has no limit of its own.
-		throttled: outcome.ReasonRateLimited,
-		reads:     code("details", "summary"),
+		values:           map[string]string{"TOKEN": "secret"},
+		invalidValues:    map[string]string{"TOKEN": "other"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          goAlert,
+		throttleResponse: newResponse(429, ""), // Of a proxy: it has no limit of its own.
+		throttleReason:   outcome.ReasonRateLimited,
+		visibleText:      readCodeBlock("details", "summary"),
 	},
 	"github-issues": {
-		values:    map[string]string{"OWNER": "acme", "REPOSITORY": "ops", "TOKEN": "secret"},
-		wrong:     map[string]string{"OWNER": "acme", "REPOSITORY": "ops", "TOKEN": "other"},
-		refuses:   outcome.ReasonUnauthorized,
-		answer:    github,
-		throttles: later(says(403, `{"message":"You have exceeded a secondary rate limit"}`)),
-		throttled: outcome.ReasonForbidden,
-		reads:     code("body", "title"),
+		values:           map[string]string{"OWNER": "acme", "REPOSITORY": "ops", "TOKEN": "secret"},
+		invalidValues:    map[string]string{"OWNER": "acme", "REPOSITORY": "ops", "TOKEN": "other"},
+		rejectReason:     outcome.ReasonUnauthorized,
+		handler:          github,
+		throttleResponse: withRetryAfter(newResponse(403, `{"message":"You have exceeded a secondary rate limit"}`)),
+		throttleReason:   outcome.ReasonForbidden,
+		visibleText:      readCodeBlock("body", "title"),
 	},
 }
 
-func says(status int, body string) deliverytest.Answer {
+func newResponse(status int, body string) deliverytest.Answer {
 	return deliverytest.Answer{Status: status, Body: body}
 }
 
-func later(a deliverytest.Answer) deliverytest.Answer {
+func withRetryAfter(a deliverytest.Answer) deliverytest.Answer {
 	a.Header = http.Header{"Retry-After": {"9"}}
 	return a
 }
 
-func refused(format string, args ...any) deliverytest.Answer {
-	return says(400, fmt.Sprintf(format, args...))
+func badRequest(format string, args ...any) deliverytest.Answer {
+	return newResponse(400, fmt.Sprintf(format, args...))
 }
 
-func decoded[T any](t *testing.T, body []byte) (value T) {
+func decodeJSON[T any](t *testing.T, body []byte) (value T) {
 	t.Helper()
 	if err := json.Unmarshal(body, &value); err != nil {
 		t.Fatalf("%v in %s", err, body)
@@ -167,8 +167,8 @@ func decoded[T any](t *testing.T, body []byte) (value T) {
 	return value
 }
 
-// strictly reads a body that must be JSON and have no other members than those of T.
-func strictly[T any](call deliverytest.Call) (value T, err error) {
+// decodeStrict reads a body that must be JSON and have no other members than those of T.
+func decodeStrict[T any](call deliverytest.Call) (value T, err error) {
 	if kind := call.Header.Get("Content-Type"); kind != "application/json" {
 		return value, fmt.Errorf("the media type is %s", kind)
 	}
@@ -177,8 +177,8 @@ func strictly[T any](call deliverytest.Call) (value T, err error) {
 	return value, reader.Decode(&value)
 }
 
-// units is the length of a text for services that count UTF-16, in which some characters are two.
-func units(text string) int { return len(utf16.Encode([]rune(text))) }
+// utf16Length is the length of a text for services that count UTF-16, in which some characters are two.
+func utf16Length(text string) int { return len(utf16.Encode([]rune(text))) }
 
 type chatMessage struct {
 	Text         string
@@ -204,59 +204,59 @@ type chatMessage struct {
 
 func googleChat(call deliverytest.Call) deliverytest.Answer {
 	if call.Query != "key=k&token=secret" {
-		return says(401, `{"error": {"code": 401, "status": "UNAUTHENTICATED"}}`)
+		return newResponse(401, `{"error": {"code": 401, "status": "UNAUTHENTICATED"}}`)
 	}
-	m, err := strictly[chatMessage](call)
+	m, err := decodeStrict[chatMessage](call)
 	if err != nil || m.Text == "" && len(m.Cards) == 0 || len(call.Body) > 32000 {
-		return refused(`{"error": {"code": 400, "message": "%v", "status": "INVALID_ARGUMENT"}}`, err)
+		return badRequest(`{"error": {"code": 400, "message": "%v", "status": "INVALID_ARGUMENT"}}`, err)
 	}
 	for _, widget := range m.Cards[0].Card.Sections[0].Widgets {
 		if (widget.Paragraph == nil) == (widget.Buttons == nil) {
-			return refused("a widget must have one kind")
+			return badRequest("a widget must have one kind")
 		}
 		if widget.Buttons != nil && (widget.Buttons.Buttons[0].Text == "" || widget.Buttons.Buttons[0].OnClick.OpenLink.URL == "") {
-			return refused("a button needs a text and an action")
+			return badRequest("a button needs a text and an action")
 		}
 	}
-	return says(200, `{"name": "spaces/aaa/messages/1"}`)
+	return newResponse(200, `{"name": "spaces/aaa/messages/1"}`)
 }
 
 func discord(call deliverytest.Call) deliverytest.Answer {
 	if !strings.HasSuffix(call.Path, "/api/webhooks/1/secret") {
-		return says(401, `{"message": "Invalid Webhook Token", "code": 50027}`)
+		return newResponse(401, `{"message": "Invalid Webhook Token", "code": 50027}`)
 	}
-	m, err := strictly[struct {
+	m, err := decodeStrict[struct {
 		Content         string
 		AllowedMentions *struct{ Parse []string } `json:"allowed_mentions"`
 	}](call)
-	if err != nil || m.Content == "" || units(m.Content) > 2000 {
-		return refused(`{"code": 50035, "errors": "%v, %d characters"}`, err, units(m.Content))
+	if err != nil || m.Content == "" || utf16Length(m.Content) > 2000 {
+		return badRequest(`{"code": 50035, "errors": "%v, %d characters"}`, err, utf16Length(m.Content))
 	}
 	if m.AllowedMentions == nil || m.AllowedMentions.Parse == nil || len(m.AllowedMentions.Parse) > 0 {
-		return refused("everybody is notified")
+		return badRequest("everybody is notified")
 	}
 	if call.Query != "wait=true" {
-		return says(204, "")
+		return newResponse(204, "")
 	}
-	return says(200, `{"id": "1"}`)
+	return newResponse(200, `{"id": "1"}`)
 }
 
 func mattermost(call deliverytest.Call) deliverytest.Answer {
 	if !strings.HasSuffix(call.Path, "/hooks/secret") {
-		return refused(`{"id":"web.incoming_webhook.invalid.app_error","status_code":400}`)
+		return badRequest(`{"id":"web.incoming_webhook.invalid.app_error","status_code":400}`)
 	}
-	m, err := strictly[struct{ Text string }](call)
+	m, err := decodeStrict[struct{ Text string }](call)
 	if err != nil || m.Text == "" { // A longer text than a post can have becomes several posts.
-		return refused(`{"id":"web.incoming_webhook.text.app_error","status_code":400}`)
+		return badRequest(`{"id":"web.incoming_webhook.text.app_error","status_code":400}`)
 	}
-	return says(200, "ok")
+	return newResponse(200, "ok")
 }
 
 func telegram(call deliverytest.Call) deliverytest.Answer {
 	if !strings.HasSuffix(call.Path, "/bot1:secret/sendMessage") {
-		return says(401, `{"ok":false,"error_code":401,"description":"Unauthorized"}`)
+		return newResponse(401, `{"ok":false,"error_code":401,"description":"Unauthorized"}`)
 	}
-	m, err := strictly[struct {
+	m, err := decodeStrict[struct {
 		Text    string
 		Preview struct {
 			Disabled bool `json:"is_disabled"`
@@ -264,116 +264,116 @@ func telegram(call deliverytest.Call) deliverytest.Answer {
 	}](call)
 	switch {
 	case call.Query != "chat_id=-1001234567890":
-		return refused(`{"ok":false,"error_code":400,"description":"Bad Request: chat not found"}`)
-	case err != nil || m.Text == "" || units(m.Text) > 4096:
-		return refused(`{"ok":false,"error_code":400,"description":"Bad Request: message is too long (%d), or %v"}`, units(m.Text), err)
+		return badRequest(`{"ok":false,"error_code":400,"description":"Bad Request: chat not found"}`)
+	case err != nil || m.Text == "" || utf16Length(m.Text) > 4096:
+		return badRequest(`{"ok":false,"error_code":400,"description":"Bad Request: message is too long (%d), or %v"}`, utf16Length(m.Text), err)
 	}
-	return says(200, `{"ok":true,"result":{"message_id":1}}`)
+	return newResponse(200, `{"ok":true,"result":{"message_id":1}}`)
 }
 
 func ntfy(call deliverytest.Call) deliverytest.Answer {
 	if !utf8.Valid(call.Body) || len(call.Body) > 4096 {
-		return refused(`{"code":40014,"http":400,"error":"invalid request: attachments not allowed"}`)
+		return badRequest(`{"code":40014,"http":400,"error":"invalid request: attachments not allowed"}`)
 	}
 	if call.Header.Get("Content-Type") != "text/plain; charset=utf-8" {
-		return refused("no text")
+		return badRequest("no text")
 	}
-	return says(200, `{"id":"x","event":"message"}`)
+	return newResponse(200, `{"id":"x","event":"message"}`)
 }
 
 func pushover(call deliverytest.Call) deliverytest.Answer {
-	m, err := strictly[struct{ Title, Message string }](call)
+	m, err := decodeStrict[struct{ Title, Message string }](call)
 	switch {
 	case call.Query != "token=app&user=ada":
-		return refused(`{"user":"invalid","errors":["user identifier is not a valid user"],"status":0}`)
+		return badRequest(`{"user":"invalid","errors":["user identifier is not a valid user"],"status":0}`)
 	case err != nil || m.Message == "" || utf8.RuneCountInString(m.Message) > 1024 || utf8.RuneCountInString(m.Title) > 250:
-		return refused(`{"message":"cannot be blank or too long","status":0}`)
+		return badRequest(`{"message":"cannot be blank or too long","status":0}`)
 	}
-	return says(200, `{"status":1,"request":"x"}`)
+	return newResponse(200, `{"status":1,"request":"x"}`)
 }
 
 func incidentIO(call deliverytest.Call) deliverytest.Answer {
 	if call.Header.Get("Authorization") != "Bearer secret" {
-		return says(401, `{"type":"authentication_error","status":401}`)
+		return newResponse(401, `{"type":"authentication_error","status":401}`)
 	}
-	m, err := strictly[struct {
+	m, err := decodeStrict[struct {
 		Key                        string `json:"deduplication_key"`
 		Status, Title, Description string
 		Metadata                   map[string]any
 	}](call)
 	if err != nil || m.Title == "" || m.Status != "firing" || m.Key == "" || len(call.Body) > 512<<10 {
-		return says(422, `{"type":"validation_error","status":422}`)
+		return newResponse(422, `{"type":"validation_error","status":422}`)
 	}
-	return says(202, `{"status":"success","message":"Event accepted for processing"}`)
+	return newResponse(202, `{"status":"success","message":"Event accepted for processing"}`)
 }
 
 func jsm(call deliverytest.Call) deliverytest.Answer {
 	if call.Header.Get("Authorization") != "GenieKey secret" {
-		return says(401, `{"message":"Could not authenticate"}`)
+		return newResponse(401, `{"message":"Could not authenticate"}`)
 	}
-	m, err := strictly[struct{ Message, Alias, Description, Priority, Entity, Source string }](call)
+	m, err := decodeStrict[struct{ Message, Alias, Description, Priority, Entity, Source string }](call)
 	if err != nil || m.Message == "" || utf8.RuneCountInString(m.Message) > 130 || m.Alias == "" || len(m.Alias) > 512 ||
 		utf8.RuneCountInString(m.Description) > 15000 || !regexp.MustCompile(`^P[1-5]$`).MatchString(m.Priority) {
-		return says(422, fmt.Sprintf(`{"message":"Request body is not processable: %v"}`, err))
+		return newResponse(422, fmt.Sprintf(`{"message":"Request body is not processable: %v"}`, err))
 	}
-	return says(202, `{"result":"Request will be processed","requestId":"x"}`)
+	return newResponse(202, `{"result":"Request will be processed","requestId":"x"}`)
 }
 
 func grafana(call deliverytest.Call) deliverytest.Answer {
 	if !strings.HasSuffix(call.Path, "/formatted_webhook/secret/") {
-		return says(403, "Integration key was not found. Permission denied.")
+		return newResponse(403, "Integration key was not found. Permission denied.")
 	}
-	m, err := strictly[struct {
+	m, err := decodeStrict[struct {
 		UID                   string `json:"alert_uid"`
 		Title, Message, State string
 		Link                  string `json:"link_to_upstream_details"`
 	}](call)
 	if err != nil || m.UID == "" || m.State != "alerting" {
-		return refused("%v", err)
+		return badRequest("%v", err)
 	}
-	return says(200, `"Ok."`)
+	return newResponse(200, `"Ok."`)
 }
 
 func goAlert(call deliverytest.Call) deliverytest.Answer {
 	if call.Query != "token=secret" {
-		return says(401, "unauthorized")
+		return newResponse(401, "unauthorized")
 	}
-	m, err := strictly[struct{ Summary, Details, Dedup, Action string }](call)
+	m, err := decodeStrict[struct{ Summary, Details, Dedup, Action string }](call)
 	if err != nil || strings.TrimSpace(m.Summary) == "" || m.Dedup == "" || len(m.Dedup) > 512 {
-		return refused("invalid value: %v", err)
+		return badRequest("invalid value: %v", err)
 	}
-	return says(204, "")
+	return newResponse(204, "")
 }
 
 func github(call deliverytest.Call) deliverytest.Answer {
 	if call.Header.Get("Authorization") != "Bearer secret" {
-		return says(401, `{"message":"Bad credentials"}`)
+		return newResponse(401, `{"message":"Bad credentials"}`)
 	}
 	if call.Header.Get("User-Agent") == "" {
-		return says(403, "Request forbidden by administrative rules.")
+		return newResponse(403, "Request forbidden by administrative rules.")
 	}
-	m, err := strictly[struct{ Title, Body string }](call)
+	m, err := decodeStrict[struct{ Title, Body string }](call)
 	if err != nil || strings.TrimSpace(m.Title) == "" || utf8.RuneCountInString(m.Title) > 256 || utf8.RuneCountInString(m.Body) > 65536 {
-		return says(422, fmt.Sprintf(`{"message":"Validation Failed: %v"}`, err))
+		return newResponse(422, fmt.Sprintf(`{"message":"Validation Failed: %v"}`, err))
 	}
-	return says(201, `{"number":1}`)
+	return newResponse(201, `{"number":1}`)
 }
 
-// plain reads a member that is shown as it is.
-func plain(member string) func(*testing.T, []byte) string {
+// readPlainField reads a member that is shown as it is.
+func readPlainField(member string) func(*testing.T, []byte) string {
 	return func(t *testing.T, body []byte) string {
 		t.Helper()
-		m := decoded[map[string]any](t, body)
+		m := decodeJSON[map[string]any](t, body)
 		title, _ := m["title"].(string)
 		return title + "\n" + m[member].(string)
 	}
 }
 
-// joined reads members in which a < is no markup only if no letter follows it.
-func joined(members ...string) func(*testing.T, []byte) string {
+// readJoinedFields reads members in which a < is no markup only if no letter follows it.
+func readJoinedFields(members ...string) func(*testing.T, []byte) string {
 	return func(t *testing.T, body []byte) string {
 		t.Helper()
-		m, text := decoded[map[string]any](t, body), ""
+		m, text := decodeJSON[map[string]any](t, body), ""
 		for _, member := range members {
 			text += m[member].(string) + "\n"
 		}
@@ -384,20 +384,20 @@ func joined(members ...string) func(*testing.T, []byte) string {
 	}
 }
 
-// code reads a member in Markdown, of which only an indented block of code has words of people, and
+// readCodeBlock reads a member in Markdown, of which only an indented block of code has words of people, and
 // others that are shown as they are.
-func code(member string, others ...string) func(*testing.T, []byte) string {
+func readCodeBlock(member string, others ...string) func(*testing.T, []byte) string {
 	return func(t *testing.T, body []byte) string {
 		t.Helper()
-		m, text := decoded[map[string]any](t, body), ""
+		m, text := decodeJSON[map[string]any](t, body), ""
 		for _, other := range others {
 			text += strings.ReplaceAll(m[other].(string), "\u2060", "") + "\n"
 		}
 		previous := ""
 		for line := range strings.SplitSeq(strings.ReplaceAll(m[member].(string), "\r", "\n"), "\n") {
-			words, isCode := strings.CutPrefix(line, "    ")
+			content, isCode := strings.CutPrefix(line, "    ")
 			if isCode && previous == "" { // Code begins after an empty line, and goes on.
-				text += words + "\n"
+				text += content + "\n"
 				continue
 			}
 			previous = line
@@ -406,8 +406,8 @@ func code(member string, others ...string) func(*testing.T, []byte) string {
 	}
 }
 
-// unescaped reads Markdown in which a backslash stands before everything that would be markup.
-func unescaped(t *testing.T, text string) string {
+// unescapeMarkdown reads Markdown in which a backslash stands before everything that would be markup.
+func unescapeMarkdown(t *testing.T, text string) string {
 	t.Helper()
 	if markup := regexp.MustCompile("(^|[^\\\\])([*`<\\[]|~~|\\|\\|)").FindString(text); markup != "" {
 		t.Errorf("%q is markup in %q", markup, text)

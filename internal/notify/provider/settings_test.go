@@ -11,9 +11,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -30,7 +30,7 @@ func TestContentTypeSelectsTheBodyEncoding(t *testing.T) {
 	} {
 		p := wrappers.MakeProvider("hook", "ops").Obj()
 		p.Spec.Webhook.Format, p.Spec.Webhook.Body, p.Spec.Webhook.ContentType = v1alpha1.FormatExpression, tc.body, tc.contentType
-		got, err := provider.Payload(p, saved(message.TypeOverdue, "Renew", ""))
+		got, err := provider.Payload(p, newEvent(message.TypeOverdue, "Renew", ""))
 		if err != nil || (got.ExpressionError != "") != (tc.want == "") {
 			t.Errorf("%s: got %v, %q", tc.body, err, got.ExpressionError)
 		}

@@ -14,7 +14,7 @@ import (
 
 // Nothing is called here: names are looked up at this package's own name server, and the
 // rest is a comparison.
-func TestAdmit(t *testing.T) {
+func TestCheckProxyTarget(t *testing.T) {
 	t.Parallel()
 	guard := delivery.NewGuard(
 		[]netip.Prefix{netip.MustParsePrefix("100.64.0.0/10")}, []netip.AddrPort{netip.MustParseAddrPort("10.96.0.1:443")},
@@ -52,7 +52,7 @@ func TestAdmit(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := admit(t.Context(), guard, target); (got == nil) != open || (!open && !errors.Is(got, delivery.ErrAddressForbidden)) {
+		if got := checkProxyTarget(t.Context(), guard, target); (got == nil) != open || (!open && !errors.Is(got, delivery.ErrAddressForbidden)) {
 			t.Errorf("%s: %v", address, got)
 		}
 	}

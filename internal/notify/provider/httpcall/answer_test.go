@@ -13,19 +13,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
-// said is the message of a call that gets one answer, with {server} for the receiver's
+// resultMessage is the message of a call that gets one answer, with {server} for the receiver's
 // address.
-func said(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer) string {
+func resultMessage(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer) string {
 	t.Helper()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	cfg.URL = server.Endpoint("/hook", deliverytest.None, deliverytest.Always(answer)).URL() + cfg.URL
 	got := newSender(t, cfg).Send(t.Context(), newMessage())
-	check(t, "sending", got, httpcall.FromStatus(max(answer.Status, http.StatusOK)))
+	checkResult(t, "sending", got, httpcall.FromStatus(max(answer.Status, http.StatusOK)))
 	return strings.ReplaceAll(got.Message, server.URL(), "{server}")
 }
 
 // Some receivers answer 200 and say in the body that they could not deliver.
-func TestWhatWasAnsweredWithA200CanBeRead(t *testing.T) {
+func TestMessageIncludesBodyOf200Response(t *testing.T) {
 	t.Parallel()
 	token := httpcall.Config{Secrets: []string{"hunter2222"}}
 	for name, tc := range map[string]struct{ body, want string }{
@@ -34,14 +34,14 @@ func TestWhatWasAnsweredWithA200CanBeRead(t *testing.T) {
 		"a secret":      {"no room for hunter2222", "the provider answered 200: no room for [REDACTED]"},
 		"more than fit": {strings.Repeat("no ", 1000), ("the provider answered 200: " + strings.Repeat("no ", 1000))[:delivery.MaxText]},
 	} {
-		if got := said(t, token, deliverytest.Answer{Body: tc.body}); got != tc.want {
+		if got := resultMessage(t, token, deliverytest.Answer{Body: tc.body}); got != tc.want {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)
 		}
 	}
 }
 
 // The message of a redirect names the new address, and no credential in it.
-func TestARedirectNamesTheNewAddress(t *testing.T) {
+func TestRedirectMessageIncludesLocation(t *testing.T) {
 	t.Parallel()
 	open, secret := httpcall.Config{}, httpcall.Config{URL: "?key=hunter2222", URLIsSecret: true}
 	token := httpcall.Config{Secrets: []string{"hunter2222"}}
@@ -63,7 +63,7 @@ func TestARedirectNamesTheNewAddress(t *testing.T) {
 	} {
 		answer := deliverytest.Answer{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
 		want := "the provider answered 308" + tc.want + "; redirects are not followed, so correct the provider's URL"
-		if got := said(t, tc.cfg, answer); got != want {
+		if got := resultMessage(t, tc.cfg, answer); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}
 	}

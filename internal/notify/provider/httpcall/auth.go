@@ -34,7 +34,7 @@ type guardedTransport struct{ client *Client }
 func (t guardedTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	c := t.client
 	if c.proxy != nil { // Otherwise the dialer checks the address.
-		if err := admit(req.Context(), c.guard, req.URL); err != nil {
+		if err := checkProxyTarget(req.Context(), c.guard, req.URL); err != nil {
 			return nil, err
 		}
 	}

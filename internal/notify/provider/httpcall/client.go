@@ -48,7 +48,7 @@ func New(cfg Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	header, err := cfg.headerFor(u)
+	header, err := cfg.buildHeader(u)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func New(cfg Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	identity, err := identityOf(cfg.ClientCertificate)
+	getClientCert, err := loadClientCertificate(cfg.ClientCertificate)
 	if err != nil {
 		return nil, err
 	}
@@ -64,16 +64,16 @@ func New(cfg Config) (*Client, error) {
 	if guard == nil {
 		guard = &delivery.Guard{}
 	}
-	transport := newTransport(guard, &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, GetClientCertificate: identity, ServerName: cfg.ServerName})
+	transport := newTransport(guard, &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, GetClientCertificate: getClientCert, ServerName: cfg.ServerName})
 	var proxy *url.URL
 	if cfg.Network.Proxy != nil {
 		proxy = cfg.Network.Proxy(u)
 	}
 	if proxy != nil {
-		connectThrough(transport, proxy, header.Get("User-Agent"))
+		configureProxy(transport, proxy, header.Get("User-Agent"))
 	}
 	return &Client{
-		url: u, urlIsSecret: cfg.URLIsSecret, header: header, redactor: cfg.redactor(u, proxy),
+		url: u, urlIsSecret: cfg.URLIsSecret, header: header, redactor: cfg.newRedactor(u, proxy),
 		method: cmp.Or(cfg.Method, http.MethodPost), guard: guard, proxy: proxy, transport: transport,
 	}, nil
 }
@@ -128,8 +128,8 @@ type Judge func(answer Answer) outcome.Result
 
 // ByStatus is the Judge for services that report the result in the status and do not store
 // idempotency keys. For them, 422 is an ordinary validation error.
-func ByStatus(answer Answer) outcome.Result {
-	result := ByKeyedStatus(answer)
+func ByStatus(response Answer) outcome.Result {
+	result := ByKeyedStatus(response)
 	if result.Reason == outcome.ReasonIdempotencyKeyConflict {
 		result.Reason = outcome.ReasonRefused
 	}
@@ -137,23 +137,25 @@ func ByStatus(answer Answer) outcome.Result {
 }
 
 // ByKeyedStatus is ByStatus for receivers that store the header Idempotency-Key.
-func ByKeyedStatus(answer Answer) outcome.Result { return FromAnswer(answer.Status, answer.RetryAfter) }
+func ByKeyedStatus(response Answer) outcome.Result {
+	return FromAnswer(response.Status, response.RetryAfter)
+}
 
 // Post makes a request, and has its answer judged. It keeps what delivery.Sender promises of
 // a call.
-func (c *Client) Post(ctx context.Context, r Request, judge Judge) outcome.Result {
+func (c *Client) Post(ctx context.Context, r Request, classify Judge) outcome.Result {
 	if ctx.Err() != nil {
 		return delivery.StoppedBefore(ctx, c.redactor)
 	}
 	if c.proxy != nil {
-		if err := admit(ctx, c.guard, c.url); err != nil {
-			return c.unanswered(ctx, &watch{}, err)
+		if err := checkProxyTarget(ctx, c.guard, c.url); err != nil {
+			return c.classifyError(ctx, &requestTracker{}, err)
 		}
 	}
 	callCtx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	watched := &watch{}
-	req := c.request(r).WithContext(httptrace.WithClientTrace(callCtx, watched.trace()))
+	tracker := &requestTracker{}
+	req := c.newRequest(r).WithContext(httptrace.WithClientTrace(callCtx, tracker.trace()))
 	// It adds the header traceparent if ctx belongs to a trace.
 	propagation.TraceContext{}.Inject(ctx, propagation.HeaderCarrier(req.Header))
 
@@ -161,16 +163,16 @@ func (c *Client) Post(ctx context.Context, r Request, judge Judge) outcome.Resul
 	// URL into its errors.
 	resp, err := c.transport.RoundTrip(req)
 	if err != nil {
-		return c.unanswered(ctx, watched, err)
+		return c.classifyError(ctx, tracker, err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	bodyCtx, done := context.WithTimeoutCause(ctx, bodyTimeout, errBodyTimeout)
 	defer done()
 	defer context.AfterFunc(bodyCtx, func() { cancel(context.Cause(bodyCtx)) })()
-	return c.answered(resp, r.Time, judge)
+	return c.classifyResponse(resp, r.Time, classify)
 }
 
-func (c *Client) request(r Request) *http.Request {
+func (c *Client) newRequest(r Request) *http.Request {
 	header := c.header.Clone()
 	maps.Copy(header, r.Header)
 	return &http.Request{
@@ -185,23 +187,23 @@ func (c *Client) request(r Request) *http.Request {
 	}
 }
 
-// answered is the outcome of a call whose status is in.
-func (c *Client) answered(resp *http.Response, now time.Time, judge Judge) outcome.Result {
+// classifyResponse is the outcome of a call whose status is in.
+func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify Judge) outcome.Result {
 	if c.proxy != nil && resp.StatusCode == http.StatusProxyAuthRequired {
 		// Only a proxy answers that, and in place of passing the request on.
-		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSent()+"it answered "+c.redactor.Text(resp.Status))
+		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSentPrefix()+"it answered "+c.redactor.Text(resp.Status))
 		result.HTTPStatus = resp.StatusCode
 		return result
 	}
-	answer := Answer{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
+	response := Answer{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
 	excerpt := ""
 	// The body of a 101 is the connection itself, and reading it may never end. Any other is
 	// read in any case: only then can the connection be used again. After an acceptance, too,
 	// it is shown: some receivers answer 200 and say that they failed.
 	if resp.StatusCode != http.StatusSwitchingProtocols {
-		excerpt = c.redactor.Excerpt(bodyRecorder{from: resp.Body, to: &answer})
+		excerpt = c.redactor.Excerpt(bodyRecorder{from: resp.Body, to: &response})
 	}
-	result := judge(answer)
+	result := classify(response)
 	if c.proxy != nil && c.url.Scheme == "http" && result.Class != outcome.Accepted {
 		// It passes answers on, or gives one of its own: they look the same.
 		result.Message += ", or the proxy " + c.proxy.Host + " in its place"
@@ -209,7 +211,7 @@ func (c *Client) answered(resp *http.Response, now time.Time, judge Judge) outco
 	switch {
 	case result.Reason == outcome.ReasonRedirected:
 		// Its body is a link to the same address.
-		result.Message = c.redirected(result.Message, resp)
+		result.Message = c.describeRedirect(result.Message, resp)
 	case excerpt != "" && result.Receipt == "": // What was understood need not be shown.
 		result.Message = c.redactor.Text(result.Message + ": " + excerpt)
 	}

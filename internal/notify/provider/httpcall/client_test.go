@@ -13,8 +13,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // loopback opens what the tests listen on.
@@ -50,7 +50,7 @@ func newMessage() delivery.Message {
 }
 
 // Some services answer 200 whatever happens, and say no in the body.
-func TestAJudgeReadsTheBody(t *testing.T) {
+func TestClassifierReceivesResponseBody(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Body: `{"ok":false,"error":"hunter2222 is archived"}`}))
@@ -61,7 +61,7 @@ func TestAJudgeReadsTheBody(t *testing.T) {
 		}
 		return refused
 	})
-	check(t, "sending", got, refused)
+	checkResult(t, "sending", got, refused)
 	if want := `it said no: {"ok":false,"error":"[REDACTED] is archived"}`; got.Message != want {
 		t.Errorf("%q, want %q", got.Message, want)
 	}

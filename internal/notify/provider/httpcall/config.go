@@ -71,8 +71,8 @@ func parseURL(raw string) (*url.URL, error) {
 	return u, nil
 }
 
-// headerFor returns the headers that are the same in every request.
-func (c Config) headerFor(u *url.URL) (http.Header, error) {
+// buildHeader returns the headers that are the same in every request.
+func (c Config) buildHeader(u *url.URL) (http.Header, error) {
 	out := c.Header.Clone()
 	if out == nil {
 		out = http.Header{}
@@ -95,8 +95,8 @@ func (c Config) headerFor(u *url.URL) (http.Header, error) {
 	return out, nil
 }
 
-// redactor returns what keeps the secrets of this configuration out of texts.
-func (c Config) redactor(u, proxy *url.URL) *delivery.Redactor {
+// newRedactor returns what keeps the secrets of this configuration out of texts.
+func (c Config) newRedactor(u, proxy *url.URL) *delivery.Redactor {
 	secrets := slices.Concat(c.Secrets, delivery.UserSecrets(u))
 	if proxy != nil {
 		secrets = append(secrets, delivery.UserSecrets(proxy)...)

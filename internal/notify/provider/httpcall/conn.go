@@ -12,14 +12,14 @@ import (
 	"time"
 )
 
-// lastWords is how long a write that failed waits for what the other end said before
+// readGracePeriod is how long a write that failed waits for what the other end said before
 // it closed. It has come by then, as the closing has.
-const lastWords = 250 * time.Millisecond
+const readGracePeriod = 250 * time.Millisecond
 
-// conn counts the writes to a connection, below TLS. It is how a call can prove
+// countingConn counts the writes to a connection, below TLS. It is how a call can prove
 // that nothing of its request was written. A write counts from its beginning,
 // until it has failed without a single byte: the other end had closed before.
-type conn struct {
+type countingConn struct {
 	net.Conn
 
 	mu     sync.Mutex
@@ -27,36 +27,36 @@ type conn struct {
 	// sealed is whether nothing can be written any more.
 	sealed bool
 
-	// read is closed once there is nothing more to read.
-	read    chan struct{}
-	endRead func()
+	// readDone is closed once there is nothing more to read.
+	readDone     chan struct{}
+	markReadDone func()
 }
 
-func newConn(dialled net.Conn) *conn {
-	c := &conn{Conn: dialled, read: make(chan struct{})}
-	c.endRead = sync.OnceFunc(func() { close(c.read) })
+func newCountingConn(dialed net.Conn) *countingConn {
+	c := &countingConn{Conn: dialed, readDone: make(chan struct{})}
+	c.markReadDone = sync.OnceFunc(func() { close(c.readDone) })
 	return c
 }
 
 // Read implements net.Conn.
-func (c *conn) Read(p []byte) (int, error) {
+func (c *countingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if err != nil {
-		c.endRead()
+		c.markReadDone()
 	}
 	return n, err
 }
 
 // Close implements net.Conn.
-func (c *conn) Close() error {
-	c.endRead()
+func (c *countingConn) Close() error {
+	c.markReadDone()
 	return c.Conn.Close()
 }
 
 // Write implements net.Conn. If it fails, whoever reads hears of it first: a server that
 // refuses a client's certificate says so and closes, and the transport would report the
 // broken pipe alone.
-func (c *conn) Write(p []byte) (int, error) {
+func (c *countingConn) Write(p []byte) (int, error) {
 	c.mu.Lock()
 	if c.sealed {
 		c.mu.Unlock()
@@ -66,19 +66,19 @@ func (c *conn) Write(p []byte) (int, error) {
 	c.mu.Unlock()
 	n, err := c.Conn.Write(p)
 	if err != nil {
-		c.failed(n)
-		enough := time.NewTimer(lastWords)
-		defer enough.Stop()
+		c.recordFailedWrite(n)
+		timer := time.NewTimer(readGracePeriod)
+		defer timer.Stop()
 		select {
-		case <-c.read:
-		case <-enough.C:
+		case <-c.readDone:
+		case <-timer.C:
 		}
 	}
 	return n, err
 }
 
-// failed is told of a write that ended early, after n bytes.
-func (c *conn) failed(n int) {
+// recordFailedWrite is told of a write that ended early, after n bytes.
+func (c *countingConn) recordFailedWrite(n int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.sealed = true
@@ -87,7 +87,7 @@ func (c *conn) failed(n int) {
 	}
 }
 
-func (c *conn) count() uint64 {
+func (c *countingConn) writeCount() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.writes
@@ -96,7 +96,7 @@ func (c *conn) count() uint64 {
 // sealIfAt tells whether there was no write since count was n. If so, there
 // will be none: what has not been written by now must not be written after the
 // call has said so.
-func (c *conn) sealIfAt(n uint64) bool {
+func (c *countingConn) sealIfAt(n uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.writes != n {
@@ -106,64 +106,64 @@ func (c *conn) sealIfAt(n uint64) bool {
 	return true
 }
 
-// sealedAt tells whether there was no write since count was n, and can be none.
-func (c *conn) sealedAt(n uint64) bool {
+// isSealedAt tells whether there was no write since count was n, and can be none.
+func (c *countingConn) isSealedAt(n uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.sealed && c.writes == n
 }
 
-// watch follows one call through its connection. Its hooks may run on other
+// requestTracker follows one call through its connection. Its hooks may run on other
 // goroutines, and even after the call.
-type watch struct {
+type requestTracker struct {
 	mu sync.Mutex
 	// assigned is whether the call got a connection to write to.
 	assigned bool
 	// conn is that connection, if its writes are counted, and before is their count
 	// at that moment.
-	conn   *conn
-	before uint64
+	conn         *countingConn
+	writesBefore uint64
 	// shared is whether other calls may write to it meanwhile, as in HTTP/2.
 	shared bool
-	// handshake is why a TLS handshake failed.
-	handshake error
+	// handshakeErr is why a TLS handshake failed.
+	handshakeErr error
 }
 
-func (w *watch) trace() *httptrace.ClientTrace {
+func (w *requestTracker) trace() *httptrace.ClientTrace {
 	return &httptrace.ClientTrace{
 		GotConn: func(info httptrace.GotConnInfo) { w.gotConn(info.Conn) },
 		TLSHandshakeDone: func(_ tls.ConnectionState, err error) {
 			w.mu.Lock()
 			defer w.mu.Unlock()
-			w.handshake = err
+			w.handshakeErr = err
 		},
 	}
 }
 
 // gotConn is called before the transport writes anything of the request.
-func (w *watch) gotConn(got net.Conn) {
+func (w *requestTracker) gotConn(got net.Conn) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.assigned, w.conn, w.shared = true, nil, false
-	if secured, ok := got.(*tls.Conn); ok {
-		w.shared = secured.ConnectionState().NegotiatedProtocol == "h2"
-		got = secured.NetConn()
+	if tlsConn, ok := got.(*tls.Conn); ok {
+		w.shared = tlsConn.ConnectionState().NegotiatedProtocol == "h2"
+		got = tlsConn.NetConn()
 	}
-	if counting, ok := got.(*conn); ok {
-		w.conn, w.before = counting, counting.count()
+	if counting, ok := got.(*countingConn); ok {
+		w.conn, w.writesBefore = counting, counting.writeCount()
 	}
 }
 
-// overHTTP2 tells whether the call was made on a connection of HTTP/2.
-func (w *watch) overHTTP2() bool {
+// isHTTP2 tells whether the call was made on a connection of HTTP/2.
+func (w *requestTracker) isHTTP2() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.shared
 }
 
-// begun tells whether anything of the request may have been written. It is true
+// mayHaveWritten tells whether anything of the request may have been written. It is true
 // in doubt. Ask it once the call has failed.
-func (w *watch) begun() bool {
+func (w *requestTracker) mayHaveWritten() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -173,13 +173,13 @@ func (w *watch) begun() bool {
 		return true
 	case w.shared:
 		// Other calls may go on: it is not sealed for this one.
-		return !w.conn.sealedAt(w.before)
+		return !w.conn.isSealedAt(w.writesBefore)
 	}
-	return !w.conn.sealIfAt(w.before)
+	return !w.conn.sealIfAt(w.writesBefore)
 }
 
-func (w *watch) handshakeFailed() bool {
+func (w *requestTracker) hasHandshakeFailed() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.handshake != nil
+	return w.handshakeErr != nil
 }

@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// pipe returns a connection whose other end swallows everything.
-func pipe(t *testing.T) *conn {
+// newDiscardConn returns a connection whose other end swallows everything.
+func newDiscardConn(t *testing.T) *countingConn {
 	t.Helper()
 	near, far := net.Pipe()
 	t.Cleanup(func() {
@@ -20,20 +20,20 @@ func pipe(t *testing.T) *conn {
 		_ = far.Close()
 	})
 	go func() { _, _ = io.Copy(io.Discard, far) }()
-	return newConn(near)
+	return newCountingConn(near)
 }
 
-func TestNothingIsWrittenAfterItWasSaidSo(t *testing.T) {
+func TestSealedConnectionRejectsWrites(t *testing.T) {
 	t.Parallel()
-	c, w := pipe(t), &watch{}
+	c, w := newDiscardConn(t), &requestTracker{}
 	if _, err := c.Write([]byte("an earlier call")); err != nil {
 		t.Fatal(err)
 	}
-	if w.begun() {
+	if w.mayHaveWritten() {
 		t.Error("begun without a connection")
 	}
 	w.gotConn(c)
-	if w.begun() {
+	if w.mayHaveWritten() {
 		t.Error("begun without a write")
 	}
 	if _, err := c.Write([]byte("too late")); !errors.Is(err, net.ErrClosed) {
@@ -41,25 +41,25 @@ func TestNothingIsWrittenAfterItWasSaidSo(t *testing.T) {
 	}
 }
 
-// stuck is a connection that takes so many bytes and then fails.
-type stuck struct {
+// failingConn is a connection that takes so many bytes and then fails.
+type failingConn struct {
 	net.Conn
-	takes int
+	written int
 }
 
-func (s stuck) Write([]byte) (int, error) { return s.takes, net.ErrClosed }
+func (s failingConn) Write([]byte) (int, error) { return s.written, net.ErrClosed }
 
-func TestAWriteCountsUnlessNothingWasWritten(t *testing.T) {
+func TestFailedWriteCountsOnlyIfPartial(t *testing.T) {
 	t.Parallel()
 	for _, shared := range []bool{false, true} {
 		for takes, want := range []bool{false, true} {
-			c, w := newConn(stuck{takes: takes}), &watch{}
+			c, w := newCountingConn(failingConn{written: takes}), &requestTracker{}
 			w.gotConn(c)
 			w.shared = shared
 			if _, err := c.Write([]byte("fails")); err == nil {
 				t.Fatal("no error")
 			}
-			if got := w.begun(); got != want {
+			if got := w.mayHaveWritten(); got != want {
 				t.Errorf("%d bytes written, shared %t: begun is %t", takes, shared, got)
 			}
 		}
@@ -67,12 +67,12 @@ func TestAWriteCountsUnlessNothingWasWritten(t *testing.T) {
 }
 
 // A call that gives up on a shared connection leaves it to the others.
-func TestASharedConnectionIsNotSealed(t *testing.T) {
+func TestSharedConnectionIsNotSealed(t *testing.T) {
 	t.Parallel()
-	c, w := pipe(t), &watch{}
+	c, w := newDiscardConn(t), &requestTracker{}
 	w.gotConn(c)
 	w.shared = true
-	if !w.begun() {
+	if !w.mayHaveWritten() {
 		t.Error("taken for untouched, though it may still be written to")
 	}
 	if _, err := c.Write([]byte("another call")); err != nil {
@@ -80,13 +80,13 @@ func TestASharedConnectionIsNotSealed(t *testing.T) {
 	}
 }
 
-func TestUnknownConnectionsAreInDoubt(t *testing.T) {
+func TestUntrackedConnectionCountsAsWritten(t *testing.T) {
 	t.Parallel()
 	near, _ := net.Pipe()
 	for name, c := range map[string]net.Conn{"not counted": near, "TLS over it": tls.Client(near, &tls.Config{MinVersion: tls.VersionTLS12})} {
-		w := &watch{}
+		w := &requestTracker{}
 		w.gotConn(c)
-		if !w.begun() {
+		if !w.mayHaveWritten() {
 			t.Errorf("%s: taken for untouched", name)
 		}
 	}

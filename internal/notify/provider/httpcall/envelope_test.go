@@ -9,7 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
-func TestEnvelopeKeepsTheObjectsBytes(t *testing.T) {
+func TestEnvelopePreservesObjectBytes(t *testing.T) {
 	t.Parallel()
 	for object, want := range map[string]string{
 		`{"text": "<&>"}` + "\r\n": `{"key":"a\"b<","n":1,"text": "<&>"}` + "\r\n",

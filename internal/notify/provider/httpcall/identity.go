@@ -10,14 +10,14 @@ import (
 	"fmt"
 )
 
-// identityOf returns what a TLS configuration asks for the client's certificate; nil if
+// loadClientCertificate returns what a TLS configuration asks for the client's certificate; nil if
 // there is none. bundle has the certificate, those between it and its authority, and the
 // private key, in PEM. Errors never show any of it.
 //
 // The certificate is sent to whoever asks for one. By default it would be kept back if the
 // server names its authorities and the issuer is not among them, as it need not be where the
 // issuer is an intermediate one; and the server would complain that there was none.
-func identityOf(bundle []byte) (func(*tls.CertificateRequestInfo) (*tls.Certificate, error), error) {
+func loadClientCertificate(bundle []byte) (func(*tls.CertificateRequestInfo) (*tls.Certificate, error), error) {
 	if len(bundle) == 0 {
 		return nil, nil
 	}

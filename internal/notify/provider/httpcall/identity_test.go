@@ -24,7 +24,7 @@ func newIdentity(t *testing.T) deliverytest.Identity {
 	return identity
 }
 
-func TestAReceiverGetsTheClientCertificateItWants(t *testing.T) {
+func TestClientCertificateIsSentOnRequest(t *testing.T) {
 	t.Parallel()
 	identity := newIdentity(t)
 	for name, opts := range map[string]deliverytest.ServerOptions{
@@ -40,7 +40,7 @@ func TestAReceiverGetsTheClientCertificateItWants(t *testing.T) {
 				server := deliverytest.StartServer(t, opts)
 				endpoint := server.Endpoint("/hook", deliverytest.None, nil)
 				sender := newSender(t, httpcall.Config{URL: endpoint.URL(), CABundle: server.CABundle(), ClientCertificate: bundle})
-				check(t, "with the certificate", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+				checkResult(t, "with the certificate", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 			})
 		}
 	}
@@ -48,7 +48,7 @@ func TestAReceiverGetsTheClientCertificateItWants(t *testing.T) {
 
 // A certificate that the receiver does not know is shown all the same, so that the
 // receiver's words are about it, and not about a missing one.
-func TestAnUnknownClientCertificateIsRefusedAsSuch(t *testing.T) {
+func TestUntrustedClientCertificateIsStillSent(t *testing.T) {
 	t.Parallel()
 	wanted, other := newIdentity(t), newIdentity(t)
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true, MaxTLS: tls.VersionTLS12, ClientCABundle: wanted.Certificate})
@@ -57,7 +57,7 @@ func TestAnUnknownClientCertificateIsRefusedAsSuch(t *testing.T) {
 		URL: endpoint.URL(), CABundle: server.CABundle(), ClientCertificate: slices.Concat(other.Certificate, other.PrivateKey),
 	})
 	got := sender.Send(t.Context(), newMessage())
-	check(t, "with another certificate", got, outcome.NotSent(outcome.ReasonTLSFailed, ""))
+	checkResult(t, "with another certificate", got, outcome.NotSent(outcome.ReasonTLSFailed, ""))
 	if strings.Contains(got.Message, "certificate required") {
 		t.Errorf("%q says that there was none", got.Message)
 	}

@@ -20,7 +20,7 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	go serveNames(server)
+	go serveDNS(server)
 	net.DefaultResolver = &net.Resolver{
 		PreferGo: true,
 		Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
@@ -33,9 +33,9 @@ func TestMain(m *testing.M) {
 // rebound is the last byte of the loopback address of the name that changes.
 var rebound atomic.Uint32
 
-// addressOf gives the IPv4 address of a name. The number is one that a C library
+// lookupTestHost gives the IPv4 address of a name. The number is one that a C library
 // takes for 127.0.0.1.
-func addressOf(name string) (net.IP, bool) {
+func lookupTestHost(name string) (net.IP, bool) {
 	switch name {
 	case "loopback.test.", "0x7f000001.", "hooks.corp.test.", "receiver.ops.svc.", "receiver.ops.svc.cluster.local.":
 		return net.IPv4(127, 0, 0, 1), true
@@ -47,7 +47,7 @@ func addressOf(name string) (net.IP, bool) {
 	return nil, false
 }
 
-func serveNames(server net.PacketConn) {
+func serveDNS(server net.PacketConn) {
 	buf := make([]byte, 4096)
 	for {
 		n, client, err := server.ReadFrom(buf)
@@ -58,7 +58,7 @@ func serveNames(server net.PacketConn) {
 		if query.Unpack(buf[:n]) != nil || len(query.Questions) != 1 {
 			continue
 		}
-		packed, err := answer(query)
+		packed, err := buildDNSResponse(query)
 		if err != nil {
 			continue
 		}
@@ -66,7 +66,7 @@ func serveNames(server net.PacketConn) {
 	}
 }
 
-func answer(query dnsmessage.Message) ([]byte, error) {
+func buildDNSResponse(query dnsmessage.Message) ([]byte, error) {
 	question := query.Questions[0]
 	reply := dnsmessage.Message{
 		Header:    dnsmessage.Header{ID: query.ID, Response: true, RecursionAvailable: true},
@@ -81,7 +81,7 @@ func answer(query dnsmessage.Message) ([]byte, error) {
 			reply.Answers = []dnsmessage.Resource{{Header: header, Body: &dnsmessage.AAAAResource{AAAA: mapped}}}
 		}
 	case question.Type == dnsmessage.TypeA:
-		ip, known := addressOf(name)
+		ip, known := lookupTestHost(name)
 		if !known {
 			reply.RCode = dnsmessage.RCodeNameError
 			break

@@ -12,7 +12,7 @@ import (
 // Preview is what Post would send, in the form of HTTP/1.1, without secrets. The first line
 // has the whole URL, and the lines end as text does.
 func (c *Client) Preview(r Request) (string, error) {
-	req := c.request(r)
+	req := c.newRequest(r)
 	// What is in the URL before the host goes into the header Authorization.
 	plain := *c.url
 	plain.User = nil

@@ -23,8 +23,8 @@ import (
 )
 
 const (
-	// inCluster are the names that no proxy outside of the cluster can resolve.
-	inCluster = ".svc,.cluster.local"
+	// clusterDomains are the names that no proxy outside of the cluster can resolve.
+	clusterDomains = ".svc,.cluster.local"
 	// lookupTimeout is how long a name is looked up before a proxy is asked for it. Where
 	// names of the outside are the proxy's business, a name server here may not answer.
 	lookupTimeout = 2 * time.Second
@@ -45,7 +45,7 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	case u.Scheme != "http" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
 		return nil, errors.New("the proxy's URL must be http:// with a host and a port, such as http://proxy.example.com:3128")
 	}
-	choice := httpproxy.Config{HTTPProxy: address, HTTPSProxy: address, NoProxy: exceptions + "," + inCluster}
+	choice := httpproxy.Config{HTTPProxy: address, HTTPSProxy: address, NoProxy: exceptions + "," + clusterDomains}
 	choose := choice.ProxyFunc()
 	return func(target *url.URL) *url.URL {
 		if through, err := choose(target); err != nil || through == nil {
@@ -55,18 +55,18 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	}, nil
 }
 
-// admit asks the guard, before the proxy is, about all that is known here of where target
+// checkProxyTarget asks the guard, before the proxy is, about all that is known here of where target
 // leads. A name that is unknown here may pass: it may be one that only the proxy resolves.
 // And a proxy may resolve a name to something else. It is to have rules of its own.
-func admit(ctx context.Context, guard *delivery.Guard, target *url.URL) error {
-	host, port, err := destination(target)
+func checkProxyTarget(ctx context.Context, guard *delivery.Guard, target *url.URL) error {
+	host, port, err := parseHostPort(target)
 	if err != nil {
 		return err
 	}
 	if addr, err := netip.ParseAddr(host); err == nil {
 		return guard.Check(netip.AddrPortFrom(addr, port))
 	}
-	if isDisguised(host) {
+	if isDisguisedAddress(host) {
 		return fmt.Errorf("%w: the proxy may take the host for an address of its own; write the name or the address in full", delivery.ErrAddressForbidden)
 	}
 	bounded, cancel := context.WithTimeout(ctx, lookupTimeout)
@@ -83,9 +83,9 @@ func admit(ctx context.Context, guard *delivery.Guard, target *url.URL) error {
 	return nil
 }
 
-// destination is the host and the port of a URL, as the proxy is told them: net/http turns
+// parseHostPort is the host and the port of a URL, as the proxy is told them: net/http turns
 // letters and digits beyond ASCII into the plain ones that they stand for.
-func destination(target *url.URL) (string, uint16, error) {
+func parseHostPort(target *url.URL) (string, uint16, error) {
 	host := target.Hostname()
 	if strings.IndexFunc(host, func(c rune) bool { return c > unicode.MaxASCII }) >= 0 {
 		var err error
@@ -106,19 +106,19 @@ func destination(target *url.URL) (string, uint16, error) {
 	return host, uint16(port), nil
 }
 
-// isDisguised tells whether a host that is no address may be taken for one: 127.1 and
+// isDisguisedAddress tells whether a host that is no address may be taken for one: 127.1 and
 // 0x7f000001 are 127.0.0.1 to a C library, and so is whatever ends in .localhost.
-func isDisguised(host string) bool {
+func isDisguisedAddress(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	last := host[strings.LastIndex(host, ".")+1:]
 	return last == "localhost" || strings.HasPrefix(last, "0x") || strings.Trim(last, "0123456789") == ""
 }
 
-// connectThrough has a transport make all its connections to a proxy. The guard is not asked
+// configureProxy has a transport make all its connections to a proxy. The guard is not asked
 // about the proxy's own address: whoever runs the manager chose it.
-func connectThrough(transport *http.Transport, proxy *url.URL, userAgent string) {
+func configureProxy(transport *http.Transport, proxy *url.URL, userAgent string) {
 	transport.Proxy = http.ProxyURL(proxy)
-	transport.DialContext = dialer(nil)
+	transport.DialContext = newDialFunc(nil)
 	transport.ProxyConnectHeader = http.Header{"User-Agent": {userAgent}}
 	transport.OnProxyConnectResponse = func(_ context.Context, _ *url.URL, _ *http.Request, resp *http.Response) error {
 		if resp.StatusCode == http.StatusOK {

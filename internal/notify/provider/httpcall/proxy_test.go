@@ -16,8 +16,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// behind starts a proxy, and gives it as a Sender knows it. user is empty, or ends in @.
-func behind(t *testing.T, user, exceptions string) (*deliverytest.Proxy, delivery.Proxy) {
+// startProxy starts a proxy, and gives it as a Sender knows it. user is empty, or ends in @.
+func startProxy(t *testing.T, user, exceptions string) (*deliverytest.Proxy, delivery.Proxy) {
 	t.Helper()
 	server, err := deliverytest.NewProxy()
 	if err != nil {
@@ -38,7 +38,7 @@ func hostOf(server *deliverytest.Server) string {
 }
 
 // The receiver has a name that only the proxy knows.
-func TestAReceiverBehindAProxy(t *testing.T) {
+func TestSendThroughProxy(t *testing.T) {
 	t.Parallel()
 	for name, opts := range map[string]deliverytest.ServerOptions{
 		"HTTP": {}, "HTTPS": {TLS: true}, "HTTP/2": {TLS: true, HTTP2: true},
@@ -47,7 +47,7 @@ func TestAReceiverBehindAProxy(t *testing.T) {
 			t.Parallel()
 			server := deliverytest.StartServer(t, opts)
 			endpoint := server.Endpoint("/hook", deliverytest.Raw, nil)
-			through, proxy := behind(t, "team:hunter%3222@", "")
+			through, proxy := startProxy(t, "team:hunter%3222@", "")
 			cfg := httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}
 			target, method := "hooks.test", "POST"
 			if opts.TLS {
@@ -57,7 +57,7 @@ func TestAReceiverBehindAProxy(t *testing.T) {
 			through.Route(target, hostOf(server))
 			sender := newSender(t, cfg)
 			for range 2 {
-				check(t, "through the proxy", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+				checkResult(t, "through the proxy", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 			}
 			if calls := endpoint.Calls(); len(calls) != 2 {
 				t.Fatalf("%d calls, want 2", len(calls))
@@ -74,9 +74,9 @@ func TestAReceiverBehindAProxy(t *testing.T) {
 
 // Whatever the proxy says in place of a connection, the receiver has not heard of the
 // notification: it is sent again, and the words name the proxy.
-func TestAProxyThatRefusesIsNamed(t *testing.T) {
+func TestProxyRejectionNamesProxy(t *testing.T) {
 	t.Parallel()
-	through, proxy := behind(t, "team:hunter2222@", "")
+	through, proxy := startProxy(t, "team:hunter2222@", "")
 	address := strings.TrimPrefix(through.URL(), "http://")
 	for _, tc := range []struct {
 		url    string
@@ -93,7 +93,7 @@ func TestAProxyThatRefusesIsNamed(t *testing.T) {
 		got := newSender(t, httpcall.Config{URL: tc.url, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 		want := outcome.NotSent(outcome.ReasonConnectionFailed, "")
 		want.HTTPStatus = tc.shown
-		check(t, tc.words, got, want)
+		checkResult(t, tc.words, got, want)
 		for _, words := range []string{"the proxy " + address, tc.words} {
 			if !strings.Contains(got.Message, words) {
 				t.Errorf("%s, %d: %q does not say %q", tc.url, tc.status, got.Message, words)
@@ -105,27 +105,27 @@ func TestAProxyThatRefusesIsNamed(t *testing.T) {
 	}
 	through.Refuse(403)
 	got := newSender(t, httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
-	check(t, "an answer that may be the receiver's", got, httpcall.FromStatus(403))
+	checkResult(t, "an answer that may be the receiver's", got, httpcall.FromStatus(403))
 	if !strings.Contains(got.Message, "or the proxy "+address) {
 		t.Errorf("%q does not name the proxy", got.Message)
 	}
 	through.Close()
 	for _, url := range []string{"http://hooks.test/hook", "https://hooks.test/hook"} {
 		got := newSender(t, httpcall.Config{URL: url, URLIsSecret: true, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
-		check(t, "nothing listens", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
+		checkResult(t, "nothing listens", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
 		if !strings.Contains(got.Message, "the proxy "+address) || strings.Contains(got.Message, "hunter2222") {
 			t.Errorf("%q", got.Message)
 		}
 	}
 }
 
-// The proxy is not asked for what the guard closes. TestAdmit has all that is closed.
-func TestTheProxyIsNotAskedForClosedAddresses(t *testing.T) {
+// The proxy is not asked for what the guard closes. TestCheckProxyTarget has all that is closed.
+func TestBlockedAddressesAreNotProxied(t *testing.T) {
 	t.Parallel()
-	through, proxy := behind(t, "", "")
+	through, proxy := startProxy(t, "", "")
 	for _, url := range []string{"http://loopback.test/hook", "https://loopback.test/hook"} {
 		got := newSender(t, httpcall.Config{URL: url, Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}).Send(t.Context(), newMessage())
-		check(t, url, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+		checkResult(t, url, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
 	if asked := through.Asked(); len(asked) > 0 {
 		t.Errorf("the proxy was asked for %v", asked)
@@ -134,24 +134,24 @@ func TestTheProxyIsNotAskedForClosedAddresses(t *testing.T) {
 
 // What is an exception is called directly, and there the guard looks at the address that
 // is dialled. Every name leads to this test's server, if it leads anywhere.
-func TestExceptionsAreCalledDirectly(t *testing.T) {
+func TestNoProxyHostsAreDialedDirectly(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
 	port := hostOf(server)[strings.LastIndex(hostOf(server), ":"):]
-	through, proxy := behind(t, "", "loopback.test, .corp.test")
+	through, proxy := startProxy(t, "", "loopback.test, .corp.test")
 	for _, host := range []string{"127.0.0.1", "loopback.test", "receiver.ops.svc", "receiver.ops.svc.cluster.local", "hooks.corp.test"} {
 		cfg := httpcall.Config{URL: "http://" + host + port + "/hook", Network: delivery.Network{Proxy: proxy}}
-		check(t, host, newSender(t, cfg).Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+		checkResult(t, host, newSender(t, cfg).Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 		cfg.Network.Guard = &delivery.Guard{}
-		check(t, host+", closed", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+		checkResult(t, host+", closed", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
 	if calls, asked := len(endpoint.Calls()), through.Asked(); calls != 5 || len(asked) > 0 {
 		t.Errorf("%d calls, want 5; the proxy was asked for %v", calls, asked)
 	}
 }
 
-func TestNewProxyRefuses(t *testing.T) {
+func TestNewProxyRejectsInvalidURL(t *testing.T) {
 	t.Parallel()
 	for _, address := range []string{
 		"proxy.example.com:3128", "https://proxy.example.com", "socks5://proxy.example.com", "http://", "http://:3128",

@@ -8,23 +8,23 @@ import (
 	"net/url"
 )
 
-// maxAddress is how much of an address, in bytes, a message shows.
-const maxAddress = 256
+// maxLocationBytes is how much of an address, in bytes, a message shows.
+const maxLocationBytes = 256
 
-// redirected adds to the words for an answer where it points to, and what a
+// describeRedirect adds to the words for an answer where it points to, and what a
 // person has to do: a redirect is never followed.
-func (c *Client) redirected(words string, resp *http.Response) string {
-	if address := c.newAddress(resp); address != "" {
-		words += " and points to " + address
+func (c *Client) describeRedirect(message string, resp *http.Response) string {
+	if address := c.redactedLocation(resp); address != "" {
+		message += " and points to " + address
 	}
-	return words + "; redirects are not followed, so correct the provider's URL"
+	return message + "; redirects are not followed, so correct the provider's URL"
 }
 
-// newAddress is what may be shown of the address in the header Location; nothing
+// redactedLocation is what may be shown of the address in the header Location; nothing
 // if there is none that could be called. Neither a user nor a query is shown:
 // both may be credentials. If the provider's own URL is a secret, so may be the
 // path.
-func (c *Client) newAddress(resp *http.Response) string {
+func (c *Client) redactedLocation(resp *http.Response) string {
 	to, err := c.url.Parse(resp.Header.Get("Location"))
 	if err != nil || resp.Header.Get("Location") == "" || to.Host == "" || (to.Scheme != "http" && to.Scheme != "https") {
 		return ""
@@ -35,8 +35,8 @@ func (c *Client) newAddress(resp *http.Response) string {
 	}
 	// Secrets go before the cut, which could leave the beginning of one.
 	address := c.redactor.Text(shown.String())
-	if len(address) > maxAddress {
-		address = c.redactor.Text(address[:maxAddress]) + "…"
+	if len(address) > maxLocationBytes {
+		address = c.redactor.Text(address[:maxLocationBytes]) + "…"
 	}
 	return address
 }

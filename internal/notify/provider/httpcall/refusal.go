@@ -29,8 +29,8 @@ var certificateAlerts = []tls.AlertError{
 	116, // certificate_required
 }
 
-// refusedHandshake tells whether the server ended its TLS handshake with a no.
-func refusedHandshake(err error) bool {
+// isHandshakeRejected tells whether the server ended its TLS handshake with a no.
+func isHandshakeRejected(err error) bool {
 	alert, ok := errors.AsType[*net.OpError](err)
 	if !ok || alert.Op != "remote error" {
 		return false
@@ -48,27 +48,27 @@ func refusedHandshake(err error) bool {
 // server has certainly not processed, RFC 9113 section 8.7: one that it refused
 // (REFUSED_STREAM), and one beyond the last that its GOAWAY names. Their types do not
 // get out of net/http: it would send the request again, cannot, and says so in words.
-var refusedStreams = []string{
+var unprocessedStreamPrefixes = []string{
 	"http2: Transport: cannot retry err [http2: Transport received Server's graceful shutdown GOAWAY]",
 	"http2: Transport received GOAWAY from server ErrCode:",
 }
 
-// refusedStream tells whether the error of an HTTP/2 call proves that the server has
+// isStreamUnprocessed tells whether the error of an HTTP/2 call proves that the server has
 // not processed it.
-func refusedStream(err error) bool {
-	words := err.Error()
-	for _, known := range refusedStreams {
-		if strings.HasPrefix(words, known) {
+func isStreamUnprocessed(err error) bool {
+	text := err.Error()
+	for _, known := range unprocessedStreamPrefixes {
+		if strings.HasPrefix(text, known) {
 			return true
 		}
 	}
-	rest, retriable := strings.CutPrefix(words, "http2: Transport: cannot retry err [stream error: stream ID ")
+	rest, retriable := strings.CutPrefix(text, "http2: Transport: cannot retry err [stream error: stream ID ")
 	_, code, _ := strings.Cut(rest, "; ")
 	return retriable && strings.HasPrefix(code, "REFUSED_STREAM")
 }
 
-// neverWritten tells whether net/http found an HTTP/2 connection closed when it was about
+// isClosedBeforeWrite tells whether net/http found an HTTP/2 connection closed when it was about
 // to write the request to it.
-func neverWritten(err error) bool {
+func isClosedBeforeWrite(err error) bool {
 	return err.Error() == "http2: client conn could not be established"
 }

@@ -19,7 +19,7 @@ import (
 
 // A server that demands a client certificate reads nothing of a request before it has
 // seen one. In TLS 1.3 the client has sent its request by then.
-func TestARefusedClientCertificateHadNoEffect(t *testing.T) {
+func TestRejectedClientCertificateCountsAsNotSent(t *testing.T) {
 	t.Parallel()
 	for name, opts := range map[string]deliverytest.ServerOptions{
 		"HTTP/1.1 over TLS 1.3": {},
@@ -126,7 +126,7 @@ func TestRefusedStreams(t *testing.T) {
 			sender := newSender(t, streamServer(t, tc.respond))
 			for range 3 {
 				got := sender.Send(t.Context(), newMessage())
-				check(t, name, got, tc.want)
+				checkResult(t, name, got, tc.want)
 				if tc.want.Reason == refused.Reason && !strings.Contains(got.Message, "did not process") {
 					t.Errorf("%q does not say so", got.Message)
 				}

@@ -65,7 +65,7 @@ func TestParseRetryAfter(t *testing.T) {
 }
 
 // RFC 9110 section 5.6.7: two digits more than 50 years ahead mean the past.
-func TestParseRetryAfterYearOfTwoDigits(t *testing.T) {
+func TestParseRetryAfterTwoDigitYear(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2010, time.January, 1, 0, 0, 0, 0, time.UTC)
 	if got := httpcall.ParseRetryAfter("Wednesday, 06-Nov-68 08:49:37 GMT", now); got != 0 {

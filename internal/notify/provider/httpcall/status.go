@@ -18,9 +18,9 @@ func FromStatus(status int) outcome.Result { return FromAnswer(status, 0) }
 // that it asks for, as ParseRetryAfter reads it: 0 if it asks for none, or for
 // something senseless.
 func FromAnswer(status int, retryAfter time.Duration) outcome.Result {
-	result := meaning(status)
-	if refused, known := postponed[status]; known && retryAfter > 0 {
-		result = refused
+	result := classifyStatus(status)
+	if rejected, known := retryAfterOverrides[status]; known && retryAfter > 0 {
+		result = rejected
 	}
 	result.HTTPStatus = status
 	result.Message = outcome.StatusWords(status)
@@ -30,8 +30,8 @@ func FromAnswer(status int, retryAfter time.Duration) outcome.Result {
 	return result
 }
 
-func meaning(status int) outcome.Result {
-	if result, known := special[status]; known {
+func classifyStatus(status int) outcome.Result {
+	if result, known := statusOverrides[status]; known {
 		return result
 	}
 	switch {
@@ -47,8 +47,8 @@ func meaning(status int) outcome.Result {
 	return outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer}
 }
 
-// special holds the statuses that mean something else than their hundred.
-var special = map[int]outcome.Result{
+// statusOverrides holds the statuses that mean something else than their hundred.
+var statusOverrides = map[int]outcome.Result{
 	401: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized},
 	403: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonForbidden},
 	404: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound},
@@ -64,11 +64,11 @@ var special = map[int]outcome.Result{
 	503: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable},
 }
 
-// postponed holds the statuses that are a definite no only if they come with a
+// retryAfterOverrides holds the statuses that are a definite no only if they come with a
 // Retry-After. Who sends one has not processed the request and wants it again.
 // Without one the status may be a gateway's own: Envoy, Istio and the routers of
 // hosting services give it also after they have passed the request on.
-var postponed = map[int]outcome.Result{
+var retryAfterOverrides = map[int]outcome.Result{
 	408: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRequestTimeout},
 	503: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable},
 }

@@ -29,39 +29,39 @@ const (
 	// nowhere any more, and would otherwise be used again and again.
 	pingAfter   = 10 * time.Second
 	pingTimeout = 5 * time.Second
-	// maxAnswerHeader bounds the answer's headers, in bytes.
-	maxAnswerHeader = 64 << 10
+	// maxResponseHeaderBytes bounds the answer's headers, in bytes.
+	maxResponseHeaderBytes = 64 << 10
 )
 
 // newTransport returns the transport of one Client. It is not shared: trust,
 // guard and kept connections are that receiver's alone.
-func newTransport(guard *delivery.Guard, secured *tls.Config) *http.Transport {
+func newTransport(guard *delivery.Guard, tlsConfig *tls.Config) *http.Transport {
 	protocols := &http.Protocols{}
 	protocols.SetHTTP1(true)
 	protocols.SetHTTP2(true)
 	return &http.Transport{
-		// Not the environment's: see connectThrough.
+		// Not the environment's: see configureProxy.
 		Proxy:                  nil,
-		DialContext:            dialer(guard.Control),
-		TLSClientConfig:        secured,
+		DialContext:            newDialFunc(guard.Control),
+		TLSClientConfig:        tlsConfig,
 		TLSHandshakeTimeout:    handshakeTimeout,
 		Protocols:              protocols,
 		HTTP2:                  &http.HTTP2Config{SendPingTimeout: pingAfter, PingTimeout: pingTimeout},
 		DisableCompression:     true,
 		IdleConnTimeout:        idleTimeout,
 		MaxIdleConnsPerHost:    idlePerHost,
-		MaxResponseHeaderBytes: maxAnswerHeader,
+		MaxResponseHeaderBytes: maxResponseHeaderBytes,
 	}
 }
 
-// dialer connects to the addresses that control lets pass, or to any if it is nil.
-func dialer(control func(network, address string, _ syscall.RawConn) error) func(context.Context, string, string) (net.Conn, error) {
+// newDialFunc connects to the addresses that control lets pass, or to any if it is nil.
+func newDialFunc(control func(network, address string, _ syscall.RawConn) error) func(context.Context, string, string) (net.Conn, error) {
 	d := &net.Dialer{Timeout: dialTimeout, Control: control}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
-		dialled, err := d.DialContext(ctx, network, address)
+		dialed, err := d.DialContext(ctx, network, address)
 		if err != nil {
 			return nil, err
 		}
-		return newConn(dialled), nil
+		return newCountingConn(dialed), nil
 	}
 }

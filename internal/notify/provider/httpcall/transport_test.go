@@ -19,12 +19,12 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// check compares an outcome, but for its message.
-func check(t *testing.T, what string, got, want outcome.Result) {
+// checkResult compares an outcome, but for its message.
+func checkResult(t *testing.T, what string, got, want outcome.Result) {
 	t.Helper()
 	got.Message, want.Message = "", ""
 	if !reflect.DeepEqual(got, want) {
@@ -35,7 +35,7 @@ func check(t *testing.T, what string, got, want outcome.Result) {
 // Go's transport repeats a request with an Idempotency-Key when a kept
 // connection breaks under it, so the calls are counted, and that the connection
 // really was a kept one is made sure of.
-func TestNoRepetitionOnAKeptConnection(t *testing.T) {
+func TestNoRetryOnReusedConnection(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		opts  deliverytest.ServerOptions
@@ -57,7 +57,7 @@ func TestNoRepetitionOnAKeptConnection(t *testing.T) {
 			} {
 				msg := newMessage()
 				msg.Key += strings.Repeat("x", n)
-				check(t, "sending", sender.Send(t.Context(), msg), want)
+				checkResult(t, "sending", sender.Send(t.Context(), msg), want)
 			}
 			if n := server.Connections(); n != 1 {
 				t.Fatalf("%d connections: the third call was not made on a kept one", n)
@@ -104,7 +104,7 @@ func rawServer(t *testing.T, respond func(conn net.Conn)) (url string, requests 
 	return "http://" + listener.Addr().String() + "/hook", requests
 }
 
-func TestStrangeAnswers(t *testing.T) {
+func TestUnusualResponses(t *testing.T) {
 	t.Parallel()
 	lost := outcome.Unanswered(outcome.ReasonConnectionLost, "")
 	cases := map[string]struct {
@@ -131,7 +131,7 @@ func TestStrangeAnswers(t *testing.T) {
 			t.Parallel()
 			url, requests := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, tc.answer) })
 			got := newSender(t, httpcall.Config{URL: url}).Send(t.Context(), newMessage())
-			check(t, name, got, tc.want)
+			checkResult(t, name, got, tc.want)
 			if n := len(requests); n != 1 {
 				t.Errorf("%d requests, want 1", n)
 			}
@@ -141,7 +141,7 @@ func TestStrangeAnswers(t *testing.T) {
 
 // A receiver that keeps the connection after 101, or sends a body for ever,
 // must not hold the call.
-func TestAnswersThatDoNotEnd(t *testing.T) {
+func TestEndlessResponsesDoNotBlock(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		answer string
@@ -160,7 +160,7 @@ func TestAnswersThatDoNotEnd(t *testing.T) {
 				close(ended)
 			})
 			got := newSender(t, httpcall.Config{URL: url}).Send(t.Context(), newMessage())
-			check(t, name, got, tc.want)
+			checkResult(t, name, got, tc.want)
 			<-ended
 		})
 	}
@@ -168,7 +168,7 @@ func TestAnswersThatDoNotEnd(t *testing.T) {
 
 // A receiver that does not read leaves the request half written: that is
 // ambiguous, as it may read what it has.
-func TestStoppedWhileWriting(t *testing.T) {
+func TestCancelDuringWrite(t *testing.T) {
 	t.Parallel()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -187,12 +187,12 @@ func TestStoppedWhileWriting(t *testing.T) {
 	msg := newMessage()
 	msg.Body = make([]byte, 64<<20)
 	got := newSender(t, httpcall.Config{URL: "http://" + listener.Addr().String()}).Send(ctx, msg)
-	check(t, "half written", got, outcome.Unanswered(outcome.ReasonTimeout, ""))
+	checkResult(t, "half written", got, outcome.Unanswered(outcome.ReasonTimeout, ""))
 }
 
 // A listener that accepts and then says nothing is a call that has not begun,
 // as long as TLS is not there.
-func TestStoppedInTheHandshake(t *testing.T) {
+func TestCancelDuringHandshake(t *testing.T) {
 	t.Parallel()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -209,7 +209,7 @@ func TestStoppedInTheHandshake(t *testing.T) {
 		cancel(context.DeadlineExceeded)
 	}()
 	got := newSender(t, httpcall.Config{URL: "https://" + listener.Addr().String()}).Send(ctx, newMessage())
-	check(t, "in the handshake", got, outcome.NotSent(outcome.ReasonTimeout, ""))
+	checkResult(t, "in the handshake", got, outcome.NotSent(outcome.ReasonTimeout, ""))
 }
 
 func TestTLSFailures(t *testing.T) {
@@ -227,20 +227,20 @@ func TestTLSFailures(t *testing.T) {
 		"another name": {URL: trusted.URL(), CABundle: trusted.CABundle()},
 	} {
 		got := newSender(t, cfg).Send(t.Context(), newMessage())
-		check(t, name, got, outcome.NotSent(outcome.ReasonTLSFailed, ""))
+		checkResult(t, name, got, outcome.NotSent(outcome.ReasonTLSFailed, ""))
 	}
 }
 
 // The server closes the kept connection between two calls; the next one finds
 // a new one.
-func TestServerClosesAKeptConnection(t *testing.T) {
+func TestServerClosesIdleConnection(t *testing.T) {
 	t.Parallel()
 	url, requests := rawServer(t, func(conn net.Conn) {
 		_, _ = io.WriteString(conn, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
 	})
 	sender := newSender(t, httpcall.Config{URL: url})
 	for range 3 {
-		check(t, "sending", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+		checkResult(t, "sending", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 	}
 	if len(requests) != 3 {
 		t.Errorf("%d requests, want 3", len(requests))
@@ -262,7 +262,7 @@ func TestForbiddenAddresses(t *testing.T) {
 	} {
 		sender := newSender(t, httpcall.Config{URL: "http://" + host + ":" + port + "/hook", Network: delivery.Network{Guard: &delivery.Guard{}}})
 		got := sender.Send(t.Context(), newMessage())
-		check(t, host, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+		checkResult(t, host, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 		if !strings.Contains(got.Message, "--allow-provider-cidr") {
 			t.Errorf("%s: %q does not say what to do", host, got.Message)
 		}
@@ -275,7 +275,7 @@ func TestForbiddenAddresses(t *testing.T) {
 		if got.Reason == outcome.ReasonNameNotResolved {
 			want.Reason = got.Reason
 		}
-		check(t, host, got, want)
+		checkResult(t, host, got, want)
 	}
 	if calls := endpoint.Calls(); len(calls) > 0 {
 		t.Errorf("%d calls reached a forbidden address", len(calls))
@@ -284,7 +284,7 @@ func TestForbiddenAddresses(t *testing.T) {
 
 // The address counts at the moment of dialling: a name that was allowed once is
 // looked at again when it leads elsewhere.
-func TestRebinding(t *testing.T) {
+func TestDNSRebindingIsBlocked(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{Addr: "0.0.0.0:0"})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
@@ -292,10 +292,10 @@ func TestRebinding(t *testing.T) {
 	guard := delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}, nil)
 	sender := newSender(t, httpcall.Config{URL: "http://rebinding.test:" + port + "/hook", Network: delivery.Network{Guard: guard}})
 	rebound.Store(1)
-	check(t, "first", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
+	checkResult(t, "first", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 	sender.Close()
 	rebound.Store(2)
-	check(t, "second", sender.Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+	checkResult(t, "second", sender.Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	if calls := endpoint.Calls(); len(calls) != 1 {
 		t.Errorf("%d calls, want 1", len(calls))
 	}
@@ -303,7 +303,7 @@ func TestRebinding(t *testing.T) {
 
 // Neither a name that leads to a forbidden address nor one that leads nowhere
 // is in a text, if the URL is a secret.
-func TestNamesOfSecretURLs(t *testing.T) {
+func TestHostOfSecretURLIsRedacted(t *testing.T) {
 	t.Parallel()
 	port := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}).URL()
 	port = port[strings.LastIndex(port, ":"):]
@@ -312,7 +312,7 @@ func TestNamesOfSecretURLs(t *testing.T) {
 	} {
 		sender := newSender(t, httpcall.Config{URL: "https://" + name + port + "/a-secret-path", URLIsSecret: true, Network: delivery.Network{Guard: &delivery.Guard{}}})
 		got := sender.Send(t.Context(), newMessage())
-		check(t, name, got, outcome.NotSent(reason, ""))
+		checkResult(t, name, got, outcome.NotSent(reason, ""))
 		for _, hidden := range []string{name, "a-secret-path", "127.0.0.1"} {
 			if strings.Contains(got.Message, hidden) {
 				t.Errorf("%s: %q shows %q", name, got.Message, hidden)
@@ -327,13 +327,13 @@ func TestNamesOfSecretURLs(t *testing.T) {
 
 // What the receiver sends instead of an answer comes back in the transport's
 // errors.
-func TestSecretsInStrangeAnswers(t *testing.T) {
+func TestSecretsInMalformedResponsesAreRedacted(t *testing.T) {
 	t.Parallel()
 	for _, answer := range []string{"hunter2222 is wrong\r\n\r\n", "HTTP/1.1 hunter2222 no\r\n\r\n", "HTTP/1.1 200 OK\r\nhunter2222\r\n\r\n"} {
 		url, _ := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, answer) })
 		sender := newSender(t, httpcall.Config{URL: url, Secrets: []string{"hunter2222"}})
 		got := sender.Send(t.Context(), newMessage())
-		check(t, answer, got, outcome.Unanswered(outcome.ReasonConnectionLost, ""))
+		checkResult(t, answer, got, outcome.Unanswered(outcome.ReasonConnectionLost, ""))
 		if strings.Contains(got.Message, "hunter") {
 			t.Errorf("%q shows the token", got.Message)
 		}

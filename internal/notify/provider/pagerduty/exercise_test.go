@@ -11,22 +11,22 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 const (
-	newKey = "0123456789abcdef0123456789ABCDEF"
-	oldKey = "R0ABCDEFGHIJKLMNOPQRSTUVWXYZ0123"
-	yes    = `{"status":"success","message":"Event processed","dedup_key":"key"}`
+	newKey      = "0123456789abcdef0123456789ABCDEF"
+	oldKey      = "R0ABCDEFGHIJKLMNOPQRSTUVWXYZ0123"
+	successBody = `{"status":"success","message":"Event processed","dedup_key":"key"}`
 )
 
 // loopback opens what the tests listen on.
 var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
-func TestSenderKeepsTheContract(t *testing.T) {
+func TestSenderConformance(t *testing.T) {
 	t.Parallel()
 	keyOf := func(target providertest.Target) string { return cmp.Or(target.Credential, newKey) }
 	providertest.Exercise(t, providertest.Subject{
@@ -36,10 +36,10 @@ func TestSenderKeepsTheContract(t *testing.T) {
 				return append([]byte(`{"routing_key":"`+keyOf(target)+`",`), frozen[1:]...)
 			},
 			Credential: func(call deliverytest.Call) string { return string(call.Body) },
-			Yes:        yes,
+			Yes:        successBody,
 			Means: func(status int, body string) outcome.Result {
 				result := httpcall.FromStatus(status)
-				if status != http.StatusAccepted && body != yes {
+				if status != http.StatusAccepted && body != successBody {
 					result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer
 				}
 				return result

@@ -10,14 +10,14 @@ import (
 const (
 	// mediaType is that of every body.
 	mediaType = "application/json"
-	// maxBody is the longest body in bytes: an outbox holds little more, and PagerDuty takes 512 KB.
-	maxBody = 20000
-	// maxSummary is the longest summary in characters.
-	maxSummary = 1024
+	// maxBodyBytes is the longest body in bytes: an outbox holds little more, and PagerDuty takes 512 KB.
+	maxBodyBytes = 20000
+	// maxSummaryLength is the longest summary in characters.
+	maxSummaryLength = 1024
 )
 
-// trigger is an event of the Events API v2 that opens an incident.
-type trigger struct {
+// triggerEvent is an event of the Events API v2 that opens an incident.
+type triggerEvent struct {
 	Action   string  `json:"event_action"`
 	DedupKey string  `json:"dedup_key"`
 	Payload  payload `json:"payload"`
@@ -41,8 +41,8 @@ type payload struct {
 	Details map[string]string `json:"custom_details"`
 }
 
-// change is an event of the Events API v2 that acknowledges or resolves an incident.
-type change struct {
+// updateEvent is an event of the Events API v2 that acknowledges or resolves an incident.
+type updateEvent struct {
 	Action   string `json:"event_action"`
 	DedupKey string `json:"dedup_key"`
 }
@@ -58,17 +58,17 @@ type link struct {
 	Text string `json:"text"`
 }
 
-// bodyOf is the body that tells of an event. All in it is plain text to PagerDuty.
-func bodyOf(event message.Event, severity string) string {
-	return message.Fit(event, maxBody, func(event message.Event) string {
-		var it any = triggerOf(event, severity)
+// renderBody is the body that tells of an event. All in it is plain text to PagerDuty.
+func renderBody(event message.Event, severity string) string {
+	return message.Fit(event, maxBodyBytes, func(event message.Event) string {
+		var apiEvent any = newTriggerEvent(event, severity)
 		switch {
 		case event.Type == message.TypeCleared && len(event.Data.Clears) > 0:
-			it = change{Action: actionResolve, DedupKey: event.Data.Clears[0]}
+			apiEvent = updateEvent{Action: actionResolve, DedupKey: event.Data.Clears[0]}
 		case event.Type == message.TypeAcknowledged && event.Data.Acknowledges != "":
-			it = change{Action: actionAcknowledge, DedupKey: event.Data.Acknowledges}
+			apiEvent = updateEvent{Action: actionAcknowledge, DedupKey: event.Data.Acknowledges}
 		}
-		body, err := message.JSON(it)
+		body, err := message.JSON(apiEvent)
 		if err != nil {
 			panic("encoding strings cannot fail: " + err.Error())
 		}
@@ -76,18 +76,18 @@ func bodyOf(event message.Event, severity string) string {
 	})
 }
 
-func triggerOf(event message.Event, severity string) trigger {
+func newTriggerEvent(event message.Event, severity string) triggerEvent {
 	notice, data := event.Notice(), event.Data
 	summary := notice.Headline
 	if event.Type == message.TypeTest {
 		// It rings somebody, and stays open until a person acts.
 		summary += ". Resolve this incident: there is nothing else to do."
 	}
-	t := trigger{
+	t := triggerEvent{
 		Action: "trigger", DedupKey: event.ID, Client: "WorkItem operator", ClientURL: notice.AnswerURL,
 		Payload: payload{
-			Summary: firstOf(summary, maxSummary), Source: data.Namespace + "/" + data.Name, Severity: severity,
-			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: detailsOf(notice),
+			Summary: truncate(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
+			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: buildDetails(notice),
 		},
 	}
 	for _, l := range notice.Links {
@@ -96,7 +96,7 @@ func triggerOf(event message.Event, severity string) trigger {
 	return t
 }
 
-func detailsOf(notice message.Notice) map[string]string {
+func buildDetails(notice message.Notice) map[string]string {
 	details := map[string]string{}
 	for _, fact := range notice.Facts {
 		details[fact.Name] = fact.Value
@@ -107,14 +107,14 @@ func detailsOf(notice message.Notice) map[string]string {
 	if notice.Description != "" {
 		details["Description"] = notice.Description
 	}
-	for _, answer := range notice.Answers {
-		details[answer.Does] = answer.Command
+	for _, action := range notice.Answers {
+		details[action.Does] = action.Command
 	}
 	return details
 }
 
-// firstOf is the beginning of a text, of at most n characters.
-func firstOf(text string, n int) string {
+// truncate is the beginning of a text, of at most n characters.
+func truncate(text string, n int) string {
 	if characters := []rune(text); len(characters) > n {
 		return string(characters[:n-1]) + "…"
 	}

@@ -12,14 +12,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// overdue is the event of an item that has all that an item can have.
-func overdue() message.Event {
+// overdueEvent is the event of an item that has all that an item can have.
+func overdueEvent() message.Event {
 	return message.Event{
 		ID: "work-item:5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10:status:Overdue:1:pager", Type: message.TypeOverdue,
 		Subject: "renew", Time: "2026-12-01T11:00:02Z",
@@ -32,21 +32,21 @@ func overdue() message.Event {
 	}
 }
 
-func escalated() message.Event {
-	event := overdue()
+func escalatedEvent() message.Event {
+	event := overdueEvent()
 	event.ID, event.Type = strings.Replace(event.ID, "Overdue", "Escalated-1", 1), message.TypeEscalated
 	event.Data.Transition, event.Data.EscalationLevel = "Escalated", 1
 	return event
 }
 
-func cleared() message.Event {
-	event := overdue()
+func clearedEvent() message.Event {
+	event := overdueEvent()
 	event.Type, event.Data.Transition, event.Data.Reason, event.Data.Clears = message.TypeCleared, "Cleared", "Completed", []string{event.ID}
 	event.ID = strings.Replace(event.ID, "Overdue", "Cleared-1", 1)
 	return event
 }
 
-func tried() message.Event {
+func testEvent() message.Event {
 	return message.OfTest(wrappers.MakeProvider("pager", "ops").Obj(), "provider-test:1", time.Date(2026, 12, 1, 11, 0, 0, 0, time.UTC))
 }
 
@@ -67,7 +67,7 @@ type body struct {
 	Links []struct{ Href, Text string }
 }
 
-func read(t *testing.T, raw string) body {
+func parseBody(t *testing.T, raw string) body {
 	t.Helper()
 	var b body
 	if err := json.Unmarshal([]byte(raw), &b); err != nil || !utf8.ValidString(raw) {
@@ -78,14 +78,14 @@ func read(t *testing.T, raw string) body {
 
 func TestBodies(t *testing.T) {
 	t.Parallel()
-	for name, event := range map[string]message.Event{"overdue": overdue(), "escalated": escalated(), "cleared": cleared(), "test": tried()} {
+	for name, event := range map[string]message.Event{"overdue": overdueEvent(), "escalated": escalatedEvent(), "cleared": clearedEvent(), "test": testEvent()} {
 		providertest.GoldenJSON(t, name+".json", render(event))
 	}
 }
 
 // PagerDuty shows all fields as plain text. So a text arrives as somebody wrote it, with nothing
 // escaped or taken out.
-func TestUsersTextsArriveAsTheyAre(t *testing.T) {
+func TestUserTextIsNotEscaped(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
 		"a mention":        "<!channel> @everyone <at>all</at>",
@@ -97,9 +97,9 @@ func TestUsersTextsArriveAsTheyAre(t *testing.T) {
 		"JSON":             `","routing_key":"x`,
 		"more than a line": "a\r\nBcc: x",
 	} {
-		event := overdue()
+		event := overdueEvent()
 		event.Data.Title, event.Data.Description, event.Data.Assignee, event.Data.Links[0].Title = text, text, text, text
-		got := read(t, render(event))
+		got := parseBody(t, render(event))
 		line := strings.ReplaceAll(text, "\r\n", " ")
 		want := []string{"Overdue: " + line, text, line, line}
 		if diff := cmp.Diff(want, []string{got.Payload.Summary, got.Payload.Details["Description"], got.Payload.Details["Assignee"], got.Links[0].Text}); diff != "" {
@@ -113,10 +113,10 @@ func TestUsersTextsArriveAsTheyAre(t *testing.T) {
 
 func TestLongTextsFit(t *testing.T) {
 	t.Parallel()
-	event := overdue()
+	event := overdueEvent()
 	event.Data.Title, event.Data.Description = strings.Repeat("é", 2000), strings.Repeat("\u2028.", 4096)
 	raw := render(event)
-	if got := utf8.RuneCountInString(read(t, raw).Payload.Summary); got != 1024 {
+	if got := utf8.RuneCountInString(parseBody(t, raw).Payload.Summary); got != 1024 {
 		t.Errorf("the summary has %d characters", got)
 	}
 	if len(raw) > 20000 || len(raw) < 20000-16 {
@@ -124,14 +124,14 @@ func TestLongTextsFit(t *testing.T) {
 	}
 }
 
-func TestSeverityFollowsFromThePriority(t *testing.T) {
+func TestPriorityMapsToSeverity(t *testing.T) {
 	t.Parallel()
 	for priority, want := range map[string]string{
 		"Critical": "critical", "High": "error", "Normal": "warning", "Low": "info", "OfALaterVersion": "warning",
 	} {
-		event := overdue()
+		event := overdueEvent()
 		event.Data.Priority = priority
-		if got := read(t, render(event)).Payload.Severity; got != want {
+		if got := parseBody(t, render(event)).Payload.Severity; got != want {
 			t.Errorf("%s: %s, want %s", priority, got, want)
 		}
 	}

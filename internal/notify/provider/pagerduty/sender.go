@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // Sender sends events to one service. It is safe for concurrent use.
@@ -44,11 +44,11 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 	s.Sender = httpcall.Sender{
 		Client: client,
 		Request: func(msg delivery.Message) (httpcall.Request, error) {
-			key, _, _ := s.keyFor(msg)
+			key, _, _ := s.selectRoutingKey(msg)
 			body, err := httpcall.Envelope(msg.Body, httpcall.Member{Name: "routing_key", Value: key})
 			return httpcall.Request{Body: body, Time: msg.Time}, err
 		},
-		Judge: func(answer httpcall.Answer) outcome.Result { return judge(answer, receiptOf(keys[0])) },
+		Judge: func(answer httpcall.Answer) outcome.Result { return classifyResponse(answer, keyFingerprint(keys[0])) },
 	}
 	return s, nil
 }
@@ -57,79 +57,79 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 // that opened it. If that is gone, or PagerDuty does not take it any more, a person has to do it. This says
 // nothing about the provider.
 func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
-	key, event, ok := s.keyFor(msg)
+	key, event, ok := s.selectRoutingKey(msg)
 	if !ok {
-		return heldFor(event, "was opened with a routing key that the Secret does not have any more", "")
+		return newHeldResult(event, "was opened with a routing key that the Secret does not have any more", "")
 	}
 	result := s.Sender.Send(ctx, msg)
 	switch {
 	case result.Receipt != "":
-		result.Receipt = receiptOf(key)
+		result.Receipt = keyFingerprint(key)
 	case result.Follow == outcome.FollowPark && key != s.keys[0]:
-		return heldFor(event, "was opened with an earlier routing key, which PagerDuty refuses", result.Message)
+		return newHeldResult(event, "was opened with an earlier routing key, which PagerDuty refuses", result.Message)
 	}
 	return result
 }
 
-// heldFor is the result of an event that cannot change its incident.
-func heldFor(event change, why, answer string) outcome.Result {
-	words := "the incident with the dedup_key " + event.DedupKey + " " + why + "; " + event.Action + " it in PagerDuty, or add that key to the Secret after the new one, separated by a space, and replay this notification"
-	if answer != "" {
-		words += ": " + answer
+// newHeldResult is the result of an event that cannot change its incident.
+func newHeldResult(event updateEvent, cause, response string) outcome.Result {
+	text := "the incident with the dedup_key " + event.DedupKey + " " + cause + "; " + event.Action + " it in PagerDuty, or add that key to the Secret after the new one, separated by a space, and replay this notification"
+	if response != "" {
+		text += ": " + response
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: words, Advised: true}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: text, Advised: true}
 }
 
-// keyFor is the routing key to send an event with. ok is false if the event changes an incident, and the
+// selectRoutingKey is the routing key to send an event with. ok is false if the event changes an incident, and the
 // key is gone that opened it.
-func (s Sender) keyFor(msg delivery.Message) (key string, event change, ok bool) {
+func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event updateEvent, ok bool) {
 	if json.Unmarshal(msg.Body, &event) != nil || event.Action != actionResolve && event.Action != actionAcknowledge || msg.Thread == "" {
 		return s.keys[0], event, true
 	}
 	for _, key := range s.keys {
-		if receiptOf(key) == msg.Thread {
+		if keyFingerprint(key) == msg.Thread {
 			return key, event, true
 		}
 	}
 	return s.keys[0], event, false
 }
 
-// receiptOf tells which routing key an event was sent with. PagerDuty applies a later event to
+// keyFingerprint tells which routing key an event was sent with. PagerDuty applies a later event to
 // an incident only if it comes with the same one.
-func receiptOf(key string) string {
+func keyFingerprint(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:8])
 }
 
-// reply is what PagerDuty answers.
-type reply struct {
+// apiResponse is what PagerDuty answers.
+type apiResponse struct {
 	Status  string   `json:"status"`
 	Message string   `json:"message"`
 	Errors  []string `json:"errors"`
 }
 
-func replyIn(body []byte) reply {
-	var r reply
+func parseResponse(body []byte) apiResponse {
+	var r apiResponse
 	if json.Unmarshal(body, &r) != nil {
-		return reply{Message: string(body)} // Some refusals are plain text.
+		return apiResponse{Message: string(body)} // Some refusals are plain text.
 	}
 	return r
 }
 
-// refusesKey tells whether a refusal is about the routing key. PagerDuty has no code for that.
-func (r reply) refusesKey() bool {
-	words := strings.ToLower(r.Message + " " + strings.Join(r.Errors, " "))
-	return strings.Contains(words, "routing key") || strings.Contains(words, "routing_key")
+// isRoutingKeyError tells whether a refusal is about the routing key. PagerDuty has no code for that.
+func (r apiResponse) isRoutingKeyError() bool {
+	text := strings.ToLower(r.Message + " " + strings.Join(r.Errors, " "))
+	return strings.Contains(text, "routing key") || strings.Contains(text, "routing_key")
 }
 
-func judge(answer httpcall.Answer, receipt string) outcome.Result {
-	result, said := httpcall.ByStatus(answer), replyIn(answer.Body)
+func classifyResponse(response httpcall.Answer, receipt string) outcome.Result {
+	result, parsed := httpcall.ByStatus(response), parseResponse(response.Body)
 	switch {
-	case answer.Status == http.StatusBadRequest && said.refusesKey():
+	case response.Status == http.StatusBadRequest && parsed.isRoutingKeyError():
 		result.Follow, result.Reason, result.Advised = outcome.FollowPark, outcome.ReasonUnauthorized, true
 		result.Message += " because of the routing key, which must be the integration key of an Events API v2 integration in the region of the provider"
 	case result.Class != outcome.Accepted:
-	case answer.Status == http.StatusAccepted || said.Status == "success":
+	case response.Status == http.StatusAccepted || parsed.Status == "success":
 		result.Receipt = receipt
 	default:
 		// A page of a proxy, for example. The key makes it safe to ask again.

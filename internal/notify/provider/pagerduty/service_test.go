@@ -18,9 +18,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
 )
 
 // service keeps to what PagerDuty publishes of its Events API v2, for one integration.
@@ -38,7 +38,7 @@ type service struct {
 
 var alphanumeric = regexp.MustCompile("^[0-9A-Za-z]*$")
 
-func (s *service) answer(call deliverytest.Call) deliverytest.Answer {
+func (s *service) handle(call deliverytest.Call) deliverytest.Answer {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.budget--; s.budget < 0 {
@@ -46,7 +46,7 @@ func (s *service) answer(call deliverytest.Call) deliverytest.Answer {
 	}
 	var event body
 	if json.Unmarshal(call.Body, &event) != nil {
-		return invalid("Event object is not valid JSON")
+		return invalidEventResponse("Event object is not valid JSON")
 	}
 	var errs []string
 	if len(event.Routing) != 32 {
@@ -63,7 +63,7 @@ func (s *service) answer(call deliverytest.Call) deliverytest.Answer {
 	}
 	switch {
 	case len(errs) > 0:
-		return invalid(errs...)
+		return invalidEventResponse(errs...)
 	case event.Routing != s.key:
 		return deliverytest.Answer{Status: http.StatusBadRequest, Body: "Invalid routing key"}
 	}
@@ -72,10 +72,10 @@ func (s *service) answer(call deliverytest.Call) deliverytest.Answer {
 	} else {
 		s.incidents[event.Dedup]++
 	}
-	return deliverytest.Answer{Status: http.StatusAccepted, Body: yes}
+	return deliverytest.Answer{Status: http.StatusAccepted, Body: successBody}
 }
 
-func invalid(errs ...string) deliverytest.Answer {
+func invalidEventResponse(errs ...string) deliverytest.Answer {
 	text, _ := json.Marshal(map[string]any{"status": "invalid event", "message": "Event object is invalid", "errors": errs})
 	return deliverytest.Answer{Status: http.StatusBadRequest, Body: string(text)}
 }
@@ -91,8 +91,8 @@ spec:
     routingKeyFrom: {secretKeyRef: {name: pagerduty, key: routing-key}}
 `
 
-// open opens the provider of a manifest, whose Secret has these routing keys.
-func open(t *testing.T, manifest, keys string) delivery.Sender {
+// openSender opens the provider of a manifest, whose Secret has these routing keys.
+func openSender(t *testing.T, manifest, keys string) delivery.Sender {
 	t.Helper()
 	p := &v1alpha1.NotificationProvider{}
 	if err := yaml.UnmarshalStrict([]byte(manifest), p); err != nil {
@@ -112,13 +112,13 @@ func open(t *testing.T, manifest, keys string) delivery.Sender {
 	return sender
 }
 
-// start starts a service, and opens a provider for it.
-func start(t *testing.T, keys string) (*service, delivery.Sender) {
+// startService starts a service, and opens a provider for it.
+func startService(t *testing.T, keys string) (*service, delivery.Sender) {
 	t.Helper()
 	s := &service{key: newKey, budget: 120, incidents: map[string]int{}}
-	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/v2/enqueue", deliverytest.None, s.answer)
+	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/v2/enqueue", deliverytest.None, s.handle)
 	s.url = endpoint.URL()
-	return s, open(t, manifest+"    url: "+s.url+"\n", keys)
+	return s, openSender(t, manifest+"    url: "+s.url+"\n", keys)
 }
 
 func send(t *testing.T, sender delivery.Sender, event message.Event) outcome.Result {
@@ -127,16 +127,16 @@ func send(t *testing.T, sender delivery.Sender, event message.Event) outcome.Res
 }
 
 // An acknowledged incident rings nobody, whatever else it gets.
-func TestEachNotificationOpensAnIncidentOfItsOwn(t *testing.T) {
+func TestEachNotificationOpensSeparateIncident(t *testing.T) {
 	t.Parallel()
-	s, sender := start(t, newKey+"\n"+oldKey+"\n")
-	for _, event := range []message.Event{overdue(), overdue(), escalated(), tried()} {
+	s, sender := startService(t, newKey+"\n"+oldKey+"\n")
+	for _, event := range []message.Event{overdueEvent(), overdueEvent(), escalatedEvent(), testEvent()} {
 		got := send(t, sender, event)
 		if got.Class != outcome.Accepted || got.Receipt != "f02ae380606c48d6" || got.Message != "the provider answered 202" {
 			t.Errorf("got %+v", got)
 		}
 	}
-	for _, event := range []message.Event{overdue(), escalated(), tried()} {
+	for _, event := range []message.Event{overdueEvent(), escalatedEvent(), testEvent()} {
 		if s.incidents[event.ID] == 0 {
 			t.Errorf("there is no incident %s", event.ID)
 		}
@@ -147,15 +147,15 @@ func TestEachNotificationOpensAnIncidentOfItsOwn(t *testing.T) {
 }
 
 // An incident is resolved with the key that opened it, and with no other.
-func TestTheEndOfAnItemResolvesItsIncident(t *testing.T) {
+func TestClearedEventResolvesIncident(t *testing.T) {
 	t.Parallel()
-	cleared := overdue()
+	cleared := overdueEvent()
 	cleared.ID, cleared.Type = strings.Replace(cleared.ID, "Overdue", "Cleared-1", 1), message.TypeCleared
-	cleared.Data.Reason, cleared.Data.Clears = "Completed", []string{overdue().ID}
+	cleared.Data.Reason, cleared.Data.Clears = "Completed", []string{overdueEvent().ID}
 	msg := delivery.Message{Key: cleared.ID, Body: []byte(render(cleared)), Time: time.Unix(1796115600, 0)}
 
-	s, sender := start(t, newKey)
-	msg.Thread = send(t, sender, overdue()).Receipt
+	s, sender := startService(t, newKey)
+	msg.Thread = send(t, sender, overdueEvent()).Receipt
 	if got := sender.Send(t.Context(), msg); got.Class != outcome.Accepted || got.Receipt != msg.Thread || len(s.incidents) > 0 {
 		t.Errorf("got %+v, and the incidents are %v", got, s.incidents)
 	}
@@ -165,36 +165,36 @@ func TestTheEndOfAnItemResolvesItsIncident(t *testing.T) {
 		oldKey:                "the Secret does not have any more",
 		oldKey + " " + newKey: "",
 	} {
-		if got := open(t, manifest+"    url: "+s.url+"\n", keys).Send(t.Context(), msg); want == "" && got.Class != outcome.Accepted ||
-			want != "" && (got.Follow != outcome.FollowHold || !strings.Contains(got.Message, want) || !strings.Contains(got.Message, overdue().ID) || strings.Contains(got.Message, oldKey)) {
+		if got := openSender(t, manifest+"    url: "+s.url+"\n", keys).Send(t.Context(), msg); want == "" && got.Class != outcome.Accepted ||
+			want != "" && (got.Follow != outcome.FollowHold || !strings.Contains(got.Message, want) || !strings.Contains(got.Message, overdueEvent().ID) || strings.Contains(got.Message, oldKey)) {
 			t.Errorf("got %+v, want %q", got, want)
 		}
 	}
 	s.key = "another"
-	if got := open(t, manifest+"    url: "+s.url+"\n", oldKey+" "+newKey).Send(t.Context(), msg); got.Follow != outcome.FollowHold || !strings.Contains(got.Message, "PagerDuty refuses") {
+	if got := openSender(t, manifest+"    url: "+s.url+"\n", oldKey+" "+newKey).Send(t.Context(), msg); got.Follow != outcome.FollowHold || !strings.Contains(got.Message, "PagerDuty refuses") {
 		t.Errorf("PagerDuty refuses the old key: got %+v", got)
 	}
 }
 
-func TestWhatPagerDutyRefuses(t *testing.T) {
+func TestRejectionsAreClassified(t *testing.T) {
 	t.Parallel()
 	for name, keys := range map[string]string{"of another region": oldKey, "for another API": "e+kd5BWM-NCknhB3XnYg"} {
-		_, sender := start(t, keys)
-		got := send(t, sender, overdue())
+		_, sender := startService(t, keys)
+		got := send(t, sender, overdueEvent())
 		if got.Class != outcome.Rejected || got.Follow != outcome.FollowPark || got.Reason != outcome.ReasonUnauthorized || got.HTTPStatus != 400 ||
 			!strings.Contains(got.Message, "must be the integration key of") || strings.Contains(got.Message, keys) {
 			t.Errorf("a key %s: got %+v", name, got)
 		}
 	}
-	s, sender := start(t, newKey)
-	event := overdue()
+	s, sender := startService(t, newKey)
+	event := overdueEvent()
 	event.Data.Title = "Replace the routing_key"
 	event.ID = strings.Repeat("x", 256)
 	if got := send(t, sender, event); got.Follow != outcome.FollowDeadLetter || !strings.Contains(got.Message, "the payload is invalid") {
 		t.Errorf("an event that is invalid: got %+v", got)
 	}
 	s.budget = 0
-	if got := send(t, sender, overdue()); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Reason != outcome.ReasonRateLimited {
+	if got := send(t, sender, overdueEvent()); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Reason != outcome.ReasonRateLimited {
 		t.Errorf("too many events: got %+v", got)
 	}
 }
@@ -206,11 +206,11 @@ func TestRegions(t *testing.T) {
 		"    region: US\n": "POST https://events.pagerduty.com/v2/enqueue HTTP/1.1",
 		"    region: EU\n": "POST https://events.eu.pagerduty.com/v2/enqueue HTTP/1.1",
 	} {
-		previewer, ok := open(t, manifest+region, newKey).(delivery.Previewer)
+		previewer, ok := openSender(t, manifest+region, newKey).(delivery.Previewer)
 		if !ok {
 			t.Fatal("there is no preview")
 		}
-		text, err := previewer.Preview(delivery.Message{Key: overdue().ID, Body: []byte(render(overdue()))})
+		text, err := previewer.Preview(delivery.Message{Key: overdueEvent().ID, Body: []byte(render(overdueEvent()))})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -220,7 +220,7 @@ func TestRegions(t *testing.T) {
 	}
 }
 
-func TestAProviderWithoutItsSettingsIsRefused(t *testing.T) {
+func TestOpenRejectsMissingSettings(t *testing.T) {
 	t.Parallel()
 	p := &v1alpha1.NotificationProvider{}
 	if sender, err := (pagerduty.Type{}).Open(p, nil, loopback); err == nil || sender != nil || (pagerduty.Type{}).Secrets(p) != nil {

@@ -11,16 +11,16 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// longestWindow is the longest time for which the API can say that keys are kept. PagerDuty
+// maxIdempotencyWindow is the longest time for which the API can say that keys are kept. PagerDuty
 // recognises a key until its incident is resolved, which no duration expresses.
-const longestWindow = 87600 * time.Hour
+const maxIdempotencyWindow = 87600 * time.Hour
 
-// addresses are where the regions take events. Without a region it is that of the US.
-var addresses = map[v1alpha1.PagerDutyRegion]string{
+// regionURLs are where the regions take events. Without a region it is that of the US.
+var regionURLs = map[v1alpha1.PagerDutyRegion]string{
 	"":                   "https://events.pagerduty.com/v2/enqueue",
 	v1alpha1.PagerDutyUS: "https://events.pagerduty.com/v2/enqueue",
 	v1alpha1.PagerDutyEU: "https://events.eu.pagerduty.com/v2/enqueue",
@@ -38,7 +38,7 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 }
 
 // KeepsKeys is as long as can be said.
-func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return longestWindow }
+func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return maxIdempotencyWindow }
 
 // OpensIncidents is true: each notification opens one.
 func (Type) OpensIncidents() bool { return true }
@@ -53,7 +53,7 @@ func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
 
 // Render is the event that opens, acknowledges or resolves an incident, without the routing key.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	return bodyOf(event, severityOf(v1alpha1.WorkItemPriority(event.Data.Priority))), mediaType
+	return renderBody(event, severityOf(v1alpha1.WorkItemPriority(event.Data.Priority))), mediaType
 }
 
 func severityOf(priority v1alpha1.WorkItemPriority) string {
@@ -81,7 +81,7 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	}
 	url := service.URL
 	if url == "" {
-		url = addresses[service.Region]
+		url = regionURLs[service.Region]
 	}
 	return New(httpcall.Config{URL: url, Network: network}, keys)
 }

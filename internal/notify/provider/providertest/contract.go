@@ -15,11 +15,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// patience bounds whatever the suite waits for. Nothing that works comes near.
-const patience = 30 * time.Second
+// waitTimeout bounds whatever the suite waits for. Nothing that works comes near.
+const waitTimeout = 30 * time.Second
 
-// message returns a message whose body has what careless encoders change.
-func message(key string) delivery.Message {
+// newMessage returns a message whose body has what careless encoders change.
+func newMessage(key string) delivery.Message {
 	return delivery.Message{
 		Key:  "work-item:5d0c3f8e-6f0a-4a5e-9c60-0e2f1b7a9d11:status:Overdue:1:" + key,
 		Body: []byte("{\"title\": \"<Ünïcode> & \\\"quotes\\\" {{.}} \\u0000\",\t\"emoji\":\"🎉\"}\r\n\n"),
@@ -27,36 +27,36 @@ func message(key string) delivery.Message {
 	}
 }
 
-// message returns one that the type's senders can send.
-func (s suite) message(key string) delivery.Message {
-	msg := message(key)
+// newSendableMessage returns one that the type's senders can send.
+func (s suite) newSendableMessage(key string) delivery.Message {
+	msg := newMessage(key)
 	if s.Body != nil {
 		msg.Body = bytes.Clone(s.Body)
 	}
 	return msg
 }
 
-// within returns a context that ends a test that hangs.
-func within(t *testing.T) context.Context {
+// timeoutContext returns a context that ends a test that hangs.
+func timeoutContext(t *testing.T) context.Context {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }
 
-// accepted fails the test unless a message was accepted.
-func accepted(t *testing.T, what string, got outcome.Result) {
+// checkAccepted fails the test unless a message was accepted.
+func checkAccepted(t *testing.T, what string, got outcome.Result) {
 	t.Helper()
 	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Well {
 		t.Errorf("%s: got %+v, want it accepted", what, got)
 	}
 }
 
-func (s suite) same(t *testing.T, receiver Receiver) {
-	target, msg := receiver.Target(), s.message("same")
+func (s suite) testIdenticalAttempts(t *testing.T, receiver Receiver) {
+	target, msg := receiver.Target(), s.newSendableMessage("same")
 	sender, sent := s.New(t, target), bytes.Clone(msg.Body)
 	for range 3 {
-		accepted(t, "sending", sender.Send(within(t), msg))
+		checkAccepted(t, "sending", sender.Send(timeoutContext(t), msg))
 		msg.Time = msg.Time.Add(time.Minute)
 	}
 	if !bytes.Equal(msg.Body, sent) {
@@ -67,31 +67,31 @@ func (s suite) same(t *testing.T, receiver Receiver) {
 		t.Fatalf("%d messages arrived, want 3", len(arrived))
 	}
 	for _, got := range arrived {
-		if want := s.wire(target, sent); !bytes.Equal(got.Body, want) || (s.SendsKeys && got.Key != msg.Key) {
+		if want := s.expectedBody(target, sent); !bytes.Equal(got.Body, want) || (s.SendsKeys && got.Key != msg.Key) {
 			t.Errorf("%q %q arrived, want %q %q", got.Key, got.Body, msg.Key, want)
 		}
 	}
 }
 
-func (s suite) refusal(t *testing.T, receiver Receiver) {
+func (s suite) testRejection(t *testing.T, receiver Receiver) {
 	receiver.Do(Refuse)
-	got := s.New(t, receiver.Target()).Send(within(t), s.message("refused"))
+	got := s.New(t, receiver.Target()).Send(timeoutContext(t), s.newSendableMessage("refused"))
 	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.Answered() || outcome.HealthOf(got) != outcome.Well {
 		t.Errorf("got %+v, want a refusal for good", got)
 	}
 }
 
-func (s suite) absent(t *testing.T, receiver Receiver) {
+func (s suite) testReceiverDown(t *testing.T, receiver Receiver) {
 	target := receiver.Target()
 	receiver.Leave()
-	got := s.New(t, target).Send(within(t), s.message("absent"))
+	got := s.New(t, target).Send(timeoutContext(t), s.newSendableMessage("absent"))
 	if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Answered() {
 		t.Errorf("got %+v, want a call that was not made", got)
 	}
 }
 
-// causes are the ways in which a context ends, and the reasons they give.
-var causes = map[string]struct {
+// cancelCauses are the ways in which a context ends, and the reasons they give.
+var cancelCauses = map[string]struct {
 	cause  error
 	reason string
 }{
@@ -101,35 +101,35 @@ var causes = map[string]struct {
 	"without it": {nil, outcome.ReasonCancelled},
 }
 
-func (s suite) stoppedBefore(t *testing.T, receiver Receiver) {
+func (s suite) testCancelBeforeSend(t *testing.T, receiver Receiver) {
 	sender := s.New(t, receiver.Target())
-	for name, tc := range causes {
-		ctx, cancel := context.WithCancelCause(within(t))
+	for name, tc := range cancelCauses {
+		ctx, cancel := context.WithCancelCause(timeoutContext(t))
 		cancel(tc.cause)
-		check(t, name, sender.Send(ctx, s.message("before")), outcome.NotSent(tc.reason, ""))
+		checkResult(t, name, sender.Send(ctx, s.newSendableMessage("before")), outcome.NotSent(tc.reason, ""))
 	}
-	ctx, cancel := context.WithDeadline(within(t), time.Unix(0, 0))
+	ctx, cancel := context.WithDeadline(timeoutContext(t), time.Unix(0, 0))
 	defer cancel()
-	check(t, "deadline", sender.Send(ctx, s.message("before")), outcome.NotSent(outcome.ReasonTimeout, ""))
+	checkResult(t, "deadline", sender.Send(ctx, s.newSendableMessage("before")), outcome.NotSent(outcome.ReasonTimeout, ""))
 	if arrived := receiver.Arrived(); len(arrived) > 0 {
 		t.Errorf("%d messages arrived", len(arrived))
 	}
 }
 
-func (s suite) stoppedInFlight(t *testing.T, receiver Receiver) {
+func (s suite) testCancelInFlight(t *testing.T, receiver Receiver) {
 	sender, calls := s.New(t, receiver.Target()), 0
 	receiver.Do(Wait)
-	for name, tc := range causes {
-		ctx, cancel := context.WithCancelCause(within(t))
+	for name, tc := range cancelCauses {
+		ctx, cancel := context.WithCancelCause(timeoutContext(t))
 		result := make(chan outcome.Result, 1)
-		go func() { result <- sender.Send(ctx, s.message("in-flight")) }()
+		go func() { result <- sender.Send(ctx, s.newSendableMessage("in-flight")) }()
 		calls++
-		if err := receiver.Await(within(t), calls); err != nil {
+		if err := receiver.Await(timeoutContext(t), calls); err != nil {
 			t.Fatal(err)
 		}
 		cancel(tc.cause)
-		check(t, name, <-result, outcome.Unanswered(tc.reason, ""))
-		if err := receiver.Deserted(within(t)); err != nil {
+		checkResult(t, name, <-result, outcome.Unanswered(tc.reason, ""))
+		if err := receiver.Deserted(timeoutContext(t)); err != nil {
 			t.Errorf("%s: the call goes on after Send: %v", name, err)
 		}
 	}
@@ -138,18 +138,18 @@ func (s suite) stoppedInFlight(t *testing.T, receiver Receiver) {
 	}
 }
 
-// once breaks the connection under calls: new ones, and ones that were kept from a call
+// testNoImplicitRetry breaks the connection under calls: new ones, and ones that were kept from a call
 // before, under which libraries like to send again.
-func (s suite) once(t *testing.T, receiver Receiver) {
+func (s suite) testNoImplicitRetry(t *testing.T, receiver Receiver) {
 	sender := s.New(t, receiver.Target())
 	for n := range 8 {
 		broken := n%2 == 0
 		if broken {
 			receiver.Do(BreakOff)
-			check(t, "broken off", sender.Send(within(t), s.message("once")), outcome.Unanswered(outcome.ReasonConnectionLost, ""))
+			checkResult(t, "broken off", sender.Send(timeoutContext(t), s.newSendableMessage("once")), outcome.Unanswered(outcome.ReasonConnectionLost, ""))
 		} else {
 			receiver.Do(Accept)
-			accepted(t, "afterwards", sender.Send(within(t), s.message("once")))
+			checkAccepted(t, "afterwards", sender.Send(timeoutContext(t), s.newSendableMessage("once")))
 		}
 		if arrived := receiver.Arrived(); len(arrived) != n+1 {
 			t.Fatalf("%d messages arrived after %d times Send", len(arrived), n+1)
@@ -157,32 +157,32 @@ func (s suite) once(t *testing.T, receiver Receiver) {
 	}
 }
 
-func (s suite) texts(t *testing.T, receiver Receiver) {
+func (s suite) testRedaction(t *testing.T, receiver Receiver) {
 	target := receiver.Target()
 	target.URLIsSecret, target.Credential = true, credential
 	sender := s.New(t, target)
 	for name, behaviour := range map[string]Behaviour{"accepted": Accept, "refused": Refuse, "broken off": BreakOff} {
 		receiver.Do(behaviour)
-		checkText(t, name, sender.Send(within(t), s.message("secret")), credential, target.URL)
+		checkText(t, name, sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
 	}
 	receiver.Leave()
-	checkText(t, "nobody there", sender.Send(within(t), s.message("secret")), credential, target.URL)
+	checkText(t, "nobody there", sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
 }
 
-func (s suite) concurrency(t *testing.T, receiver Receiver) {
+func (s suite) testConcurrency(t *testing.T, receiver Receiver) {
 	const calls = 24
-	sender, ctx := s.New(t, receiver.Target()), within(t)
+	sender, ctx := s.New(t, receiver.Target()), timeoutContext(t)
 	receiver.Do(Wait)
 	results := make(chan outcome.Result, calls)
 	for n := range calls {
-		go func() { results <- sender.Send(ctx, s.message(fmt.Sprint("concurrent-", n))) }()
+		go func() { results <- sender.Send(ctx, s.newSendableMessage(fmt.Sprint("concurrent-", n))) }()
 	}
 	if err := receiver.Await(ctx, calls); err != nil {
 		t.Fatal(err)
 	}
 	receiver.Do(Accept)
 	for range calls {
-		accepted(t, "one of many", <-results)
+		checkAccepted(t, "one of many", <-results)
 	}
 	if arrived := receiver.Arrived(); len(arrived) != calls {
 		t.Errorf("%d messages arrived, want %d", len(arrived), calls)

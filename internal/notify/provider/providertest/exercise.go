@@ -12,8 +12,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // Subject is a type of provider under test, with what the suite has to know of it.
@@ -53,16 +53,16 @@ type HTTP struct {
 	Means func(status int, body string) outcome.Result
 }
 
-// body is what the service answers beside a status: Yes with any that accepts and can have one.
-func (h *HTTP) body(status int) string {
+// responseBody is what the service answers beside a status: Yes with any that accepts and can have one.
+func (h *HTTP) responseBody(status int) string {
 	if status < 200 || status > 299 || status == http.StatusNoContent || status == http.StatusResetContent {
 		return ""
 	}
 	return h.Yes
 }
 
-// means is what an answer with a status has to lead to.
-func (h *HTTP) means(status int, body string) outcome.Result {
+// expectedResult is what an answer with a status has to lead to.
+func (h *HTTP) expectedResult(status int, body string) outcome.Result {
 	if h.Dialect == deliverytest.None && status == http.StatusUnprocessableEntity {
 		return httpcall.ByStatus(httpcall.Answer{Status: status})
 	}
@@ -72,25 +72,25 @@ func (h *HTTP) means(status int, body string) outcome.Result {
 	return h.Means(status, body)
 }
 
-// wire is the request's body that has to arrive for a message's.
-func (s suite) wire(target Target, frozen []byte) []byte {
+// expectedBody is the request's body that has to arrive for a message's.
+func (s suite) expectedBody(target Target, frozen []byte) []byte {
 	if s.HTTP == nil || s.HTTP.Body == nil {
 		return frozen
 	}
 	return s.HTTP.Body(target, frozen)
 }
 
-// script has endpoints answer as the service does.
-func (h *HTTP) script(script deliverytest.Script) deliverytest.Script {
+// wrapScript has endpoints answer as the service does.
+func (h *HTTP) wrapScript(script deliverytest.Script) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Answer {
-		answer := deliverytest.Answer{}
+		response := deliverytest.Answer{}
 		if script != nil {
-			answer = script(call)
+			response = script(call)
 		}
-		if answer.Body == "" && !answer.Drop {
-			answer.Body = h.body(max(answer.Status, http.StatusOK))
+		if response.Body == "" && !response.Drop {
+			response.Body = h.responseBody(max(response.Status, http.StatusOK))
 		}
-		return answer
+		return response
 	}
 }
 
@@ -152,22 +152,22 @@ func Exercise(t *testing.T, subject Subject) {
 	s, receivers := suite{subject}, subject.Receivers
 	if subject.HTTP != nil {
 		receivers = httpReceivers(subject.HTTP)
-		t.Run("HTTP", s.http)
+		t.Run("HTTP", s.testHTTP)
 	}
-	for _, way := range slices.Sorted(maps.Keys(receivers)) {
-		t.Run(way, func(t *testing.T) {
+	for _, transport := range slices.Sorted(maps.Keys(receivers)) {
+		t.Run(transport, func(t *testing.T) {
 			t.Parallel()
 			for name, test := range map[string]func(*testing.T, Receiver){
-				"a message is the same in every attempt": s.same,
-				"a refusal is one":                       s.refusal,
-				"nobody is there":                        s.absent,
-				"the context has ended before":           s.stoppedBefore,
-				"the context ends in flight":             s.stoppedInFlight,
-				"a call is made once":                    s.once,
-				"secrets are in no text":                 s.texts,
-				"calls run at the same time":             s.concurrency,
+				"a message is the same in every attempt": s.testIdenticalAttempts,
+				"a refusal is one":                       s.testRejection,
+				"nobody is there":                        s.testReceiverDown,
+				"the context has ended before":           s.testCancelBeforeSend,
+				"the context ends in flight":             s.testCancelInFlight,
+				"a call is made once":                    s.testNoImplicitRetry,
+				"secrets are in no text":                 s.testRedaction,
+				"calls run at the same time":             s.testConcurrency,
 			} {
-				t.Run(name, func(t *testing.T) { test(t, receivers[way](t)) })
+				t.Run(name, func(t *testing.T) { test(t, receivers[transport](t)) })
 			}
 		})
 	}

@@ -11,34 +11,34 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// http tests what only a type that calls by HTTP can do right or wrong.
-func (s suite) http(t *testing.T) {
+// testHTTP tests what only a type that calls by HTTP can do right or wrong.
+func (s suite) testHTTP(t *testing.T) {
 	t.Parallel()
-	t.Run("the request is the same in every attempt", s.request)
-	t.Run("keys are understood", s.keys)
-	t.Run("every status has its outcome", s.statuses)
-	t.Run("a pause that is asked for is reported", s.retryAfter)
-	t.Run("redirects are not followed", s.redirects)
-	t.Run("nothing listens", s.refused)
-	t.Run("a certificate is not trusted", s.untrusted)
-	t.Run("a long answer is bounded", s.longAnswer)
-	t.Run("an endless answer is not waited for", s.endlessAnswer)
-	t.Run("secrets are not in answers' texts", s.secretsInAnswers)
-	t.Run("secrets are not in errors' texts", s.secretsInErrors)
+	t.Run("the request is the same in every attempt", s.testIdenticalRequests)
+	t.Run("keys are understood", s.testIdempotencyKeys)
+	t.Run("every status has its outcome", s.testStatuses)
+	t.Run("a pause that is asked for is reported", s.testRetryAfter)
+	t.Run("redirects are not followed", s.testRedirects)
+	t.Run("nothing listens", s.testConnectionRefused)
+	t.Run("a certificate is not trusted", s.testUntrustedCertificate)
+	t.Run("a long answer is bounded", s.testLongResponse)
+	t.Run("an endless answer is not waited for", s.testEndlessResponse)
+	t.Run("secrets are not in answers' texts", s.testSecretsInResponses)
+	t.Run("secrets are not in errors' texts", s.testSecretsInErrors)
 }
 
-// sender returns a sender to an endpoint of server.
-func (s suite) sender(t *testing.T, server *deliverytest.Server, endpoint *deliverytest.Endpoint) delivery.Sender {
+// newSender returns a sender to an endpoint of server.
+func (s suite) newSender(t *testing.T, server *deliverytest.Server, endpoint *deliverytest.Endpoint) delivery.Sender {
 	t.Helper()
 	return s.New(t, Target{URL: endpoint.URL(), CABundle: server.CABundle()})
 }
 
-// check compares an outcome with what the status, or its absence, stands for.
-func check(t *testing.T, what string, got, want outcome.Result) {
+// checkResult compares an outcome with what the status, or its absence, stands for.
+func checkResult(t *testing.T, what string, got, want outcome.Result) {
 	t.Helper()
 	if got.Class != want.Class || got.Follow != want.Follow || got.Reason != want.Reason || got.HTTPStatus != want.HTTPStatus {
 		t.Errorf("%s: got %+v, want %+v", what, got, want)
@@ -48,15 +48,15 @@ func check(t *testing.T, what string, got, want outcome.Result) {
 	}
 }
 
-func (s suite) request(t *testing.T) {
+func (s suite) testIdenticalRequests(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-	endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.script(nil))
-	sender := s.sender(t, server, endpoint)
-	msg := message("request")
+	endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.wrapScript(nil))
+	sender := s.newSender(t, server, endpoint)
+	msg := newMessage("request")
 	sent := bytes.Clone(msg.Body)
 	for range 3 {
-		check(t, "sending", sender.Send(within(t), msg), s.HTTP.means(http.StatusOK, s.HTTP.Yes))
+		checkResult(t, "sending", sender.Send(timeoutContext(t), msg), s.HTTP.expectedResult(http.StatusOK, s.HTTP.Yes))
 		msg.Time = msg.Time.Add(time.Minute)
 	}
 	if !bytes.Equal(msg.Body, sent) {
@@ -66,7 +66,7 @@ func (s suite) request(t *testing.T) {
 	if len(calls) != 3 {
 		t.Fatalf("%d calls, want 3", len(calls))
 	}
-	want := s.wire(Target{URL: endpoint.URL()}, sent)
+	want := s.expectedBody(Target{URL: endpoint.URL()}, sent)
 	for _, call := range calls {
 		if call.Method != http.MethodPost || !bytes.Equal(call.Body, want) {
 			t.Errorf("call %d: %s with body %q, want %q", call.Nth, call.Method, call.Body, want)
@@ -86,8 +86,8 @@ func (s suite) request(t *testing.T) {
 	}
 }
 
-// keys has the provider meet every kind of counterpart.
-func (s suite) keys(t *testing.T) {
+// testIdempotencyKeys has the provider meet every kind of counterpart.
+func (s suite) testIdempotencyKeys(t *testing.T) {
 	t.Parallel()
 	if s.HTTP.Dialect == deliverytest.None {
 		t.Skip("this provider's counterpart keeps no keys")
@@ -105,17 +105,17 @@ func (s suite) keys(t *testing.T) {
 	case deliverytest.SilentReplay, deliverytest.None:
 	}
 	for dialect, changed := range cases {
-		t.Run(string(dialect), s.dialect(dialect, changed))
+		t.Run(string(dialect), s.newDialectTest(dialect, changed))
 	}
 }
 
-// dialect sends a message while its first call is held, again after it, and
+// newDialectTest sends a message while its first call is held, again after it, and
 // once more with another payload.
-func (s suite) dialect(dialect deliverytest.Dialect, changed outcome.Result) func(*testing.T) {
+func (s suite) newDialectTest(dialect deliverytest.Dialect, changed outcome.Result) func(*testing.T) {
 	return func(t *testing.T) {
 		server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})
 		endpoint := server.Endpoint("/hook", dialect, deliverytest.Sequence(deliverytest.Answer{Hold: release}, deliverytest.Answer{}))
-		sender, msg, ctx := s.sender(t, server, endpoint), message("dialect"), within(t)
+		sender, msg, ctx := s.newSender(t, server, endpoint), newMessage("dialect"), timeoutContext(t)
 
 		first := make(chan outcome.Result, 1)
 		go func() { first <- sender.Send(ctx, msg) }()
@@ -124,16 +124,16 @@ func (s suite) dialect(dialect deliverytest.Dialect, changed outcome.Result) fun
 		}
 		effects := 1
 		if dialect == deliverytest.None {
-			check(t, "beside the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
+			checkResult(t, "beside the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
 			effects = 4
 		} else {
-			check(t, "beside the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusConflict))
+			checkResult(t, "beside the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusConflict))
 		}
 		close(release)
-		check(t, "the first call", <-first, httpcall.FromStatus(http.StatusOK))
-		check(t, "after the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
+		checkResult(t, "the first call", <-first, httpcall.FromStatus(http.StatusOK))
+		checkResult(t, "after the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
 		msg.Body = []byte(`{"title":"another"}`)
-		check(t, "with another payload", sender.Send(ctx, msg), changed)
+		checkResult(t, "with another payload", sender.Send(ctx, msg), changed)
 		if got := endpoint.Effects(); got != effects {
 			t.Errorf("%d effects, want %d", got, effects)
 		}

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-func (s suite) statuses(t *testing.T) {
+func (s suite) testStatuses(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for _, status := range []int{
@@ -22,17 +22,17 @@ func (s suite) statuses(t *testing.T) {
 		400, 401, 402, 403, 404, 405, 407, 408, 409, 410, 411, 413, 415, 418, 421, 422, 425, 426, 428, 429, 431, 451, 499,
 		500, 501, 502, 503, 504, 505, 507, 511, 599, 600, 999,
 	} {
-		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.script(deliverytest.AlwaysStatus(status)))
-		check(t, http.StatusText(status), s.sender(t, server, endpoint).Send(within(t), message("status")), s.HTTP.means(status, s.HTTP.body(status)))
+		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.wrapScript(deliverytest.AlwaysStatus(status)))
+		checkResult(t, http.StatusText(status), s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("status")), s.HTTP.expectedResult(status, s.HTTP.responseBody(status)))
 		if got := len(endpoint.Calls()); got != 1 {
 			t.Errorf("status %d: %d calls, want 1", status, got)
 		}
 	}
 }
 
-func (s suite) retryAfter(t *testing.T) {
+func (s suite) testRetryAfter(t *testing.T) {
 	t.Parallel()
-	msg := message("retry-after")
+	msg := newMessage("retry-after")
 	cases := map[string]struct {
 		status int
 		value  string
@@ -54,27 +54,27 @@ func (s suite) retryAfter(t *testing.T) {
 	}
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for name, tc := range cases {
-		answer := deliverytest.Answer{Status: tc.status, Header: http.Header{"Retry-After": {tc.value}}}
-		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.script(deliverytest.Always(answer)))
-		got, want := s.sender(t, server, endpoint).Send(within(t), msg), httpcall.FromAnswer(tc.status, tc.want)
+		response := deliverytest.Answer{Status: tc.status, Header: http.Header{"Retry-After": {tc.value}}}
+		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.wrapScript(deliverytest.Always(response)))
+		got, want := s.newSender(t, server, endpoint).Send(timeoutContext(t), msg), httpcall.FromAnswer(tc.status, tc.want)
 		if want.Class == outcome.Accepted {
-			want = s.HTTP.means(tc.status, s.HTTP.Yes)
+			want = s.HTTP.expectedResult(tc.status, s.HTTP.Yes)
 		}
-		check(t, name, got, want)
+		checkResult(t, name, got, want)
 		if got.RetryAfter != tc.want {
 			t.Errorf("%s: pause of %s, want %s", name, got.RetryAfter, tc.want)
 		}
 	}
 }
 
-func (s suite) redirects(t *testing.T) {
+func (s suite) testRedirects(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	trap := server.Endpoint("/trap", deliverytest.None, nil)
 	for _, status := range []int{300, 301, 302, 303, 307, 308} {
-		answer := deliverytest.Answer{Status: status, Header: http.Header{"Location": {trap.URL()}}}
-		endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(answer))
-		check(t, http.StatusText(status), s.sender(t, server, endpoint).Send(within(t), message("redirect")), httpcall.FromStatus(status))
+		response := deliverytest.Answer{Status: status, Header: http.Header{"Location": {trap.URL()}}}
+		endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(response))
+		checkResult(t, http.StatusText(status), s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("redirect")), httpcall.FromStatus(status))
 	}
 	if calls, strays := trap.Calls(), server.Strays(); len(calls) > 0 || len(strays) > 0 {
 		t.Errorf("followed: %d calls, strays %q", len(calls), strays)
@@ -98,20 +98,20 @@ func closedURL(t *testing.T) string {
 	return "http://" + conn.LocalAddr().String() + "/hook"
 }
 
-func (s suite) refused(t *testing.T) {
+func (s suite) testConnectionRefused(t *testing.T) {
 	t.Parallel()
-	got := s.New(t, Target{URL: closedURL(t)}).Send(within(t), message("refused"))
-	check(t, "closed port", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
+	got := s.New(t, Target{URL: closedURL(t)}).Send(timeoutContext(t), newMessage("refused"))
+	checkResult(t, "closed port", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
 }
 
-func (s suite) untrusted(t *testing.T) {
+func (s suite) testUntrustedCertificate(t *testing.T) {
 	t.Parallel()
 	server, other := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}), deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
 	want := outcome.NotSent(outcome.ReasonTLSFailed, "")
 	for name, bundle := range map[string][]byte{"the system's authorities": nil, "another authority": other.CABundle()} {
-		got := s.New(t, Target{URL: endpoint.URL(), CABundle: bundle}).Send(within(t), message("untrusted"))
-		check(t, name, got, want)
+		got := s.New(t, Target{URL: endpoint.URL(), CABundle: bundle}).Send(timeoutContext(t), newMessage("untrusted"))
+		checkResult(t, name, got, want)
 	}
 	if calls := endpoint.Calls(); len(calls) > 0 {
 		t.Errorf("%d calls without trust", len(calls))

@@ -22,7 +22,7 @@ func httpReceivers(service *HTTP) map[string]func(t *testing.T) Receiver {
 		receivers[name] = func(t *testing.T) Receiver {
 			t.Helper()
 			server := deliverytest.StartServer(t, opts)
-			return &httpReceiver{service: service, server: server, endpoint: server.Endpoint("/hook", deliverytest.None, service.script(nil))}
+			return &httpReceiver{service: service, server: server, endpoint: server.Endpoint("/hook", deliverytest.None, service.wrapScript(nil))}
 		}
 	}
 	return receivers
@@ -52,18 +52,18 @@ func (r *httpReceiver) Do(behaviour Behaviour) {
 		close(r.release)
 		r.release = nil
 	}
-	var answer deliverytest.Answer
+	var response deliverytest.Answer
 	switch behaviour {
 	case Accept:
 	case Refuse:
-		answer.Status = http.StatusBadRequest
+		response.Status = http.StatusBadRequest
 	case Wait:
 		r.release = make(chan struct{})
-		answer.Hold = r.release
+		response.Hold = r.release
 	case BreakOff:
-		answer.Drop = true
+		response.Drop = true
 	}
-	r.endpoint.SetScript(r.service.script(deliverytest.Always(answer)))
+	r.endpoint.SetScript(r.service.wrapScript(deliverytest.Always(response)))
 }
 
 // Arrived implements Receiver.

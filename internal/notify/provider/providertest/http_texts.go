@@ -27,7 +27,7 @@ const (
 // checkText tells whether a result is fit to print.
 func checkText(t *testing.T, what string, got outcome.Result, secrets ...string) {
 	t.Helper()
-	check(t, what, got, got)
+	checkResult(t, what, got, got)
 	if !utf8.ValidString(got.Message) || strings.ContainsFunc(got.Message, unicode.IsControl) {
 		t.Errorf("%s: not fit to print: %q", what, got.Message)
 	}
@@ -44,7 +44,7 @@ func checkText(t *testing.T, what string, got outcome.Result, secrets ...string)
 	}
 }
 
-func (s suite) longAnswer(t *testing.T) {
+func (s suite) testLongResponse(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for name, body := range map[string]string{
@@ -55,25 +55,25 @@ func (s suite) longAnswer(t *testing.T) {
 	} {
 		for _, status := range []int{200, 400, 500} {
 			endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Status: status, Body: body}))
-			got := s.sender(t, server, endpoint).Send(within(t), message("long"))
-			check(t, name, got, s.HTTP.means(status, body))
+			got := s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("long"))
+			checkResult(t, name, got, s.HTTP.expectedResult(status, body))
 			checkText(t, name, got)
 		}
 	}
 }
 
-// endlessAnswer ends the context once the headers were sent. Whether they had
+// testEndlessResponse ends the context once the headers were sent. Whether they had
 // arrived by then is left open, and so is the class.
-func (s suite) endlessAnswer(t *testing.T) {
+func (s suite) testEndlessResponse(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Body: "and", HoldBody: make(chan struct{})}))
-	sender := s.sender(t, server, endpoint)
-	ctx, cancel := context.WithCancel(within(t))
+	sender := s.newSender(t, server, endpoint)
+	ctx, cancel := context.WithCancel(timeoutContext(t))
 	result := make(chan outcome.Result, 1)
-	go func() { result <- sender.Send(ctx, message("endless")) }()
+	go func() { result <- sender.Send(ctx, newMessage("endless")) }()
 	answered := func(calls []deliverytest.Call) bool { return len(calls) == 1 && calls[0].Status != 0 }
-	if err := endpoint.WaitFor(within(t), answered); err != nil {
+	if err := endpoint.WaitFor(timeoutContext(t), answered); err != nil {
 		t.Fatal(err)
 	}
 	cancel()
@@ -82,8 +82,8 @@ func (s suite) endlessAnswer(t *testing.T) {
 	}
 }
 
-// echoes are what receivers are seen to answer with: pieces of the request.
-func echoes(call deliverytest.Call, self string) map[string]string {
+// buildEchoBodies are what receivers are seen to answer with: pieces of the request.
+func buildEchoBodies(call deliverytest.Call, self string) map[string]string {
 	authorization := call.Header.Get("Authorization")
 	inJSON, _ := json.Marshal(map[string]any{"headers": call.Header, "url": self})
 	return map[string]string{
@@ -101,22 +101,22 @@ func echoes(call deliverytest.Call, self string) map[string]string {
 	}
 }
 
-func (s suite) secretsInAnswers(t *testing.T) {
+func (s suite) testSecretsInResponses(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	path := "/services/" + urlToken
 	self := server.URL() + path + "?key=" + url.QueryEscape(urlToken)
 	endpoint := server.Endpoint(path, deliverytest.None, nil)
 	sender := s.New(t, Target{URL: self, URLIsSecret: true, Credential: credential})
-	for name := range echoes(deliverytest.Call{}, "") {
+	for name := range buildEchoBodies(deliverytest.Call{}, "") {
 		for _, status := range []int{200, 302, 400, 401, 500, 503} {
 			endpoint.SetScript(func(call deliverytest.Call) deliverytest.Answer {
-				text := echoes(call, self)[name]
+				text := buildEchoBodies(call, self)[name]
 				header := http.Header{"Location": {self}, "Retry-After": {call.Header.Get("Authorization")}, "X-Echo": {self}}
 				return deliverytest.Answer{Status: status, Body: text, Header: header}
 			})
-			got := sender.Send(within(t), message("secret"))
-			check(t, name, got, s.HTTP.means(status, "an echo"))
+			got := sender.Send(timeoutContext(t), newMessage("secret"))
+			checkResult(t, name, got, s.HTTP.expectedResult(status, "an echo"))
 			checkText(t, name, got, credential, urlToken, self, strings.TrimPrefix(server.URL(), "http://"))
 		}
 	}
@@ -130,7 +130,7 @@ func (s suite) secretsInAnswers(t *testing.T) {
 	}
 }
 
-func (s suite) secretsInErrors(t *testing.T) {
+func (s suite) testSecretsInErrors(t *testing.T) {
 	t.Parallel()
 	closed, server := closedURL(t), deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
 	dropped := server.Endpoint("/"+urlToken, deliverytest.None, deliverytest.Always(deliverytest.Answer{Drop: true}))
@@ -141,7 +141,7 @@ func (s suite) secretsInErrors(t *testing.T) {
 		"dropped":     {URL: dropped.URL(), CABundle: server.CABundle()},
 	} {
 		target.URLIsSecret, target.Credential = true, credential
-		got := s.New(t, target).Send(within(t), message("secret"))
+		got := s.New(t, target).Send(timeoutContext(t), newMessage("secret"))
 		if got.Class == outcome.Accepted {
 			t.Errorf("%s: accepted", name)
 		}
@@ -151,8 +151,8 @@ func (s suite) secretsInErrors(t *testing.T) {
 		}
 		checkText(t, name, got, credential, urlToken, target.URL, parsed.Host)
 	}
-	ctx, cancel := context.WithCancelCause(within(t))
+	ctx, cancel := context.WithCancelCause(timeoutContext(t))
 	cancel(fmt.Errorf("while calling %s: %w", dropped.URL(), context.Canceled))
-	got := s.New(t, Target{URL: dropped.URL(), URLIsSecret: true}).Send(ctx, message("secret"))
+	got := s.New(t, Target{URL: dropped.URL(), URLIsSecret: true}).Send(ctx, newMessage("secret"))
 	checkText(t, "a cause that shows it", got, urlToken, dropped.URL())
 }

@@ -26,11 +26,11 @@ func NewInbox() *Inbox { return &Inbox{behaviour: Accept, changed: make(chan str
 // Take returns what to do with a message that has arrived, as soon as that is not to wait. gone is
 // closed when nobody waits for an answer any more; then there is nothing to do but to break off.
 func (i *Inbox) Take(message Arrival, gone <-chan struct{}) Behaviour {
-	i.change(func() {
+	i.update(func() {
 		i.waiting++
 		i.arrived = append(i.arrived, message)
 	})
-	defer i.change(func() { i.waiting-- })
+	defer i.update(func() { i.waiting-- })
 	for {
 		i.mu.Lock()
 		behaviour, changed := i.behaviour, i.changed
@@ -47,7 +47,7 @@ func (i *Inbox) Take(message Arrival, gone <-chan struct{}) Behaviour {
 }
 
 // Do implements Receiver.
-func (i *Inbox) Do(behaviour Behaviour) { i.change(func() { i.behaviour = behaviour }) }
+func (i *Inbox) Do(behaviour Behaviour) { i.update(func() { i.behaviour = behaviour }) }
 
 // Arrived implements Receiver.
 func (i *Inbox) Arrived() []Arrival {
@@ -58,24 +58,24 @@ func (i *Inbox) Arrived() []Arrival {
 
 // Await implements Receiver.
 func (i *Inbox) Await(ctx context.Context, n int) error {
-	return i.until(ctx, func() bool { return len(i.arrived) >= n })
+	return i.waitUntil(ctx, func() bool { return len(i.arrived) >= n })
 }
 
 // Deserted implements Receiver.
 func (i *Inbox) Deserted(ctx context.Context) error {
-	return i.until(ctx, func() bool { return i.waiting == 0 })
+	return i.waitUntil(ctx, func() bool { return i.waiting == 0 })
 }
 
-func (i *Inbox) change(how func()) {
+func (i *Inbox) update(mutate func()) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	how()
+	mutate()
 	close(i.changed)
 	i.changed = make(chan struct{})
 }
 
-// until returns as soon as reached is true, or with an error when ctx ends.
-func (i *Inbox) until(ctx context.Context, reached func() bool) error {
+// waitUntil returns as soon as reached is true, or with an error when ctx ends.
+func (i *Inbox) waitUntil(ctx context.Context, reached func() bool) error {
 	for {
 		i.mu.Lock()
 		done, changed := reached(), i.changed

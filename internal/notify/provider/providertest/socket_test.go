@@ -19,10 +19,10 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // socketType is a type of provider without HTTP: it writes each message as a line to a unix
@@ -72,19 +72,19 @@ func (s socketSender) Send(ctx context.Context, msg delivery.Message) outcome.Re
 	}
 	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	answer := ""
+	response := ""
 	if _, err = fmt.Fprintf(conn, "%s %s %q\n", s.password, msg.Key, msg.Body); err == nil {
-		answer, err = bufio.NewReader(conn).ReadString('\n')
+		response, err = bufio.NewReader(conn).ReadString('\n')
 	}
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return delivery.StoppedInFlight(ctx, s.redactor)
 	case err != nil:
 		return outcome.Unanswered(outcome.ReasonConnectionLost, s.redactor.Error(err))
-	case answer == "yes\n":
+	case response == "yes\n":
 		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "it said yes"}
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, Message: s.redactor.Text(answer)}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, Message: s.redactor.Text(response)}
 }
 
 // socket is the other end.
@@ -148,7 +148,7 @@ func (s *socket) Target() providertest.Target { return providertest.Target{URL: 
 
 func (s *socket) Leave() { _ = s.listener.Close() }
 
-func TestATypeWithoutHTTPKeepsTheContract(t *testing.T) {
+func TestNonHTTPTypeConformance(t *testing.T) {
 	t.Parallel()
 	providertest.Exercise(t, providertest.Subject{
 		SendsKeys: true,

@@ -26,8 +26,8 @@ const (
 	Raw Dialect = "Raw"
 )
 
-// cloudEvents is the media type of a CloudEvents 1.0 event in structured mode.
-const cloudEvents = "application/cloudevents+json; charset=utf-8"
+// cloudEventsMediaType is the media type of a CloudEvents 1.0 event in structured mode.
+const cloudEventsMediaType = "application/cloudevents+json; charset=utf-8"
 
 // Header is one header of every request.
 type Header struct {
@@ -76,10 +76,10 @@ type Config struct {
 	Network delivery.Network
 }
 
-// reserved are the headers that belong to the request, to the connection or to
+// reservedHeaders are the headers that belong to the request, to the connection or to
 // the protocol, by their canonical names. X-Idempotency-Key is not sent, but receivers
 // that look for it would take every notification for a repetition of the first.
-var reserved = map[string]bool{
+var reservedHeaders = map[string]bool{
 	"Idempotency-Key": true, "X-Idempotency-Key": true,
 	"Webhook-Id": true, "Webhook-Timestamp": true, "Webhook-Signature": true,
 	"Content-Type": true, "Content-Length": true, "Content-Encoding": true, "Host": true,
@@ -87,9 +87,9 @@ var reserved = map[string]bool{
 	"Transfer-Encoding": true, "Upgrade": true, "Expect": true, "Http2-Settings": true,
 }
 
-// header returns the headers that are the same in every request. Its errors
+// buildHeader returns the headers that are the same in every request. Its errors
 // name a header, but never show a value.
-func (c Config) header() (http.Header, error) {
+func (c Config) buildHeader() (http.Header, error) {
 	out := http.Header{}
 	for _, header := range c.Headers {
 		name := http.CanonicalHeaderKey(header.Name)
@@ -97,7 +97,7 @@ func (c Config) header() (http.Header, error) {
 		switch {
 		case !httpguts.ValidHeaderFieldName(header.Name):
 			return nil, fmt.Errorf("header %q is not a valid name", header.Name)
-		case reserved[name]:
+		case reservedHeaders[name]:
 			return nil, fmt.Errorf("header %s is set by the operator", name)
 		case !httpguts.ValidHeaderFieldValue(value):
 			return nil, fmt.Errorf("header %s has a value that no header can have", name)
@@ -112,8 +112,8 @@ func (c Config) header() (http.Header, error) {
 	return out, nil
 }
 
-// secrets are what no text may show, besides the URL.
-func (c Config) secrets() []string {
+// listSecrets are what no text may show, besides the URL.
+func (c Config) listSecrets() []string {
 	var secrets []string
 	for _, header := range c.Headers {
 		if !header.Secret {

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 )
 
-func keyOf(bytes int) string {
+func newSigningKey(bytes int) string {
 	return "whsec_" + base64.StdEncoding.EncodeToString([]byte(strings.Repeat("k", bytes)))
 }
 
@@ -28,10 +28,10 @@ func TestParseSigningKeys(t *testing.T) {
 		"one in a file":        {"\n " + key1 + "\r\n", []string{key1}},
 		"two":                  {key1 + " " + key2, []string{key1, key2}},
 		"two lines":            {key1 + "\n" + key2 + "\n", []string{key1, key2}},
-		"the shortest":         {keyOf(24), []string{keyOf(24)}},
-		"the longest":          {keyOf(64), []string{keyOf(64)}},
-		"too short":            {keyOf(23), nil},
-		"too long":             {keyOf(65), nil},
+		"the shortest":         {newSigningKey(24), []string{newSigningKey(24)}},
+		"the longest":          {newSigningKey(64), []string{newSigningKey(64)}},
+		"too short":            {newSigningKey(23), nil},
+		"too long":             {newSigningKey(65), nil},
 		"none":                 {"", nil},
 		"blank":                {" \n", nil},
 		"three":                {key1 + " " + key2 + " " + key1, nil},
@@ -80,7 +80,7 @@ func FuzzParseSigningKeys(f *testing.F) {
 	})
 }
 
-func TestNewRefuses(t *testing.T) {
+func TestNewRejectsInvalidConfig(t *testing.T) {
 	t.Parallel()
 	const hidden = "hunter22"
 	header := func(name, value string) webhook.Config {
@@ -146,7 +146,7 @@ func TestNewRefuses(t *testing.T) {
 	}
 }
 
-func TestNewAccepts(t *testing.T) {
+func TestNewAcceptsValidConfig(t *testing.T) {
 	t.Parallel()
 	for _, url := range []string{
 		"https://example.com", "HTTPS://EXAMPLE.COM/a", " https://example.com/a\n", "http://svc.ns.svc.cluster.local:8080/hook?a=b#c",

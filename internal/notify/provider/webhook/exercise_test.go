@@ -35,7 +35,7 @@ func newSender(t *testing.T, cfg webhook.Config) *webhook.Sender {
 	return sender
 }
 
-func TestSenderKeepsTheContract(t *testing.T) {
+func TestSenderConformance(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
 		dialect webhook.Dialect

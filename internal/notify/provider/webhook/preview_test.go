@@ -31,7 +31,7 @@ func preview(t *testing.T, cfg webhook.Config) (first string, header http.Header
 	return first, header, body
 }
 
-func TestPreview_IsWhatIsSent(t *testing.T) {
+func TestPreviewMatchesRequest(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
@@ -55,7 +55,7 @@ func TestPreview_IsWhatIsSent(t *testing.T) {
 	}
 }
 
-func TestPreview_HasNoSecret(t *testing.T) {
+func TestPreviewRedactsSecrets(t *testing.T) {
 	t.Parallel()
 	first, header, body := preview(t, webhook.Config{
 		URL: "https://team:hunter222@hooks.example.com/T0K3N/x?sig=abcdefgh", URLIsSecret: true, SigningKeys: []string{key1},

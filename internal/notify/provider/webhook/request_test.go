@@ -67,7 +67,7 @@ func TestHeaders(t *testing.T) {
 
 // Only what the operator or the transport sets is closed. The handshake of CloudEvents
 // webhooks, for one, begins with a header of its own.
-func TestHeadersOfTheUsersOwn(t *testing.T) {
+func TestCustomHeaders(t *testing.T) {
 	t.Parallel()
 	want := map[string]string{
 		"Webhook-Request-Origin": "events.example.com", "Webhook-Request-Rate": "120", "User-Agent": "Acme/1.0",
@@ -85,7 +85,7 @@ func TestHeadersOfTheUsersOwn(t *testing.T) {
 	}
 }
 
-func TestUserInTheURL(t *testing.T) {
+func TestBasicAuthFromURL(t *testing.T) {
 	t.Parallel()
 	got := sendOne(t, webhook.Config{URL: "team:hunter%3222@"}, newMessage())
 	want := "Basic " + base64.StdEncoding.EncodeToString([]byte("team:hunter222"))
@@ -106,7 +106,7 @@ func TestDefaultUserAgentAndEmptyBody(t *testing.T) {
 
 // Each signature has to verify alone: during a rotation the receiver knows one
 // of the keys.
-func TestDuringARotationEachSignatureVerifiesAlone(t *testing.T) {
+func TestEachSignatureVerifiesDuringKeyRotation(t *testing.T) {
 	t.Parallel()
 	msg := newMessage()
 	for name, keys := range map[string][]string{"one key": {key1}, "the other": {key2}, "two keys": {key1, key2}} {

@@ -15,9 +15,9 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // Sender sends notifications to one webhook. It is safe for concurrent use. A signature is no
@@ -34,15 +34,15 @@ type Sender struct {
 // New returns a Sender for one webhook, or an error that says what is wrong
 // with the configuration, without showing the URL, a header's value, or a key.
 func New(cfg Config) (*Sender, error) {
-	sender, err := cfg.open()
+	sender, err := cfg.newSender()
 	if err != nil {
 		return nil, fmt.Errorf("configuring the webhook: %w", err)
 	}
 	return sender, nil
 }
 
-func (c Config) open() (*Sender, error) {
-	header, err := c.header()
+func (c Config) newSender() (*Sender, error) {
+	header, err := c.buildHeader()
 	if err != nil {
 		return nil, err
 	}
@@ -59,20 +59,20 @@ func (c Config) open() (*Sender, error) {
 	}
 	contentType := c.ContentType
 	if contentType == "" {
-		contentType = cloudEvents
+		contentType = cloudEventsMediaType
 	}
 	if !httpguts.ValidHeaderFieldValue(contentType) {
 		return nil, errors.New("the content type is not a valid header value")
 	}
 	client, err := httpcall.New(httpcall.Config{
-		URL: c.URL, URLIsSecret: c.URLIsSecret, Header: header, Secrets: c.secrets(), Method: c.Method, ServerName: c.ServerName,
+		URL: c.URL, URLIsSecret: c.URLIsSecret, Header: header, Secrets: c.listSecrets(), Method: c.Method, ServerName: c.ServerName,
 		CABundle: c.CABundle, ClientCertificate: c.ClientCertificate, Network: c.Network,
 	})
 	if err != nil {
 		return nil, err
 	}
 	sender := &Sender{contentType: contentType, dialect: dialect, signer: signer}
-	sender.Sender = httpcall.Sender{Client: client, Request: sender.request, Judge: httpcall.ByStatus}
+	sender.Sender = httpcall.Sender{Client: client, Request: sender.buildRequest, Judge: httpcall.ByStatus}
 	if c.Keyed {
 		sender.Judge = httpcall.ByKeyedStatus
 	}
@@ -114,9 +114,9 @@ func (s *Sender) withToken(token string) httpcall.Sender {
 	return authorized
 }
 
-// request returns the request for msg.
-func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
-	if !validKey(msg.Key) {
+// buildRequest returns the request for msg.
+func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
+	if !isValidKey(msg.Key) {
 		return httpcall.Request{}, errors.New("the idempotency key is empty or not printable ASCII without spaces")
 	}
 	key := msg.Key
@@ -146,9 +146,9 @@ func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
 	return httpcall.Request{Header: header, Body: msg.Body, Time: msg.Time}, nil
 }
 
-// validKey tells whether a key can be sent in every form: RFC 9651 has only
+// isValidKey tells whether a key can be sent in every form: RFC 9651 has only
 // ASCII in strings, and spaces at the ends of a raw one would be lost.
-func validKey(key string) bool {
+func isValidKey(key string) bool {
 	for _, c := range []byte(key) {
 		if c <= ' ' || c > '~' {
 			return false

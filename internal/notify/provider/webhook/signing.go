@@ -17,9 +17,9 @@ import (
 const (
 	// keyPrefix marks a symmetric key of Standard Webhooks.
 	keyPrefix = "whsec_"
-	// minKey and maxKey bound a key's length in bytes, as the specification
+	// minKeyBytes and maxKeyBytes bound a key's length in bytes, as the specification
 	// does.
-	minKey, maxKey = 24, 64
+	minKeyBytes, maxKeyBytes = 24, 64
 	// maxKeys is how many keys sign at once: two, during a rotation.
 	maxKeys = 2
 )
@@ -49,8 +49,8 @@ func checkKey(key string) error {
 	if err != nil {
 		return errors.New("what follows " + keyPrefix + " is not base64")
 	}
-	if len(secret) < minKey || len(secret) > maxKey {
-		return fmt.Errorf("it has %d bytes, and must have %d to %d", len(secret), minKey, maxKey)
+	if len(secret) < minKeyBytes || len(secret) > maxKeyBytes {
+		return fmt.Errorf("it has %d bytes, and must have %d to %d", len(secret), minKeyBytes, maxKeyBytes)
 	}
 	return nil
 }

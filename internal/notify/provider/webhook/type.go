@@ -12,8 +12,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
 // Type is the type Webhook, as package provider describes types.
@@ -65,13 +65,13 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 func (Type) Render(p *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
 	switch event.Type {
 	case message.TypeReminder, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared:
-		contentType = cmp.Or(mediaTypeOf(p), cloudEvents)
+		contentType = cmp.Or(configuredMediaType(p), cloudEventsMediaType)
 	}
-	return bodyOf(event), contentType
+	return renderBody(event), contentType
 }
 
-// mediaTypeOf is the media type of events that a webhook wants; empty for that of CloudEvents.
-func mediaTypeOf(p *v1alpha1.NotificationProvider) string {
+// configuredMediaType is the media type of events that a webhook wants; empty for that of CloudEvents.
+func configuredMediaType(p *v1alpha1.NotificationProvider) string {
 	if hook := p.Spec.Webhook; hook != nil && hook.Format == v1alpha1.FormatJSON {
 		return "application/json"
 	}
@@ -94,8 +94,8 @@ func (Type) ContentType(p *v1alpha1.NotificationProvider) string {
 	return ""
 }
 
-// TakesAnswerURL is what the spec says: a webhook may keep what it is sent, where others can read it.
-func (Type) TakesAnswerURL(p *v1alpha1.NotificationProvider) bool {
+// ShouldIncludeAnswerURL is what the spec says: a webhook may keep what it is sent, where others can read it.
+func (Type) ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Webhook != nil && p.Spec.Webhook.AnswerURL == v1alpha1.AnswerURLInclude
 }
 
@@ -105,13 +105,13 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	if hook == nil {
 		return nil, errors.New("spec.webhook is missing")
 	}
-	cfg := Config{URL: hook.URL, Dialect: Dialect(p.Spec.Idempotency.Dialect), ContentType: mediaTypeOf(p), Network: network}
+	cfg := Config{URL: hook.URL, Dialect: Dialect(p.Spec.Idempotency.Dialect), ContentType: configuredMediaType(p), Network: network}
 	cfg.Method = string(hook.Method)
 	cfg.Keyed = p.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed
 	if hook.Proxy == v1alpha1.ProxyNone {
 		cfg.Network.Proxy = nil
 	}
-	if err := cfg.add(hook, secret); err != nil {
+	if err := cfg.loadSecrets(hook, secret); err != nil {
 		return nil, err
 	}
 	sender, err := New(cfg)
@@ -121,8 +121,8 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	return sender, nil
 }
 
-// add takes over what a webhook has in Secrets, and its headers.
-func (c *Config) add(hook *v1alpha1.WebhookProvider, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
+// loadSecrets takes over what a webhook has in Secrets, and its headers.
+func (c *Config) loadSecrets(hook *v1alpha1.WebhookProvider, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
 	if hook.URLFrom != nil {
 		value, err := secret(hook.URLFrom.SecretKeyRef)
 		if err != nil {
@@ -136,11 +136,11 @@ func (c *Config) add(hook *v1alpha1.WebhookProvider, secret func(v1alpha1.Secret
 			return err
 		}
 		if c.SigningKeys, err = ParseSigningKeys(value); err != nil {
-			return invalid(*ref, err)
+			return invalidSecretError(*ref, err)
 		}
 	}
 	if hook.TLS != nil {
-		if err := c.addTLS(hook.TLS, secret); err != nil {
+		if err := c.loadTLS(hook.TLS, secret); err != nil {
 			return err
 		}
 	}
@@ -160,16 +160,16 @@ func (c *Config) add(hook *v1alpha1.WebhookProvider, secret func(v1alpha1.Secret
 	return err
 }
 
-func (c *Config) addTLS(trust *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
-	c.ServerName = trust.ServerName
-	if trust.CASecretRef != (v1alpha1.SecretKeyReference{}) {
-		value, err := secret(trust.CASecretRef)
+func (c *Config) loadTLS(spec *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
+	c.ServerName = spec.ServerName
+	if spec.CASecretRef != (v1alpha1.SecretKeyReference{}) {
+		value, err := secret(spec.CASecretRef)
 		if err != nil {
 			return err
 		}
 		c.CABundle = []byte(value)
 	}
-	ref := trust.ClientCertSecretRef
+	ref := spec.ClientCertSecretRef
 	if ref == nil {
 		return nil
 	}
@@ -185,13 +185,13 @@ func (c *Config) addTLS(trust *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretK
 	// kubernetes.io/tls.
 	name, paired := strings.CutSuffix(ref.Key, ".crt")
 	if !paired {
-		return invalid(*ref, errors.New("it has no private key; put it there too, in PEM"))
+		return invalidSecretError(*ref, errors.New("it has no private key; put it there too, in PEM"))
 	}
 	key, err := secret(v1alpha1.SecretKeyReference{Name: ref.Name, Key: name + ".key"})
 	c.ClientCertificate = []byte(cert + "\n" + key)
 	return err
 }
 
-func invalid(ref v1alpha1.SecretKeyReference, err error) error {
+func invalidSecretError(ref v1alpha1.SecretKeyReference, err error) error {
 	return fmt.Errorf("the key %s of the Secret %s cannot be used: %w", ref.Key, ref.Name, err)
 }

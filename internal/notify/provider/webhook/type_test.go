@@ -11,12 +11,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestTheFormatIsTheMediaType(t *testing.T) {
+func TestFormatSelectsMediaType(t *testing.T) {
 	t.Parallel()
 	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/hook", deliverytest.None, nil)
 	p := wrappers.MakeProvider("hook", "ops").Obj()
@@ -41,7 +41,7 @@ func TestTheFormatIsTheMediaType(t *testing.T) {
 	}
 }
 
-func TestTheBodyIsTheEventWithinTheAdvisedLength(t *testing.T) {
+func TestBodyIsEventWithinSizeLimit(t *testing.T) {
 	t.Parallel()
 	event := message.Event{Data: message.Data{Title: "Renew", Description: "It expires."}}
 	if got, contentType := (webhook.Type{}).Render(nil, event); got != event.JSON() || contentType != "" {

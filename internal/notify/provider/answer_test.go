@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// longestLink is the longest that there can be.
+// longestLink returns an answer link of the maximum length.
 func longestLink() (g signedlink.Grant, url string) {
 	g = signedlink.Grant{
 		Namespace: strings.Repeat("n", 63), Name: strings.Repeat("i", 253), UID: strings.Repeat("u", 36), Occurrence: 1<<31 - 1,
@@ -25,8 +25,7 @@ func longestLink() (g signedlink.Grant, url string) {
 	return g, g.Frozen("https://" + strings.Repeat("a", 245))
 }
 
-// Every type has the link where its service makes a button of it, also beside the words of a user. Its signature is
-// put in without a change of anything else.
+// Each type renders the link as a button, even with custom text. Signing the link changes nothing else in the body.
 func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 	t.Parallel()
 	grant, url := longestLink()
@@ -64,7 +63,7 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 	}
 }
 
-// What a webhook gets is often kept where others can read it.
+// Webhook payloads are often stored where others can read them.
 func TestWebhookAnswerLinkIsOptIn(t *testing.T) {
 	t.Parallel()
 	event := newEvent(message.TypeOverdue, "Renew", "")

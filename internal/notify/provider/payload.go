@@ -13,42 +13,41 @@ import (
 )
 
 const (
-	// maxBodyBytes is the longest body in bytes that an expression may make: what webhooks are advised
-	// to take at least.
+	// maxBodyBytes limits the body that an expression produces. It is the size that webhooks are advised to accept.
 	maxBodyBytes = 20000
-	// maxErrorLength is the longest expressionError in characters.
+	// maxErrorLength limits expressionError, in characters.
 	maxErrorLength = 1024
 )
 
-// CustomBodyType is a Type that sends whatever body its users make of an event. With any other type, they
-// may choose the words, in spec.text.
+// CustomBodyType is a Type that lets users build the whole request body with an expression. For other types, users can
+// customize only the message text, with spec.text.
 type CustomBodyType interface {
 	Type
-	// Body is the expression that makes the body; empty if the type makes it.
+	// Body returns the body expression, or "" if the type renders the body.
 	Body(p *v1alpha1.NotificationProvider) string
-	// ContentType is the media type of that body; empty if it follows from the value.
+	// ContentType returns the media type of that body, or "" to derive it from the expression's value.
 	ContentType(p *v1alpha1.NotificationProvider) string
 }
 
-// AnswerURLFilter is a Type that does not tell every provider by which link people can answer.
+// AnswerURLFilter is a Type that includes the answer link only for some providers.
 type AnswerURLFilter interface {
 	Type
-	// ShouldIncludeAnswerURL tells whether a provider is told.
+	// ShouldIncludeAnswerURL reports whether the provider's payloads include the link.
 	ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool
 }
 
-// customization is how the users of a provider want its events to be told.
+// customization is a provider's compiled text or body expression.
 type customization struct {
-	// field has the expression; empty if they leave that to the type.
+	// field is the path of the expression in the spec, or empty if the provider has none.
 	field   string
 	program *expression.Program
-	// isBody tells that it makes the body, and not the words.
+	// isBody is true if the expression produces the whole body rather than the message text.
 	isBody bool
 	// contentType is the configured media type of the body, if any.
 	contentType string
 }
 
-// compileCustomization reads the expression of a provider. The error says what is wrong with it.
+// compileCustomization compiles the provider's expression, if it has one.
 func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customization, error) {
 	c, source, resultType := customization{field: "spec.text"}, p.Spec.Text, expression.Text
 	if custom, ok := t.(CustomBodyType); ok {
@@ -65,8 +64,8 @@ func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customizati
 	return c, nil
 }
 
-// Check returns an error if nothing can be rendered for a provider, whatever the event: this
-// version does not know its type, or its expression does not compile.
+// Check returns an error if no event can be rendered for the provider, because its type is unknown to this version or
+// its expression does not compile.
 func Check(p *v1alpha1.NotificationProvider) error {
 	t, err := Of(p)
 	if err == nil {
@@ -75,9 +74,9 @@ func Check(p *v1alpha1.NotificationProvider) error {
 	return err
 }
 
-// Payload is what a provider is sent of an event, as an outbox freezes it. The errors are those
-// of Check. An expression that fails for this event alone is none: the event is told as the type
-// tells it, and the payload says so.
+// Payload renders the payload that an outbox stores for an event. It returns the same errors as Check. If the
+// expression fails only for this event, Payload falls back to the type's default rendering and records the failure in
+// ExpressionError.
 func Payload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Payload, error) {
 	t, err := Of(p)
 	if err != nil {
@@ -108,7 +107,7 @@ func Payload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Pa
 	return payload, nil
 }
 
-// render is the text or the body for an event, with as much of its description as fits.
+// render evaluates the expression, truncating the event's description until the result fits.
 func (c customization) render(event message.Event) (text, contentType string, err error) {
 	text = message.Fit(event, maxBodyBytes, func(e message.Event) string {
 		text, contentType, err = c.evaluate(e)
@@ -128,7 +127,7 @@ func (c customization) evaluate(event message.Event) (text, contentType string, 
 	return encodeBody(value, c.contentType)
 }
 
-// truncateError shortens the words of an error to what an outbox has room for.
+// truncateError shortens an error message to the length that an outbox allows.
 func truncateError(text string) string {
 	if runes := []rune(strings.ToValidUTF8(text, "\uFFFD")); len(runes) > maxErrorLength {
 		return string(runes[:maxErrorLength-1]) + "…"

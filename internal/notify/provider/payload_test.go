@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// newEvent is an event about an item as people save them.
+// newEvent returns an event for a typical WorkItem.
 func newEvent(kind, title, description string, links ...message.Link) message.Event {
 	event := message.Event{
 		SpecVersion: "1.0", ID: "work-item:3a92fdb0-e8a9-4b7c-bba1-62a9dc4b97a4:status:Overdue:1:sample",
@@ -32,7 +32,7 @@ func newEvent(kind, title, description string, links ...message.Link) message.Ev
 	return event
 }
 
-// newExpressionWebhook is a webhook with an expression.
+// newExpressionWebhook returns a webhook provider with a body expression.
 func newExpressionWebhook(body string) *v1alpha1.NotificationProvider {
 	p := wrappers.MakeProvider("ops", "ops").Generation(7).Obj()
 	p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, body
@@ -61,7 +61,7 @@ func TestExpressionRendersBody(t *testing.T) {
 	}
 }
 
-// Of what is too long, the description is shortened, and nothing else.
+// Only the description is truncated.
 func TestLongBodyIsTruncated(t *testing.T) {
 	t.Parallel()
 	event := newEvent(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096))
@@ -86,7 +86,6 @@ func TestExpressionErrorIsTruncated(t *testing.T) {
 	}
 }
 
-// Nothing is rendered for a provider whose expression is wrong for any event.
 func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 	t.Parallel()
 	slack := wrappers.MakeProvider("ops", "ops").Obj()
@@ -110,7 +109,7 @@ func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 	}
 }
 
-// The types that people read say the words, with the links, and nothing else of the item.
+// User-facing types show the custom text and the links, but no other fields of the item.
 func TestTextExpressionReplacesDefaultText(t *testing.T) {
 	t.Parallel()
 	event := newEvent(message.TypeOverdue, "Renew", "It expires.", message.Link{Title: "Wiki", URL: "https://wiki.example.com"})
@@ -131,7 +130,6 @@ func TestTextExpressionReplacesDefaultText(t *testing.T) {
 	}
 }
 
-// Words that fail leave the type its own.
 func TestFailedTextExpressionFallsBackToDefault(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("ops", "ops").Generation(7).Obj()

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package provider has the types of providers: what spec.type can name, and what the
-// operator has to know of each. Everything else handles providers of any type.
+// Package provider defines the interface that every provider type (spec.type) implements, and registers the types. The
+// rest of the operator is independent of the provider type.
 //
-// A type has a folder of its own here, an API type in api/v1alpha1, and a line in the
-// table of types.go. Package providertest has the suite that it has to pass. In its folder
-// only the file type.go knows API types: the rest is given a configuration and an event.
+// Each type has a subpackage here, an API type in api/v1alpha1 and an entry in types.go, and must pass the conformance
+// suite in package providertest. Within a subpackage, only type.go uses API types; the other files work with a
+// configuration and an event.
 package provider
 
 import (
@@ -20,30 +20,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// Type is one type of provider. Its methods are given providers of that type alone, and
-// change nothing in them.
+// Type is a provider type. Its methods receive only providers of that type and must not modify them.
 type Type interface {
-	// Secrets are the keys of Secrets that a provider names. Each must have a value before
-	// the provider is opened.
+	// Secrets returns the Secret keys that the provider references. Each must have a value before Open is called.
 	Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference
-	// KeepsKeys is for how long the receiver remembers an idempotency key, so that a
-	// repeated call has no further effect; 0 if it keeps none. The guarantee follows from it.
+	// KeepsKeys returns how long the receiver retains an idempotency key and deduplicates requests by it, or 0 if it
+	// does not deduplicate. This determines the delivery guarantee.
 	KeepsKeys(p *v1alpha1.NotificationProvider) time.Duration
-	// Timeout is how long one call may take, from looking the receiver's name up until its answer
-	// is in.
+	// Timeout returns the time limit for one delivery attempt, from the DNS lookup to the response.
 	Timeout(p *v1alpha1.NotificationProvider) time.Duration
-	// Render is the body that tells of an event: valid UTF-8, and at most 20,480 bytes. It
-	// is frozen in the outbox, and every attempt sends it. contentType is its media type; empty
-	// if the sender decides that with each call, which webhooks alone may.
+	// Render returns the body for an event: valid UTF-8 of at most 20,480 bytes. The outbox stores it, and every
+	// attempt sends it. contentType is its media type, or empty if the sender chooses one on each attempt, which only
+	// webhooks may do.
 	Render(p *v1alpha1.NotificationProvider, event message.Event) (body, contentType string)
-	// Open returns a sender. secret gives the value of a key of any Secret that Secrets
-	// names. An error of it is returned as it is; any other says what is wrong with the
-	// provider, and shows no secret.
+	// Open returns a sender. The secret function reads any key of the Secrets that the Secrets method lists, and its
+	// errors are returned unchanged. Any other error describes a problem with the provider's configuration and
+	// contains no secrets.
 	Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error)
 }
 
-// Of is the type of a provider. The error says that this version does not know it: a later
-// one may, beside which this one runs during an upgrade.
+// Of returns the provider's type. It returns an error if the type is unknown, which can happen while this version runs
+// alongside a newer one during an upgrade.
 func Of(p *v1alpha1.NotificationProvider) (Type, error) {
 	if t, known := types[p.Spec.Type]; known {
 		return t, nil
@@ -58,24 +55,24 @@ type RateLimited interface {
 	DefaultRateLimit() *v1alpha1.RateLimit
 }
 
-// IncidentOpener is a Type whose service opens an incident for each notification, which stays open until it
-// is resolved. By default such a provider hears that an item is not overdue any more.
+// IncidentOpener is a Type whose service opens an incident for each notification and keeps it open until it is
+// resolved. By default, such providers are notified when an item is no longer overdue.
 type IncidentOpener interface {
 	Type
-	// OpensIncidents tells whether the service does that.
+	// OpensIncidents reports whether the service opens incidents.
 	OpensIncidents() bool
 }
 
-// OpensIncidents tells whether a provider is an Opener that opens incidents.
+// OpensIncidents reports whether the provider's service opens incidents.
 func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
 	t, err := Of(p)
 	opener, ok := t.(IncidentOpener)
 	return err == nil && ok && opener.OpensIncidents()
 }
 
-// ApplyDefaults writes into the spec of a provider what its type decides, whatever the user wrote:
-// for how long keys are kept, and the defaults that depend on the type. Rules read the spec, and need know no types. It is for copies in
-// memory, and changes nothing when done again.
+// ApplyDefaults writes type-specific values into the provider's spec, so that rules can read the spec without knowing
+// the type. It overrides the idempotency settings and fills in unset fields that have a type-specific default. It is
+// idempotent, and meant only for in-memory copies.
 func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	t, err := Of(p)
 	if err != nil {

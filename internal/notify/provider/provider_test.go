@@ -20,7 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// Whatever spec.type admits has a line in the table.
 func TestEveryTypeInTheCRDIsRegistered(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile(filepath.Join("..", "..", "..", "config", "crd", "bases", "workitem.dev_notificationproviders.yaml"))
@@ -46,8 +45,8 @@ func TestEveryTypeInTheCRDIsRegistered(t *testing.T) {
 	}
 }
 
-// A later version may have made the provider. What this one rendered would be sent by that
-// one, in a form that the service does not know.
+// A newer version may have created the provider. It would send whatever this version rendered, in a format that the
+// service does not understand.
 func TestNothingIsRenderedForAnUnknownType(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("ops", "ops").Obj()
@@ -62,7 +61,7 @@ func TestNothingIsRenderedForAnUnknownType(t *testing.T) {
 	}
 }
 
-// A webhook's owner decides: its spec stays as it is.
+// Only the user knows how a webhook's receiver behaves.
 func TestApplyDefaultsLeavesWebhooksUnchanged(t *testing.T) {
 	t.Parallel()
 	for _, mode := range []v1alpha1.IdempotencyMode{v1alpha1.IdempotencyKeyed, v1alpha1.IdempotencyNone} {

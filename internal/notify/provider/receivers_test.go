@@ -31,15 +31,15 @@ const (
 	otherKey  = "whsec_YW5vdGhlciBzYW1wbGUsIGFuZCBubyBzZWNyZXQgZWl0aGVy"
 )
 
-// receiver is one of config/samples/receivers.
+// receiver is a sample from config/samples/receivers.
 type receiver struct {
 	file, program string
-	// importCheck is a line of the program that fails without the library, and run has the program run a line.
+	// importCheck is a line of code that fails if the library is missing. evalFlag makes the interpreter run it.
 	importCheck, evalFlag string
 }
 
-// start runs the receiver, and returns its URL and the folder of its tickets. It skips the test where the
-// language or the library is missing.
+// start runs the receiver and returns its URL and its ticket directory. It skips the test if the interpreter or the
+// library is missing.
 func (r receiver) start(t *testing.T) (url, tickets string) {
 	t.Helper()
 	if out, err := exec.CommandContext(t.Context(), r.program, r.evalFlag, r.importCheck).CombinedOutput(); err != nil {

@@ -29,7 +29,7 @@ import (
 
 const samplesDir = "../../../config/samples/providers"
 
-// sample is a provider of config/samples/providers, with its Secret.
+// sample is a provider from config/samples/providers, with its Secret.
 type sample struct {
 	provider v1alpha1.NotificationProvider
 	secret   corev1.Secret
@@ -55,7 +55,7 @@ func readSample(t *testing.T, name string) sample {
 	return s
 }
 
-// fill replaces the placeholders of the Secret, as a user does.
+// fill replaces the placeholders in the Secret, as a user would.
 func (s sample) fill(t *testing.T, values map[string]string) {
 	t.Helper()
 	for key, value := range s.secret.StringData {
@@ -69,8 +69,7 @@ func (s sample) fill(t *testing.T, values map[string]string) {
 	}
 }
 
-// send makes a call with what the provider is sent of an event. The service listens on server, in
-// the folder of its own host.
+// send renders an event and sends it to server, where the service's host name is the first path segment.
 func (s sample) send(t *testing.T, server *deliverytest.Server, event message.Event) outcome.Result {
 	t.Helper()
 	payload, err := provider.Payload(&s.provider, event)
@@ -101,7 +100,7 @@ func (s sample) send(t *testing.T, server *deliverytest.Server, event message.Ev
 	})
 }
 
-// listen opens the path of a sample's URL.
+// listen registers an endpoint for the sample's URL.
 func (s sample) listen(t *testing.T, server *deliverytest.Server, script deliverytest.Script) {
 	t.Helper()
 	address, err := url.Parse(s.secret.StringData["url"])
@@ -111,7 +110,7 @@ func (s sample) listen(t *testing.T, server *deliverytest.Server, script deliver
 	server.Endpoint("/"+address.Host+address.Path, deliverytest.None, script)
 }
 
-// Each sample works with the service that it is for, as that describes itself.
+// Each sample is tested against a fake that follows the service's documentation.
 func TestSamplesMatchServiceAPIs(t *testing.T) {
 	t.Parallel()
 	var names []string
@@ -177,10 +176,10 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 	}
 }
 
-// repeatToLength is a text of a number of characters.
+// repeatToLength repeats a string to exactly n characters.
 func repeatToLength(of string, n int) string { return string([]rune(strings.Repeat(of, n))[:n]) }
 
-// Whatever people write reads as they wrote it, and notifies nobody.
+// User text must appear verbatim and must not trigger mentions.
 func TestSamplesEscapeUserText(t *testing.T) {
 	t.Parallel()
 	const (

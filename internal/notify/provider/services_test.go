@@ -19,22 +19,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// service is what a service publishes of how it is called.
+// service is a fake of a third-party service, based on its published API.
 type service struct {
-	// values replace the placeholders of the sample, and wrong are others that the service does
-	// not know; nil if it has no way to refuse a credential. refuses is the reason then.
+	// values replace the sample's placeholders. invalidValues are credentials that the service rejects with
+	// rejectReason, or nil if it cannot reject credentials.
 	values, invalidValues map[string]string
 	rejectReason          string
-	// handler is that to a call.
+	// handler responds to requests.
 	handler deliverytest.Script
-	// throttleResponse is the answer to too many calls, and throttled the reason then.
+	// throttleResponse is the rate limit response, which must result in throttleReason.
 	throttleResponse deliverytest.Answer
 	throttleReason   string
-	// visibleText is what people see of a body.
+	// visibleText returns the text that users see for a request body.
 	visibleText func(t *testing.T, body []byte) string
 }
 
-// services are those of the samples, by the names of the files.
+// services maps each sample's file name to its fake.
 var services = map[string]service{
 	"google-chat": {
 		values:           map[string]string{"SPACE": "aaa", "KEY": "k", "TOKEN": "secret"},
@@ -131,7 +131,7 @@ var services = map[string]service{
 		invalidValues:    map[string]string{"TOKEN": "other"},
 		rejectReason:     outcome.ReasonUnauthorized,
 		handler:          goAlert,
-		throttleResponse: newResponse(429, ""), // Of a proxy: it has no limit of its own.
+		throttleResponse: newResponse(429, ""), // From a proxy; the service has no rate limit.
 		throttleReason:   outcome.ReasonRateLimited,
 		visibleText:      readCodeBlock("details", "summary"),
 	},
@@ -167,7 +167,7 @@ func decodeJSON[T any](t *testing.T, body []byte) (value T) {
 	return value
 }
 
-// decodeStrict reads a body that must be JSON and have no other members than those of T.
+// decodeStrict decodes a JSON request and rejects unknown fields.
 func decodeStrict[T any](call deliverytest.Call) (value T, err error) {
 	if kind := call.Header.Get("Content-Type"); kind != "application/json" {
 		return value, fmt.Errorf("the media type is %s", kind)
@@ -177,7 +177,7 @@ func decodeStrict[T any](call deliverytest.Call) (value T, err error) {
 	return value, reader.Decode(&value)
 }
 
-// utf16Length is the length of a text for services that count UTF-16, in which some characters are two.
+// utf16Length returns the length in UTF-16 code units, which some services use for their limits.
 func utf16Length(text string) int { return len(utf16.Encode([]rune(text))) }
 
 type chatMessage struct {
@@ -246,7 +246,7 @@ func mattermost(call deliverytest.Call) deliverytest.Answer {
 		return badRequest(`{"id":"web.incoming_webhook.invalid.app_error","status_code":400}`)
 	}
 	m, err := decodeStrict[struct{ Text string }](call)
-	if err != nil || m.Text == "" { // A longer text than a post can have becomes several posts.
+	if err != nil || m.Text == "" { // Longer text is split into several posts.
 		return badRequest(`{"id":"web.incoming_webhook.text.app_error","status_code":400}`)
 	}
 	return newResponse(200, "ok")
@@ -359,7 +359,7 @@ func github(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(201, `{"number":1}`)
 }
 
-// readPlainField reads a member that is shown as it is.
+// readPlainField reads a field that is displayed verbatim.
 func readPlainField(member string) func(*testing.T, []byte) string {
 	return func(t *testing.T, body []byte) string {
 		t.Helper()
@@ -369,7 +369,7 @@ func readPlainField(member string) func(*testing.T, []byte) string {
 	}
 }
 
-// readJoinedFields reads members in which a < is no markup only if no letter follows it.
+// readJoinedFields reads fields in which a < followed by a letter would be markup.
 func readJoinedFields(members ...string) func(*testing.T, []byte) string {
 	return func(t *testing.T, body []byte) string {
 		t.Helper()
@@ -384,8 +384,8 @@ func readJoinedFields(members ...string) func(*testing.T, []byte) string {
 	}
 }
 
-// readCodeBlock reads a member in Markdown, of which only an indented block of code has words of people, and
-// others that are shown as they are.
+// readCodeBlock reads user text from the indented code block of a Markdown field, and from other fields that are
+// displayed verbatim.
 func readCodeBlock(member string, others ...string) func(*testing.T, []byte) string {
 	return func(t *testing.T, body []byte) string {
 		t.Helper()
@@ -396,7 +396,7 @@ func readCodeBlock(member string, others ...string) func(*testing.T, []byte) str
 		previous := ""
 		for line := range strings.SplitSeq(strings.ReplaceAll(m[member].(string), "\r", "\n"), "\n") {
 			content, isCode := strings.CutPrefix(line, "    ")
-			if isCode && previous == "" { // Code begins after an empty line, and goes on.
+			if isCode && previous == "" { // A code block starts after an empty line.
 				text += content + "\n"
 				continue
 			}
@@ -406,7 +406,7 @@ func readCodeBlock(member string, others ...string) func(*testing.T, []byte) str
 	}
 }
 
-// unescapeMarkdown reads Markdown in which a backslash stands before everything that would be markup.
+// unescapeMarkdown unescapes Markdown and fails the test if it contains unescaped markup.
 func unescapeMarkdown(t *testing.T, text string) string {
 	t.Helper()
 	if markup := regexp.MustCompile("(^|[^\\\\])([*`<\\[]|~~|\\|\\|)").FindString(text); markup != "" {

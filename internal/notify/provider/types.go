@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 )
 
-// types are all types of providers. A further one is a line here.
+// types is the registry of provider types. Add new types here.
 var types = map[v1alpha1.ProviderType]Type{
 	v1alpha1.ProviderWebhook:        webhook.Type{},
 	v1alpha1.ProviderSlack:          slack.Type{},

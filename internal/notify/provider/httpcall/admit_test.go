@@ -12,8 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 )
 
-// Nothing is called here: names are looked up at this package's own name server, and the
-// rest is a comparison.
+// This test sends no HTTP requests. It resolves names with the package's fake DNS server and compares addresses.
 func TestCheckProxyTarget(t *testing.T) {
 	t.Parallel()
 	guard := delivery.NewGuard(
@@ -24,14 +23,14 @@ func TestCheckProxyTarget(t *testing.T) {
 		"https://10.96.0.1:8443/":          true,
 		"https://10.96.0.1/":               false, // the API server
 		"http://10.96.0.1:443/":            false,
-		"https://100.64.0.10/":             true, // in the range that is opened
+		"https://100.64.0.10/":             true, // in the allowed range
 		"https://100.100.100.200/":         false,
 		"https://169.254.169.254/":         false,
 		"https://[fd00:ec2::254]/":         false,
 		"https://[::ffff:169.254.169.254]": false,
 		"https://[64:ff9b::a9fe:a9fe]/":    false,
 		"https://[fe80::1%25eth0]/":        false,
-		"https://unknown.test/":            true, // but perhaps not to the proxy
+		"https://unknown.test/":            true, // the proxy may be able to resolve it
 		"https://metadata.test/":           false,
 		"https://METADATA.test./":          false,
 		"https://mapped.test/":             false,

@@ -13,8 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
-// resultMessage is the message of a call that gets one answer, with {server} for the receiver's
-// address.
+// resultMessage returns the result message for a response, with the receiver's address replaced by {server}.
 func resultMessage(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer) string {
 	t.Helper()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
@@ -24,7 +23,7 @@ func resultMessage(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer
 	return strings.ReplaceAll(got.Message, server.URL(), "{server}")
 }
 
-// Some receivers answer 200 and say in the body that they could not deliver.
+// Some receivers respond with 200 and report the failure in the body.
 func TestMessageIncludesBodyOf200Response(t *testing.T) {
 	t.Parallel()
 	token := httpcall.Config{Secrets: []string{"hunter2222"}}
@@ -40,7 +39,7 @@ func TestMessageIncludesBodyOf200Response(t *testing.T) {
 	}
 }
 
-// The message of a redirect names the new address, and no credential in it.
+// The message must omit any credentials in the location.
 func TestRedirectMessageIncludesLocation(t *testing.T) {
 	t.Parallel()
 	open, secret := httpcall.Config{}, httpcall.Config{URL: "?key=hunter2222", URLIsSecret: true}

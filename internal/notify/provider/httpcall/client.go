@@ -22,10 +22,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// bodyTimeout is how long, at most, an answer's body is waited for.
+// bodyTimeout limits the wait for a response body.
 const bodyTimeout = time.Second
 
-// errBodyTimeout ends a call whose answer is in, and whose body does not come.
+// errBodyTimeout cancels a request whose response headers arrived but whose body stalls.
 var errBodyTimeout = errors.New("the rest of the body is not waited for")
 
 // Client makes requests to one URL. It is safe for concurrent use.
@@ -36,13 +36,13 @@ type Client struct {
 	header      http.Header
 	redactor    *delivery.Redactor
 	guard       *delivery.Guard
-	// proxy is what the transport connects to; nil if that is the receiver.
+	// proxy is nil if the transport connects directly to the receiver.
 	proxy     *url.URL
 	transport *http.Transport
 }
 
-// New returns a Client, or an error that says what is wrong with the
-// configuration, without showing the URL, a header's value or another secret.
+// New returns a Client. Its errors describe the invalid configuration without revealing the URL, header values or
+// other secrets.
 func New(cfg Config) (*Client, error) {
 	u, err := parseURL(cfg.URL)
 	if err != nil {
@@ -78,32 +78,30 @@ func New(cfg Config) (*Client, error) {
 	}, nil
 }
 
-// Close closes the connections that are kept for further calls. Calls in flight
-// go on, and so may new ones.
+// Close closes idle connections. In-flight requests continue, and the Client remains usable.
 func (c *Client) Close() { c.transport.CloseIdleConnections() }
 
-// Redactor keeps the secrets of the Client out of texts.
+// Redactor returns the redactor for the Client's secrets.
 func (c *Client) Redactor() *delivery.Redactor { return c.redactor }
 
-// Request is one request.
+// Request is the part of an HTTP request that varies between attempts.
 type Request struct {
-	// Header is sent beside what the Client sends with every request.
+	// Header is added to the headers that the Client sends with every request.
 	Header http.Header
 	// Body is sent byte for byte.
 	Body []byte
-	// Time is when the attempt is made. A pause that the receiver asks for counts from it:
-	// late by what the call took, and never early.
+	// Time is the start of the attempt. A Retry-After date is measured from it, so the retry may be late by the
+	// duration of the request but is never early.
 	Time time.Time
 }
 
-// Answer is what a Judge is told of an answer.
+// Answer is the part of an HTTP response that is used to classify it.
 type Answer struct {
-	// Status is the final status.
+	// Status is the final status code.
 	Status int
-	// RetryAfter is the pause that the receiver asks for; 0 if it asks for none.
+	// RetryAfter is the delay that the receiver requested, or 0.
 	RetryAfter time.Duration
-	// Body is the beginning of the body, of a few KiB, as far as it came in time. It may
-	// have secrets.
+	// Body is the first few KiB of the body, or as much as arrived in time. It may contain secrets.
 	Body []byte
 	// IsComplete reports that Body was read to its end.
 	IsComplete bool
@@ -122,8 +120,7 @@ func (r bodyRecorder) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Judge gives the meaning of an answer. The result's message must have nothing of the body,
-// which is added to it without its secrets.
+// Judge classifies a response. The result's message must not quote the body: the Client appends a redacted excerpt.
 type Judge func(answer Answer) outcome.Result
 
 // ByStatus is the Judge for services that report the result in the status and do not store
@@ -141,8 +138,7 @@ func ByKeyedStatus(response Answer) outcome.Result {
 	return FromAnswer(response.Status, response.RetryAfter)
 }
 
-// Post makes a request, and has its answer judged. It keeps what delivery.Sender promises of
-// a call.
+// Post sends a request and classifies the response. It follows the contract of delivery.Sender.
 func (c *Client) Post(ctx context.Context, r Request, classify Judge) outcome.Result {
 	if ctx.Err() != nil {
 		return delivery.StoppedBefore(ctx, c.redactor)
@@ -156,11 +152,10 @@ func (c *Client) Post(ctx context.Context, r Request, classify Judge) outcome.Re
 	defer cancel(nil)
 	tracker := &requestTracker{}
 	req := c.newRequest(r).WithContext(httptrace.WithClientTrace(callCtx, tracker.trace()))
-	// It adds the header traceparent if ctx belongs to a trace.
+	// Add the traceparent header if ctx is part of a trace.
 	propagation.TraceContext{}.Inject(ctx, propagation.HeaderCarrier(req.Header))
 
-	// The transport and not a client: a client follows redirects, and puts the
-	// URL into its errors.
+	// Use the transport directly: http.Client follows redirects and includes the URL in its errors.
 	resp, err := c.transport.RoundTrip(req)
 	if err != nil {
 		return c.classifyError(ctx, tracker, err)
@@ -180,39 +175,39 @@ func (c *Client) newRequest(r Request) *http.Request {
 		URL:    c.url,
 		Header: header,
 		Host:   c.url.Host,
-		// Neither nil nor http.NoBody, and no GetBody beside it: see the
+		// To prevent automatic retries, Body must not be nil or http.NoBody, and GetBody must stay unset. See the
 		// package comment.
 		Body:          io.NopCloser(bytes.NewReader(r.Body)),
 		ContentLength: int64(len(r.Body)),
 	}
 }
 
-// classifyResponse is the outcome of a call whose status is in.
+// classifyResponse returns the result of a request that received a response.
 func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify Judge) outcome.Result {
 	if c.proxy != nil && resp.StatusCode == http.StatusProxyAuthRequired {
-		// Only a proxy answers that, and in place of passing the request on.
+		// Only a proxy responds with 407, and it does so instead of forwarding the request.
 		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSentPrefix()+"it answered "+c.redactor.Text(resp.Status))
 		result.HTTPStatus = resp.StatusCode
 		return result
 	}
 	response := Answer{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
 	excerpt := ""
-	// The body of a 101 is the connection itself, and reading it may never end. Any other is
-	// read in any case: only then can the connection be used again. After an acceptance, too,
-	// it is shown: some receivers answer 200 and say that they failed.
+	// The body of a 101 is the connection itself, so reading it might never end. Every other body is read so that the
+	// connection can be reused. The excerpt is shown even on success, because some receivers report failures with a
+	// 200.
 	if resp.StatusCode != http.StatusSwitchingProtocols {
 		excerpt = c.redactor.Excerpt(bodyRecorder{from: resp.Body, to: &response})
 	}
 	result := classify(response)
 	if c.proxy != nil && c.url.Scheme == "http" && result.Class != outcome.Accepted {
-		// It passes answers on, or gives one of its own: they look the same.
+		// A forwarded response is indistinguishable from one that the proxy generated.
 		result.Message += ", or the proxy " + c.proxy.Host + " in its place"
 	}
 	switch {
 	case result.Reason == outcome.ReasonRedirected:
-		// Its body is a link to the same address.
+		// Omit the body, which only links to the same location.
 		result.Message = c.describeRedirect(result.Message, resp)
-	case excerpt != "" && result.Receipt == "": // What was understood need not be shown.
+	case excerpt != "" && result.Receipt == "": // A receipt means that the body was parsed.
 		result.Message = c.redactor.Text(result.Message + ": " + excerpt)
 	}
 	return result

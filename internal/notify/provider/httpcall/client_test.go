@@ -17,10 +17,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// loopback opens what the tests listen on.
+// loopback allows the addresses that test servers listen on.
 var loopback = delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)
 
-// sender sends messages as a type of provider would.
+// sender is a minimal provider sender.
 type sender struct{ *httpcall.Client }
 
 func newSender(t *testing.T, cfg httpcall.Config) sender {
@@ -36,7 +36,7 @@ func newSender(t *testing.T, cfg httpcall.Config) sender {
 	return sender{client}
 }
 
-// Send has the answer judged by its status.
+// Send classifies the response by its status code.
 func (s sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	return s.Post(ctx, requestFor(msg), httpcall.ByStatus)
 }
@@ -49,7 +49,7 @@ func newMessage() delivery.Message {
 	return delivery.Message{Key: "work-item:5d0c3f8e:status:Overdue:1:ops-webhook", Body: []byte(`{"specversion":"1.0"}`), Time: time.Unix(1796115600, 0)}
 }
 
-// Some services answer 200 whatever happens, and say no in the body.
+// Some services always respond with 200 and report errors in the body.
 func TestClassifierReceivesResponseBody(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})

@@ -17,39 +17,35 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 )
 
-// defaultUserAgent is sent if nobody names a product.
+// defaultUserAgent is sent if no user agent is configured.
 const defaultUserAgent = "workitem-operator"
 
-// Config is what a Client needs to know of a receiver.
+// Config configures a Client for one receiver.
 type Config struct {
-	// URL is an absolute http or https URL. A user and password in it are sent
-	// as basic authentication and are secret in any case.
+	// URL is an absolute http or https URL. A user and password in it are sent as basic authentication and are always
+	// redacted.
 	URL string
-	// URLIsSecret keeps the URL, its parts and the addresses behind its host
-	// out of every text.
+	// URLIsSecret redacts the URL, its components and the resolved addresses of its host from all messages.
 	URLIsSecret bool
 	// Method is the HTTP method; POST if empty.
 	Method string
 	// ServerName overrides the host name for SNI and certificate verification.
 	ServerName string
-	// Header is sent with every request. Its names are canonical, and its values are
-	// ones that a header can have.
+	// Header is sent with every request. Names must be canonical and values valid.
 	Header http.Header
-	// Secrets are what else must be in no text.
+	// Secrets are additional values to redact.
 	Secrets []string
-	// CABundle holds the only certificate authorities that are trusted, in
-	// PEM. If empty, those of the system are.
+	// CABundle holds PEM-encoded CA certificates that replace the system roots. If empty, the system roots are used.
 	CABundle []byte
-	// ClientCertificate is shown to a server that asks who calls: a certificate, with those
-	// between it and its authority, and its private key, in PEM and in any order. Empty is
-	// none.
+	// ClientCertificate is the optional client certificate for mutual TLS: the leaf, any intermediates and the private
+	// key, PEM-encoded and in any order.
 	ClientCertificate []byte
-	// Network is how the receiver is reached.
+	// Network holds the address guard, proxy and user agent.
 	Network delivery.Network
 }
 
-// parseURL returns the URL to call. Its errors do not show the URL, nor the
-// piece of it that is wrong: that could be a piece of a password.
+// parseURL parses and validates the receiver's URL. Its errors quote no part of the URL, because the invalid part
+// could belong to a password.
 func parseURL(raw string) (*url.URL, error) {
 	u, err := url.Parse(strings.TrimSpace(raw))
 	if err != nil {
@@ -66,12 +62,12 @@ func parseURL(raw string) (*url.URL, error) {
 			return nil, errors.New("the URL's port is not one")
 		}
 	}
-	// A fragment is for the client alone.
+	// Fragments are never sent to the server.
 	u.Fragment, u.RawFragment = "", ""
 	return u, nil
 }
 
-// buildHeader returns the headers that are the same in every request.
+// buildHeader returns the headers that are sent with every request.
 func (c Config) buildHeader(u *url.URL) (http.Header, error) {
 	out := c.Header.Clone()
 	if out == nil {
@@ -95,7 +91,7 @@ func (c Config) buildHeader(u *url.URL) (http.Header, error) {
 	return out, nil
 }
 
-// newRedactor returns what keeps the secrets of this configuration out of texts.
+// newRedactor returns a redactor for all secrets in the configuration.
 func (c Config) newRedactor(u, proxy *url.URL) *delivery.Redactor {
 	secrets := slices.Concat(c.Secrets, delivery.UserSecrets(u))
 	if proxy != nil {

@@ -12,22 +12,22 @@ import (
 	"time"
 )
 
-// readGracePeriod is how long a write that failed waits for what the other end said before
-// it closed. It has come by then, as the closing has.
+// readGracePeriod is how long a failed write waits for the reader to consume what the peer sent before closing. That
+// data has already arrived, because it preceded the close.
 const readGracePeriod = 250 * time.Millisecond
 
-// countingConn counts the writes to a connection, below TLS. It is how a call can prove
-// that nothing of its request was written. A write counts from its beginning,
-// until it has failed without a single byte: the other end had closed before.
+// countingConn counts writes below the TLS layer, so that a failed request can be proven unsent. A write counts from
+// the moment it starts. It is discounted only if it fails with zero bytes written, which means that the peer had
+// already closed the connection.
 type countingConn struct {
 	net.Conn
 
 	mu     sync.Mutex
 	writes uint64
-	// sealed is whether nothing can be written any more.
+	// sealed is true once further writes are rejected.
 	sealed bool
 
-	// readDone is closed once there is nothing more to read.
+	// readDone is closed when there is nothing more to read.
 	readDone     chan struct{}
 	markReadDone func()
 }
@@ -53,9 +53,8 @@ func (c *countingConn) Close() error {
 	return c.Conn.Close()
 }
 
-// Write implements net.Conn. If it fails, whoever reads hears of it first: a server that
-// refuses a client's certificate says so and closes, and the transport would report the
-// broken pipe alone.
+// Write implements net.Conn. On failure, it lets the reader report its error first. A server that rejects a client
+// certificate sends an alert and closes, and the transport would otherwise report only the broken pipe.
 func (c *countingConn) Write(p []byte) (int, error) {
 	c.mu.Lock()
 	if c.sealed {
@@ -77,7 +76,7 @@ func (c *countingConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// recordFailedWrite is told of a write that ended early, after n bytes.
+// recordFailedWrite seals the connection after a write failed with n bytes written.
 func (c *countingConn) recordFailedWrite(n int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -93,9 +92,8 @@ func (c *countingConn) writeCount() uint64 {
 	return c.writes
 }
 
-// sealIfAt tells whether there was no write since count was n. If so, there
-// will be none: what has not been written by now must not be written after the
-// call has said so.
+// sealIfAt seals the connection if the write count is still n, and reports whether it did. Sealing ensures that a
+// request cannot be written after it was reported as unsent.
 func (c *countingConn) sealIfAt(n uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -106,26 +104,25 @@ func (c *countingConn) sealIfAt(n uint64) bool {
 	return true
 }
 
-// isSealedAt tells whether there was no write since count was n, and can be none.
+// isSealedAt reports whether the connection is sealed with a write count of n.
 func (c *countingConn) isSealedAt(n uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.sealed && c.writes == n
 }
 
-// requestTracker follows one call through its connection. Its hooks may run on other
-// goroutines, and even after the call.
+// requestTracker tracks the connection that one request uses. Its hooks may run on other goroutines, even after the
+// request has returned.
 type requestTracker struct {
 	mu sync.Mutex
-	// assigned is whether the call got a connection to write to.
+	// assigned is true once the request has a connection.
 	assigned bool
-	// conn is that connection, if its writes are counted, and before is their count
-	// at that moment.
+	// conn is that connection, or nil if its writes are not counted. writesBefore is its write count at assignment.
 	conn         *countingConn
 	writesBefore uint64
-	// shared is whether other calls may write to it meanwhile, as in HTTP/2.
+	// shared is true if other requests may write to the connection concurrently, as in HTTP/2.
 	shared bool
-	// handshakeErr is why a TLS handshake failed.
+	// handshakeErr is the error of the TLS handshake, if any.
 	handshakeErr error
 }
 
@@ -140,7 +137,7 @@ func (w *requestTracker) trace() *httptrace.ClientTrace {
 	}
 }
 
-// gotConn is called before the transport writes anything of the request.
+// gotConn is called before the transport writes any part of the request.
 func (w *requestTracker) gotConn(got net.Conn) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -154,15 +151,15 @@ func (w *requestTracker) gotConn(got net.Conn) {
 	}
 }
 
-// isHTTP2 tells whether the call was made on a connection of HTTP/2.
+// isHTTP2 reports whether the request used an HTTP/2 connection.
 func (w *requestTracker) isHTTP2() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.shared
 }
 
-// mayHaveWritten tells whether anything of the request may have been written. It is true
-// in doubt. Ask it once the call has failed.
+// mayHaveWritten reports whether any part of the request may have been written, and returns true if that is unknown.
+// Call it only after the request has failed, because it may seal the connection.
 func (w *requestTracker) mayHaveWritten() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -172,7 +169,7 @@ func (w *requestTracker) mayHaveWritten() bool {
 	case w.conn == nil:
 		return true
 	case w.shared:
-		// Other calls may go on: it is not sealed for this one.
+		// Do not seal a connection that other requests may still be using.
 		return !w.conn.isSealedAt(w.writesBefore)
 	}
 	return !w.conn.sealIfAt(w.writesBefore)

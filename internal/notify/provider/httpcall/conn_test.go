@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// newDiscardConn returns a connection whose other end swallows everything.
+// newDiscardConn returns a connection whose peer discards all data.
 func newDiscardConn(t *testing.T) *countingConn {
 	t.Helper()
 	near, far := net.Pipe()
@@ -41,7 +41,7 @@ func TestSealedConnectionRejectsWrites(t *testing.T) {
 	}
 }
 
-// failingConn is a connection that takes so many bytes and then fails.
+// failingConn fails every write after a fixed number of bytes.
 type failingConn struct {
 	net.Conn
 	written int
@@ -66,7 +66,7 @@ func TestFailedWriteCountsOnlyIfPartial(t *testing.T) {
 	}
 }
 
-// A call that gives up on a shared connection leaves it to the others.
+// A failed request must leave a shared connection usable for other requests.
 func TestSharedConnectionIsNotSealed(t *testing.T) {
 	t.Parallel()
 	c, w := newDiscardConn(t), &requestTracker{}
@@ -92,7 +92,7 @@ func TestUntrackedConnectionCountsAsWritten(t *testing.T) {
 	}
 }
 
-// A proxy named by the environment would connect in our place, past the guard.
+// A proxy from the environment would bypass the address guard.
 func TestTransport(t *testing.T) {
 	t.Parallel()
 	client, err := New(Config{URL: "https://example.com/"})

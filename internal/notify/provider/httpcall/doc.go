@@ -1,26 +1,23 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package httpcall makes one HTTP request, at most once, and says how it ended.
-// Types of providers that call by HTTP are made with it.
+// Package httpcall sends an HTTP request at most once and classifies the result. The HTTP-based provider types are
+// built on it.
 //
-// # What the answer is
+// # Response handling
 //
-// Once the headers are in, the answer counts; a body that is cut off, endless or
-// slow does not change that. Of the body a little is read, for a Judge and to tell
-// a person why the receiver said no, for at most a second and never beyond the
-// context.
+// A response counts as soon as its headers arrive, even if the body is truncated, endless or slow. The client reads
+// the start of the body, both to classify the response and to show users why the receiver rejected a request. It waits
+// for the body for at most one second, and never after the context is done.
 //
-// # Why no request is repeated
+// # No automatic retries
 //
-// Go's HTTP transport repeats a request on its own if it was sent on a kept
-// connection that broke, if the request looks idempotent: which it does to the
-// transport as soon as it has the header Idempotency-Key. It can do so only if
-// it can read the body again. So the body that it is given here can be read
-// once, and it has no means to get another.
+// Go's HTTP transport retries a request that fails on a reused connection if the request looks idempotent, as any
+// request with an Idempotency-Key header does. A retry needs to rewind the body, so this package passes a body that
+// can be read only once and does not set GetBody.
 //
-// # What was written
+// # Write tracking
 //
-// Whether a failed call is Rejected or Ambiguous depends on whether a byte of
-// the request was written. The connection itself keeps count of that: see conn.
+// A failed request is Rejected if none of it was written, and Ambiguous otherwise. See countingConn for how writes are
+// tracked.
 package httpcall

@@ -16,9 +16,8 @@ type Member struct {
 	Value any
 }
 
-// Envelope puts members before those of a JSON object, whose bytes stay as they are. A service
-// that wants a credential or an address in its body gets it so: these are not frozen with the
-// message.
+// Envelope prepends members to a JSON object and leaves the object's bytes unchanged. Senders use it to add a
+// credential or an address to the body, because those are not stored in the outbox.
 func Envelope(object []byte, members ...Member) ([]byte, error) {
 	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(object, " \t\r\n"), []byte("{"))
 	if !isObject {

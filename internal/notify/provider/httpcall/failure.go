@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// classifyError is the outcome of a call that failed before its status was in.
+// classifyError returns the result of a request that failed before a response arrived.
 func (c *Client) classifyError(ctx context.Context, tracker *requestTracker, err error) outcome.Result {
 	if isHandshakeRejected(err) {
 		return outcome.NotSent(outcome.ReasonTLSFailed, "the receiver refused the TLS connection: "+c.describeError(err))
@@ -32,8 +32,8 @@ func (c *Client) classifyError(ctx context.Context, tracker *requestTracker, err
 	return outcome.NotSent(connectFailureReason(err, tracker), c.notSentPrefix()+c.describeError(err))
 }
 
-// notSentPrefix begins the words about a call that had no effect. A proxy is named, as it may be
-// the cause.
+// notSentPrefix returns the message prefix for a request that had no effect. It names the proxy, which may be the
+// cause.
 func (c *Client) notSentPrefix() string {
 	if c.proxy != nil {
 		return "nothing was sent through the proxy " + c.proxy.Host + ": "
@@ -41,7 +41,7 @@ func (c *Client) notSentPrefix() string {
 	return "nothing was sent: "
 }
 
-// connectFailureReason tells why no connection came about.
+// connectFailureReason returns the reason for a failure to connect.
 func connectFailureReason(err error, tracker *requestTracker) string {
 	reason := delivery.Unconnected(err)
 	if reason == outcome.ReasonConnectionFailed && tracker.hasHandshakeFailed() {
@@ -50,8 +50,8 @@ func connectFailureReason(err error, tracker *requestTracker) string {
 	return reason
 }
 
-// describeError says what went wrong. If the URL is a secret, the addresses behind
-// its host are left out: they tell whose it is.
+// describeError returns the redacted error text. If the URL is secret, it also omits resolved addresses, which would
+// identify the host.
 func (c *Client) describeError(err error) string {
 	if c.urlIsSecret {
 		err = stripAddress(err)

@@ -10,13 +10,12 @@ import (
 	"fmt"
 )
 
-// loadClientCertificate returns what a TLS configuration asks for the client's certificate; nil if
-// there is none. bundle has the certificate, those between it and its authority, and the
-// private key, in PEM. Errors never show any of it.
+// loadClientCertificate returns a GetClientCertificate callback, or nil if bundle is empty. bundle holds the
+// PEM-encoded leaf, intermediates and private key. Errors never quote it.
 //
-// The certificate is sent to whoever asks for one. By default it would be kept back if the
-// server names its authorities and the issuer is not among them, as it need not be where the
-// issuer is an intermediate one; and the server would complain that there was none.
+// The callback sends the certificate whenever the server requests one. By default, crypto/tls withholds it if the
+// issuer is not among the CAs that the server lists, which can happen with an intermediate CA. The server would then
+// report a missing certificate.
 func loadClientCertificate(bundle []byte) (func(*tls.CertificateRequestInfo) (*tls.Certificate, error), error) {
 	if len(bundle) == 0 {
 		return nil, nil

@@ -46,8 +46,7 @@ func TestClientCertificateIsSentOnRequest(t *testing.T) {
 	}
 }
 
-// A certificate that the receiver does not know is shown all the same, so that the
-// receiver's words are about it, and not about a missing one.
+// Sending the certificate makes the receiver report it as untrusted rather than missing.
 func TestUntrustedClientCertificateIsStillSent(t *testing.T) {
 	t.Parallel()
 	wanted, other := newIdentity(t), newIdentity(t)

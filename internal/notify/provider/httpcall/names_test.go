@@ -14,7 +14,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 )
 
-// TestMain has all names resolved by a name server of this package's own.
+// TestMain routes all lookups to a fake DNS server.
 func TestMain(m *testing.M) {
 	server, err := (&net.ListenConfig{}).ListenPacket(context.Background(), "udp", "127.0.0.1:0")
 	if err != nil {
@@ -30,16 +30,15 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-// rebound is the last byte of the loopback address of the name that changes.
+// rebound is the last byte of the loopback address that rebinding.test resolves to.
 var rebound atomic.Uint32
 
-// lookupTestHost gives the IPv4 address of a name. The number is one that a C library
-// takes for 127.0.0.1.
+// lookupTestHost returns the IPv4 address of a name. It resolves 0x7f000001 to 127.0.0.1, as a C library does.
 func lookupTestHost(name string) (net.IP, bool) {
 	switch name {
 	case "loopback.test.", "0x7f000001.", "hooks.corp.test.", "receiver.ops.svc.", "receiver.ops.svc.cluster.local.":
 		return net.IPv4(127, 0, 0, 1), true
-	case "metadata.test.": // Only to be looked up.
+	case "metadata.test.": // Resolved only, never dialed.
 		return net.IPv4(169, 254, 169, 254), true
 	case "rebinding.test.":
 		return net.IPv4(127, 0, 0, byte(rebound.Load())), true

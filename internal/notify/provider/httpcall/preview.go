@@ -9,11 +9,11 @@ import (
 	"strings"
 )
 
-// Preview is what Post would send, in the form of HTTP/1.1, without secrets. The first line
-// has the whole URL, and the lines end as text does.
+// Preview returns the redacted request that Post would send, in HTTP/1.1 format. The request line contains the full
+// URL, and lines end in \n.
 func (c *Client) Preview(r Request) (string, error) {
 	req := c.newRequest(r)
-	// What is in the URL before the host goes into the header Authorization.
+	// The URL's user and password are sent in the Authorization header.
 	plain := *c.url
 	plain.User = nil
 	req.URL = &plain
@@ -26,7 +26,7 @@ func (c *Client) Preview(r Request) (string, error) {
 	lines := []string{c.redactor.Hide(first)}
 	for field := range strings.SplitSeq(fields, "\r\n") {
 		name, value, _ := strings.Cut(field, ": ")
-		lines = append(lines, name+": "+c.redactor.Hide(value)) // Alone: a short secret hides all of a text.
+		lines = append(lines, name+": "+c.redactor.Hide(value)) // Per value: a short secret hides the whole text.
 	}
 	return strings.Join(append(lines, "", c.redactor.Hide(body)), "\n"), nil
 }

@@ -23,17 +23,16 @@ import (
 )
 
 const (
-	// clusterDomains are the names that no proxy outside of the cluster can resolve.
+	// clusterDomains are the domains that a proxy outside the cluster cannot resolve.
 	clusterDomains = ".svc,.cluster.local"
-	// lookupTimeout is how long a name is looked up before a proxy is asked for it. Where
-	// names of the outside are the proxy's business, a name server here may not answer.
+	// lookupTimeout limits the DNS lookup that precedes a proxied request. Where only the proxy resolves external
+	// names, the local DNS server may never respond.
 	lookupTimeout = 2 * time.Second
 )
 
-// NewProxy returns the proxy at an http URL, which may have a user and a password; nil if it
-// is empty. exceptions has the form of the environment's NO_PROXY. Names that end in .svc or
-// .cluster.local, localhost and loopback addresses are exceptions in any case. No error
-// shows the URL.
+// NewProxy returns a Proxy for an http URL, which may include a user and password. It returns nil if address is empty.
+// exceptions uses the NO_PROXY format. Names that end in .svc or .cluster.local, localhost and loopback addresses
+// always bypass the proxy. Errors never include the URL.
 func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	if address == "" {
 		return nil, nil
@@ -55,9 +54,9 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	}, nil
 }
 
-// checkProxyTarget asks the guard, before the proxy is, about all that is known here of where target
-// leads. A name that is unknown here may pass: it may be one that only the proxy resolves.
-// And a proxy may resolve a name to something else. It is to have rules of its own.
+// checkProxyTarget applies the address guard to the target of a proxied request, as far as it can be resolved locally.
+// A name that does not resolve is allowed, because only the proxy may be able to resolve it. The proxy may also
+// resolve a name differently, so it needs access rules of its own.
 func checkProxyTarget(ctx context.Context, guard *delivery.Guard, target *url.URL) error {
 	host, port, err := parseHostPort(target)
 	if err != nil {
@@ -83,8 +82,8 @@ func checkProxyTarget(ctx context.Context, guard *delivery.Guard, target *url.UR
 	return nil
 }
 
-// parseHostPort is the host and the port of a URL, as the proxy is told them: net/http turns
-// letters and digits beyond ASCII into the plain ones that they stand for.
+// parseHostPort returns the host and port that the proxy receives for a URL. Like net/http, it maps non-ASCII letters
+// and digits to their ASCII equivalents.
 func parseHostPort(target *url.URL) (string, uint16, error) {
 	host := target.Hostname()
 	if strings.IndexFunc(host, func(c rune) bool { return c > unicode.MaxASCII }) >= 0 {
@@ -106,16 +105,16 @@ func parseHostPort(target *url.URL) (string, uint16, error) {
 	return host, uint16(port), nil
 }
 
-// isDisguisedAddress tells whether a host that is no address may be taken for one: 127.1 and
-// 0x7f000001 are 127.0.0.1 to a C library, and so is whatever ends in .localhost.
+// isDisguisedAddress reports whether a host that is not an IP literal could be interpreted as one. A C library
+// resolves 127.1, 0x7f000001 and any name under .localhost to 127.0.0.1.
 func isDisguisedAddress(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	last := host[strings.LastIndex(host, ".")+1:]
 	return last == "localhost" || strings.HasPrefix(last, "0x") || strings.Trim(last, "0123456789") == ""
 }
 
-// configureProxy has a transport make all its connections to a proxy. The guard is not asked
-// about the proxy's own address: whoever runs the manager chose it.
+// configureProxy routes all of a transport's connections through a proxy. The address guard does not apply to the
+// proxy itself, because the administrator chose it.
 func configureProxy(transport *http.Transport, proxy *url.URL, userAgent string) {
 	transport.Proxy = http.ProxyURL(proxy)
 	transport.DialContext = newDialFunc(nil)

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// startProxy starts a proxy, and gives it as a Sender knows it. user is empty, or ends in @.
+// startProxy starts a proxy and returns it with its sender configuration. user is empty or ends in @.
 func startProxy(t *testing.T, user, exceptions string) (*deliverytest.Proxy, delivery.Proxy) {
 	t.Helper()
 	server, err := deliverytest.NewProxy()
@@ -31,13 +31,13 @@ func startProxy(t *testing.T, user, exceptions string) (*deliverytest.Proxy, del
 	return server, proxy
 }
 
-// hostOf is where a Server listens: host and port.
+// hostOf returns the server's host and port.
 func hostOf(server *deliverytest.Server) string {
 	_, address, _ := strings.Cut(server.URL(), "://")
 	return address
 }
 
-// The receiver has a name that only the proxy knows.
+// Only the proxy can resolve the receiver's name.
 func TestSendThroughProxy(t *testing.T) {
 	t.Parallel()
 	for name, opts := range map[string]deliverytest.ServerOptions{
@@ -72,8 +72,8 @@ func TestSendThroughProxy(t *testing.T) {
 	}
 }
 
-// Whatever the proxy says in place of a connection, the receiver has not heard of the
-// notification: it is sent again, and the words name the proxy.
+// If the proxy rejects the connection, the receiver never got the notification. It is retried, and the message names
+// the proxy.
 func TestProxyRejectionNamesProxy(t *testing.T) {
 	t.Parallel()
 	through, proxy := startProxy(t, "team:hunter2222@", "")
@@ -119,7 +119,7 @@ func TestProxyRejectionNamesProxy(t *testing.T) {
 	}
 }
 
-// The proxy is not asked for what the guard closes. TestCheckProxyTarget has all that is closed.
+// TestCheckProxyTarget covers the full list of blocked addresses.
 func TestBlockedAddressesAreNotProxied(t *testing.T) {
 	t.Parallel()
 	through, proxy := startProxy(t, "", "")
@@ -132,8 +132,8 @@ func TestBlockedAddressesAreNotProxied(t *testing.T) {
 	}
 }
 
-// What is an exception is called directly, and there the guard looks at the address that
-// is dialled. Every name leads to this test's server, if it leads anywhere.
+// For hosts that bypass the proxy, the guard checks the dialed address. Every name here resolves to the test server or
+// not at all.
 func TestNoProxyHostsAreDialedDirectly(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})

@@ -8,11 +8,10 @@ import (
 	"net/url"
 )
 
-// maxLocationBytes is how much of an address, in bytes, a message shows.
+// maxLocationBytes limits the redirect target shown in a message.
 const maxLocationBytes = 256
 
-// describeRedirect adds to the words for an answer where it points to, and what a
-// person has to do: a redirect is never followed.
+// describeRedirect appends the redirect target and the remedy to a message. Redirects are never followed.
 func (c *Client) describeRedirect(message string, resp *http.Response) string {
 	if address := c.redactedLocation(resp); address != "" {
 		message += " and points to " + address
@@ -20,10 +19,8 @@ func (c *Client) describeRedirect(message string, resp *http.Response) string {
 	return message + "; redirects are not followed, so correct the provider's URL"
 }
 
-// redactedLocation is what may be shown of the address in the header Location; nothing
-// if there is none that could be called. Neither a user nor a query is shown:
-// both may be credentials. If the provider's own URL is a secret, so may be the
-// path.
+// redactedLocation returns the part of the Location header that is safe to show, or "" if it is not an HTTP URL. It
+// omits the user and the query, which may be credentials. If the provider's URL is secret, it also omits the path.
 func (c *Client) redactedLocation(resp *http.Response) string {
 	to, err := c.url.Parse(resp.Header.Get("Location"))
 	if err != nil || resp.Header.Get("Location") == "" || to.Host == "" || (to.Scheme != "http" && to.Scheme != "https") {
@@ -33,7 +30,7 @@ func (c *Client) redactedLocation(resp *http.Response) string {
 	if !c.urlIsSecret {
 		shown.Path, shown.RawPath = to.Path, to.RawPath
 	}
-	// Secrets go before the cut, which could leave the beginning of one.
+	// Redact first, because truncation could leave the start of a secret.
 	address := c.redactor.Text(shown.String())
 	if len(address) > maxLocationBytes {
 		address = c.redactor.Text(address[:maxLocationBytes]) + "…"

@@ -10,12 +10,11 @@ import (
 	"strings"
 )
 
-// certificateAlerts are the TLS alerts with which a server refuses a client's
-// certificate, or its absence: RFC 8446 section 6.2. In TLS 1.3 the client's
-// handshake is over before the server has looked at that certificate, so that the
-// alert arrives in place of an answer. The server reads no request before its own
-// handshake is over, and later it cannot ask: Go offers no authentication after the
-// handshake, and does not renegotiate.
+// certificateAlerts are the TLS alerts that a server sends for an invalid or missing client certificate (RFC 8446
+// section 6.2). In TLS 1.3, the client finishes its handshake before the server has verified the certificate, so the
+// alert arrives in place of a response. It still proves that the request was not processed: the server reads no
+// request until its own handshake is complete, and it cannot ask for a certificate later, because Go offers neither
+// post-handshake authentication nor renegotiation.
 var certificateAlerts = []tls.AlertError{
 	40,  // handshake_failure
 	42,  // bad_certificate
@@ -29,13 +28,13 @@ var certificateAlerts = []tls.AlertError{
 	116, // certificate_required
 }
 
-// isHandshakeRejected tells whether the server ended its TLS handshake with a no.
+// isHandshakeRejected reports whether the server aborted the TLS handshake with one of certificateAlerts.
 func isHandshakeRejected(err error) bool {
 	alert, ok := errors.AsType[*net.OpError](err)
 	if !ok || alert.Op != "remote error" {
 		return false
 	}
-	// The alert's type is crypto/tls's own; its words are those of AlertError.
+	// The alert's type is unexported in crypto/tls, but its text matches that of AlertError.
 	for _, known := range certificateAlerts {
 		if alert.Err.Error() == known.Error() {
 			return true
@@ -44,17 +43,15 @@ func isHandshakeRejected(err error) bool {
 	return false
 }
 
-// The beginnings of the errors that net/http gives for an HTTP/2 stream that the
-// server has certainly not processed, RFC 9113 section 8.7: one that it refused
-// (REFUSED_STREAM), and one beyond the last that its GOAWAY names. Their types do not
-// get out of net/http: it would send the request again, cannot, and says so in words.
+// unprocessedStreamPrefixes match the net/http errors for an HTTP/2 stream above the last stream ID in the server's
+// GOAWAY. Such a stream was not processed, and neither was one reset with REFUSED_STREAM (RFC 9113 section 8.7).
+// net/http does not expose the error types: when it cannot retry the request, it reports the cause only as text.
 var unprocessedStreamPrefixes = []string{
 	"http2: Transport: cannot retry err [http2: Transport received Server's graceful shutdown GOAWAY]",
 	"http2: Transport received GOAWAY from server ErrCode:",
 }
 
-// isStreamUnprocessed tells whether the error of an HTTP/2 call proves that the server has
-// not processed it.
+// isStreamUnprocessed reports whether an HTTP/2 error proves that the server did not process the request.
 func isStreamUnprocessed(err error) bool {
 	text := err.Error()
 	for _, known := range unprocessedStreamPrefixes {
@@ -67,8 +64,7 @@ func isStreamUnprocessed(err error) bool {
 	return retriable && strings.HasPrefix(code, "REFUSED_STREAM")
 }
 
-// isClosedBeforeWrite tells whether net/http found an HTTP/2 connection closed when it was about
-// to write the request to it.
+// isClosedBeforeWrite reports whether net/http found the HTTP/2 connection closed before it wrote the request.
 func isClosedBeforeWrite(err error) bool {
 	return err.Error() == "http2: client conn could not be established"
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// A server that demands a client certificate reads nothing of a request before it has
-// seen one. In TLS 1.3 the client has sent its request by then.
+// A server that requires a client certificate reads no request until it has verified one. In TLS 1.3, the client has
+// already sent the request by then.
 func TestRejectedClientCertificateCountsAsNotSent(t *testing.T) {
 	t.Parallel()
 	for name, opts := range map[string]deliverytest.ServerOptions{
@@ -39,7 +39,7 @@ func TestRejectedClientCertificateCountsAsNotSent(t *testing.T) {
 				if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry {
 					t.Errorf("got %+v", got)
 				}
-				// Where the server closes faster than the client writes, the alert is lost.
+				// The alert is lost if the server closes before the client has finished writing.
 				if got.Reason == outcome.ReasonTLSFailed && strings.Contains(got.Message, "tls: ") {
 					named++
 				}
@@ -54,7 +54,7 @@ func TestRejectedClientCertificateCountsAsNotSent(t *testing.T) {
 	}
 }
 
-// streamServer speaks HTTP/2 and ends each request, once it has read it, as respond wants.
+// streamServer starts an HTTP/2 server that reads each request and then calls respond.
 func streamServer(t *testing.T, respond func(framer *http2.Framer, stream uint32) error) httpcall.Config {
 	t.Helper()
 	identity := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})

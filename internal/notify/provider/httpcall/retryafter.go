@@ -9,23 +9,21 @@ import (
 	"time"
 )
 
-// MaxRetryAfter is what ParseRetryAfter gives for anything longer: about 146
-// years, and far enough from the largest duration that adding a backoff to it
-// does not overflow.
+// MaxRetryAfter caps the result of ParseRetryAfter. At about 146 years, it leaves room to add a backoff without
+// overflow.
 const MaxRetryAfter = time.Duration(1 << 62)
 
-// The three forms of an HTTP-date, RFC 9110 section 5.6.7, in the order in
-// which they are met. GMT is spelled out because RFC 9110 allows nothing else.
+// The three HTTP-date formats of RFC 9110 section 5.6.7, most common first. GMT is a literal because the RFC allows no
+// other zone.
 const (
 	imfFixdate  = "Mon, 02 Jan 2006 15:04:05 GMT"
 	rfc850Date  = "Monday, 02-Jan-06 15:04:05 GMT"
 	asctimeDate = "Mon Jan _2 15:04:05 2006"
 )
 
-// ParseRetryAfter reads the value of a Retry-After header, RFC 9110 section
-// 10.2.3: a number of seconds, or a date, which is counted from now. It gives
-// 0 for a value that is empty, negative, past or no such value at all, and
-// MaxRetryAfter for any that is longer than that.
+// ParseRetryAfter parses a Retry-After header (RFC 9110 section 10.2.3), which is either a number of seconds or a
+// date. It returns the delay from now, capped at MaxRetryAfter, or 0 if the value is empty, negative, in the past or
+// malformed.
 func ParseRetryAfter(header string, now time.Time) time.Duration {
 	value := strings.Trim(header, " \t")
 	if value == "" {
@@ -38,11 +36,11 @@ func ParseRetryAfter(header string, now time.Time) time.Duration {
 	if !ok {
 		return 0
 	}
-	// Sub saturates, so that no date is too far away.
+	// Sub saturates, so a distant date cannot overflow.
 	return min(max(date.Sub(now), 0), MaxRetryAfter)
 }
 
-// parseSeconds takes digits only.
+// parseSeconds parses a string that contains only digits.
 func parseSeconds(digits string) time.Duration {
 	seconds, err := strconv.ParseInt(digits, 10, 64)
 	if err != nil || seconds > int64(MaxRetryAfter/time.Second) {
@@ -61,8 +59,8 @@ func parseDate(value string, now time.Time) (time.Time, bool) {
 	if err != nil {
 		return time.Time{}, false
 	}
-	// RFC 9110 section 5.6.7: two digits that seem to be more than 50 years in
-	// the future mean the last past year that ends in them.
+	// RFC 9110 section 5.6.7: a two-digit year that appears more than 50 years in the future means the most recent
+	// past year with those digits.
 	if date.After(now.AddDate(50, 0, 0)) {
 		date = date.AddDate(-100, 0, 0)
 	}

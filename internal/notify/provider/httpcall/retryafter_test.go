@@ -64,7 +64,7 @@ func TestParseRetryAfter(t *testing.T) {
 	}
 }
 
-// RFC 9110 section 5.6.7: two digits more than 50 years ahead mean the past.
+// RFC 9110 section 5.6.7: a two-digit year more than 50 years ahead is in the past.
 func TestParseRetryAfterTwoDigitYear(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2010, time.January, 1, 0, 0, 0, 0, time.UTC)

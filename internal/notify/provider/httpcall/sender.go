@@ -11,14 +11,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Sender is a delivery.Sender for a service that is called by HTTP.
+// Sender is a delivery.Sender for an HTTP service.
 type Sender struct {
-	// Client calls the service.
+	// Client sends the requests.
 	Client *Client
-	// Request is the request that sends a message. It is the same for the same message, but for
-	// what belongs to the attempt. An error says why there can be none.
+	// Request builds the request for a message. Apart from per-attempt values, it must return the same request for the
+	// same message. An error means that the message cannot be sent.
 	Request func(msg delivery.Message) (Request, error)
-	// Judge gives the meaning of an answer.
+	// Judge classifies the response.
 	Judge Judge
 }
 

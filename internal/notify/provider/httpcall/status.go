@@ -9,14 +9,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// FromStatus gives the meaning of the final status of an HTTP answer that
-// asks for no pause. It is total: a status that makes no sense, or that this
-// package does not know to be a definite answer, is Ambiguous.
+// FromStatus classifies the final status code of a response without Retry-After. It accepts any value: a status that
+// is invalid, or not known to be definitive, is Ambiguous.
 func FromStatus(status int) outcome.Result { return FromAnswer(status, 0) }
 
-// FromAnswer gives the meaning of an HTTP answer. retryAfter is the pause
-// that it asks for, as ParseRetryAfter reads it: 0 if it asks for none, or for
-// something senseless.
+// FromAnswer classifies an HTTP response. retryAfter is the result of ParseRetryAfter, and 0 if the header is missing
+// or invalid.
 func FromAnswer(status int, retryAfter time.Duration) outcome.Result {
 	result := classifyStatus(status)
 	if rejected, known := retryAfterOverrides[status]; known && retryAfter > 0 {
@@ -47,27 +45,26 @@ func classifyStatus(status int) outcome.Result {
 	return outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer}
 }
 
-// statusOverrides holds the statuses that mean something else than their hundred.
+// statusOverrides holds the status codes that are classified differently from the rest of their class.
 var statusOverrides = map[int]outcome.Result{
 	401: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized},
 	403: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonForbidden},
 	404: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound},
 	408: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonRequestTimeout},
-	// draft-ietf-httpapi-idempotency-key-header-07, on errors: the first
-	// request with this key is still being processed.
+	// draft-ietf-httpapi-idempotency-key-header-07, on errors: the first request with this key is still being
+	// processed.
 	409: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonRequestInProgress},
 	410: {Class: outcome.Rejected, Follow: outcome.FollowClose, Reason: outcome.ReasonEndpointGone},
-	// The same draft: the key was used before with another payload.
+	// Same draft: the key was already used with a different payload.
 	422: {Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonIdempotencyKeyConflict},
 	425: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonTooEarly},
 	429: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRateLimited},
 	503: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable},
 }
 
-// retryAfterOverrides holds the statuses that are a definite no only if they come with a
-// Retry-After. Who sends one has not processed the request and wants it again.
-// Without one the status may be a gateway's own: Envoy, Istio and the routers of
-// hosting services give it also after they have passed the request on.
+// retryAfterOverrides holds the status codes that are a definite rejection only with Retry-After, which shows that the
+// server did not process the request and expects a retry. Without the header, the status may come from a gateway:
+// Envoy, Istio and hosting platforms' routers also return it after forwarding the request.
 var retryAfterOverrides = map[int]outcome.Result{
 	408: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRequestTimeout},
 	503: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable},

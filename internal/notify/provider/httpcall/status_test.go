@@ -100,8 +100,7 @@ func TestFromStatus(t *testing.T) {
 	}
 }
 
-// A Retry-After turns the doubt of 408 and 503 into a no, and changes no other
-// answer's meaning.
+// Retry-After turns 408 and 503 from Ambiguous into Rejected, and affects the classification of no other status.
 func TestFromAnswer(t *testing.T) {
 	t.Parallel()
 	for status := 100; status < 600; status++ {
@@ -124,8 +123,7 @@ func TestFromAnswer(t *testing.T) {
 	}
 }
 
-// Only a 2xx may end a notification as accepted, and only a definite no may
-// end it as rejected.
+// Only a 2xx may complete a notification as accepted, and only a definite rejection may end it as rejected.
 func TestFromStatusIsConsistent(t *testing.T) {
 	t.Parallel()
 	camelCase := regexp.MustCompile(`^[A-Z][A-Za-z]+$`)

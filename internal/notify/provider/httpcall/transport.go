@@ -15,32 +15,30 @@ import (
 )
 
 const (
-	// idleTimeout closes an unused connection before the server does, of which
-	// many wait 5 s: a request that crosses a server's closing of the
-	// connection is lost with an ambiguous outcome.
+	// idleTimeout closes idle connections before the server does; many servers wait 5 s. A request that races with the
+	// server's close fails with an ambiguous outcome.
 	idleTimeout = 4 * time.Second
-	// idlePerHost is how many connections are kept for the next call.
+	// idlePerHost is the number of idle connections kept for reuse.
 	idlePerHost = 16
-	// dialTimeout and handshakeTimeout end what the transport may go on doing
-	// for a call that has ended; the call itself ends with its context.
+	// dialTimeout and handshakeTimeout limit work that the transport continues after a request has ended. The request
+	// itself is limited by its context.
 	dialTimeout      = 30 * time.Second
 	handshakeTimeout = 30 * time.Second
-	// pingAfter and pingTimeout find out an HTTP/2 connection that leads
-	// nowhere any more, and would otherwise be used again and again.
+	// pingAfter and pingTimeout detect dead HTTP/2 connections, which would otherwise be reused indefinitely.
 	pingAfter   = 10 * time.Second
 	pingTimeout = 5 * time.Second
-	// maxResponseHeaderBytes bounds the answer's headers, in bytes.
+	// maxResponseHeaderBytes limits the size of the response headers.
 	maxResponseHeaderBytes = 64 << 10
 )
 
-// newTransport returns the transport of one Client. It is not shared: trust,
-// guard and kept connections are that receiver's alone.
+// newTransport returns the transport for one Client. Transports are not shared, because trusted CAs, the address guard
+// and idle connections are specific to a receiver.
 func newTransport(guard *delivery.Guard, tlsConfig *tls.Config) *http.Transport {
 	protocols := &http.Protocols{}
 	protocols.SetHTTP1(true)
 	protocols.SetHTTP2(true)
 	return &http.Transport{
-		// Not the environment's: see configureProxy.
+		// Ignore the proxy environment variables. See configureProxy.
 		Proxy:                  nil,
 		DialContext:            newDialFunc(guard.Control),
 		TLSClientConfig:        tlsConfig,
@@ -54,7 +52,7 @@ func newTransport(guard *delivery.Guard, tlsConfig *tls.Config) *http.Transport 
 	}
 }
 
-// newDialFunc connects to the addresses that control lets pass, or to any if it is nil.
+// newDialFunc returns a dial function that connects only to addresses that control allows, or to any if it is nil.
 func newDialFunc(control func(network, address string, _ syscall.RawConn) error) func(context.Context, string, string) (net.Conn, error) {
 	d := &net.Dialer{Timeout: dialTimeout, Control: control}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {

@@ -23,7 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// checkResult compares an outcome, but for its message.
+// checkResult compares two results, ignoring the message.
 func checkResult(t *testing.T, what string, got, want outcome.Result) {
 	t.Helper()
 	got.Message, want.Message = "", ""
@@ -32,9 +32,8 @@ func checkResult(t *testing.T, what string, got, want outcome.Result) {
 	}
 }
 
-// Go's transport repeats a request with an Idempotency-Key when a kept
-// connection breaks under it, so the calls are counted, and that the connection
-// really was a kept one is made sure of.
+// Go's transport retries a request with an Idempotency-Key when a reused connection breaks. The test counts requests
+// and verifies that the connection was in fact reused.
 func TestNoRetryOnReusedConnection(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -73,8 +72,7 @@ func TestNoRetryOnReusedConnection(t *testing.T) {
 	}
 }
 
-// rawServer answers every connection with respond, which gets the request read
-// in full, and counts the requests.
+// rawServer reads each request in full, counts it, and passes the connection to respond.
 func rawServer(t *testing.T, respond func(conn net.Conn)) (url string, requests chan struct{}) {
 	t.Helper()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -139,8 +137,7 @@ func TestUnusualResponses(t *testing.T) {
 	}
 }
 
-// A receiver that keeps the connection after 101, or sends a body for ever,
-// must not hold the call.
+// A receiver that keeps the connection open after a 101, or sends an endless body, must not block the sender.
 func TestEndlessResponsesDoNotBlock(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -156,7 +153,7 @@ func TestEndlessResponsesDoNotBlock(t *testing.T) {
 			ended := make(chan struct{})
 			url, _ := rawServer(t, func(conn net.Conn) {
 				_, _ = io.WriteString(conn, tc.answer)
-				_, _ = io.Copy(io.Discard, conn) // until the client leaves
+				_, _ = io.Copy(io.Discard, conn) // until the client disconnects
 				close(ended)
 			})
 			got := newSender(t, httpcall.Config{URL: url}).Send(t.Context(), newMessage())
@@ -166,8 +163,8 @@ func TestEndlessResponsesDoNotBlock(t *testing.T) {
 	}
 }
 
-// A receiver that does not read leaves the request half written: that is
-// ambiguous, as it may read what it has.
+// If the receiver stops reading, the request is partly written. That is ambiguous, because the receiver may still read
+// it.
 func TestCancelDuringWrite(t *testing.T) {
 	t.Parallel()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -190,8 +187,7 @@ func TestCancelDuringWrite(t *testing.T) {
 	checkResult(t, "half written", got, outcome.Unanswered(outcome.ReasonTimeout, ""))
 }
 
-// A listener that accepts and then says nothing is a call that has not begun,
-// as long as TLS is not there.
+// If the server accepts the connection but never completes the TLS handshake, the request was not sent.
 func TestCancelDuringHandshake(t *testing.T) {
 	t.Parallel()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -231,8 +227,7 @@ func TestTLSFailures(t *testing.T) {
 	}
 }
 
-// The server closes the kept connection between two calls; the next one finds
-// a new one.
+// If the server closes an idle connection, the next request opens a new one.
 func TestServerClosesIdleConnection(t *testing.T) {
 	t.Parallel()
 	url, requests := rawServer(t, func(conn net.Conn) {
@@ -247,8 +242,8 @@ func TestServerClosesIdleConnection(t *testing.T) {
 	}
 }
 
-// Every host here leads to the server of this test, if it leads anywhere: what else is closed
-// is tested with the guard alone.
+// Every host here resolves to the test server or not at all. Other blocked addresses are tested against the guard
+// alone.
 func TestForbiddenAddresses(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
@@ -267,8 +262,7 @@ func TestForbiddenAddresses(t *testing.T) {
 			t.Errorf("%s: %q does not say what to do", host, got.Message)
 		}
 	}
-	// Go's resolver does not look these up, and a C library's takes them for
-	// 127.0.0.1: either way nothing is reached.
+	// Go's resolver does not resolve these, and a C library resolves them to 127.0.0.1. Neither may reach the server.
 	for _, host := range []string{"2130706433", "017700000001", "127.1", "0177.0.0.1"} {
 		sender := newSender(t, httpcall.Config{URL: "http://" + host + ":" + port + "/hook", Network: delivery.Network{Guard: &delivery.Guard{}}})
 		got, want := sender.Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, "")
@@ -282,8 +276,7 @@ func TestForbiddenAddresses(t *testing.T) {
 	}
 }
 
-// The address counts at the moment of dialling: a name that was allowed once is
-// looked at again when it leads elsewhere.
+// The guard runs at dial time, so a name that was allowed once is checked again when its address changes.
 func TestDNSRebindingIsBlocked(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{Addr: "0.0.0.0:0"})
@@ -301,8 +294,7 @@ func TestDNSRebindingIsBlocked(t *testing.T) {
 	}
 }
 
-// Neither a name that leads to a forbidden address nor one that leads nowhere
-// is in a text, if the URL is a secret.
+// If the URL is secret, messages omit its host name, whether that resolves to a blocked address or not at all.
 func TestHostOfSecretURLIsRedacted(t *testing.T) {
 	t.Parallel()
 	port := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}).URL()
@@ -325,8 +317,7 @@ func TestHostOfSecretURLIsRedacted(t *testing.T) {
 	}
 }
 
-// What the receiver sends instead of an answer comes back in the transport's
-// errors.
+// The transport quotes malformed responses in its errors.
 func TestSecretsInMalformedResponsesAreRedacted(t *testing.T) {
 	t.Parallel()
 	for _, answer := range []string{"hunter2222 is wrong\r\n\r\n", "HTTP/1.1 hunter2222 no\r\n\r\n", "HTTP/1.1 200 OK\r\nhunter2222\r\n\r\n"} {

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package pagerduty opens incidents in PagerDuty by its Events API v2.
+// Package pagerduty opens PagerDuty incidents through the Events API v2.
 //
-// Each notification opens an incident of its own, whose deduplication key is the
-// notification's idempotency key. An escalation on the first incident would be silent once
-// somebody has acknowledged that. A repeated call changes nothing while the incident is open.
+// Each notification opens a separate incident and uses its idempotency key as the deduplication key. If escalations
+// reused the first incident, they would page no one once it was acknowledged. Repeating a request has no effect while
+// the incident is open.
 package pagerduty

@@ -23,7 +23,7 @@ const (
 	successBody = `{"status":"success","message":"Event processed","dedup_key":"key"}`
 )
 
-// loopback opens what the tests listen on.
+// loopback allows the addresses that test servers listen on.
 var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
 func TestSenderConformance(t *testing.T) {

@@ -8,46 +8,45 @@ import (
 )
 
 const (
-	// mediaType is that of every body.
 	mediaType = "application/json"
-	// maxBodyBytes is the longest body in bytes: an outbox holds little more, and PagerDuty takes 512 KB.
+	// maxBodyBytes is close to the outbox's payload limit. PagerDuty itself accepts 512 KB.
 	maxBodyBytes = 20000
-	// maxSummaryLength is the longest summary in characters.
+	// maxSummaryLength limits the summary, in characters.
 	maxSummaryLength = 1024
 )
 
-// triggerEvent is an event of the Events API v2 that opens an incident.
+// triggerEvent is an Events API v2 event that opens an incident.
 type triggerEvent struct {
 	Action   string  `json:"event_action"`
 	DedupKey string  `json:"dedup_key"`
 	Payload  payload `json:"payload"`
 	Links    []link  `json:"links,omitempty"`
 	Client   string  `json:"client"`
-	// ClientURL is the page that the incident links to under the name of the client.
+	// ClientURL is the incident's link, labeled with Client.
 	ClientURL string `json:"client_url,omitempty"`
 }
 
-// payload has the fields that PagerDuty knows from every tool. Its rules can ask for them.
+// payload holds PagerDuty's common event fields, which its rules can match on.
 type payload struct {
-	// Summary is the title of the incident, and all that a phone shows or reads out.
+	// Summary is the incident title, and the only field that a phone displays or reads aloud.
 	Summary   string `json:"summary"`
 	Source    string `json:"source"`
 	Severity  string `json:"severity"`
 	Timestamp string `json:"timestamp,omitempty"`
-	// Group is the namespace, and Class what has happened, such as Escalated.
+	// Group is the namespace. Class is the transition, such as Escalated.
 	Group string `json:"group,omitempty"`
 	Class string `json:"class,omitempty"`
-	// Details is a table for people.
+	// Details is displayed to responders as a table.
 	Details map[string]string `json:"custom_details"`
 }
 
-// updateEvent is an event of the Events API v2 that acknowledges or resolves an incident.
+// updateEvent is an Events API v2 event that acknowledges or resolves an incident.
 type updateEvent struct {
 	Action   string `json:"event_action"`
 	DedupKey string `json:"dedup_key"`
 }
 
-// The Actions of a change.
+// Values of updateEvent.Action.
 const (
 	actionAcknowledge = "acknowledge"
 	actionResolve     = "resolve"
@@ -58,7 +57,7 @@ type link struct {
 	Text string `json:"text"`
 }
 
-// renderBody is the body that tells of an event. All in it is plain text to PagerDuty.
+// renderBody returns the request body for an event. PagerDuty treats all fields as plain text.
 func renderBody(event message.Event, severity string) string {
 	return message.Fit(event, maxBodyBytes, func(event message.Event) string {
 		var apiEvent any = newTriggerEvent(event, severity)
@@ -80,7 +79,7 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 	notice, data := event.Notice(), event.Data
 	summary := notice.Headline
 	if event.Type == message.TypeTest {
-		// It rings somebody, and stays open until a person acts.
+		// A test pages a responder, and its incident must be resolved manually.
 		summary += ". Resolve this incident: there is nothing else to do."
 	}
 	t := triggerEvent{
@@ -113,7 +112,7 @@ func buildDetails(notice message.Notice) map[string]string {
 	return details
 }
 
-// truncate is the beginning of a text, of at most n characters.
+// truncate shortens text to at most n characters, including an ellipsis.
 func truncate(text string, n int) string {
 	if characters := []rune(text); len(characters) > n {
 		return string(characters[:n-1]) + "…"

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// overdueEvent is the event of an item that has all that an item can have.
+// overdueEvent returns an event for an item with all fields set.
 func overdueEvent() message.Event {
 	return message.Event{
 		ID: "work-item:5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10:status:Overdue:1:pager", Type: message.TypeOverdue,
@@ -55,7 +55,7 @@ func render(event message.Event) string {
 	return body
 }
 
-// body is what PagerDuty reads.
+// body is the request body as PagerDuty parses it.
 type body struct {
 	Routing string `json:"routing_key"`
 	Action  string `json:"event_action"`
@@ -83,8 +83,7 @@ func TestBodies(t *testing.T) {
 	}
 }
 
-// PagerDuty shows all fields as plain text. So a text arrives as somebody wrote it, with nothing
-// escaped or taken out.
+// PagerDuty displays all fields as plain text, so nothing needs to be escaped or removed.
 func TestUserTextIsNotEscaped(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{

@@ -21,14 +21,14 @@ import (
 // Sender sends events to one service. It is safe for concurrent use.
 type Sender struct {
 	httpcall.Sender
-	// keys are the service's integration key, and those that it had before.
+	// keys holds the current integration key, followed by earlier ones.
 	keys []string
 }
 
 var _ delivery.Previewer = Sender{}
 
-// New returns a Sender to a service in PagerDuty. routingKeys has its integration key and, after
-// white space, the one that it had before, if there are incidents of that. An error shows no key.
+// New returns a Sender for a PagerDuty service. routingKeys is a whitespace-separated list: the current integration
+// key, then any earlier key that still has incidents. Errors never include a key.
 func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 	keys := strings.Fields(routingKeys)
 	if len(keys) == 0 {
@@ -53,9 +53,9 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 	return s, nil
 }
 
-// Send implements delivery.Sender. An incident can only be acknowledged or resolved with the routing key
-// that opened it. If that is gone, or PagerDuty does not take it any more, a person has to do it. This says
-// nothing about the provider.
+// Send implements delivery.Sender. An incident can be acknowledged or resolved only with the routing key that opened
+// it. If that key was removed from the Secret or PagerDuty rejects it, the notification is held for manual
+// intervention. This does not affect the provider's health.
 func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	key, event, ok := s.selectRoutingKey(msg)
 	if !ok {
@@ -71,7 +71,7 @@ func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	return result
 }
 
-// newHeldResult is the result of an event that cannot change its incident.
+// newHeldResult returns the result for an event that cannot update its incident.
 func newHeldResult(event updateEvent, cause, response string) outcome.Result {
 	text := "the incident with the dedup_key " + event.DedupKey + " " + cause + "; " + event.Action + " it in PagerDuty, or add that key to the Secret after the new one, separated by a space, and replay this notification"
 	if response != "" {
@@ -80,8 +80,8 @@ func newHeldResult(event updateEvent, cause, response string) outcome.Result {
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: text, Advised: true}
 }
 
-// selectRoutingKey is the routing key to send an event with. ok is false if the event changes an incident, and the
-// key is gone that opened it.
+// selectRoutingKey returns the routing key for an event. ok is false if the event updates an incident whose routing
+// key is no longer configured.
 func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event updateEvent, ok bool) {
 	if json.Unmarshal(msg.Body, &event) != nil || event.Action != actionResolve && event.Action != actionAcknowledge || msg.Thread == "" {
 		return s.keys[0], event, true
@@ -94,14 +94,14 @@ func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event update
 	return s.keys[0], event, false
 }
 
-// keyFingerprint tells which routing key an event was sent with. PagerDuty applies a later event to
-// an incident only if it comes with the same one.
+// keyFingerprint identifies a routing key and serves as the receipt of an event. PagerDuty applies later events to an
+// incident only if they use the same key.
 func keyFingerprint(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:8])
 }
 
-// apiResponse is what PagerDuty answers.
+// apiResponse is the response body of the Events API.
 type apiResponse struct {
 	Status  string   `json:"status"`
 	Message string   `json:"message"`
@@ -111,12 +111,12 @@ type apiResponse struct {
 func parseResponse(body []byte) apiResponse {
 	var r apiResponse
 	if json.Unmarshal(body, &r) != nil {
-		return apiResponse{Message: string(body)} // Some refusals are plain text.
+		return apiResponse{Message: string(body)} // Some errors are plain text.
 	}
 	return r
 }
 
-// isRoutingKeyError tells whether a refusal is about the routing key. PagerDuty has no code for that.
+// isRoutingKeyError reports whether the error concerns the routing key. PagerDuty has no error code for that.
 func (r apiResponse) isRoutingKeyError() bool {
 	text := strings.ToLower(r.Message + " " + strings.Join(r.Errors, " "))
 	return strings.Contains(text, "routing key") || strings.Contains(text, "routing_key")
@@ -132,7 +132,7 @@ func classifyResponse(response httpcall.Answer, receipt string) outcome.Result {
 	case response.Status == http.StatusAccepted || parsed.Status == "success":
 		result.Receipt = receipt
 	default:
-		// A page of a proxy, for example. The key makes it safe to ask again.
+		// This may be a proxy's page, for example. The deduplication key makes a retry safe.
 		result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer
 		result.Message += " and not 202, as PagerDuty does; something in between may have answered"
 	}

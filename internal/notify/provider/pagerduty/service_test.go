@@ -23,16 +23,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// service keeps to what PagerDuty publishes of its Events API v2, for one integration.
+// service is a fake of the documented Events API v2 for one integration.
 type service struct {
 	mu sync.Mutex
-	// key is its integration key.
+	// key is the integration key.
 	key string
-	// url is where it is.
 	url string
-	// budget is how many calls it takes before it says that there are too many.
+	// budget is the number of requests accepted before rate limiting starts.
 	budget int
-	// incidents are those that are open, by key, with the number of events that each got.
+	// incidents counts the events of each open incident, by deduplication key.
 	incidents map[string]int
 }
 
@@ -80,7 +79,7 @@ func invalidEventResponse(errs ...string) deliverytest.Answer {
 	return deliverytest.Answer{Status: http.StatusBadRequest, Body: string(text)}
 }
 
-// manifest is a provider as users write it.
+// manifest is a provider as a user would write it.
 const manifest = `
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
@@ -91,7 +90,7 @@ spec:
     routingKeyFrom: {secretKeyRef: {name: pagerduty, key: routing-key}}
 `
 
-// openSender opens the provider of a manifest, whose Secret has these routing keys.
+// openSender returns a sender for the provider in manifest, with keys as the value of its Secret.
 func openSender(t *testing.T, manifest, keys string) delivery.Sender {
 	t.Helper()
 	p := &v1alpha1.NotificationProvider{}
@@ -112,7 +111,7 @@ func openSender(t *testing.T, manifest, keys string) delivery.Sender {
 	return sender
 }
 
-// startService starts a service, and opens a provider for it.
+// startService starts a fake service and returns it with a sender.
 func startService(t *testing.T, keys string) (*service, delivery.Sender) {
 	t.Helper()
 	s := &service{key: newKey, budget: 120, incidents: map[string]int{}}
@@ -126,7 +125,7 @@ func send(t *testing.T, sender delivery.Sender, event message.Event) outcome.Res
 	return sender.Send(t.Context(), delivery.Message{Key: event.ID, Body: []byte(render(event)), Time: time.Unix(1796115600, 0)})
 }
 
-// An acknowledged incident rings nobody, whatever else it gets.
+// An acknowledged incident pages no one, even if it receives more events.
 func TestEachNotificationOpensSeparateIncident(t *testing.T) {
 	t.Parallel()
 	s, sender := startService(t, newKey+"\n"+oldKey+"\n")
@@ -146,7 +145,7 @@ func TestEachNotificationOpensSeparateIncident(t *testing.T) {
 	}
 }
 
-// An incident is resolved with the key that opened it, and with no other.
+// An incident can be resolved only with the routing key that opened it.
 func TestClearedEventResolvesIncident(t *testing.T) {
 	t.Parallel()
 	cleared := overdueEvent()
@@ -160,7 +159,7 @@ func TestClearedEventResolvesIncident(t *testing.T) {
 		t.Errorf("got %+v, and the incidents are %v", got, s.incidents)
 	}
 
-	// The key has changed since. PagerDuty takes the old one for as long as the integration exists.
+	// The key has been rotated. PagerDuty accepts the old one for as long as its integration exists.
 	for keys, want := range map[string]string{
 		oldKey:                "the Secret does not have any more",
 		oldKey + " " + newKey: "",

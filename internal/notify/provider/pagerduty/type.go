@@ -15,21 +15,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// maxIdempotencyWindow is the longest time for which the API can say that keys are kept. PagerDuty
-// recognises a key until its incident is resolved, which no duration expresses.
+// maxIdempotencyWindow is the longest idempotency window that the API allows. PagerDuty deduplicates until the
+// incident is resolved, which cannot be expressed as a duration.
 const maxIdempotencyWindow = 87600 * time.Hour
 
-// regionURLs are where the regions take events. Without a region it is that of the US.
+// regionURLs maps each region to its Events API endpoint. The default is US.
 var regionURLs = map[v1alpha1.PagerDutyRegion]string{
 	"":                   "https://events.pagerduty.com/v2/enqueue",
 	v1alpha1.PagerDutyUS: "https://events.pagerduty.com/v2/enqueue",
 	v1alpha1.PagerDutyEU: "https://events.eu.pagerduty.com/v2/enqueue",
 }
 
-// Type is the type PagerDuty, as package provider describes types.
+// Type implements provider.Type for PagerDuty.
 type Type struct{}
 
-// Secrets is that of the routing key.
+// Secrets returns the reference to the routing key.
 func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
 	if p.Spec.PagerDuty == nil {
 		return nil
@@ -37,13 +37,13 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return []v1alpha1.SecretKeyReference{p.Spec.PagerDuty.RoutingKeyFrom.SecretKeyRef}
 }
 
-// KeepsKeys is as long as can be said.
+// KeepsKeys returns the longest window that the API allows.
 func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return maxIdempotencyWindow }
 
-// OpensIncidents is true: each notification opens one.
+// OpensIncidents returns true: each notification opens an incident.
 func (Type) OpensIncidents() bool { return true }
 
-// Timeout is what the spec says.
+// Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
 
 // DefaultRateLimit returns the limit for an integration key, which is 120 events a minute.
@@ -51,7 +51,7 @@ func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
 	return &v1alpha1.RateLimit{Requests: 2, Period: metav1.Duration{Duration: time.Second}, Burst: 1}
 }
 
-// Render is the event that opens, acknowledges or resolves an incident, without the routing key.
+// Render returns the event that triggers, acknowledges or resolves an incident, without the routing key.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
 	return renderBody(event, severityOf(v1alpha1.WorkItemPriority(event.Data.Priority))), mediaType
 }

@@ -15,10 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// waitTimeout bounds whatever the suite waits for. Nothing that works comes near.
+// waitTimeout limits every wait in the suite. A working sender needs far less.
 const waitTimeout = 30 * time.Second
 
-// newMessage returns a message whose body has what careless encoders change.
+// newMessage returns a message whose body is likely to change if a sender re-encodes it.
 func newMessage(key string) delivery.Message {
 	return delivery.Message{
 		Key:  "work-item:5d0c3f8e-6f0a-4a5e-9c60-0e2f1b7a9d11:status:Overdue:1:" + key,
@@ -27,7 +27,7 @@ func newMessage(key string) delivery.Message {
 	}
 }
 
-// newSendableMessage returns one that the type's senders can send.
+// newSendableMessage returns a message that the type under test can send.
 func (s suite) newSendableMessage(key string) delivery.Message {
 	msg := newMessage(key)
 	if s.Body != nil {
@@ -36,7 +36,7 @@ func (s suite) newSendableMessage(key string) delivery.Message {
 	return msg
 }
 
-// timeoutContext returns a context that ends a test that hangs.
+// timeoutContext returns a context that expires if the test hangs.
 func timeoutContext(t *testing.T) context.Context {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
@@ -44,7 +44,7 @@ func timeoutContext(t *testing.T) context.Context {
 	return ctx
 }
 
-// checkAccepted fails the test unless a message was accepted.
+// checkAccepted fails the test unless the message was accepted.
 func checkAccepted(t *testing.T, what string, got outcome.Result) {
 	t.Helper()
 	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Well {
@@ -90,7 +90,7 @@ func (s suite) testReceiverDown(t *testing.T, receiver Receiver) {
 	}
 }
 
-// cancelCauses are the ways in which a context ends, and the reasons they give.
+// cancelCauses lists the ways to cancel a context, with the expected reason for each.
 var cancelCauses = map[string]struct {
 	cause  error
 	reason string
@@ -138,8 +138,8 @@ func (s suite) testCancelInFlight(t *testing.T, receiver Receiver) {
 	}
 }
 
-// testNoImplicitRetry breaks the connection under calls: new ones, and ones that were kept from a call
-// before, under which libraries like to send again.
+// testNoImplicitRetry drops the connection during requests. It covers new connections and reused ones, on which
+// libraries tend to retry automatically.
 func (s suite) testNoImplicitRetry(t *testing.T, receiver Receiver) {
 	sender := s.New(t, receiver.Target())
 	for n := range 8 {

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package providertest is the suite that every type of provider has to pass.
+// Package providertest is the conformance suite that every provider type must pass.
 //
-// Exercise tests that the senders of a type keep the contract of package delivery. It is
-// told what the type can do. For a type that calls by HTTP it brings the receivers, and tests
-// more; any other brings receivers of its own. The package's own tests have such a type, which
-// writes to a unix socket.
+// Exercise verifies that a type's senders follow the contract of package delivery. A Subject describes the type's
+// capabilities. For HTTP types, the suite supplies the receivers and runs additional tests. Other types supply their
+// own receivers; socket_test.go has an example that writes to a Unix socket.
 package providertest

@@ -16,44 +16,39 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Subject is a type of provider under test, with what the suite has to know of it.
+// Subject describes the provider type under test.
 type Subject struct {
-	// New returns a sender to a target. It fails the test if it cannot, and releases the
-	// sender with t.Cleanup.
+	// New returns a sender for a target. It fails the test on error and closes the sender with t.Cleanup.
 	New func(t *testing.T, target Target) delivery.Sender
-	// SendsKeys tells that a receiver is told the idempotency key.
+	// SendsKeys is true if the sender transmits the idempotency key.
 	SendsKeys bool
-	// Body is one that the type renders; nil if its senders send any. Receivers give it back as
-	// it was.
+	// Body is a body rendered by the type, or nil if its senders accept any body. Receivers must report it unchanged.
 	Body []byte
-	// HTTP is set for a type that calls by HTTP.
+	// HTTP is set for HTTP-based types.
 	HTTP *HTTP
-	// Receivers start the receivers of a type that does not, each in a way of its own to be
-	// reached, such as with TLS.
+	// Receivers start the receivers for other types, one per transport variant, such as with and without TLS.
 	Receivers map[string]func(t *testing.T) Receiver
 }
 
-// HTTP is what the suite has to know of a type that calls by HTTP.
+// HTTP describes an HTTP-based provider type.
 type HTTP struct {
-	// Dialect is the one that the type's keys are made for. For None its receivers keep no
-	// keys, and these are not tested.
+	// Dialect is the idempotency key dialect that the type uses. None skips the idempotency key tests.
 	Dialect deliverytest.Dialect
-	// WireKey gives the header Idempotency-Key that has to be sent for a key; nil if there
-	// is none.
+	// WireKey returns the expected Idempotency-Key header for a key. It is nil if the type sends no such header.
 	WireKey func(key string) string
-	// Body is the request's body that has to arrive for a message's; nil if that is the same. A
-	// service may want more in it than is frozen.
+	// Body returns the expected request body for a stored payload, for services that need additional fields. If nil,
+	// the payload is expected unchanged.
 	Body func(target Target, frozen []byte) []byte
-	// Credential is the part of a call that has the target's credential; nil if the URL is all
-	// that is secret.
+	// Credential returns the part of a request that carries the target's credential. It is nil if the URL is the only
+	// secret.
 	Credential func(call deliverytest.Call) string
-	// Yes is the body with which the service accepts a message, if it says that there.
+	// Yes is the response body that signals success, if the service has one.
 	Yes string
-	// Means is what a 2xx with a body has to lead to; nil if the status says all.
+	// Means returns the expected result for a 2xx response with a body. It is nil if the status alone decides.
 	Means func(status int, body string) outcome.Result
 }
 
-// responseBody is what the service answers beside a status: Yes with any that accepts and can have one.
+// responseBody returns the success body for a 2xx status that allows a body, and "" otherwise.
 func (h *HTTP) responseBody(status int) string {
 	if status < 200 || status > 299 || status == http.StatusNoContent || status == http.StatusResetContent {
 		return ""
@@ -61,7 +56,7 @@ func (h *HTTP) responseBody(status int) string {
 	return h.Yes
 }
 
-// expectedResult is what an answer with a status has to lead to.
+// expectedResult returns the result that a response must produce.
 func (h *HTTP) expectedResult(status int, body string) outcome.Result {
 	if h.Dialect == deliverytest.None && status == http.StatusUnprocessableEntity {
 		return httpcall.ByStatus(httpcall.Answer{Status: status})
@@ -72,7 +67,7 @@ func (h *HTTP) expectedResult(status int, body string) outcome.Result {
 	return h.Means(status, body)
 }
 
-// expectedBody is the request's body that has to arrive for a message's.
+// expectedBody returns the body that the receiver must get for a stored payload.
 func (s suite) expectedBody(target Target, frozen []byte) []byte {
 	if s.HTTP == nil || s.HTTP.Body == nil {
 		return frozen
@@ -80,7 +75,7 @@ func (s suite) expectedBody(target Target, frozen []byte) []byte {
 	return s.HTTP.Body(target, frozen)
 }
 
-// wrapScript has endpoints answer as the service does.
+// wrapScript fills in the service's success body where a script leaves the body empty.
 func (h *HTTP) wrapScript(script deliverytest.Script) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Answer {
 		response := deliverytest.Answer{}
@@ -94,32 +89,32 @@ func (h *HTTP) wrapScript(script deliverytest.Script) deliverytest.Script {
 	}
 }
 
-// Target is what a sender under test is configured for.
+// Target is the destination that a sender under test is configured with.
 type Target struct {
-	// URL is where to send to. It is on this machine, which the sender must not deny.
+	// URL is a local address, which the sender must allow.
 	URL string
-	// URLIsSecret says that no text may show the URL.
+	// URLIsSecret requires the URL to be redacted from all messages.
 	URLIsSecret bool
-	// CABundle is the authority to trust, in PEM; nil without TLS.
+	// CABundle is the PEM-encoded CA to trust, or nil without TLS.
 	CABundle []byte
-	// Credential, if not empty, is a secret that the sender has to send with every message.
+	// Credential, if set, is a secret that the sender must include with every message.
 	Credential string
 }
 
-// Receiver is the other end of a sender under test. Its methods are safe for concurrent use.
+// Receiver is the server that a sender under test connects to. Its methods are safe for concurrent use.
 type Receiver interface {
-	// Target is where it is.
+	// Target returns the receiver's connection settings.
 	Target() Target
-	// Do says what becomes of messages, of those that wait too. At first they are accepted.
+	// Do sets the behaviour for new and waiting messages. The initial behaviour is Accept.
 	Do(behaviour Behaviour)
-	// Arrived are the messages that have arrived, in their order.
+	// Arrived returns the messages received so far, in order.
 	Arrived() []Arrival
-	// Await returns as soon as n messages have arrived, or with an error when ctx ends.
+	// Await blocks until n messages have arrived. It returns an error if ctx is done first.
 	Await(ctx context.Context, n int) error
-	// Deserted returns as soon as nobody waits for the answer to the last message, or with an
-	// error when ctx ends.
+	// Deserted blocks until the client has stopped waiting for the response to the last message. It returns an error
+	// if ctx is done first.
 	Deserted(ctx context.Context) error
-	// Leave ends the receiver: nobody is there any more.
+	// Leave shuts the receiver down.
 	Leave()
 }
 
@@ -127,17 +122,17 @@ type Receiver interface {
 type Behaviour int
 
 const (
-	// Accept takes messages over, and says so.
+	// Accept responds with success.
 	Accept Behaviour = iota + 1
-	// Refuse says no for good.
+	// Refuse responds with a permanent rejection.
 	Refuse
-	// Wait takes messages and says nothing, until the receiver is to do something else.
+	// Wait reads the message and delays the response until the behaviour changes.
 	Wait
-	// BreakOff takes messages and ends the connection without a word.
+	// BreakOff reads the message and closes the connection without a response.
 	BreakOff
 )
 
-// Arrival is a message as a Receiver got it.
+// Arrival is a message that a Receiver received.
 type Arrival struct {
 	// Key is empty for types that send none.
 	Key  string
@@ -146,7 +141,7 @@ type Arrival struct {
 
 type suite struct{ Subject }
 
-// Exercise tests that the senders of a type keep the contract of delivery.Sender.
+// Exercise verifies that a type's senders follow the contract of delivery.Sender.
 func Exercise(t *testing.T, subject Subject) {
 	t.Helper()
 	s, receivers := suite{subject}, subject.Receivers

@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "write what is kept in testdata anew")
 
-// Golden compares what a service is sent with what is kept of it, as the file testdata/<name>.
+// Golden compares a payload with the golden file testdata/<name>.
 func Golden(t *testing.T, name, got string) {
 	t.Helper()
 	if *update {
@@ -34,7 +34,7 @@ func Golden(t *testing.T, name, got string) {
 	}
 }
 
-// GoldenJSON is Golden for a body in JSON, which is kept with a line for each value.
+// GoldenJSON is like Golden, but indents the JSON body first.
 func GoldenJSON(t *testing.T, name, body string) {
 	t.Helper()
 	var indented bytes.Buffer

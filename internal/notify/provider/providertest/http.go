@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// testHTTP tests what only a type that calls by HTTP can do right or wrong.
+// testHTTP runs the tests that apply only to HTTP-based types.
 func (s suite) testHTTP(t *testing.T) {
 	t.Parallel()
 	t.Run("the request is the same in every attempt", s.testIdenticalRequests)
@@ -31,13 +31,13 @@ func (s suite) testHTTP(t *testing.T) {
 	t.Run("secrets are not in errors' texts", s.testSecretsInErrors)
 }
 
-// newSender returns a sender to an endpoint of server.
+// newSender returns a sender for an endpoint of server.
 func (s suite) newSender(t *testing.T, server *deliverytest.Server, endpoint *deliverytest.Endpoint) delivery.Sender {
 	t.Helper()
 	return s.New(t, Target{URL: endpoint.URL(), CABundle: server.CABundle()})
 }
 
-// checkResult compares an outcome with what the status, or its absence, stands for.
+// checkResult compares the classification of two results and checks the message length.
 func checkResult(t *testing.T, what string, got, want outcome.Result) {
 	t.Helper()
 	if got.Class != want.Class || got.Follow != want.Follow || got.Reason != want.Reason || got.HTTPStatus != want.HTTPStatus {
@@ -86,14 +86,14 @@ func (s suite) testIdenticalRequests(t *testing.T) {
 	}
 }
 
-// testIdempotencyKeys has the provider meet every kind of counterpart.
+// testIdempotencyKeys tests the sender against each kind of receiver that it may encounter.
 func (s suite) testIdempotencyKeys(t *testing.T) {
 	t.Parallel()
 	if s.HTTP.Dialect == deliverytest.None {
 		t.Skip("this provider's counterpart keeps no keys")
 	}
 	conflict := httpcall.FromStatus(http.StatusUnprocessableEntity)
-	cases := map[deliverytest.Dialect]outcome.Result{ // what a changed payload leads to
+	cases := map[deliverytest.Dialect]outcome.Result{ // Expected result for a changed payload.
 		deliverytest.SilentReplay: httpcall.FromStatus(http.StatusOK),
 		deliverytest.None:         httpcall.FromStatus(http.StatusOK),
 	}
@@ -109,8 +109,8 @@ func (s suite) testIdempotencyKeys(t *testing.T) {
 	}
 }
 
-// newDialectTest sends a message while its first call is held, again after it, and
-// once more with another payload.
+// newDialectTest returns a test that resends a message during the first request, after it, and with a different
+// payload.
 func (s suite) newDialectTest(dialect deliverytest.Dialect, changed outcome.Result) func(*testing.T) {
 	return func(t *testing.T) {
 		server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})

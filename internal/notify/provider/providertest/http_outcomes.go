@@ -81,8 +81,8 @@ func (s suite) testRedirects(t *testing.T) {
 	}
 }
 
-// closedURL returns a URL at which nothing listens, nor will before the test
-// ends: the port is taken by the client's end of a connection.
+// closedURL returns a URL that refuses connections until the test ends. The client side of an open connection reserves
+// the port.
 func closedURL(t *testing.T) string {
 	t.Helper()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")

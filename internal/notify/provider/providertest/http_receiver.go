@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// httpReceivers are the ways over which HTTP connections are made, kept and lost in manners
-// of their own.
+// httpReceivers returns a receiver for each HTTP transport. They differ in how connections are opened, reused and
+// lost.
 func httpReceivers(service *HTTP) map[string]func(t *testing.T) Receiver {
 	receivers := map[string]func(t *testing.T) Receiver{}
 	for name, opts := range map[string]deliverytest.ServerOptions{
@@ -28,14 +28,14 @@ func httpReceivers(service *HTTP) map[string]func(t *testing.T) Receiver {
 	return receivers
 }
 
-// httpReceiver is an endpoint that keeps no keys.
+// httpReceiver is an endpoint that does not store idempotency keys.
 type httpReceiver struct {
 	service  *HTTP
 	server   *deliverytest.Server
 	endpoint *deliverytest.Endpoint
 
 	mu sync.Mutex
-	// release ends the wait of the messages that wait; nil if none do.
+	// release unblocks waiting requests. It is nil unless the behaviour is Wait.
 	release chan struct{}
 }
 

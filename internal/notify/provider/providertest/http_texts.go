@@ -20,11 +20,11 @@ import (
 )
 
 const (
-	credential = "cr3dential+of/THE=provider" //nolint:gosec // made up, to be looked for
+	credential = "cr3dential+of/THE=provider" //nolint:gosec // A fake credential that the tests search for.
 	urlToken   = "T0KEN-1n-the-path"
 )
 
-// checkText tells whether a result is fit to print.
+// checkText fails the test if a result's message is unprintable or contains a secret.
 func checkText(t *testing.T, what string, got outcome.Result, secrets ...string) {
 	t.Helper()
 	checkResult(t, what, got, got)
@@ -62,8 +62,8 @@ func (s suite) testLongResponse(t *testing.T) {
 	}
 }
 
-// testEndlessResponse ends the context once the headers were sent. Whether they had
-// arrived by then is left open, and so is the class.
+// testEndlessResponse cancels the context after the server has sent the headers. The client may not have received them
+// yet, so the result can be Accepted or Ambiguous.
 func (s suite) testEndlessResponse(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
@@ -82,7 +82,7 @@ func (s suite) testEndlessResponse(t *testing.T) {
 	}
 }
 
-// buildEchoBodies are what receivers are seen to answer with: pieces of the request.
+// buildEchoBodies returns response bodies that echo parts of the request, as real receivers do.
 func buildEchoBodies(call deliverytest.Call, self string) map[string]string {
 	authorization := call.Header.Get("Authorization")
 	inJSON, _ := json.Marshal(map[string]any{"headers": call.Header, "url": self})

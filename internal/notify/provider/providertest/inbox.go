@@ -9,22 +9,22 @@ import (
 	"sync"
 )
 
-// Inbox is what receivers have in common whatever they speak: embed one, and give it what arrives.
-// It accepts messages at first. An Inbox is safe for concurrent use.
+// Inbox implements the protocol-independent part of Receiver. Embed it and pass each incoming message to Take. It
+// initially accepts messages, and is safe for concurrent use.
 type Inbox struct {
 	mu        sync.Mutex
 	behaviour Behaviour
 	arrived   []Arrival
 	waiting   int
-	// changed is closed, and replaced, whenever one of these changes.
+	// changed is closed and replaced whenever one of the fields above changes.
 	changed chan struct{}
 }
 
 // NewInbox returns an empty Inbox.
 func NewInbox() *Inbox { return &Inbox{behaviour: Accept, changed: make(chan struct{})} }
 
-// Take returns what to do with a message that has arrived, as soon as that is not to wait. gone is
-// closed when nobody waits for an answer any more; then there is nothing to do but to break off.
+// Take records a message, blocks while the behaviour is Wait, and returns the behaviour to apply. The caller closes
+// gone when the client disconnects, which ends the wait with BreakOff.
 func (i *Inbox) Take(message Arrival, gone <-chan struct{}) Behaviour {
 	i.update(func() {
 		i.waiting++
@@ -74,7 +74,7 @@ func (i *Inbox) update(mutate func()) {
 	i.changed = make(chan struct{})
 }
 
-// waitUntil returns as soon as reached is true, or with an error when ctx ends.
+// waitUntil blocks until reached returns true or ctx is done.
 func (i *Inbox) waitUntil(ctx context.Context, reached func() bool) error {
 	for {
 		i.mu.Lock()

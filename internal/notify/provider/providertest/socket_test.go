@@ -25,9 +25,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// socketType is a type of provider without HTTP: it writes each message as a line to a unix
-// socket, and the line that comes back is the answer. It is all that a type has to be. A type
-// for users would have a member of the spec for its settings, and these are in annotations.
+// socketType is a minimal provider type that does not use HTTP. It writes each message as a line to a Unix socket and
+// reads one line as the response. Its settings are in annotations; a real type would have a field in the spec.
 type socketType struct{}
 
 var _ provider.Type = socketType{}
@@ -87,7 +86,7 @@ func (s socketSender) Send(ctx context.Context, msg delivery.Message) outcome.Re
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, Message: s.redactor.Text(response)}
 }
 
-// socket is the other end.
+// socket is the receiver for socketType.
 type socket struct {
 	*providertest.Inbox
 	path     string

@@ -15,51 +15,46 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
 )
 
-// Dialect is the form of the header Idempotency-Key.
+// Dialect is the format of the Idempotency-Key header.
 type Dialect string
 
 const (
 	// IETF sends the key as a structured-field string, in quotes:
 	// draft-ietf-httpapi-idempotency-key-header-07, RFC 9651 section 3.3.3.
 	IETF Dialect = "IETF"
-	// Raw sends the key as it is.
+	// Raw sends the key unquoted.
 	Raw Dialect = "Raw"
 )
 
 // cloudEventsMediaType is the media type of a CloudEvents 1.0 event in structured mode.
 const cloudEventsMediaType = "application/cloudevents+json; charset=utf-8"
 
-// Header is one header of every request.
+// Header is a custom header that is sent with every request.
 type Header struct {
-	// Name is the field name, in any case.
+	// Name is the case-insensitive field name.
 	Name string
-	// Value is the field value. White space around it is dropped, such as the
-	// line break that a file, and so a Secret, often ends with.
+	// Value is the field value. Surrounding whitespace is trimmed, because Secrets created from files often end in a
+	// newline.
 	Value string
-	// Secret keeps the value out of every text.
+	// Secret redacts the value from all messages.
 	Secret bool
 }
 
-// Config is what a Sender needs to know of one webhook.
+// Config configures a Sender for one webhook.
 type Config struct {
-	// URL is an absolute http or https URL. A user and password in it are sent
-	// as basic authentication and are secret in any case.
+	// URL is an absolute http or https URL. A user and password in it are sent as basic authentication and are always
+	// redacted.
 	URL string
-	// URLIsSecret keeps the URL, its parts and the addresses behind its host
-	// out of every text.
+	// URLIsSecret redacts the URL, its components and the resolved addresses of its host from all messages.
 	URLIsSecret bool
-	// Headers are sent along. They may repeat a name, but not take one that
-	// the request needs for itself.
+	// Headers are sent with every request. Names may repeat but must not be reserved.
 	Headers []Header
-	// SigningKeys are Standard Webhooks keys as ParseSigningKeys gives them.
-	// With none the request is not signed, with two it has two signatures.
+	// SigningKeys are Standard Webhooks keys, as returned by ParseSigningKeys. A request has one signature per key.
 	SigningKeys []string
-	// CABundle holds the only certificate authorities that are trusted, in
-	// PEM. If empty, those of the system are.
+	// CABundle holds PEM-encoded CA certificates that replace the system roots. If empty, the system roots are used.
 	CABundle []byte
-	// ClientCertificate is shown to a server that asks who calls: a certificate, with those
-	// between it and its authority, and its private key, in PEM and in any order. Empty is
-	// none.
+	// ClientCertificate is the optional client certificate for mutual TLS: the leaf, any intermediates and the private
+	// key, PEM-encoded and in any order.
 	ClientCertificate []byte
 	// Method and ServerName are as in httpcall.Config.
 	Method, ServerName string
@@ -67,18 +62,17 @@ type Config struct {
 	OAuth2 *oauth.Config
 	// Keyed reports whether the receiver stores idempotency keys.
 	Keyed bool
-	// Dialect is the form of the key; IETF if empty.
+	// Dialect is the format of the idempotency key. It defaults to IETF.
 	Dialect Dialect
-	// ContentType is the media type of each body that has none of its own; that of a CloudEvents
-	// event if empty.
+	// ContentType is the media type for messages that specify none. It defaults to the CloudEvents media type.
 	ContentType string
-	// Network is how the webhook is reached.
+	// Network holds the address guard, proxy and user agent.
 	Network delivery.Network
 }
 
-// reservedHeaders are the headers that belong to the request, to the connection or to
-// the protocol, by their canonical names. X-Idempotency-Key is not sent, but receivers
-// that look for it would take every notification for a repetition of the first.
+// reservedHeaders holds the canonical names of the headers that the sender or the transport controls.
+// X-Idempotency-Key is not sent, but receivers that read it would treat every notification as a duplicate of the first
+// if it had a fixed value.
 var reservedHeaders = map[string]bool{
 	"Idempotency-Key": true, "X-Idempotency-Key": true,
 	"Webhook-Id": true, "Webhook-Timestamp": true, "Webhook-Signature": true,
@@ -87,8 +81,7 @@ var reservedHeaders = map[string]bool{
 	"Transfer-Encoding": true, "Upgrade": true, "Expect": true, "Http2-Settings": true,
 }
 
-// buildHeader returns the headers that are the same in every request. Its errors
-// name a header, but never show a value.
+// buildHeader returns the headers that are sent with every request. Its errors include header names but never values.
 func (c Config) buildHeader() (http.Header, error) {
 	out := http.Header{}
 	for _, header := range c.Headers {
@@ -112,7 +105,7 @@ func (c Config) buildHeader() (http.Header, error) {
 	return out, nil
 }
 
-// listSecrets are what no text may show, besides the URL.
+// listSecrets returns the values to redact in addition to the URL.
 func (c Config) listSecrets() []string {
 	var secrets []string
 	for _, header := range c.Headers {
@@ -120,7 +113,7 @@ func (c Config) listSecrets() []string {
 			continue
 		}
 		secrets = append(secrets, header.Value)
-		// "Bearer token": the token is a secret without its scheme too.
+		// For a value such as "Bearer token", also redact the token on its own.
 		if _, credentials, ok := strings.Cut(strings.TrimSpace(header.Value), " "); ok {
 			secrets = append(secrets, credentials)
 		}

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webhook sends notifications by an HTTP POST, in the form of CloudEvents.
+// Package webhook sends notifications over HTTP, by default as a POST request with a CloudEvents body.
 //
-// The request carries the idempotency key twice: in the header Idempotency-Key,
-// quoted or not as the receiver's dialect wants it, and in webhook-id, after
-// the Standard Webhooks specification, which also gives webhook-timestamp and,
-// if there are signing keys, webhook-signature. The status line is the answer.
+// Each request carries the idempotency key in two headers. Idempotency-Key is quoted or unquoted, depending on the
+// receiver's dialect. webhook-id follows the Standard Webhooks specification, as do webhook-timestamp and, if signing
+// keys are configured, webhook-signature. The status code determines the result.
 package webhook

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 )
 
-// loopback opens what the tests listen on.
+// loopback allows the addresses that test servers listen on.
 var loopback = delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)
 
 // key1 and key2 are 24 and 64 bytes long.

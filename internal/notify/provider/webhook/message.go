@@ -5,10 +5,10 @@ package webhook
 
 import "github.com/workitem-operator/workitem-operator/internal/rules/message"
 
-// maxBodyBytes is the longest body in bytes: Standard Webhooks advises less than 20 kB.
+// maxBodyBytes follows the Standard Webhooks advice to keep payloads under 20 kB.
 const maxBodyBytes = 20000
 
-// renderBody is the body that tells of an event: the event itself.
+// renderBody returns the event as JSON, shortened to fit maxBodyBytes.
 func renderBody(event message.Event) string {
 	return message.Fit(event, maxBodyBytes, message.Event.JSON)
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 )
 
-// preview is a preview in three parts: the first line, the headers and the body.
+// preview returns the request line, headers and body of a preview.
 func preview(t *testing.T, cfg webhook.Config) (first string, header http.Header, body string) {
 	t.Helper()
 	text, err := newSender(t, cfg).Preview(newMessage())
@@ -46,7 +46,7 @@ func TestPreviewMatchesRequest(t *testing.T) {
 	if want := "POST " + cfg.URL + " HTTP/1.1"; first != want {
 		t.Errorf("the first line is %q, want %q", first, want)
 	}
-	header.Del("Host") // The server keeps it elsewhere.
+	header.Del("Host") // net/http moves it to Request.Host.
 	if diff := cmp.Diff(call.Header, header); diff != "" {
 		t.Errorf("headers (-sent +shown):\n%s", diff)
 	}

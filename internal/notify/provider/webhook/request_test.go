@@ -29,7 +29,7 @@ func newMessage() delivery.Message {
 	}
 }
 
-// sendOne sends a message and returns the call that the receiver saw.
+// sendOne sends a message and returns the request that the receiver got.
 func sendOne(t *testing.T, cfg webhook.Config, msg delivery.Message) deliverytest.Call {
 	t.Helper()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
@@ -65,8 +65,8 @@ func TestHeaders(t *testing.T) {
 	}
 }
 
-// Only what the operator or the transport sets is closed. The handshake of CloudEvents
-// webhooks, for one, begins with a header of its own.
+// Only headers that the operator or the transport sets are reserved. For example, the CloudEvents webhook handshake
+// uses a header of its own.
 func TestCustomHeaders(t *testing.T) {
 	t.Parallel()
 	want := map[string]string{
@@ -104,8 +104,7 @@ func TestDefaultUserAgentAndEmptyBody(t *testing.T) {
 	}
 }
 
-// Each signature has to verify alone: during a rotation the receiver knows one
-// of the keys.
+// During a rotation, the receiver knows only one of the keys.
 func TestEachSignatureVerifiesDuringKeyRotation(t *testing.T) {
 	t.Parallel()
 	msg := newMessage()
@@ -139,7 +138,7 @@ func TestEachSignatureVerifiesDuringKeyRotation(t *testing.T) {
 	}
 }
 
-// A vector of the Standard Webhooks specification's own libraries.
+// The test vector comes from the Standard Webhooks reference libraries.
 func TestSignatureVector(t *testing.T) {
 	t.Parallel()
 	msg := delivery.Message{
@@ -152,7 +151,6 @@ func TestSignatureVector(t *testing.T) {
 	}
 }
 
-// Attempts differ in what belongs to the attempt, and in nothing else.
 func TestAttemptsDifferInTimeAndSignatureOnly(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})

@@ -20,8 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Sender sends notifications to one webhook. It is safe for concurrent use. A signature is no
-// secret, and a preview shows it.
+// Sender sends notifications to one webhook. It is safe for concurrent use. Signatures are not secret and appear in
+// previews.
 type Sender struct {
 	httpcall.Sender
 	contentType string
@@ -31,8 +31,8 @@ type Sender struct {
 	tokens *oauth.Source
 }
 
-// New returns a Sender for one webhook, or an error that says what is wrong
-// with the configuration, without showing the URL, a header's value, or a key.
+// New returns a Sender for one webhook. Its errors describe the invalid configuration without revealing the URL,
+// header values or keys.
 func New(cfg Config) (*Sender, error) {
 	sender, err := cfg.newSender()
 	if err != nil {
@@ -114,7 +114,6 @@ func (s *Sender) withToken(token string) httpcall.Sender {
 	return authorized
 }
 
-// buildRequest returns the request for msg.
 func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	if !isValidKey(msg.Key) {
 		return httpcall.Request{}, errors.New("the idempotency key is empty or not printable ASCII without spaces")
@@ -146,8 +145,8 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	return httpcall.Request{Header: header, Body: msg.Body, Time: msg.Time}, nil
 }
 
-// isValidKey tells whether a key can be sent in every form: RFC 9651 has only
-// ASCII in strings, and spaces at the ends of a raw one would be lost.
+// isValidKey reports whether a key can be sent in every dialect. RFC 9651 strings are limited to ASCII, and a raw key
+// would lose leading and trailing spaces.
 func isValidKey(key string) bool {
 	for _, c := range []byte(key) {
 		if c <= ' ' || c > '~' {

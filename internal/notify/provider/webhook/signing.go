@@ -15,18 +15,16 @@ import (
 )
 
 const (
-	// keyPrefix marks a symmetric key of Standard Webhooks.
+	// keyPrefix marks a symmetric Standard Webhooks key.
 	keyPrefix = "whsec_"
-	// minKeyBytes and maxKeyBytes bound a key's length in bytes, as the specification
-	// does.
+	// minKeyBytes and maxKeyBytes are the key lengths that the specification allows.
 	minKeyBytes, maxKeyBytes = 24, 64
-	// maxKeys is how many keys sign at once: two, during a rotation.
+	// maxKeys allows two active keys during a rotation.
 	maxKeys = 2
 )
 
-// ParseSigningKeys reads the value of a signing Secret: one or two keys,
-// separated by white space, each whsec_ and the base64 of 24 to 64 bytes, as
-// the Standard Webhooks specification has it. Its errors never show the value.
+// ParseSigningKeys parses the value of a signing Secret: one or two whitespace-separated Standard Webhooks keys, each
+// whsec_ followed by 24 to 64 base64-encoded bytes. Errors never include the value.
 func ParseSigningKeys(value string) ([]string, error) {
 	keys := strings.Fields(value)
 	if len(keys) == 0 || len(keys) > maxKeys {
@@ -55,7 +53,7 @@ func checkKey(key string) error {
 	return nil
 }
 
-// signer makes the signature header of a message.
+// signer computes the signature header of a message.
 type signer []*standardwebhooks.Webhook
 
 func newSigner(keys []string) (signer, error) {
@@ -76,7 +74,7 @@ func newSigner(keys []string) (signer, error) {
 	return s, nil
 }
 
-// sign returns one signature per key, separated by spaces; nothing without keys.
+// sign returns one signature per key, separated by spaces, or "" if there are no keys.
 func (s signer) sign(msg delivery.Message) (string, error) {
 	signatures := make([]string, 0, len(s))
 	for _, hook := range s {

@@ -16,10 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// Type is the type Webhook, as package provider describes types.
+// Type implements provider.Type for generic webhooks.
 type Type struct{}
 
-// Secrets are those of the URL, the signature, TLS, the headers and OAuth2.
+// Secrets returns the Secret keys for the URL, signing, TLS, headers and OAuth2.
 func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
 	hook := p.Spec.Webhook
 	if hook == nil {
@@ -46,7 +46,7 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return append(refs, oauth.ListSecrets(hook.OAuth2)...)
 }
 
-// KeepsKeys is what the spec says: a webhook may be anything.
+// KeepsKeys returns the window from the spec, because only the user knows whether the receiver deduplicates.
 func (Type) KeepsKeys(p *v1alpha1.NotificationProvider) time.Duration {
 	if p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return 0
@@ -54,14 +54,12 @@ func (Type) KeepsKeys(p *v1alpha1.NotificationProvider) time.Duration {
 	return p.Spec.Idempotency.Window.Duration
 }
 
-// Timeout is what the spec says.
+// Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
 
-// Render is the event in CloudEvents' JSON format, whatever media type the webhook wants: a
-// notification that waits because the receiver could not read the last one becomes readable
-// with the correction. A webhook with an expression is sent it if that fails. Events that the first
-// version of the operator did not know have their media type from the start: admission would take an
-// outbox without one for that of an older version, which does not know what to say in it.
+// Render returns the event in the CloudEvents JSON format, whichever media type is configured. If the receiver
+// rejected the media type, fixing the provider therefore also fixes pending notifications. This body is also the
+// fallback for a failed body expression.
 func (Type) Render(p *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
 	switch event.Type {
 	case message.TypeReminder, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared:
@@ -70,7 +68,7 @@ func (Type) Render(p *v1alpha1.NotificationProvider, event message.Event) (body,
 	return renderBody(event), contentType
 }
 
-// configuredMediaType is the media type of events that a webhook wants; empty for that of CloudEvents.
+// configuredMediaType returns the media type that spec.webhook.format selects, or "" for CloudEvents.
 func configuredMediaType(p *v1alpha1.NotificationProvider) string {
 	if hook := p.Spec.Webhook; hook != nil && hook.Format == v1alpha1.FormatJSON {
 		return "application/json"
@@ -78,7 +76,7 @@ func configuredMediaType(p *v1alpha1.NotificationProvider) string {
 	return ""
 }
 
-// Body is the user's expression for the body.
+// Body returns the user's body expression.
 func (Type) Body(p *v1alpha1.NotificationProvider) string {
 	if hook := p.Spec.Webhook; hook != nil && hook.Format == v1alpha1.FormatExpression {
 		return hook.Body
@@ -86,7 +84,7 @@ func (Type) Body(p *v1alpha1.NotificationProvider) string {
 	return ""
 }
 
-// ContentType is the media type that the user configured for the body.
+// ContentType returns the media type that the user configured for the body.
 func (Type) ContentType(p *v1alpha1.NotificationProvider) string {
 	if hook := p.Spec.Webhook; hook != nil {
 		return hook.ContentType
@@ -94,7 +92,8 @@ func (Type) ContentType(p *v1alpha1.NotificationProvider) string {
 	return ""
 }
 
-// ShouldIncludeAnswerURL is what the spec says: a webhook may keep what it is sent, where others can read it.
+// ShouldIncludeAnswerURL reports whether the webhook opted in to the answer link. It is opt-in because a receiver may
+// store payloads where others can read them.
 func (Type) ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Webhook != nil && p.Spec.Webhook.AnswerURL == v1alpha1.AnswerURLInclude
 }
@@ -116,12 +115,12 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	}
 	sender, err := New(cfg)
 	if err != nil {
-		return nil, err // Not the Sender: it would be an interface that is not nil.
+		return nil, err // Avoid a non-nil interface that holds a nil *Sender.
 	}
 	return sender, nil
 }
 
-// loadSecrets takes over what a webhook has in Secrets, and its headers.
+// loadSecrets resolves the webhook's Secret references and headers into c.
 func (c *Config) loadSecrets(hook *v1alpha1.WebhookProvider, secret func(v1alpha1.SecretKeyReference) (string, error)) error {
 	if hook.URLFrom != nil {
 		value, err := secret(hook.URLFrom.SecretKeyRef)
@@ -181,8 +180,7 @@ func (c *Config) loadTLS(spec *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretK
 	if strings.Contains(cert, "PRIVATE KEY-----") {
 		return nil
 	}
-	// The private key stands beside it: under tls.key for tls.crt, as in Secrets of the type
-	// kubernetes.io/tls.
+	// Look for the private key under the matching name: tls.key for tls.crt, as in kubernetes.io/tls Secrets.
 	name, paired := strings.CutSuffix(ref.Key, ".crt")
 	if !paired {
 		return invalidSecretError(*ref, errors.New("it has no private key; put it there too, in PEM"))

@@ -207,7 +207,7 @@ func googleChat(call deliverytest.Call) deliverytest.Answer {
 		return newResponse(401, `{"error": {"code": 401, "status": "UNAUTHENTICATED"}}`)
 	}
 	m, err := decodeStrict[chatMessage](call)
-	if err != nil || m.Text == "" && len(m.Cards) == 0 || len(call.Body) > 32000 {
+	if err != nil || (m.Text == "" && len(m.Cards) == 0) || len(call.Body) > 32000 {
 		return badRequest(`{"error": {"code": 400, "message": "%v", "status": "INVALID_ARGUMENT"}}`, err)
 	}
 	for _, widget := range m.Cards[0].Card.Sections[0].Widgets {

@@ -83,7 +83,9 @@ func newHeldResult(event updateEvent, cause, response string) outcome.Result {
 // selectRoutingKey returns the routing key for an event. ok is false if the event updates an incident whose routing
 // key is no longer configured.
 func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event updateEvent, ok bool) {
-	if json.Unmarshal(msg.Body, &event) != nil || event.Action != actionResolve && event.Action != actionAcknowledge || msg.Thread == "" {
+	err := json.Unmarshal(msg.Body, &event)
+	updatesIncident := event.Action == actionResolve || event.Action == actionAcknowledge
+	if err != nil || !updatesIncident || msg.Thread == "" {
 		return s.keys[0], event, true
 	}
 	for _, key := range s.keys {

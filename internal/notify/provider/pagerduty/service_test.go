@@ -57,7 +57,8 @@ func (s *service) handle(call deliverytest.Call) deliverytest.Answer {
 	severities := map[string]bool{"critical": true, "error": true, "warning": true, "info": true}
 	payload := severities[event.Payload.Severity] && event.Payload.Source != "" &&
 		event.Payload.Summary != "" && utf8.RuneCountInString(event.Payload.Summary) <= 1024
-	if len(event.Dedup) > 255 || event.Action != "resolve" && event.Action != "acknowledge" && (event.Action != "trigger" || !payload) {
+	isValidAction := event.Action == "resolve" || event.Action == "acknowledge" || (event.Action == "trigger" && payload)
+	if len(event.Dedup) > 255 || !isValidAction {
 		errs = append(errs, "the payload is invalid")
 	}
 	switch {
@@ -164,8 +165,8 @@ func TestClearedEventResolvesIncident(t *testing.T) {
 		oldKey:                "the Secret does not have any more",
 		oldKey + " " + newKey: "",
 	} {
-		if got := openSender(t, manifest+"    url: "+s.url+"\n", keys).Send(t.Context(), msg); want == "" && got.Class != outcome.Accepted ||
-			want != "" && (got.Follow != outcome.FollowHold || !strings.Contains(got.Message, want) || !strings.Contains(got.Message, overdueEvent().ID) || strings.Contains(got.Message, oldKey)) {
+		if got := openSender(t, manifest+"    url: "+s.url+"\n", keys).Send(t.Context(), msg); (want == "" && got.Class != outcome.Accepted) ||
+			(want != "" && (got.Follow != outcome.FollowHold || !strings.Contains(got.Message, want) || !strings.Contains(got.Message, overdueEvent().ID) || strings.Contains(got.Message, oldKey))) {
 			t.Errorf("got %+v, want %q", got, want)
 		}
 	}

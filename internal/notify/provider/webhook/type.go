@@ -4,7 +4,6 @@
 package webhook
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -61,11 +60,7 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 // rejected the media type, fixing the provider therefore also fixes pending notifications. This body is also the
 // fallback for a failed body expression.
 func (Type) Render(p *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	switch event.Type {
-	case message.TypeReminder, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared:
-		contentType = cmp.Or(configuredMediaType(p), cloudEventsMediaType)
-	}
-	return renderBody(event), contentType
+	return renderBody(event), storedContentType(p, event)
 }
 
 // configuredMediaType returns the media type that spec.webhook.format selects, or "" for CloudEvents.

@@ -5,6 +5,7 @@ package cli
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,7 +32,7 @@ This ends with --for or --until. Before the due time it also ends there, and peo
   kubectl workitem ack renew-ingress-certificate --note "waiting for the CA"`,
 		Args:                  someNames(v1alpha1.KindWorkItem),
 		DisableFlagsInUseLine: true,
-		ValidArgsFunction:     f.completeNames(v1alpha1.KindWorkItem, 0),
+		ValidArgsFunction:     completeNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	cmd.Flags().StringVar(&note, "note", "", "what there is to say about it")
 	cmd.Flags().BoolVar(&takeOver, "take-over", false, "also take items that somebody else has")
@@ -51,7 +52,7 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 		by, err := whoami(cmd.Context(), c)
 		f.warn("your user name is not recorded", err)
 		a := ack{factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]sight{}}
-		return f.changeItems(cmd, args, output, a.acknowledge)
+		return changeItems(f, cmd, args, output, a.acknowledge)
 	}
 	return cmd
 }
@@ -93,9 +94,9 @@ func (a *ack) acknowledge(item *v1alpha1.WorkItem) (deed, error) {
 	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, a.clock.Now()).IsAcknowledged {
 		switch mine := old.By == a.by; {
 		case mine && a.until == nil && a.note == "":
-			return deed{skipped: "is yours already: you said so" + a.told(old.Time, old.Note)}, nil
+			return deed{skipped: "is yours already: you said so" + formatTimeAndNote(old.Time, old.Note, a.clock.Now())}, nil
 		case !mine && !a.takeOver:
-			return deed{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", orSomebody(old.By), a.told(old.Time, old.Note))
+			return deed{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", orSomebody(old.By), formatTimeAndNote(old.Time, old.Note, a.clock.Now()))
 		}
 	}
 	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
@@ -106,12 +107,12 @@ func (a *ack) acknowledge(item *v1alpha1.WorkItem) (deed, error) {
 	switch due := item.Spec.DueAt(); {
 	case saw.phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.clock.Now()): // The operator decides when it is overdue, not the clock of this machine.
-		done.note = "was due " + a.relative(due) + ", and becomes overdue when the operator looks: acknowledge it again then"
+		done.note = "was due " + relativeTime(due, a.clock.Now()) + ", and becomes overdue when the operator looks: acknowledge it again then"
 	case end == nil || end.After(due.Time):
-		end, done.note = due, "is due "+a.onTheWall(due)+": if it is not completed by then, people are told all the same"
+		end, done.note = due, "is due "+localTime(due, a.clock.Now())+": if it is not completed by then, people are told all the same"
 	}
 	if end != nil {
-		done.what += " until " + a.onTheWall(end)
+		done.what += " until " + localTime(end, a.clock.Now())
 	}
 	return done, nil
 }
@@ -119,16 +120,16 @@ func (a *ack) acknowledge(item *v1alpha1.WorkItem) (deed, error) {
 // ended says who was faster.
 func (a *ack) ended(item *v1alpha1.WorkItem) error {
 	if done := item.Spec.Completion; done != nil && item.Spec.State == v1alpha1.StateCompleted {
-		return fmt.Errorf("%s: nothing is left to do", a.completed(done))
+		return fmt.Errorf("%s: nothing is left to do", describeCompletion(done, a.clock.Now()))
 	}
 	return fmt.Errorf("is %s: nothing is left to do", item.Spec.State)
 }
 
-// told says when somebody answered, and what they noted.
-func (f *factory) told(at *metav1.Time, note string) string {
+// formatTimeAndNote says when somebody answered, and what they noted.
+func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
 	text := ""
 	if at != nil {
-		text = " " + f.relative(at)
+		text = " " + relativeTime(at, now)
 	}
 	if note != "" {
 		text += " (" + oneLine(note) + ")"

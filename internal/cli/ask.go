@@ -15,25 +15,30 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 )
 
-// askFor asks a question on the terminal. Where nobody can be asked, the flag is needed.
-func (f *factory) askFor(ctx context.Context, q detail) (string, error) {
+// promptForSetting asks a question on the terminal. Where nobody can be asked, the flag is needed.
+func promptForSetting(ctx context.Context, f *factory, q detail) (string, error) {
 	if !f.interactive() {
 		return "", usagef("--%s is needed: %s", q.flag, strings.ReplaceAll(q.usage, "`", ""))
 	}
-	return f.reply(ctx, q.prompt, q.optional, f.readLine)
+	return promptLine(ctx, f, q.prompt, q.optional)
 }
 
-// askSecret asks for a credential without showing it. Where nobody can be asked, it is the first
+// promptLine prompts for one line of input. Unless it is optional, an empty line repeats the prompt.
+func promptLine(ctx context.Context, f *factory, prompt string, optional bool) (string, error) {
+	return promptUntilEntered(ctx, f, prompt, optional, func() (string, error) { return readLine(f.In) })
+}
+
+// promptSecret asks for a credential without showing it. Where nobody can be asked, it is the first
 // line of the standard input.
-func (f *factory) askSecret(ctx context.Context, prompt string) (string, error) {
+func promptSecret(ctx context.Context, f *factory, prompt string) (string, error) {
 	if !printers.IsTerminal(f.In) {
-		value, err := f.readLine()
+		value, err := readLine(f.In)
 		if value == "" {
 			return "", usagef("write it to the standard input: %s", prompt)
 		}
 		return value, err
 	}
-	return f.reply(ctx, prompt+" (not shown)", false, func() (string, error) {
+	return promptUntilEntered(ctx, f, prompt+" (not shown)", false, func() (string, error) {
 		in, ok := f.In.(*os.File)
 		if !ok {
 			return "", errors.New("the standard input is no file")
@@ -44,8 +49,8 @@ func (f *factory) askSecret(ctx context.Context, prompt string) (string, error) 
 	})
 }
 
-// reply asks until there is an answer, or the command is interrupted. An optional one may be empty.
-func (f *factory) reply(ctx context.Context, prompt string, optional bool, read func() (string, error)) (string, error) {
+// promptUntilEntered asks until there is an answer, or the command is interrupted. An optional one may be empty.
+func promptUntilEntered(ctx context.Context, f *factory, prompt string, optional bool, read func() (string, error)) (string, error) {
 	type line struct {
 		text string
 		err  error
@@ -69,16 +74,15 @@ func (f *factory) reply(ctx context.Context, prompt string, optional bool, read 
 }
 
 // readLine reads one line, and no further: the next one may be another answer.
-func (f *factory) readLine() (string, error) {
+func readLine(in io.Reader) (string, error) {
 	var line strings.Builder
-	in := f.In
 	for one := make([]byte, 1); ; {
 		n, err := in.Read(one)
 		if n == 1 && one[0] != '\n' {
 			line.WriteByte(one[0])
 			continue
 		}
-		if n == 1 || errors.Is(err, io.EOF) && line.Len() > 0 {
+		if n == 1 || (errors.Is(err, io.EOF) && line.Len() > 0) {
 			return strings.TrimSpace(line.String()), nil
 		}
 		if err != nil {

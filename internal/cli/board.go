@@ -82,7 +82,8 @@ Only this machine can open the page, and only with the whole address: other user
 // open begins to read what the board shows. What the user may not read at all ends the command.
 func (b *board) open(ctx context.Context, options *client.ListOptions) error {
 	var err error
-	if b.items, err = newMirror(&changes{b.client, &v1alpha1.WorkItemList{}, options}, &v1alpha1.WorkItem{}, b.clock, func(obj any) (any, error) {
+	items := &changes{client: b.client, list: &v1alpha1.WorkItemList{}, options: options}
+	if b.items, err = newMirror(items, &v1alpha1.WorkItem{}, b.clock, func(obj any) (any, error) {
 		if item, ok := obj.(*v1alpha1.WorkItem); ok {
 			item.ManagedFields, item.Spec.Description = nil, ""
 		}
@@ -90,8 +91,12 @@ func (b *board) open(ctx context.Context, options *client.ListOptions) error {
 	}); err != nil {
 		return err
 	}
-	waiting := &client.ListOptions{Namespace: options.Namespace, FieldSelector: unended}
-	if b.outboxes, err = newMirror(&changes{selectorFallbackClient{b.client}, &v1alpha1.NotificationOutboxList{}, waiting}, &v1alpha1.NotificationOutbox{}, b.clock, func(obj any) (any, error) {
+	outboxes := &changes{
+		client:  selectorFallbackClient{WithWatch: b.client},
+		list:    &v1alpha1.NotificationOutboxList{},
+		options: &client.ListOptions{Namespace: options.Namespace, FieldSelector: unended},
+	}
+	if b.outboxes, err = newMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.clock, func(obj any) (any, error) {
 		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
 			ob.ManagedFields, ob.Spec = nil, v1alpha1.NotificationOutboxSpec{}
 		}

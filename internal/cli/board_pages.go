@@ -188,7 +188,7 @@ func (b *board) draw(ctx context.Context, f *file, key client.ObjectKey) error {
 	if err := b.client.Get(ctx, key, item); err != nil {
 		return err
 	}
-	k, err := b.dossierOf(ctx, b.client, item)
+	k, err := loadSnapshot(ctx, b.factory, b.client, item)
 	if err != nil {
 		return err
 	}
@@ -200,7 +200,7 @@ func (b *board) draw(ctx context.Context, f *file, key client.ObjectKey) error {
 		Title: item.Spec.Title, Place: key.String(), Facts: b.facts(item), Advice: *diagram.Advice(&explained.Answers[0]),
 	}
 	if at := item.Spec.DueAt(); !at.IsZero() {
-		p.Due, p.Since = at.Local(), b.relative(at)
+		p.Due, p.Since = at.Local(), relativeTime(at, b.clock.Now())
 	}
 	for _, unread := range k.dossier.Unread {
 		p.Unread = append(p.Unread, "Not shown: "+unread.Kind+" objects. "+capital(unread.Cause)+".")

@@ -36,14 +36,14 @@ func (b *board) overview() ui.Board {
 func (b *board) survey() ui.Board {
 	var late, ahead []*v1alpha1.WorkItem
 	nobody, undated, ended := 0, 0, 0
-	for _, obj := range b.items.informer.GetStore().List() {
+	for _, obj := range b.items.objects() {
 		switch item, ok := obj.(*v1alpha1.WorkItem); {
 		case !ok:
 		case !lifecycle.IsActive(item) || rank(item.Status.Phase) > rank(v1alpha1.PhaseOpen):
 			ended++
 		case item.Status.Phase == v1alpha1.PhaseOverdue:
 			late = append(late, item)
-			if b.hasIt(item) == none {
+			if acknowledgedBy(item, b.clock.Now()) == none {
 				nobody++
 			}
 		case item.Spec.DueAt().IsZero():
@@ -92,7 +92,7 @@ func (b *board) survey() ui.Board {
 func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) ui.Part {
 	taken := map[*v1alpha1.WorkItem]int{} // What nobody has comes first, or it could be left out.
 	for _, item := range items {
-		if b.hasIt(item) != none {
+		if acknowledgedBy(item, b.clock.Now()) != none {
 			taken[item] = 1
 		}
 	}
@@ -116,7 +116,7 @@ func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
 	at := item.Spec.DueAt()
 	out := ui.Row{
 		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Place: item.Name, Assignee: item.Spec.Assignee,
-		Due: b.due(item), At: at.Local(), Late: !at.After(b.clock.Now()),
+		Due: formatDue(item, b.clock.Now()), At: at.Local(), Late: !at.After(b.clock.Now()),
 	}
 	if b.all {
 		out.Place = item.Namespace + "/" + item.Name
@@ -124,11 +124,11 @@ func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
 	if p := item.Spec.Priority; p == v1alpha1.PriorityHigh || p == v1alpha1.PriorityCritical {
 		out.Priority = string(p)
 	}
-	if holder := b.hasIt(item); holder != none {
+	if holder := acknowledgedBy(item, b.clock.Now()); holder != none {
 		out.Holder = holder
 	}
-	if what, next := b.ahead(item); what != "" {
-		out.Next = "Next " + what + " " + b.relative(next)
+	if what, next := nextNotification(item, b.clock.Now()); what != "" {
+		out.Next = "Next " + what + " " + relativeTime(next, b.clock.Now())
 	}
 	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
 		return get[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
@@ -153,7 +153,7 @@ func (b *board) facts(item *v1alpha1.WorkItem) []ui.Fact {
 			out = append(out, ui.Fact{Name: name, Value: value})
 		}
 	}
-	add("Has it", b.hasIt(item))
+	add("Has it", acknowledgedBy(item, b.clock.Now()))
 	add("Assignee", item.Spec.Assignee)
 	add("Priority", string(item.Spec.Priority))
 	return out
@@ -163,7 +163,7 @@ func (b *board) facts(item *v1alpha1.WorkItem) []ui.Fact {
 func (b *board) outdated(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := judge(cause, b.server())
-	return "This is how it was at " + since.UTC().Format(time.RFC3339) + ", " + b.relative(at) + ". " + capital(message) + "."
+	return "This is how it was at " + since.UTC().Format(time.RFC3339) + ", " + relativeTime(at, b.clock.Now()) + ". " + capital(message) + "."
 }
 
 func capital(text string) string {

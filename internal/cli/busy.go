@@ -14,9 +14,9 @@ import (
 // signEvery is how often a command that takes long says that it still works.
 const signEvery = 5 * time.Second
 
-// busy gives a sign of life on a terminal until the returned function is called: "still waiting
+// showProgress gives a sign of life on a terminal until the returned function is called: "still waiting
 // for an answer (10s)".
-func (f *factory) busy(ctx context.Context, doing string) (done func()) {
+func showProgress(ctx context.Context, f *factory, doing string) (done func()) {
 	if !printers.IsTerminal(f.ErrOut) {
 		return func() {}
 	}

@@ -22,7 +22,7 @@ func newCancelCommand(f *factory) *cobra.Command {
 then never is, not even after "reopen". Providers with "onEnd: Tell", such as PagerDuty, hear that they are cancelled.`,
 		Example:           `  kubectl workitem cancel renew-ingress-certificate --yes`,
 		Args:              someNames(v1alpha1.KindWorkItem),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 0),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	output := addObjectOutput(cmd, nil)
 	yes := addYes(cmd)
@@ -32,10 +32,10 @@ then never is, not even after "reopen". Providers with "onEnd: Tell", such as Pa
 			return err
 		}
 		question := fmt.Sprintf("Cancel in namespace %s: %s?", namespace, strings.Join(args, ", "))
-		if err := f.confirm(cmd.Context(), question, *yes); err != nil {
+		if err := confirm(cmd.Context(), f, question, *yes); err != nil {
 			return err
 		}
-		return f.changeItems(cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
+		return changeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
 			item.Spec.State = v1alpha1.StateCancelled
 			result := deed{what: "cancelled"}
 			if intent.IsWithdrawnBySource(item) {

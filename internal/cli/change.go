@@ -35,7 +35,7 @@ type deed struct {
 type decide func(item *v1alpha1.WorkItem) (deed, error)
 
 // changeItems changes each of the named items, and prints it.
-func (f *factory) changeItems(cmd *cobra.Command, args []string, output *objectOutput, change decide) error {
+func changeItems(f *factory, cmd *cobra.Command, args []string, output *objectOutput, change decide) error {
 	// A format that does not exist is found before anything is changed.
 	if _, err := output.printer(f, ""); err != nil {
 		return err

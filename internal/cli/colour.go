@@ -34,6 +34,9 @@ type painter struct {
 	line []byte
 }
 
+// newColorWriter returns a writer that colors the phases in an aligned table.
+func newColorWriter(out io.Writer) io.Writer { return &painter{out: out} }
+
 // Write passes whole lines on; the table ends with one.
 func (p *painter) Write(b []byte) (int, error) {
 	p.line = append(p.line, b...)

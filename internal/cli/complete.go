@@ -5,6 +5,7 @@ package cli
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,7 +29,7 @@ task. "reopen" takes the answer back.`,
 		Example: `  kubectl workitem complete renew-ingress-certificate --note "serial 4711"
   kubectl workitem complete $(kubectl workitem list -l sprint=41 -o name)`,
 		Args:              someNames(v1alpha1.KindWorkItem),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 0),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	cmd.Flags().StringVar(&note, "note", "", "what there is to say about it, for those who look at this later")
 	cmd.Flags().BoolVar(&takeOver, "take-over", false, "also replace what somebody else said when they completed it")
@@ -42,7 +43,7 @@ task. "reopen" takes the answer back.`,
 		by, err := whoami(cmd.Context(), c)
 		f.warn("your user name is not recorded", err)
 		d := completion{factory: f, by: by, note: note, takeOver: takeOver, now: wholeSeconds(f.clock.Now())}
-		return f.changeItems(cmd, args, output, d.complete)
+		return changeItems(f, cmd, args, output, d.complete)
 	}
 	return cmd
 }
@@ -70,16 +71,16 @@ func (d *completion) complete(item *v1alpha1.WorkItem) (deed, error) {
 		item.Spec.Completion = &corrected
 		return deed{what: "completed"}, nil
 	case said && !d.takeOver && d.note == "":
-		return deed{skipped: d.completed(first)}, nil
+		return deed{skipped: describeCompletion(first, d.clock.Now())}, nil
 	case said && !d.takeOver:
-		return deed{}, fmt.Errorf("%s; --take-over replaces that", d.completed(first))
+		return deed{}, fmt.Errorf("%s; --take-over replaces that", describeCompletion(first, d.clock.Now()))
 	}
 	item.Spec.State = v1alpha1.StateCompleted
 	item.Spec.Completion = &v1alpha1.Completion{By: d.by, Time: d.now, Note: d.note, DueTime: item.Spec.DueTime}
 	return deed{what: "completed"}, nil
 }
 
-// completed says who completed an item, and when.
-func (f *factory) completed(by *v1alpha1.Completion) string {
-	return "was completed by " + orSomebody(by.By) + f.told(by.Time, by.Note)
+// describeCompletion says who completed an item, and when.
+func describeCompletion(by *v1alpha1.Completion, now time.Time) string {
+	return "was completed by " + orSomebody(by.By) + formatTimeAndNote(by.Time, by.Note, now)
 }

@@ -24,7 +24,7 @@ func addYes(cmd *cobra.Command) *bool {
 
 // confirm asks a question, such as "Cancel 2 work items?", unless the answer was given by
 // --yes. Where nobody can be asked, that is an error: silence is no consent.
-func (f *factory) confirm(ctx context.Context, question string, yes bool) error {
+func confirm(ctx context.Context, f *factory, question string, yes bool) error {
 	if yes {
 		return nil
 	}
@@ -32,7 +32,7 @@ func (f *factory) confirm(ctx context.Context, question string, yes bool) error 
 		return usagef("nobody can be asked here, so this needs --yes")
 	}
 	answer := make(chan bool, 1)
-	go func() { answer <- f.ask(question) }() // An interrupt does not end the reading.
+	go func() { answer <- askYesNo(f, question) }() // An interrupt does not end the reading.
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
@@ -44,8 +44,8 @@ func (f *factory) confirm(ctx context.Context, question string, yes bool) error 
 	}
 }
 
-// ask asks a question, and tells whether the answer is yes.
-func (f *factory) ask(question string) bool {
+// askYesNo asks a question, and tells whether the answer is yes.
+func askYesNo(f *factory, question string) bool {
 	fmt.Fprint(f.messages(), question+" [y/N] ")
 	answer, err := bufio.NewReader(f.In).ReadString('\n')
 	if err != nil {

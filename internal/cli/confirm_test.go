@@ -19,7 +19,7 @@ func TestAsk_OnlyYesIsYes(t *testing.T) {
 	} {
 		var shown bytes.Buffer
 		f := newFactory(genericiooptions.IOStreams{In: strings.NewReader(typed), Out: &shown, ErrOut: &shown})
-		if got := f.ask("Cancel x?"); got != want || !strings.HasPrefix(shown.String(), "Cancel x? [y/N] ") {
+		if got := askYesNo(f, "Cancel x?"); got != want || !strings.HasPrefix(shown.String(), "Cancel x? [y/N] ") {
 			t.Errorf("%q: got %t, it shows %q", typed, got, shown.String())
 		}
 	}

@@ -62,7 +62,7 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
 	dry := addDryRun(cmd)
 	// These fail only for a flag that does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
-	_ = cmd.RegisterFlagCompletionFunc("notify", f.completeNames(v1alpha1.KindNotificationProvider, 0))
+	_ = cmd.RegisterFlagCompletionFunc("notify", completeNames(f, v1alpha1.KindNotificationProvider, 0))
 	output := addObjectOutput(cmd, nil)
 	cmd.Args = func(_ *cobra.Command, args []string) error {
 		if len(namesOf(v1alpha1.KindWorkItem, rejoin(&d.due, args))) != 1 {
@@ -82,7 +82,7 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
 		if err := d.fill(&item.Spec, name, f.clock.Now()); err != nil {
 			return err
 		}
-		return f.createItem(cmd.Context(), item, dry, output)
+		return createItem(cmd.Context(), f, item, dry, output)
 	}
 	return cmd
 }
@@ -92,20 +92,20 @@ var priorities = []string{
 }
 
 // createItem makes an item, or shows what would be made.
-func (f *factory) createItem(ctx context.Context, item *v1alpha1.WorkItem, dry *dryRun, output *objectOutput) error {
+func createItem(ctx context.Context, f *factory, item *v1alpha1.WorkItem, dry *dryRun, output *objectOutput) error {
 	if err := dry.validate(); err != nil {
 		return err
 	}
 	done := dry.done("created")
 	if item.Spec.DueTime != nil {
-		done += ", due " + f.onTheWall(item.Spec.DueTime)
+		done += ", due " + localTime(item.Spec.DueTime, f.clock.Now())
 	}
 	if dry.client() {
 		// A manifest is for any namespace, unless one was asked for.
 		if f.flags.Namespace != nil {
 			item.Namespace = *f.flags.Namespace
 		}
-		return f.show(output, done, []client.Object{item})
+		return output.print(f, done, item)
 	}
 	// A format that does not exist is found before anything is made.
 	if _, err := output.printer(f, ""); err != nil {
@@ -121,10 +121,10 @@ func (f *factory) createItem(ctx context.Context, item *v1alpha1.WorkItem, dry *
 	} else if err != nil {
 		return err
 	}
-	if err := f.show(output, done, []client.Object{item}); err != nil {
+	if err := output.print(f, done, item); err != nil {
 		return err
 	}
-	f.warnOfNames(ctx, c, item)
+	warnAboutProviders(ctx, f, c, item)
 	return nil
 }
 
@@ -232,8 +232,8 @@ func escalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	return all, nil
 }
 
-// warnOfNames says which providers do not exist: nobody would hear of the item, and nobody would notice.
-func (f *factory) warnOfNames(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) {
+// warnAboutProviders says which providers do not exist: nobody would hear of the item, and nobody would notice.
+func warnAboutProviders(ctx context.Context, f *factory, c client.Client, item *v1alpha1.WorkItem) {
 	targets := slices.Clone(item.Spec.Notify)
 	for _, r := range item.Spec.Reminders {
 		targets = append(targets, r.Notify...)

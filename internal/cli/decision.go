@@ -104,7 +104,7 @@ func (d *decision) await(ctx context.Context, open []*question, show func(*v1alp
 	if len(open) == 0 {
 		return nil
 	}
-	defer d.factory.busy(ctx, fmt.Sprintf("waiting for what becomes of %d", len(open)))()
+	defer showProgress(ctx, d.factory, fmt.Sprintf("waiting for what becomes of %d", len(open)))()
 	var errs []error
 	tell := func(q *question, end string, err error) {
 		if err == nil {

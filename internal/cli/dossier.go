@@ -32,18 +32,18 @@ type clerk struct {
 	warn    func(consequence string, err error)
 }
 
-// openDossier reads all that the user may read about the item that the arguments of a command name.
-func (f *factory) openDossier(cmd *cobra.Command, args []string) (*clerk, error) {
+// loadNamedSnapshot reads all that the user may read about the item that the arguments of a command name.
+func loadNamedSnapshot(f *factory, cmd *cobra.Command, args []string) (*clerk, error) {
 	item := &v1alpha1.WorkItem{}
-	c, err := f.get(cmd.Context(), v1alpha1.KindWorkItem, args, item)
+	c, err := getObject(cmd.Context(), f, v1alpha1.KindWorkItem, args, item)
 	if err != nil {
 		return nil, err
 	}
-	return f.dossierOf(cmd.Context(), c, item)
+	return loadSnapshot(cmd.Context(), f, c, item)
 }
 
-// dossierOf reads all that the user may read about an item.
-func (f *factory) dossierOf(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (*clerk, error) {
+// loadSnapshot reads all that the user may read about an item.
+func loadSnapshot(ctx context.Context, f *factory, c client.Client, item *v1alpha1.WorkItem) (*clerk, error) {
 	k := &clerk{client: c, dossier: &snapshot.Dossier{Item: item}, warn: f.warn}
 	if err := k.read(ctx); err != nil {
 		return nil, err

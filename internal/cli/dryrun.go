@@ -36,6 +36,9 @@ func (d *dryRun) validate() error {
 	return usagef("--dry-run is %q: write client, server or none", d.value)
 }
 
+// isEnabled reports whether this is a client or server dry run.
+func (d *dryRun) isEnabled() bool { return d.value != "none" }
+
 // client tells whether the cluster is left out.
 func (d *dryRun) client() bool { return d.value == "client" }
 

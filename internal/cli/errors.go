@@ -43,6 +43,9 @@ func usagef(format string, args ...any) error {
 // credentialsError says that somebody else than the API server does not accept the user.
 type credentialsError struct{ error }
 
+// newCredentialsError reports that a server other than the API server rejected the credentials of the user.
+func newCredentialsError(message string) error { return &credentialsError{errors.New(message)} }
+
 // permission is a right that the user lacks, or that somebody lacks as whom the user asked.
 type permission struct {
 	user, verb, resource, group, namespace string
@@ -151,9 +154,9 @@ func judge(err error, server apiServer) (message string, code int) {
 	return err.Error(), exitFailed
 }
 
-// report prints an error of a command, each of several on a line of its own, and returns the
+// reportError prints an error of a command, each of several on a line of its own, and returns the
 // exit code.
-func (f *factory) report(cmd *cobra.Command, err error) int {
+func reportError(f *factory, cmd *cobra.Command, err error) int {
 	ran, ok := errors.AsType[*failure](err)
 	if !ok {
 		err = &usageError{err}

@@ -66,7 +66,7 @@ func TestJudge_NamesTheClusterThatIsAtFault(t *testing.T) {
 	for flags, context := range map[string]string{"": "staging", " --context prod": "prod"} {
 		var stderr bytes.Buffer
 		f := newFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &stderr})
-		code := f.run(t.Context(), strings.Fields("list --kubeconfig "+config+flags))
+		code := runWithFactory(t.Context(), f, strings.Fields("list --kubeconfig "+config+flags))
 		if want := "error: the API server " + at.URL + " (context " + context + ") cannot be reached: dial tcp "; code != exitFailed || !strings.HasPrefix(stderr.String(), want) {
 			t.Errorf("got %d %q, want %q", code, stderr.String(), want)
 		}

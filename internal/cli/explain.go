@@ -26,14 +26,14 @@ name what you may not read.`,
 		Example: `  kubectl workitem explain renew-ingress-certificate
   kubectl workitem explain renew-ingress-certificate -o json`,
 		Args:              oneName(v1alpha1.KindWorkItem),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 1),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 1),
 	}
 	output := addValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := output.validate(); err != nil {
 			return err
 		}
-		k, err := f.openDossier(cmd, args)
+		k, err := loadNamedSnapshot(f, cmd, args)
 		if err != nil {
 			return err
 		}

@@ -93,8 +93,8 @@ func (f *factory) here() (client.WithWatch, string, error) {
 	return c, namespace, err
 }
 
-// get reads the object of a kind that the arguments name, and returns the client.
-func (f *factory) get(ctx context.Context, kind string, args []string, obj client.Object) (client.WithWatch, error) {
+// getObject reads the object of a kind that the arguments name, and returns the client.
+func getObject(ctx context.Context, f *factory, kind string, args []string, obj client.Object) (client.WithWatch, error) {
 	arg := namesOf(kind, args)[0]
 	owner, name, shared := sharedName(kind, arg)
 	var err error

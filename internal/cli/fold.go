@@ -100,6 +100,12 @@ type folder struct {
 	columns func(stream io.Writer) int
 }
 
+// newWrapWriter returns a writer that wraps lines at the width that columns reports for out. Each Write must
+// contain whole messages.
+func newWrapWriter(out io.Writer, columns func(stream io.Writer) int) io.Writer {
+	return folder{out, columns}
+}
+
 // Write implements io.Writer.
 func (f folder) Write(b []byte) (int, error) {
 	if _, err := io.WriteString(f.out, foldMessage(string(b), f.columns(f.out))); err != nil {

@@ -97,7 +97,7 @@ func TestEightyColumnsAreEnough(t *testing.T) {
 
 func TestTable_ANarrowTerminalDoesWithoutTheLeastColumns(t *testing.T) {
 	t.Parallel()
-	table := (&factory{}).outboxTable()
+	table := outboxTable(&factory{})
 	rows := []metav1.TableRow{{Cells: []any{strings.Repeat("n", 44), "DeadLettered", "AmbiguousOutcome", "ops-webhook", "1", none, "2m", "", "", ""}}}
 	for width, want := range map[int]string{0: "Name Phase Reason Provider Attempts Next Age", 80: "Name Phase Provider", 110: "Name Phase Reason Provider Attempts Age", 20: "Name Phase"} {
 		var got []string

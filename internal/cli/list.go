@@ -42,15 +42,15 @@ each.
 ` + notices(),
 		Example: `  kubectl workitem list
   kubectl workitem list -A -l team=sre -o wide`,
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 0),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	waiting := &waitingOutboxes{}
-	l := f.addListing(cmd, f.itemTable(waiting))
+	l := addListing(f, cmd, itemTable(f, waiting))
 	l.beside = func(ctx context.Context, c client.WithWatch, objects []runtime.Object) {
 		f.warn(incompleteStatus, waiting.read(ctx, c, objects))
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		missing, err := l.only(args)
+		missing, err := filterByName(l, args)
 		if err != nil {
 			return err
 		}
@@ -72,8 +72,8 @@ func notices() string {
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// only narrows a list of work items to the named ones. missing complains of those that were not found.
-func (l *listing) only(args []string) (missing func() error, err error) {
+// filterByName narrows a list of work items to the named ones. missing complains of those that were not found.
+func filterByName(l *listing, args []string) (missing func() error, err error) {
 	if len(args) == 1 && means(args[0], v1alpha1.KindWorkItem) {
 		args = nil
 	}
@@ -106,7 +106,7 @@ func (l *listing) only(args []string) (missing func() error, err error) {
 }
 
 // itemTable is how work items are listed: the columns of kubectl get, with the due time as people say it.
-func (f *factory) itemTable(waiting *waitingOutboxes) *table {
+func itemTable(f *factory, waiting *waitingOutboxes) *table {
 	return &table{
 		columns: []metav1.TableColumnDefinition{
 			{Name: "Name"},
@@ -130,24 +130,24 @@ func (f *factory) itemTable(waiting *waitingOutboxes) *table {
 				return nil
 			}
 			return []any{
-				item.Name, orNone(item.Status.Phase), orNone(item.Spec.Priority), f.due(item), f.next(item),
-				orNone(item.Spec.Assignee), f.hasIt(item), orNone(diagnosis.Notified(item, waiting.of(item))), f.age(item.CreationTimestamp),
+				item.Name, orNone(item.Status.Phase), orNone(item.Spec.Priority), formatDue(item, f.clock.Now()), formatNext(item, f.clock.Now()),
+				orNone(item.Spec.Assignee), acknowledgedBy(item, f.clock.Now()), orNone(diagnosis.Notified(item, waiting.of(item))), age(item.CreationTimestamp, f.clock.Now()),
 				timestamp(item.Spec.DueTime), timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 			}
 		},
 	}
 }
 
-// due is the due time as people say it, or the end of a snooze; an item that has ended is not due any more.
-func (f *factory) due(item *v1alpha1.WorkItem) string {
+// formatDue is the due time as people say it, or the end of a snooze; an item that has ended is not due any more.
+func formatDue(item *v1alpha1.WorkItem, now time.Time) string {
 	if !lifecycle.IsActive(item) {
 		return none
 	}
 	at := item.Spec.DueAt()
-	if at != item.Spec.DueTime && at.After(f.clock.Now()) {
-		return f.relative(at) + ", snoozed"
+	if at != item.Spec.DueTime && at.After(now) {
+		return relativeTime(at, now) + ", snoozed"
 	}
-	return f.relative(at)
+	return relativeTime(at, now)
 }
 
 // nexts are the transitions of which people are notified, in the words of the list.
@@ -155,28 +155,28 @@ var nexts = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder: "reminder", v1alpha1.TransitionEscalated: "step", v1alpha1.TransitionRepeated: "repeat",
 }
 
-// next is of what people hear next if nobody does anything, and in how long.
-func (f *factory) next(item *v1alpha1.WorkItem) string {
-	switch what, at := f.ahead(item); {
+// formatNext is of what people hear next if nobody does anything, and in how long.
+func formatNext(item *v1alpha1.WorkItem, now time.Time) string {
+	switch what, at := nextNotification(item, now); {
 	case at.IsZero():
 		return none
 	case what == "":
 		return "due" // The time stands beside it.
 	default:
-		return what + " " + strings.TrimPrefix(f.relative(at), "in ")
+		return what + " " + strings.TrimPrefix(relativeTime(at, now), "in ")
 	}
 }
 
-// ahead is of what people hear next if nobody does anything, and when; the time is zero if that is nothing. That an item is due
+// nextNotification is of what people hear next if nobody does anything, and when; the time is zero if that is nothing. That an item is due
 // has no word of its own.
-func (f *factory) ahead(item *v1alpha1.WorkItem) (what string, at *metav1.Time) {
-	next, when := lifecycle.Outlook(item, f.clock.Now())
+func nextNotification(item *v1alpha1.WorkItem, now time.Time) (what string, at *metav1.Time) {
+	next, when := lifecycle.Outlook(item, now)
 	return nexts[next.Transition], &metav1.Time{Time: when}
 }
 
-// hasIt is who has acknowledged an item.
-func (f *factory) hasIt(item *v1alpha1.WorkItem) string {
-	if !lifecycle.Evaluate(item, f.clock.Now()).IsAcknowledged {
+// acknowledgedBy is who has acknowledged an item.
+func acknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
+	if !lifecycle.Evaluate(item, now).IsAcknowledged {
 		return none
 	}
 	return orSomebody(item.Spec.Acknowledgement.By)

@@ -26,6 +26,7 @@ import (
 type listing struct {
 	factory     *factory
 	output      *objectOutput
+	table       *table
 	selector    string
 	all, follow bool
 	// named tells that the objects were asked for by name: somebody else complains of a missing one.
@@ -37,8 +38,8 @@ type listing struct {
 }
 
 // addListing adds the flags to a command that prints such a table.
-func (f *factory) addListing(cmd *cobra.Command, t *table) *listing {
-	l := &listing{factory: f}
+func addListing(f *factory, cmd *cobra.Command, t *table) *listing {
+	l := &listing{factory: f, table: t}
 	cmd.Flags().BoolVarP(&l.all, "all-namespaces", "A", false, "list those of all namespaces")
 	cmd.Flags().StringVarP(&l.selector, "selector", "l", "", "list those with these `labels` only, as in team=sre")
 	cmd.Flags().BoolVarP(&l.follow, "watch", "w", false, "then print every change as a new line, until interrupted")
@@ -53,7 +54,7 @@ func (l *listing) print(ctx context.Context, list client.ObjectList, arrange fun
 	if err != nil {
 		return usagef("the selector cannot be read: %w", err)
 	}
-	l.output.table.options.WithNamespace = l.all
+	l.table.options.WithNamespace = l.all
 	show, err := l.output.printer(f, "")
 	if err != nil {
 		return err
@@ -78,7 +79,7 @@ func (l *listing) print(ctx context.Context, list client.ObjectList, arrange fun
 	}
 	arrange()
 	show = l.with(ctx, c, show)
-	if meta.LenList(list) == 0 && *l.output.flags.OutputFormat == "" {
+	if meta.LenList(list) == 0 && l.output.format() == "" {
 		if !l.named {
 			fmt.Fprintf(f.messages(), "Nothing found%s.\n", where)
 		}
@@ -88,7 +89,7 @@ func (l *listing) print(ctx context.Context, list client.ObjectList, arrange fun
 	if !l.follow {
 		return nil
 	}
-	return f.follow(ctx, &changes{c, list, options}, func(obj runtime.Object) error {
+	return watchChanges(ctx, f, &changes{c, list, options}, func(obj runtime.Object) error {
 		if o, ok := obj.(client.Object); ok && l.wanted != nil && !l.wanted(o) {
 			return nil
 		}
@@ -143,11 +144,11 @@ func (c *changes) WatchWithContext(ctx context.Context, raw metav1.ListOptions) 
 	return c.client.Watch(ctx, c.list, &options)
 }
 
-// follow shows every change since the list was read. It goes on when the API server closes
+// watchChanges shows every change since the list was read. It goes on when the API server closes
 // the watch, as it does every few minutes.
-func (f *factory) follow(ctx context.Context, c *changes, show func(runtime.Object) error) error {
+func watchChanges(ctx context.Context, f *factory, c *changes, show func(runtime.Object) error) error {
 	quiet := klog.NewContext(ctx, logr.Discard())
-	watcher, err := watchtools.NewRetryWatcherWithContext(quiet, c.list.GetResourceVersion(), f.reportWatchErrors(c))
+	watcher, err := watchtools.NewRetryWatcherWithContext(quiet, c.list.GetResourceVersion(), reportWatchErrors(f, c))
 	if err != nil {
 		return fmt.Errorf("watching: %w", err)
 	}
@@ -167,7 +168,7 @@ func (f *factory) follow(ctx context.Context, c *changes, show func(runtime.Obje
 }
 
 // reportWatchErrors prints the errors after which a RetryWatcher reconnects without returning them.
-func (f *factory) reportWatchErrors(c *changes) cache.WatcherWithContext {
+func reportWatchErrors(f *factory, c *changes) cache.WatcherWithContext {
 	const consequence = "the watch was interrupted"
 	return &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
 		w, err := c.WatchWithContext(ctx, raw)

@@ -105,6 +105,9 @@ func (m *mirror) old() (since time.Time, cause error) {
 	return m.since, m.cause
 }
 
+// objects returns all cached objects.
+func (m *mirror) objects() []any { return m.informer.GetStore().List() }
+
 // get is an object of the mirror; nil if it has none.
 func get[T client.Object](m *mirror, key client.ObjectKey) (obj T) {
 	if found, ok, err := m.informer.GetStore().GetByKey(key.String()); ok && err == nil {

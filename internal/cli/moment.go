@@ -88,9 +88,9 @@ func wholeSeconds(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
 }
 
-// onTheWall is a time as the clocks around the user show it, with their zone: what was understood.
-func (f *factory) onTheWall(t *metav1.Time) string {
-	return t.In(f.clock.Now().Location()).Format(time.RFC3339)
+// localTime is a time as the clocks around the user show it, with their zone: what was understood.
+func localTime(t *metav1.Time, now time.Time) string {
+	return t.In(now.Location()).Format(time.RFC3339)
 }
 
 // take takes a time that stands behind the names, as in "snooze x 2h", and returns the names.

@@ -128,7 +128,7 @@ func eachName(kind string, args []string, do func(name string) error) error {
 
 // completeNames completes the names of objects of a kind of this project, for at most as
 // many arguments as limit; 0 is any number. After platform/ these are the providers of that namespace.
-func (f *factory) completeNames(kind string, limit int) cobra.CompletionFunc {
+func completeNames(f *factory, kind string, limit int) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) > 0 && means(args[0], kind) {
 			args = args[1:]
@@ -140,7 +140,7 @@ func (f *factory) completeNames(kind string, limit int) cobra.CompletionFunc {
 		if shared = shared && kind == v1alpha1.KindNotificationProvider && !means(owner, kind); !shared {
 			owner = ""
 		}
-		names, err := f.names(cmd, kind, owner)
+		names, err := listNames(f, cmd, kind, owner)
 		if err != nil {
 			cobra.CompErrorln(err.Error())
 			return nil, cobra.ShellCompDirectiveError
@@ -156,8 +156,8 @@ func (f *factory) completeNames(kind string, limit int) cobra.CompletionFunc {
 	}
 }
 
-// names lists the names of the objects of a kind in a namespace; empty for the user's own.
-func (f *factory) names(cmd *cobra.Command, kind, owner string) ([]string, error) {
+// listNames lists the names of the objects of a kind in a namespace; empty for the user's own.
+func listNames(f *factory, cmd *cobra.Command, kind, owner string) ([]string, error) {
 	c, namespace, err := f.here()
 	if err != nil {
 		return nil, err

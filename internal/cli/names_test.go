@@ -42,7 +42,7 @@ func TestCompleteNames_OffersWhatIsNotNamedYet(t *testing.T) {
 		{v1alpha1.KindNotificationProvider, 0, nil, "platform/", "platform/pager"},
 		{v1alpha1.KindNotificationProvider, 0, nil, "platform/x", ""},
 	} {
-		got, _ := f.completeNames(c.kind, c.limit)(cmd, c.args, c.typed)
+		got, _ := completeNames(f, c.kind, c.limit)(cmd, c.args, c.typed)
 		slices.Sort(got)
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%+v: got %q", c, got)

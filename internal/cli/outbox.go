@@ -38,9 +38,9 @@ the rest.`,
 			}
 			return oneName(v1alpha1.KindWorkItem)(cmd, args)
 		},
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 1),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 1),
 	}
-	l, s := f.addListing(cmd, f.outboxTable()), &selection{}
+	l, s := addListing(f, cmd, outboxTable(f)), &selection{}
 	s.addFlags(cmd, "reason")
 	l.wanted = s.selects
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -48,7 +48,7 @@ the rest.`,
 			return err
 		}
 		if len(args) > 0 {
-			if err := l.of(cmd.Context(), args); err != nil {
+			if err := filterByItem(cmd.Context(), f, l, args); err != nil {
 				return err
 			}
 		}
@@ -58,13 +58,13 @@ the rest.`,
 	return cmd
 }
 
-// of narrows a list of outboxes to those of one work item.
-func (l *listing) of(ctx context.Context, args []string) error {
+// filterByItem narrows a list of outboxes to those of one work item.
+func filterByItem(ctx context.Context, f *factory, l *listing, args []string) error {
 	if l.all {
 		return usagef("a work item is in one namespace: name it with -n, or leave out -A")
 	}
 	item := &v1alpha1.WorkItem{}
-	if _, err := l.factory.get(ctx, v1alpha1.KindWorkItem, args, item); err != nil {
+	if _, err := getObject(ctx, f, v1alpha1.KindWorkItem, args, item); err != nil {
 		return err
 	}
 	its := v1alpha1.LabelWorkItemUID + "=" + string(item.UID)
@@ -76,7 +76,7 @@ func (l *listing) of(ctx context.Context, args []string) error {
 }
 
 // outboxTable is how notifications are listed.
-func (f *factory) outboxTable() *table {
+func outboxTable(f *factory) *table {
 	return &table{
 		columns: []metav1.TableColumnDefinition{
 			{Name: "Name"},
@@ -98,8 +98,8 @@ func (f *factory) outboxTable() *table {
 			}
 			c := apiutil.DeliveredCondition(&ob.Status)
 			return []any{
-				ob.Name, string(phaseOf(ob)), orNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), f.relative(ob.Status.NextAttemptTime),
-				f.age(ob.CreationTimestamp), orNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, orNone(c.Message),
+				ob.Name, string(phaseOf(ob)), orNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), relativeTime(ob.Status.NextAttemptTime, f.clock.Now()),
+				age(ob.CreationTimestamp, f.clock.Now()), orNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, orNone(c.Message),
 			}
 		},
 	}

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 )
 
@@ -48,7 +49,7 @@ func addObjectOutput(cmd *cobra.Command, t *table) *objectOutput {
 // printer prints objects and lists, one after the other. The operation is what happened to
 // them, such as "completed", for the line that is printed without -o.
 func (o *objectOutput) printer(f *factory, operation string) (func(runtime.Object) error, error) {
-	format := *o.flags.OutputFormat
+	format := o.format()
 	if o.table != nil && (format == "" || format == "wide") {
 		return o.table.printer(f, format == "wide"), nil
 	}
@@ -75,6 +76,23 @@ func (o *objectOutput) printer(f *factory, operation string) (func(runtime.Objec
 		return show(obj)
 	}, nil
 }
+
+// print prints objects with the operation that was performed on them.
+func (o *objectOutput) print(f *factory, operation string, objects ...client.Object) error {
+	show, err := o.printer(f, operation)
+	if err != nil {
+		return err
+	}
+	for _, obj := range objects {
+		if err := show(obj); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// format returns the value of -o.
+func (o *objectOutput) format() string { return *o.flags.OutputFormat }
 
 // each does something to each of the named objects, and prints it with what was done.
 func (o *objectOutput) each(f *factory, kind string, args []string, do func(name string) (obj runtime.Object, operation string, err error)) error {

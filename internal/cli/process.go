@@ -55,7 +55,7 @@ ServiceAccount asks instead.`,
 		if !all {
 			query.Set("namespace", namespace)
 		}
-		alive := f.busy(cmd.Context(), "waiting for the operator")
+		alive := showProgress(cmd.Context(), f, "waiting for the operator")
 		result, err := call.do(cmd.Context(), query)
 		alive()
 		if err != nil {

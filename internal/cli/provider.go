@@ -59,7 +59,7 @@ Once the event is accepted, the operator is asked to send now what waits for the
   kubectl workitem provider test ops-webhook -o json
   kubectl workitem provider test team-chat --recipient ada@example.com`,
 		Args:              oneName(v1alpha1.KindNotificationProvider),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindNotificationProvider, 1),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindNotificationProvider, 1),
 	}
 	output := addValueOutput(cmd)
 	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request, with secrets redacted, and send nothing")
@@ -108,7 +108,7 @@ func (t *trial) run(ctx context.Context, args []string, output *valueOutput) err
 	f.notef("this call is made from your machine, not from the cluster.")
 	calling, stop := context.WithTimeout(ctx, ep.Timeout)
 	defer stop()
-	alive := f.busy(ctx, "waiting for the answer")
+	alive := showProgress(ctx, f, "waiting for the answer")
 	result := ep.Sender.Send(calling, msg)
 	alive()
 	answer := answerOf(provider, key, result, f.clock.Since(now))
@@ -124,7 +124,7 @@ func (t *trial) run(ctx context.Context, args []string, output *valueOutput) err
 	case result.Class != outcome.Accepted:
 		return fmt.Errorf("notification provider %s did not accept the test event", provider.Name)
 	}
-	return f.retryNow(ctx, provider)
+	return requestRetry(ctx, f, provider)
 }
 
 // recipientOf is whom a provider has for an assignee; a recipient can also be named itself. Nobody else can be sent a
@@ -159,7 +159,7 @@ func testMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (m
 // open reads a provider and its Secrets as the user, and makes its sender as the operator does.
 func (t *trial) open(ctx context.Context, args []string, guard *delivery.Guard) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
 	p := &v1alpha1.NotificationProvider{}
-	c, err := t.factory.get(ctx, v1alpha1.KindNotificationProvider, args, p)
+	c, err := getObject(ctx, t.factory, v1alpha1.KindNotificationProvider, args, p)
 	if err != nil {
 		return nil, endpoint.Endpoint{}, err
 	}

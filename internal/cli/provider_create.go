@@ -86,7 +86,7 @@ asked, or read from the standard input.`,
 		}
 		if channel := given["channel"]; w.replace && channel != nil && *channel == "" {
 			// Without a channel, Slack's credential would be taken for the URL of an incoming webhook.
-			if *channel, err = f.channelOf(cmd.Context(), name); err != nil {
+			if *channel, err = getSlackChannel(cmd.Context(), f, name); err != nil {
 				return err
 			}
 		}
@@ -94,13 +94,13 @@ asked, or read from the standard input.`,
 		if err != nil {
 			return err
 		}
-		return f.write(cmd.Context(), w, name, objects)
+		return writeObjects(cmd.Context(), f, w, name, objects)
 	}
 	return cmd
 }
 
-// channelOf is the channel of a provider; empty if it has none, or does not exist.
-func (f *factory) channelOf(ctx context.Context, name string) (string, error) {
+// getSlackChannel is the channel of a provider; empty if it has none, or does not exist.
+func getSlackChannel(ctx context.Context, f *factory, name string) (string, error) {
 	namespace, err := f.namespace()
 	if err != nil {
 		return "", err
@@ -122,7 +122,7 @@ func (s service) ask(ctx context.Context, f *factory, given map[string]*string) 
 	for _, q := range s.details {
 		answers[q.flag] = *given[q.flag]
 		if answers[q.flag] == "" && q.prompt != "" && (!q.optional || f.interactive()) {
-			if answers[q.flag], err = f.askFor(ctx, q); err != nil {
+			if answers[q.flag], err = promptForSetting(ctx, f, q); err != nil {
 				return nil, err
 			}
 		}
@@ -150,7 +150,7 @@ func (s service) objects(ctx context.Context, f *factory, name string, given map
 	var source *v1alpha1.SecretSource
 	var value string
 	if prompt := s.credential(answers); prompt != "" {
-		if value, err = f.askSecret(ctx, prompt); err != nil {
+		if value, err = promptSecret(ctx, f, prompt); err != nil {
 			return nil, err
 		}
 		if err := checkCredential(value, prompt, name, s.takes(answers)); err != nil {
@@ -170,9 +170,11 @@ type writing struct {
 	replace bool
 }
 
-// write makes or replaces a provider with its Secret, and shows them.
-func (f *factory) write(ctx context.Context, w *writing, name string, objects []client.Object) error {
-	operation, do := "created", f.create
+// writeObjects makes or replaces a provider with its Secret, and shows them.
+func writeObjects(ctx context.Context, f *factory, w *writing, name string, objects []client.Object) error {
+	operation, do := "created", func(ctx context.Context, c client.Client, objects []client.Object) error {
+		return createAll(ctx, f, c, objects)
+	}
 	if w.replace {
 		operation, do = "replaced", replaceAll
 	}
@@ -189,18 +191,18 @@ func (f *factory) write(ctx context.Context, w *writing, name string, objects []
 			return err
 		}
 	}
-	if err := f.show(w.output, w.dry.done(operation), objects); err != nil {
+	if err := w.output.print(f, w.dry.done(operation), objects...); err != nil {
 		return err
 	}
-	if w.dry.value == "none" && !w.replace {
+	if !w.dry.isEnabled() && !w.replace {
 		f.notef(`try it: kubectl workitem provider test %s`, name)
 	}
 	return nil
 }
 
-// create makes objects one after the other. If one is refused, those before it are taken back: a
+// createAll makes objects one after the other. If one is refused, those before it are taken back: a
 // command that is corrected and repeated must not find them.
-func (f *factory) create(ctx context.Context, c client.Client, objects []client.Object) error {
+func createAll(ctx context.Context, f *factory, c client.Client, objects []client.Object) error {
 	for i, obj := range objects {
 		err := c.Create(ctx, obj)
 		if err == nil {
@@ -294,20 +296,6 @@ func settle(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notificatio
 		}
 		spec.Webhook, spec.Slack, spec.MicrosoftTeams = merged.Webhook, merged.Slack, merged.MicrosoftTeams
 		spec.PagerDuty, spec.Email = merged.PagerDuty, merged.Email
-	}
-	return nil
-}
-
-// show prints objects, with what happened to them.
-func (f *factory) show(output *objectOutput, operation string, objects []client.Object) error {
-	show, err := output.printer(f, operation)
-	if err != nil {
-		return err
-	}
-	for _, obj := range objects {
-		if err := show(obj.(runtime.Object)); err != nil {
-			return err
-		}
 	}
 	return nil
 }

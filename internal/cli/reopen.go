@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,7 +27,7 @@ A late item becomes overdue again at once, and everybody is told, also by the st
 passed. To avoid that, snooze it with --for or --until.`,
 		Example:           `  kubectl workitem reopen renew-ingress-certificate --for 2d`,
 		Args:              someNames(v1alpha1.KindWorkItem),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 0),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	output := addObjectOutput(cmd, nil)
 	moment := addMoment(cmd)
@@ -36,7 +37,7 @@ passed. To avoid that, snooze it with --for or --until.`,
 		if err != nil {
 			return err
 		}
-		return f.changeItems(cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
+		return changeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
 			now := f.clock.Now()
 			item.Spec.Acknowledgement = nil
 			if over := item.Spec.SnoozedUntil; until == nil && item.Spec.State == v1alpha1.StateActive && (over.IsZero() || !over.After(now)) {
@@ -44,7 +45,7 @@ passed. To avoid that, snooze it with --for or --until.`,
 			}
 			item.Spec.State, item.Spec.Completion, item.Spec.SnoozedUntil = v1alpha1.StateActive, nil, nil
 			if until != nil {
-				done := f.putOff(item, until)
+				done := snooze(item, until, f.clock.Now())
 				if done.skipped != "" {
 					return deed{what: "reopened", note: done.skipped}, nil
 				}
@@ -53,7 +54,7 @@ passed. To avoid that, snooze it with --for or --until.`,
 			}
 			done := deed{what: "reopened"}
 			if at := item.Spec.DueTime; !at.IsZero() && !at.After(now) {
-				done.note = "was due " + f.relative(at) + ": it becomes overdue again now" + f.whoHears(item)
+				done.note = "was due " + relativeTime(at, f.clock.Now()) + ": it becomes overdue again now" + describeEscalation(item, f.clock.Now())
 			}
 			return done, nil
 		})
@@ -61,13 +62,13 @@ passed. To avoid that, snooze it with --for or --until.`,
 	return cmd
 }
 
-// whoHears says who is told at once of a late item that is opened again, and who is told next. The steps
+// describeEscalation says who is told at once of a late item that is opened again, and who is told next. The steps
 // of its escalations count from the due time, so those whose time has come follow at once.
-func (f *factory) whoHears(item *v1alpha1.WorkItem) string {
+func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	fresh := item.DeepCopy()
 	fresh.Status = v1alpha1.WorkItemStatus{} // Of a new occurrence nobody has heard.
 	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
-	d := lifecycle.Evaluate(fresh, f.clock.Now())
+	d := lifecycle.Evaluate(fresh, now)
 	var names []string
 	for _, fired := range d.Fired {
 		names = append(names, providerNames(fired.Notify)...)
@@ -86,7 +87,7 @@ func (f *factory) whoHears(item *v1alpha1.WorkItem) string {
 	}
 	if !d.NextCheck.IsZero() {
 		next := providerNames(item.Spec.Escalations[d.Level].Notify)
-		text += ". The next step, " + f.relative(&metav1.Time{Time: d.NextCheck}) + ", tells " + strings.Join(next, ", ")
+		text += ". The next step, " + relativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", tells " + strings.Join(next, ", ")
 	}
 	return text
 }

@@ -25,7 +25,7 @@ The command says what became of each, and fails if one was given up again.`,
 		Example: `  kubectl workitem outbox replay renew-ingress-certificate-overdue-1-9b97a083
   kubectl workitem outbox replay --provider ops-webhook --yes`,
 		DisableFlagsInUseLine: true,
-		ValidArgsFunction:     f.completeNames(v1alpha1.KindNotificationOutbox, 0),
+		ValidArgsFunction:     completeNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
 	output := addObjectOutput(cmd, nil)
 	cmd.Flags().StringVar(&d.reason, "reason", "replayed with kubectl workitem", "why; it is recorded with your name")
@@ -38,7 +38,7 @@ The command says what became of each, and fails if one was given up again.`,
 			return err
 		}
 		if selected {
-			if err := f.confirm(cmd.Context(), "Send again "+s.count(len(args))+"?", *yes); err != nil {
+			if err := confirm(cmd.Context(), f, "Send again "+s.count(len(args))+"?", *yes); err != nil {
 				return err
 			}
 		}

@@ -32,7 +32,7 @@ func newResolveCommand(f *factory) *cobra.Command {
 told any more. Your name and the reason are recorded.`,
 		Example: `  kubectl workitem outbox resolve \
     renew-ingress-certificate-overdue-1-9b97a083 --mark sent --reason "by phone"`,
-		DisableFlagsInUseLine: true, ValidArgsFunction: f.completeNames(v1alpha1.KindNotificationOutbox, 0),
+		DisableFlagsInUseLine: true, ValidArgsFunction: completeNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
 	output := addObjectOutput(cmd, nil)
 	cmd.Flags().StringVar(&mark, "mark", "", "the `end` to record: sent or abandoned")
@@ -60,7 +60,7 @@ told any more. Your name and the reason are recorded.`,
 		if selected {
 			which = s.count(len(args))
 		}
-		if err := f.confirm(cmd.Context(), fmt.Sprintf("Never send, and record as %s: %s?", mark, which), *yes); err != nil {
+		if err := confirm(cmd.Context(), f, fmt.Sprintf("Never send, and record as %s: %s?", mark, which), *yes); err != nil {
 			return err
 		}
 		d.action, d.done = end.action, end.done

@@ -16,9 +16,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// retryNow has the operator send now what waits for a provider that is known to be well: it
+// requestRetry has the operator send now what waits for a provider that is known to be well: it
 // would find that out by itself only with the next attempt, perhaps minutes later.
-func (f *factory) retryNow(ctx context.Context, provider *v1alpha1.NotificationProvider) error {
+func requestRetry(ctx context.Context, f *factory, provider *v1alpha1.NotificationProvider) error {
 	c, err := f.client()
 	if err != nil {
 		return err

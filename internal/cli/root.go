@@ -14,14 +14,14 @@ import (
 
 // Run runs the plugin with the arguments that follow its name, and returns its exit code.
 func Run(ctx context.Context, args []string, streams genericiooptions.IOStreams) int {
-	return newFactory(streams).run(ctx, args)
+	return runWithFactory(ctx, newFactory(streams), args)
 }
 
 // New returns the command with everything below it, to describe it.
 func New(streams genericiooptions.IOStreams) *cobra.Command { return newRoot(newFactory(streams)) }
 
-// run does the same with what the factory gives.
-func (f *factory) run(ctx context.Context, args []string) int {
+// runWithFactory does the same with what the factory gives.
+func runWithFactory(ctx context.Context, f *factory, args []string) int {
 	root := newRoot(f) //nolint:contextcheck // The commands get the context when they run.
 	root.SetArgs(args)
 	cmd, err := root.ExecuteContextC(ctx)
@@ -31,7 +31,7 @@ func (f *factory) run(ctx context.Context, args []string) int {
 	if ctx.Err() != nil { // Only an interrupt ends it.
 		return exitInterrupted
 	}
-	return f.report(cmd, err)
+	return reportError(f, cmd, err)
 }
 
 // newRoot returns the command with everything below it.

@@ -47,7 +47,7 @@ STATE is Active, Suspended, or the reason why no items are made; -o wide has the
 		Example: `  kubectl workitem schedule list -A -o wide`,
 		Args:    cobra.NoArgs,
 	}
-	l := f.addListing(cmd, f.scheduleTable())
+	l := addListing(f, cmd, scheduleTable(f))
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		schedules := &v1alpha1.WorkItemScheduleList{}
 		return l.print(cmd.Context(), schedules, func() { slices.SortFunc(schedules.Items, compareSchedules) })
@@ -56,7 +56,7 @@ STATE is Active, Suspended, or the reason why no items are made; -o wide has the
 }
 
 // scheduleTable is how schedules are listed.
-func (f *factory) scheduleTable() *table {
+func scheduleTable(f *factory) *table {
 	return &table{
 		columns: []metav1.TableColumnDefinition{
 			{Name: "Name"},
@@ -76,7 +76,7 @@ func (f *factory) scheduleTable() *table {
 			}
 			state, message := stateOf(s)
 			return []any{
-				s.Name, s.Spec.Schedule, cmp.Or(s.Spec.TimeZone, "UTC"), f.relative(upcomingDueTime(s)), fmt.Sprint(s.Status.OpenItems), state,
+				s.Name, s.Spec.Schedule, cmp.Or(s.Spec.TimeZone, "UTC"), relativeTime(upcomingDueTime(s), f.clock.Now()), fmt.Sprint(s.Status.OpenItems), state,
 				s.Spec.Template.Spec.Title, orNone(message),
 			}
 		},
@@ -125,7 +125,7 @@ func compareSchedules(a, b v1alpha1.WorkItemSchedule) int {
 
 // newSuspendCommand completes a command that sets or removes spec.suspend.
 func newSuspendCommand(f *factory, cmd *cobra.Command, suspend bool) *cobra.Command {
-	cmd.Args, cmd.ValidArgsFunction = someNames(v1alpha1.KindWorkItemSchedule), f.completeNames(v1alpha1.KindWorkItemSchedule, 0)
+	cmd.Args, cmd.ValidArgsFunction = someNames(v1alpha1.KindWorkItemSchedule), completeNames(f, v1alpha1.KindWorkItemSchedule, 0)
 	output := addObjectOutput(cmd, nil)
 	// A field that is absent is one that the next deployment of a manifest leaves alone.
 	patch, done := `{"spec":{"suspend":null}}`, "resumed"

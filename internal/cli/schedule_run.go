@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -27,7 +26,7 @@ func newRunNowCommand(f *factory) *cobra.Command {
 early. They are due when they would have been, and the schedule does not make them again. It may be suspended.`,
 		Example:           "  kubectl workitem schedule run-now access-review",
 		Args:              oneName(v1alpha1.KindWorkItemSchedule),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItemSchedule, 1),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItemSchedule, 1),
 	}
 	output := addObjectOutput(cmd, nil)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -35,7 +34,7 @@ early. They are due when they would have been, and the schedule does not make th
 			return err
 		}
 		s := &v1alpha1.WorkItemSchedule{}
-		c, err := f.get(cmd.Context(), v1alpha1.KindWorkItemSchedule, args, s)
+		c, err := getObject(cmd.Context(), f, v1alpha1.KindWorkItemSchedule, args, s)
 		if err != nil {
 			return err
 		}
@@ -47,7 +46,7 @@ early. They are due when they would have been, and the schedule does not make th
 		for _, entry := range recurrence.Entries(s) {
 			item, done, err := makeNow(cmd.Context(), c, recurrence.Item(s, entry, due))
 			if err == nil {
-				err = f.showOne(output, item, done)
+				err = output.print(f, done, item)
 			}
 			if err != nil {
 				errs = append(errs, err)
@@ -68,13 +67,4 @@ func makeNow(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (mad
 		return item, "unchanged", c.Get(ctx, client.ObjectKeyFromObject(item), item)
 	}
 	return item, "created", err
-}
-
-// showOne prints one object with what was done.
-func (f *factory) showOne(output *objectOutput, obj runtime.Object, done string) error {
-	show, err := output.printer(f, done)
-	if err != nil {
-		return err
-	}
-	return show(obj)
 }

@@ -51,6 +51,6 @@ func (s *shell) run(command string) (out, errOut string, code int) {
 	f.clock = s.clock
 	f.columns = func(io.Writer) int { return s.width }
 	f.connect = func(*factory) (client.WithWatch, error) { return s.client, nil }
-	code = f.run(s.t.Context(), append([]string{"-n", "ops"}, strings.Fields(command)...))
+	code = runWithFactory(s.t.Context(), f, append([]string{"-n", "ops"}, strings.Fields(command)...))
 	return stdout.String(), stderr.String(), code
 }

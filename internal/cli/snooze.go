@@ -30,7 +30,7 @@ The due time stays, and an item that is due later than that is left as it is. "r
   kubectl workitem snooze renew-ingress-certificate --until "monday 14:00"
   kubectl workitem snooze --overdue -l team=sre --until tomorrow`,
 		DisableFlagsInUseLine: true,
-		ValidArgsFunction:     f.completeNames(v1alpha1.KindWorkItem, 0),
+		ValidArgsFunction:     completeNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	output := addObjectOutput(cmd, nil)
 	moment := addMoment(cmd)
@@ -55,11 +55,11 @@ The due time stays, and an item that is due later than that is left as it is. "r
 				return err
 			}
 		}
-		return f.changeItems(cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
+		return changeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (deed, error) {
 			if !lifecycle.IsActive(item) {
 				return deed{}, fmt.Errorf(`is %s: "reopen" takes that back, and has --for and --until too`, item.Spec.State)
 			}
-			return f.putOff(item, until), nil
+			return snooze(item, until, f.clock.Now()), nil
 		})
 	}
 	return cmd
@@ -112,16 +112,16 @@ func (l *lateItems) names(ctx context.Context, f *factory) ([]string, error) {
 	return names, err
 }
 
-// putOff snoozes an item. The due time is left to whoever wrote it, often a manifest that is
+// snooze snoozes an item. The due time is left to whoever wrote it, often a manifest that is
 // deployed again and again; only an item that has none gets one.
-func (f *factory) putOff(item *v1alpha1.WorkItem, until *metav1.Time) deed {
+func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) deed {
 	switch due := item.Spec.DueTime; {
 	case due.IsZero():
 		item.Spec.DueTime = until
-		return deed{what: "due " + f.onTheWall(until), note: "had no due time: it has one now"}
+		return deed{what: "due " + localTime(until, now), note: "had no due time: it has one now"}
 	case !until.After(due.Time):
-		return deed{skipped: "is due " + f.onTheWall(due) + ", which is not before that: a snooze brings no due time forward"}
+		return deed{skipped: "is due " + localTime(due, now) + ", which is not before that: a snooze brings no due time forward"}
 	}
 	item.Spec.SnoozedUntil = until
-	return deed{what: "snoozed until " + f.onTheWall(until)}
+	return deed{what: "snoozed until " + localTime(until, now)}
 }

@@ -36,7 +36,7 @@ func (t *table) printer(f *factory, wide bool) func(runtime.Object) error {
 	p := printers.NewTablePrinter(options)
 	out := f.Out
 	if f.coloured() {
-		out = &painter{out: out}
+		out = newColorWriter(out)
 	}
 	w := printers.GetNewTabWriter(out)
 	var left []int // The columns that are printed, once it is known how wide they are.
@@ -142,22 +142,22 @@ func (t *table) rows(obj runtime.Object) ([]metav1.TableRow, error) {
 }
 
 // age is how long ago a time is, as kubectl writes it.
-func (f *factory) age(t metav1.Time) string {
+func age(t metav1.Time, now time.Time) string {
 	if t.IsZero() {
 		return "<unknown>"
 	}
-	return duration.HumanDuration(f.clock.Since(t.Time))
+	return duration.HumanDuration(now.Sub(t.Time))
 }
 
-// relative is a time as people say it: "in 3h", "5m ago". None is "<none>".
-func (f *factory) relative(t *metav1.Time) string {
+// relativeTime is a time as people say it: "in 3h", "5m ago". None is "<none>".
+func relativeTime(t *metav1.Time, now time.Time) string {
 	if t.IsZero() {
 		return none
 	}
-	if d := t.Sub(f.clock.Now()); d > 0 {
+	if d := t.Sub(now); d > 0 {
 		return "in " + duration.HumanDuration(d.Round(time.Second))
 	}
-	return duration.HumanDuration(f.clock.Since(t.Time)) + " ago"
+	return duration.HumanDuration(now.Sub(t.Time)) + " ago"
 }
 
 // none stands in a cell that has nothing to say, as kubectl has it.

@@ -36,12 +36,12 @@ func (f *factory) coloured() bool { return printers.AllowsColorOutput(f.Out) }
 
 // result takes a result that is told in sentences.
 func (f *factory) result() io.Writer {
-	return folder{f.Out, func(stream io.Writer) int { return f.columns(stream) }}
+	return newWrapWriter(f.Out, func(stream io.Writer) int { return f.columns(stream) })
 }
 
 // messages takes all that is said beside the result.
 func (f *factory) messages() io.Writer {
-	return folder{f.ErrOut, func(stream io.Writer) int { return f.columns(stream) }}
+	return newWrapWriter(f.ErrOut, func(stream io.Writer) int { return f.columns(stream) })
 }
 
 // notef says something beside the result.

@@ -32,21 +32,21 @@ was opened again, is gone after an hour, in most clusters.`,
 		Example: `  kubectl workitem timeline renew-ingress-certificate
   kubectl workitem timeline renew-ingress-certificate -o json`,
 		Args:              oneName(v1alpha1.KindWorkItem),
-		ValidArgsFunction: f.completeNames(v1alpha1.KindWorkItem, 1),
+		ValidArgsFunction: completeNames(f, v1alpha1.KindWorkItem, 1),
 	}
 	output := addValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := output.validate(); err != nil {
 			return err
 		}
-		k, err := f.openDossier(cmd, args)
+		k, err := loadNamedSnapshot(f, cmd, args)
 		if err != nil {
 			return err
 		}
 		story := timeline.Of(k.dossier)
 		return output.print(f.Out, story, func(w io.Writer) error {
 			if f.coloured() {
-				w = &painter{out: w}
+				w = newColorWriter(w)
 			}
 			// The facts themselves say what else could not be read.
 			if why := k.dossier.WhyUnread(snapshot.KindEvent); why != "" {

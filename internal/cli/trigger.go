@@ -107,7 +107,7 @@ func read(answer *http.Response, namespace string) (*trigger.Result, error) {
 	case http.StatusForbidden:
 		return nil, &permission{verb: trigger.Verb, resource: "workitems", group: v1alpha1.GroupName, namespace: namespace}
 	case http.StatusUnauthorized:
-		return nil, &credentialsError{errors.New("the operator does not accept your token: " + problem.Detail)}
+		return nil, newCredentialsError("the operator does not accept your token: " + problem.Detail)
 	}
 	return nil, fmt.Errorf("the operator answers: %s", problem.Detail)
 }
@@ -120,7 +120,7 @@ func (c *triggerCall) route(ctx context.Context) (*url.URL, *tls.Config, error) 
 		if !ok || namespace == "" || name == "" {
 			return nil, nil, usagef("--service is %q: write namespace/name", c.service)
 		}
-		address, err := c.factory.tunnel(ctx, types.NamespacedName{Namespace: namespace, Name: name})
+		address, err := forwardPort(ctx, c.factory, types.NamespacedName{Namespace: namespace, Name: name})
 		// The API server says which pod is at the other end. Its certificate may be signed by nobody.
 		config.InsecureSkipVerify = true
 		return &url.URL{Scheme: "https", Host: address}, config, err

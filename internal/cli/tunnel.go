@@ -23,16 +23,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// tunnel opens a port of this machine that leads to a pod behind a Service, through the API
+// forwardPort opens a port of this machine that leads to a pod behind a Service, through the API
 // server, and returns its address. It is closed when ctx ends.
 //
 // The API server's proxy for Services would need no port, but takes the caller's token out of the request.
-func (f *factory) tunnel(ctx context.Context, service types.NamespacedName) (string, error) {
-	pod, port, err := f.behind(ctx, service)
+func forwardPort(ctx context.Context, f *factory, service types.NamespacedName) (string, error) {
+	pod, port, err := findReadyPod(ctx, f, service)
 	if err != nil {
 		return "", err
 	}
-	dialer, err := f.dialer(ctx, pod)
+	dialer, err := newPodDialer(ctx, f, pod)
 	if err != nil {
 		return "", fmt.Errorf("connecting to pod %s: %w", pod.Name, err)
 	}
@@ -56,8 +56,8 @@ func (f *factory) tunnel(ctx context.Context, service types.NamespacedName) (str
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(int(ports[0].Local))), nil
 }
 
-// dialer connects to a pod as kubectl does: by a WebSocket, or by SPDY where that fails.
-func (f *factory) dialer(ctx context.Context, pod *corev1.Pod) (httpstream.Dialer, error) {
+// newPodDialer connects to a pod as kubectl does: by a WebSocket, or by SPDY where that fails.
+func newPodDialer(ctx context.Context, f *factory, pod *corev1.Pod) (httpstream.Dialer, error) {
 	config, err := f.restConfig()
 	if err != nil {
 		return nil, err
@@ -81,8 +81,8 @@ func (f *factory) dialer(ctx context.Context, pod *corev1.Pod) (httpstream.Diale
 	}), nil
 }
 
-// behind finds a pod that a Service leads to, and the port there.
-func (f *factory) behind(ctx context.Context, key types.NamespacedName) (*corev1.Pod, int32, error) {
+// findReadyPod finds a pod that a Service leads to, and the port there.
+func findReadyPod(ctx context.Context, f *factory, key types.NamespacedName) (*corev1.Pod, int32, error) {
 	c, err := f.client()
 	if err != nil {
 		return nil, 0, err

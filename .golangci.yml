@@ -154,6 +154,7 @@ linters:
             - "!${base-path}/cmd/devplane/**"
             - "!${base-path}/cmd/demo/**"
             - "!${base-path}/hack/pictures/**"
+            - "!${base-path}/internal/cli/clitest/**"
             - "!${base-path}/test/**"
           deny:
             - {pkg: github.com/workitem-operator/workitem-operator/test, desc: "not for production code"}

@@ -1,48 +1,56 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cli is the kubectl plugin `kubectl workitem`.
+// Package cli is the root command of the kubectl plugin `kubectl workitem`.
 //
-// It acts with the user's own credentials, and does nothing that the user could not
-// do with kubectl alone. The operator's rule packages decide what it says about an
-// item; it has no rules of its own. The packages below this one are for what it tells of
-// an item: dossier holds what could be read, and timeline and explain answer from it.
+// The plugin uses the user's own credentials and does nothing that the user could not do with kubectl. It has no
+// rules of its own: what it reports about a WorkItem comes from the operator's rule packages.
+//
+// # Packages
+//
+//   - cmd/item, cmd/outbox, cmd/provider, cmd/schedule, cmd/process and cmd/board contain the commands. They do not
+//     import each other, except that board imports item and provider imports outbox.
+//   - resource reads, lists, watches and updates objects.
+//   - printers implements -o and tables.
+//   - cmdutil has the Factory, errors and exit codes, object names, prompts, and common flags.
+//   - term wraps and colors text.
+//   - snapshot holds everything that could be read about one item. timeline, explain and diagram interpret it.
+//   - clitest runs commands in unit tests.
 //
 // # Adding a command
 //
-// A command is one file with one constructor, newXCommand(f *factory) *cobra.Command,
-// which newRoot calls. A command below another one, such as `outbox list`, is given to
-// newGroup.
+// A command is one file in a package under cmd, with a constructor that takes a *cmdutil.Factory and returns a
+// *cobra.Command. Register a top-level command in newRoot. Pass a subcommand, such as `outbox list`, to
+// cmdutil.NewGroup.
 //
-//   - Flags are variables of the constructor. RunE is short and calls a function that
-//     does the work; cobra's Args and RunE's errors say what is wrong.
-//   - The factory gives the client, the namespace, the clock and the streams. Take the
-//     time from f.clock. f.notef says something beside the result.
-//   - What is printed is an object of the API (objectOutput: -o json, yaml, name, wide and
-//     templates, with a table or a line such as "workitem.workitem.dev/x completed") or a
-//     value of our own (valueOutput: -o json and yaml, and text).
-//   - Errors are returned, with %w: Run prints them, one line each, and finds the exit
-//     code. A missing permission is explained there; usagef is for what the caller can see
-//     to be wrong without asking the cluster; eachName goes on when one name fails.
-//   - A command that destroys or ends something asks with f.confirm and has --yes.
-//   - Names of objects are completed with f.completeNames, and read with objectName, which
-//     also takes what `-o name` prints.
-//   - A write carries the resourceVersion that was read.
+//   - Flags are variables of the constructor. Keep RunE short and call a function that does the work. Report invalid
+//     input through cobra's Args or an error from RunE.
+//   - The Factory provides the client, the namespace, the clock and the streams. Take the time from f.Clock. Use
+//     f.Notef and f.Warn for messages that are not part of the result.
+//   - Print API objects with printers.ObjectOutput (-o json, yaml, name, wide and templates; by default a table or
+//     a line such as "workitem.workitem.dev/x completed"). Print other results with printers.ValueOutput (-o json
+//     and yaml; by default text).
+//   - Return errors, wrapped with %w. Run prints one line per error, explains missing permissions and selects the
+//     exit code. Use cmdutil.UsageErrorf for mistakes that can be detected without contacting the cluster, and
+//     cmdutil.ForEachName to continue after one name fails.
+//   - A destructive or final action calls cmdutil.Confirm and has a --yes flag.
+//   - Complete object names with cmdutil.CompleteNames. Parse them with cmdutil.ParseName, which also accepts the
+//     output of `-o name`.
+//   - Send the resourceVersion that was read with each write.
 //
-// # Testing and documenting it
+// # Testing and documenting a command
 //
-// newShell in the unit tests runs a command line against objects in memory. What people
-// see is proven by test/integration/cli: a test opens a terminal there, puts objects or a
-// manager into its namespace, and has it show commands that a real kubectl runs:
+// In unit tests, clitest.NewShell runs a command line against a fake client. The output that users see is tested in
+// test/integration/cli. A test there opens a terminal, creates objects or starts a manager in its namespace, and
+// runs commands through a real kubectl:
 //
 //	term := open(t)
 //	term.Item("renew-ingress-certificate")
 //	term.shows("kubectl workitem complete renew-ingress-certificate")
 //	term.keep("complete")
 //
-// keep compares the text with testdata/complete.txt, blind to times, UIDs and the widths of
-// columns (changing, in terminal_test.go, has all that it does not see). The text that is named as
-// the command, with - for a space (outbox-list), is also in docs/cli.md, below the command's help:
-// every command needs one. Other formats go into testdata/formats. `make cli-docs`
-// writes what is new or of another kind, and the page.
+// The last line compares the transcript with the golden file testdata/complete.txt, ignoring timestamps, UIDs and
+// column widths (terminal_test.go has the full list). Every command needs a golden file named after it, with - for a
+// space (outbox-list); docs/cli.md shows it below the command's help. Golden files for other output formats belong
+// in testdata/formats. `make cli-docs` writes new and changed golden files and regenerates the page.
 package cli

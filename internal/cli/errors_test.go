@@ -1,119 +1,59 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package cli
+package cli_test
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"io"
-	"net/http"
-	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
-
-var workitems = schema.GroupResource{Group: "workitem.dev", Resource: "workitems"}
-
-func TestJudge_NamesTheMissingPermissionAndHowToCheckIt(t *testing.T) {
-	t.Parallel()
-	for said, want := range map[string]string{
-		`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`: "you (ann) lack the permission to patch workitems.workitem.dev in namespace ops; " +
-			"check it with: kubectl auth can-i patch workitems.workitem.dev -n ops",
-		`User "system:serviceaccount:ops:x" cannot list resource "workitems" in API group "workitem.dev" at the cluster scope: RBAC: more`: "you (system:serviceaccount:ops:x) " +
-			"lack the permission to list workitems.workitem.dev in all namespaces; check it with: kubectl auth can-i list workitems.workitem.dev -A",
-		`User "ann" cannot create resource "pods/portforward" in API group "" in the namespace "workitem-system"`: "you (ann) lack the permission to create pods/portforward " +
-			"in namespace workitem-system; check it with: kubectl auth can-i create pods --subresource=portforward -n workitem-system",
-	} {
-		err := fmt.Errorf("doing something: %w", apierrors.NewForbidden(workitems, "x", errors.New(said)))
-		if got, code := judge(err, apiServer{}); got != want || code != exitDenied {
-			t.Errorf("got %d\n%s\nwant %d\n%s", code, got, exitDenied, want)
-		}
-	}
-}
-
-func TestJudge_ARefusalThatIsNoMissingPermissionKeepsItsWords(t *testing.T) {
-	t.Parallel()
-	err := apierrors.NewForbidden(workitems, "x", errors.New("ValidatingAdmissionPolicy 'p' denied request: say why"))
-	if got, code := judge(err, apiServer{}); code != exitFailed || !strings.Contains(got, "say why") {
-		t.Errorf("got %d %s", code, got)
-	}
-}
-
-func TestJudge_NamesTheClusterThatIsAtFault(t *testing.T) {
-	t.Parallel()
-	at := httptest.NewServer(http.NotFoundHandler())
-	at.Close() // From now on nobody listens there.
-	config := filepath.Join(t.TempDir(), "config")
-	text := strings.ReplaceAll(`{"current-context":"staging","contexts":[{"name":"staging","context":{"cluster":"a"}},{"name":"prod","context":{"cluster":"a"}}],
-"clusters":[{"name":"a","cluster":{"server":"URL"}}]}`, "URL", at.URL)
-	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	for flags, context := range map[string]string{"": "staging", " --context prod": "prod"} {
-		var stderr bytes.Buffer
-		f := newFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &stderr})
-		code := runWithFactory(t.Context(), f, strings.Fields("list --kubeconfig "+config+flags))
-		if want := "error: the API server " + at.URL + " (context " + context + ") cannot be reached: dial tcp "; code != exitFailed || !strings.HasPrefix(stderr.String(), want) {
-			t.Errorf("got %d %q, want %q", code, stderr.String(), want)
-		}
-	}
-	missing := &meta.NoKindMatchError{GroupKind: schema.GroupKind{Group: "workitem.dev", Kind: "WorkItem"}, SearchedVersions: []string{"v1alpha1"}}
-	got, code := judge(missing, apiServer{host: "https://10.0.0.1", context: "prod"})
-	if want := "the API server https://10.0.0.1 (context prod) knows no such resource: install the operator in that cluster"; code != exitFailed || !strings.HasPrefix(got, want) {
-		t.Errorf("got %d %q, want %q", code, got, want)
-	}
-}
 
 func TestExitCode_SaysWhatKindOfTroubleItWas(t *testing.T) {
 	t.Parallel()
 	refuse := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
 		if obj.GetName() == "refused" {
-			return apierrors.NewForbidden(workitems, "refused", errors.New(
+			return apierrors.NewForbidden(clitest.WorkItemResource, "refused", errors.New(
 				`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`))
 		}
 		return c.Patch(ctx, obj, patch, opts...)
 	}}
 	for command, want := range map[string]int{
-		"complete fine":                 exitDone,
-		"complete fine missing":         exitNotFound,
-		"complete missing":              exitNotFound,
-		"complete refused":              exitDenied,
-		"complete refused missing fine": exitFailed,
-		"complete":                      exitUsage,
-		"complete nob/fine":             exitUsage,
-		"complete fine -o xml":          exitUsage,
-		"finish fine":                   exitUsage,
-		"complete fine --unknown":       exitUsage,
-		"snooze":                        exitUsage,
-		"snooze fine":                   exitUsage,
-		"snooze fine --for 0s":          exitUsage,
-		"cancel fine":                   exitUsage, // Nobody can be asked.
-		"list -l a=(":                   exitUsage,
-		"list fine":                     exitDone,
-		"list missing":                  exitNotFound,
-		"create fine":                   exitFailed,
-		"delete fine":                   exitUsage,
+		"complete fine":                 cmdutil.ExitOK,
+		"complete fine missing":         cmdutil.ExitNotFound,
+		"complete missing":              cmdutil.ExitNotFound,
+		"complete refused":              cmdutil.ExitDenied,
+		"complete refused missing fine": cmdutil.ExitFailed,
+		"complete":                      cmdutil.ExitUsage,
+		"complete nob/fine":             cmdutil.ExitUsage,
+		"complete fine -o xml":          cmdutil.ExitUsage,
+		"finish fine":                   cmdutil.ExitUsage,
+		"complete fine --unknown":       cmdutil.ExitUsage,
+		"snooze":                        cmdutil.ExitUsage,
+		"snooze fine":                   cmdutil.ExitUsage,
+		"snooze fine --for 0s":          cmdutil.ExitUsage,
+		"cancel fine":                   cmdutil.ExitUsage, // Nobody can be asked.
+		"list -l a=(":                   cmdutil.ExitUsage,
+		"list fine":                     cmdutil.ExitOK,
+		"list missing":                  cmdutil.ExitNotFound,
+		"create fine":                   cmdutil.ExitFailed,
+		"delete fine":                   cmdutil.ExitUsage,
 	} {
-		s := newShell(t, refuse, wrappers.MakeWorkItem("fine", "ops").Obj(), wrappers.MakeWorkItem("refused", "ops").Obj())
-		out, errOut, code := s.run(command)
+		s := clitest.NewShell(t, refuse, wrappers.MakeWorkItem("fine", "ops").Obj(), wrappers.MakeWorkItem("refused", "ops").Obj())
+		out, errOut, code := s.Run(command)
 		if code != want {
 			t.Errorf("%s: exit code %d, want %d\n%s%s", command, code, want, out, errOut)
 		}
-		if usage := strings.Contains(errOut, "--help'"); usage != (want == exitUsage) {
+		if usage := strings.Contains(errOut, "--help'"); usage != (want == cmdutil.ExitUsage) {
 			t.Errorf("%s: it says\n%s", command, errOut)
 		}
 	}

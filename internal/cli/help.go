@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
 // helpWidth is how long the lines of a help text are at most: terminals have at least 80 columns.
@@ -20,7 +22,7 @@ func foldParagraphs(text string) string {
 	paragraphs := strings.Split(text, "\n\n")
 	for i, p := range paragraphs {
 		if !strings.HasPrefix(p, " ") {
-			paragraphs[i] = fold(p, helpWidth, "")
+			paragraphs[i] = term.Wrap(p, helpWidth, "")
 		}
 	}
 	return strings.Join(paragraphs, "\n\n")

@@ -9,33 +9,42 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/process"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/provider"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/schedule"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
 // Run runs the plugin with the arguments that follow its name, and returns its exit code.
 func Run(ctx context.Context, args []string, streams genericiooptions.IOStreams) int {
-	return runWithFactory(ctx, newFactory(streams), args)
+	return RunWithFactory(ctx, cmdutil.NewFactory(streams), args)
 }
 
 // New returns the command with everything below it, to describe it.
-func New(streams genericiooptions.IOStreams) *cobra.Command { return newRoot(newFactory(streams)) }
+func New(streams genericiooptions.IOStreams) *cobra.Command {
+	return newRoot(cmdutil.NewFactory(streams))
+}
 
-// runWithFactory does the same with what the factory gives.
-func runWithFactory(ctx context.Context, f *factory, args []string) int {
+// RunWithFactory does the same with what the factory gives.
+func RunWithFactory(ctx context.Context, f *cmdutil.Factory, args []string) int {
 	root := newRoot(f) //nolint:contextcheck // The commands get the context when they run.
 	root.SetArgs(args)
 	cmd, err := root.ExecuteContextC(ctx)
 	if err == nil {
-		return exitDone
+		return cmdutil.ExitOK
 	}
 	if ctx.Err() != nil { // Only an interrupt ends it.
-		return exitInterrupted
+		return cmdutil.ExitInterrupted
 	}
-	return reportError(f, cmd, err)
+	return cmdutil.ReportError(f, cmd, err)
 }
 
 // newRoot returns the command with everything below it.
-func newRoot(f *factory) *cobra.Command {
+func newRoot(f *cmdutil.Factory) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "kubectl-workitem",
 		Short: "Work with things that have to be done by a given time",
@@ -51,52 +60,25 @@ It uses your own credentials, and takes the connection flags of kubectl, which
 	root.SetIn(f.In)
 	root.SetOut(f.Out)
 	root.SetErr(f.ErrOut)
-	f.addFlags(root)
+	f.AddFlags(root)
 	root.AddCommand(
-		newListCommand(f),
-		newBoardCommand(f),
-		newCreateCommand(f),
-		newAckCommand(f),
-		newCompleteCommand(f),
-		newCancelCommand(f),
-		newReopenCommand(f),
-		newSnoozeCommand(f),
-		newProcessCommand(f),
-		newTimelineCommand(f),
-		newExplainCommand(f),
-		newOutboxCommand(f),
-		newProviderCommand(f),
-		newScheduleCommand(f),
+		item.NewListCommand(f),
+		board.NewCommand(f),
+		item.NewCreateCommand(f),
+		item.NewAckCommand(f),
+		item.NewCompleteCommand(f),
+		item.NewCancelCommand(f),
+		item.NewReopenCommand(f),
+		item.NewSnoozeCommand(f),
+		process.NewCommand(f),
+		item.NewTimelineCommand(f),
+		item.NewExplainCommand(f),
+		outbox.NewCommand(f),
+		provider.NewCommand(f),
+		schedule.NewCommand(f),
 	)
-	root.AddCommand(newHints()...)
-	markFailures(root)
+	root.AddCommand(item.NewHintCommands()...)
+	cmdutil.MarkFailures(root)
 	narrowHelp(root)
 	return root
-}
-
-// newGroup returns a command that only holds others.
-func newGroup(use, short string, commands ...*cobra.Command) *cobra.Command {
-	group := &cobra.Command{
-		Use: use, Short: short,
-		Args: cobra.NoArgs, // Without this an unknown command would print the help, and succeed.
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	group.AddCommand(commands...)
-	return group
-}
-
-// markFailures marks what commands return while they run. Everything else that comes out
-// of cobra is a wrong usage.
-func markFailures(cmd *cobra.Command) {
-	if run := cmd.RunE; run != nil {
-		cmd.RunE = func(cmd *cobra.Command, args []string) error {
-			if err := run(cmd, args); err != nil {
-				return &failure{err}
-			}
-			return nil
-		}
-	}
-	for _, child := range cmd.Commands() {
-		markFailures(child)
-	}
 }

@@ -1,12 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package cli
+package cli_test
 
 import (
 	"context"
-	"errors"
-	"net/http"
 	"strings"
 	"testing"
 
@@ -15,17 +13,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
-
-var errStorage = apierrors.NewInternalError(errors.New("storage is unavailable"))
 
 // failRequest fails the nth request, counted from 1, and counts all of them.
 func failRequest(n int, requests *int) interceptor.Funcs {
 	do := func(request func() error) error {
 		if *requests++; *requests == n {
-			return errStorage
+			return clitest.ErrStorage
 		}
 		return request()
 	}
@@ -48,44 +44,32 @@ func failRequest(n int, requests *int) interceptor.Funcs {
 // Each request of each command fails in turn.
 func TestEveryAPIErrorIsReported(t *testing.T) {
 	t.Parallel()
-	provider := wrappers.MakeProvider("hook", "ops").URL(hook(t, nil).URL())
+	provider := wrappers.MakeProvider("hook", "ops").URL(clitest.StartReceiver(t, nil).URL())
 	for _, command := range []string{
 		"list", "explain renew", "timeline renew", "ack renew", "complete renew", "cancel renew --yes", "snooze renew --for 1h", "reopen renew --for 1h",
 		"create other --title Other --due 1d --notify hook", "outbox list", "outbox list renew", "schedule list",
-		"provider create webhook hook --replace --url https://example.com", "provider test hook" + local(t),
+		"provider create webhook hook --replace --url https://example.com", "provider test hook" + clitest.LoopbackFlags(t),
 	} {
 		for n := 1; ; n++ {
 			requests := 0
-			out, errOut, _ := on(t, overdueItem(provider), failRequest(n, &requests)).run(command)
+			out, errOut, _ := clitest.NewShellFromStage(t, clitest.NewOverdueStage(provider), failRequest(n, &requests)).Run(command)
 			if requests == 0 {
 				t.Errorf("%s sends no request: %s", command, errOut)
 			}
 			if requests < n {
 				break
 			}
-			if !strings.Contains(out+errOut, errStorage.Error()) {
+			if !strings.Contains(out+errOut, clitest.ErrStorage.Error()) {
 				t.Errorf("%s discards the error of request %d", command, n)
 			}
 		}
 	}
 }
 
-func TestBoard_ReportsOutboxesThatCannotBeRead(t *testing.T) {
-	t.Parallel()
-	b := newBoard(t, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-		if _, ok := list.(*v1alpha1.NotificationOutboxList); ok {
-			return errStorage
-		}
-		return c.List(ctx, list, opts...)
-	}}, items()...)
-	_, page := load(t, b, http.MethodGet, address)
-	contains(t, page, "Delivery status may be incomplete", errStorage.Error(), "c-late")
-}
-
 func TestWatchErrorsThatAreRetriedAreReported(t *testing.T) {
 	t.Parallel()
 	watches := 0
-	_, errOut, _ := newShell(t, interceptor.Funcs{
+	_, errOut, _ := clitest.NewShell(t, interceptor.Funcs{
 		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
 			list.SetResourceVersion("1")
 			return nil
@@ -96,13 +80,13 @@ func TestWatchErrorsThatAreRetriedAreReported(t *testing.T) {
 				return nil, apierrors.NewServiceUnavailable("shutting down")
 			case 2:
 				w := watch.NewRaceFreeFake()
-				w.Error(&errStorage.ErrStatus)
+				w.Error(&clitest.ErrStorage.ErrStatus)
 				return w, nil
 			}
 			return nil, apierrors.NewUnauthorized("this ends the command")
 		},
-	}).run("list --watch")
-	if !strings.Contains(errOut, "shutting down") || !strings.Contains(errOut, errStorage.Error()) {
+	}).Run("list --watch")
+	if !strings.Contains(errOut, "shutting down") || !strings.Contains(errOut, clitest.ErrStorage.Error()) {
 		t.Errorf("an error is missing:\n%s", errOut)
 	}
 }

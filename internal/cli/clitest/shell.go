@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package clitest
+
+import (
+	"bytes"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+)
+
+func (s *Shell) GetItem(name string) *v1alpha1.WorkItem {
+	s.t.Helper()
+	item := &v1alpha1.WorkItem{}
+	if err := s.Client.Get(s.t.Context(), client.ObjectKey{Namespace: "ops", Name: name}, item); err != nil {
+		s.t.Fatal(err)
+	}
+	return item
+}
+
+// NewShellFromStage returns a shell for the cluster of a stage, at its time.
+func NewShellFromStage(t *testing.T, s *stage.Stage, funcs interceptor.Funcs) *Shell {
+	t.Helper()
+	objects := []client.Object{s.Item}
+	for i := range s.Providers {
+		objects = append(objects, &s.Providers[i])
+	}
+	for i := range s.Outboxes {
+		objects = append(objects, &s.Outboxes[i])
+	}
+	for i := range s.Leases {
+		objects = append(objects, &s.Leases[i])
+	}
+	sh := NewShell(t, funcs)
+	sh.Clock.SetTime(s.Now)
+	sh.Client = fake.NewClientBuilder().WithScheme(cmdutil.NewScheme()).WithObjects(objects...).WithStatusSubresource(
+		&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{},
+	).WithIndex(&corev1.Event{}, "involvedObject.kind", func(obj client.Object) []string {
+		return []string{obj.(*corev1.Event).InvolvedObject.Kind}
+	}).WithReturnManagedFields().WithInterceptorFuncs(funcs).Build()
+	return sh
+}
+
+// Now is the time on the clock of a shell.
+var Now = time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
+
+// Shell runs commands against objects in memory, in the namespace ops.
+type Shell struct {
+	t      *testing.T
+	Client client.WithWatch
+	Clock  *clocktesting.FakeClock
+	// Input is what somebody types.
+	Input string
+	// Width is how many columns the terminal has; 0 is none.
+	Width int
+}
+
+// NewShell returns a shell for a cluster with these objects. The functions, if any, answer
+// instead of the cluster.
+func NewShell(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *Shell {
+	t.Helper()
+	c := fake.NewClientBuilder().WithScheme(cmdutil.NewScheme()).WithObjects(objects...).WithStatusSubresource(
+		&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{},
+	).WithInterceptorFuncs(funcs).Build()
+	return &Shell{t: t, Client: c, Clock: clocktesting.NewFakeClock(Now)}
+}
+
+// Run runs a command, such as "list -o name", and returns what it prints and its exit code.
+func (s *Shell) Run(command string) (out, errOut string, code int) {
+	s.t.Helper()
+	var stdout, stderr bytes.Buffer
+	f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(s.Input), Out: &stdout, ErrOut: &stderr})
+	f.Clock = s.Clock
+	f.TerminalWidth = func(io.Writer) int { return s.Width }
+	f.NewClient = func(*cmdutil.Factory) (client.WithWatch, error) { return s.Client, nil }
+	code = cli.RunWithFactory(s.t.Context(), f, append([]string{"-n", "ops"}, strings.Fields(command)...))
+	return stdout.String(), stderr.String(), code
+}

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+)
+
+func NewCommand(f *cmdutil.Factory) *cobra.Command {
+	var all bool
+	var selector string
+	var port uint16
+	cmd := &cobra.Command{
+		Use:        "board",
+		SuggestFor: []string{"dashboard", "ui", "serve", "proxy", "web"},
+		Short:      "Show in a browser what is overdue, what comes next and who has it",
+		Long: `Show in a browser what is overdue, what comes next and who has it. The page of an item draws who was called, how often
+and by which replica of the operator.
+
+The command prints the address of the page and serves it until it is interrupted. The page follows what happens in the
+cluster. It is read with your own credentials, and changes nothing.
+
+Only this machine can open the page, and only with the whole address: other users of the machine cannot guess it.`,
+		Example: `  kubectl workitem board
+  kubectl workitem board -A -l team=sre --port 8001`,
+		Args: cobra.NoArgs,
+	}
+	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show the items of all namespaces")
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "show those with these `labels` only, as in team=sre")
+	cmd.Flags().Uint16Var(&port, "port", 0, "listen on this `port` of 127.0.0.1; 0 is any that is free")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		labelled, err := labels.Parse(selector)
+		if err != nil {
+			return cmdutil.UsageErrorf("the selector cannot be read: %w", err)
+		}
+		c, namespace, err := f.ClientAndNamespace()
+		if err != nil {
+			return err
+		}
+		b := &board{Factory: f, client: c, place: "Namespace " + namespace, token: rand.Text(), files: map[client.ObjectKey]*file{}}
+		if !all {
+			// Without this, nothing would be overdue where a name is misspelt. Who may not read namespaces knows theirs.
+			if err := c.Get(cmd.Context(), client.ObjectKey{Name: namespace}, &corev1.Namespace{}); apierrors.IsNotFound(err) {
+				return err
+			} else if !apierrors.IsForbidden(err) {
+				f.Warn("the namespace was not checked", err)
+			}
+		} else {
+			b.all, b.place, namespace = true, "All namespaces", metav1.NamespaceAll
+		}
+		if context := f.APIServer().Context; context != "" {
+			b.place += ", context " + context // Somebody may have the boards of several clusters open.
+		}
+		if selector != "" {
+			b.place += ", " + selector
+		}
+		if err := b.open(cmd.Context(), &client.ListOptions{Namespace: namespace, LabelSelector: labelled}); err != nil {
+			return err
+		}
+		return b.serve(cmd.Context(), port)
+	}
+	return cmd
+}
+
+// open begins to read what the board shows. What the user may not read at all ends the command.
+func (b *board) open(ctx context.Context, options *client.ListOptions) error {
+	var err error
+	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
+	if b.items, err = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(obj any) (any, error) {
+		if item, ok := obj.(*v1alpha1.WorkItem); ok {
+			item.ManagedFields, item.Spec.Description = nil, ""
+		}
+		return obj, nil
+	}); err != nil {
+		return err
+	}
+	outboxes := &resource.ListWatcher{
+		Client:  resource.SelectorFallbackClient{WithWatch: b.client},
+		List:    &v1alpha1.NotificationOutboxList{},
+		Options: &client.ListOptions{Namespace: options.Namespace, FieldSelector: resource.UnfinishedOutboxes},
+	}
+	if b.outboxes, err = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(obj any) (any, error) {
+		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
+			ob.ManagedFields, ob.Spec = nil, v1alpha1.NotificationOutboxSpec{}
+		}
+		return obj, nil
+	}); err != nil {
+		return err
+	}
+	if err := b.items.Start(ctx); err != nil {
+		return err
+	}
+	b.Warn(resource.IncompleteStatusWarning, b.outboxes.Start(ctx))
+	return ctx.Err()
+}
+
+// serve serves the board until ctx ends.
+func (b *board) serve(ctx context.Context, port uint16) error {
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp4", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
+	if err != nil {
+		return fmt.Errorf("serving the page: %w", err)
+	}
+	server := &http.Server{Handler: b, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
+	context.AfterFunc(ctx, func() { _ = server.Close() })
+	fmt.Fprintln(b.MessageWriter(), "The board is at this address until you press Ctrl-C:")
+	fmt.Fprintf(b.Out, "http://%s/%s/\n", listener.Addr(), b.token)
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return fmt.Errorf("serving the page: %w", err)
+	}
+	return ctx.Err()
+}

@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// newBoard opens a board of the namespace ops.
+func newBoard(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *board.Server {
+	t.Helper()
+	s := clitest.NewShell(t, funcs, objects...)
+	f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard})
+	f.Clock = s.Clock
+	b, err := board.Open(t.Context(), f, s.Client)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+// load loads a page of a board.
+func load(t *testing.T, b *board.Server, method, address string) (status int, text string) {
+	t.Helper()
+	w := httptest.NewRecorder()
+	b.ServeHTTP(w, httptest.NewRequest(method, address, http.NoBody))
+	return w.Code, w.Body.String()
+}
+
+const address = "http://127.0.0.1:8001/TOKEN/"
+
+// contains checks that a page has some texts, in this order.
+func contains(t *testing.T, page string, texts ...string) {
+	t.Helper()
+	_, rest, _ := strings.Cut(page, "<body>")
+	for _, text := range texts {
+		_, after, ok := strings.Cut(rest, text)
+		if !ok {
+			t.Fatalf("%q is not there, or not in this place, before\n%s", text, rest)
+		}
+		rest = after
+	}
+}
+
+func TestBoard_PutsFirstWhatIsOverdue(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
+	status, page := load(t, b, http.MethodGet, address)
+	if status != http.StatusOK {
+		t.Errorf("got the status %d", status)
+	}
+	contains(t, page, "2 are overdue, and nobody has them", "items/ops/d-very-late", "120m ago", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 item that has ended")
+	if strings.Contains(page, "f-elsewhere") {
+		t.Error("the board shows an item of another namespace")
+	}
+}
+
+func TestBoard_OpensOnlyWithItsWholeAddressOnThisMachine(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
+	for _, c := range []struct {
+		method, address string
+		want            int
+	}{
+		{http.MethodGet, "http://localhost:9000/TOKEN/", http.StatusOK}, // As through ssh -L.
+		{http.MethodHead, address, http.StatusOK},
+		{http.MethodGet, address + "items/ops/c-late", http.StatusOK},
+		{http.MethodGet, address + "items/ops/none", http.StatusNotFound},
+		{http.MethodGet, address + "items/c-late", http.StatusNotFound},
+		{http.MethodGet, "http://127.0.0.1:8001/", http.StatusNotFound},
+		{http.MethodGet, "http://127.0.0.1:8001/TOKE/", http.StatusNotFound},
+		{http.MethodGet, "http://board.example:8001/TOKEN/", http.StatusMisdirectedRequest},
+		{http.MethodGet, "http://127.0.0.1.board.example/TOKEN/", http.StatusMisdirectedRequest},
+		{http.MethodPost, address, http.StatusMethodNotAllowed},
+	} {
+		status, page := load(t, b, c.method, c.address)
+		if status != c.want {
+			t.Errorf("%s %s: got the status %d, want %d", c.method, c.address, status, c.want)
+		}
+		if status != http.StatusOK && strings.Contains(page, "very-late") {
+			t.Errorf("%s %s shows an item", c.method, c.address)
+		}
+	}
+}
+
+func TestBoard_ListsSoManyAndCountsTheRest(t *testing.T) {
+	t.Parallel()
+	var many []client.Object
+	for i := range 10_000 {
+		item, ok := clitest.SampleItems()[2].(*v1alpha1.WorkItem)
+		if !ok {
+			t.Fatal("no item")
+		}
+		item.Name, item.Status.Occurrence, item.Status.OverdueTime = fmt.Sprintf("late-%d", i), 1, item.Spec.DueTime
+		if i < 9_999 { // The last one is the one that needs somebody.
+			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+		}
+		many = append(many, item)
+	}
+	_, page := load(t, newBoard(t, interceptor.Funcs{}, many...), http.MethodGet, address)
+	if rows := strings.Count(page, `<li class="late">`); rows != board.MaxRows {
+		t.Errorf("the page has %d rows, want %d", rows, board.MaxRows)
+	}
+	contains(t, page, "10000 are overdue, and nobody has 1 of them", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
+}
+
+// However many people look, the API server is asked once.
+func TestBoard_AsksOnceForAllWhoLook(t *testing.T) {
+	t.Parallel()
+	var asked atomic.Int32
+	b := newBoard(t, interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+			asked.Add(1)
+			return c.Get(ctx, key, obj, opts...)
+		},
+	}, clitest.SampleItems()...)
+	for range 50 {
+		_, page := load(t, b, http.MethodGet, address+"items/ops/c-late")
+		contains(t, page, "All items", "Overdue")
+	}
+	if n := asked.Load(); n != 1 {
+		t.Errorf("the item was read %d times, want once", n)
+	}
+}
+
+func TestBoard_SaysSinceWhenItIsOld(t *testing.T) {
+	t.Parallel()
+	noted := make(chan struct{})
+	var dead atomic.Bool
+	var once sync.Once
+	b := newBoard(t, interceptor.Funcs{
+		Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) (watch.Interface, error) {
+			if _, ok := list.(*v1alpha1.WorkItemList); !ok {
+				return c.Watch(ctx, list, opts...)
+			}
+			dead.Store(true)
+			return nil, errors.New("the line is dead")
+		},
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+			if _, ok := list.(*v1alpha1.WorkItemList); !ok || !dead.Load() {
+				return c.List(ctx, list, opts...)
+			}
+			once.Do(func() { close(noted) }) // That the watch failed was noted before.
+			return errors.New("the line is dead")
+		},
+	}, clitest.SampleItems()...)
+	<-noted
+	s, ok := b.Clock.(interface{ Step(d time.Duration) })
+	if !ok {
+		t.Fatal("the clock cannot be set")
+	}
+	s.Step(4 * time.Minute)
+	_, page := load(t, b, http.MethodGet, address)
+	contains(t, page, "This is how it was at ", `T09:00:00Z"`, ", 4m ago. The line is dead.", "c-late")
+}
+
+func TestBoard_KeepsThePageOfAnItemWhileItCannotBeRead(t *testing.T) {
+	t.Parallel()
+	var asked atomic.Int32
+	b := newBoard(t, interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+			if asked.Add(1) > 1 {
+				return errors.New("the line is dead")
+			}
+			return c.Get(ctx, key, obj, opts...)
+		},
+	}, clitest.SampleItems()...)
+	item := address + "items/ops/c-late"
+	load(t, b, http.MethodGet, item)
+	s, ok := b.Clock.(interface{ Step(d time.Duration) })
+	if !ok {
+		t.Fatal("the clock cannot be set")
+	}
+	s.Step(time.Minute)
+	for range 10 {
+		status, page := load(t, b, http.MethodGet, item)
+		if status != http.StatusOK {
+			t.Errorf("got the status %d", status)
+		}
+		contains(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. The line is dead.")
+	}
+	if n := asked.Load(); n != 2 {
+		t.Errorf("the item was asked for %d times, want 2: once, and once in vain", n)
+	}
+}
+
+func TestBoard_ReportsOutboxesThatCannotBeRead(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+		if _, ok := list.(*v1alpha1.NotificationOutboxList); ok {
+			return clitest.ErrStorage
+		}
+		return c.List(ctx, list, opts...)
+	}}, clitest.SampleItems()...)
+	_, page := load(t, b, http.MethodGet, address)
+	contains(t, page, "Delivery status may be incomplete", clitest.ErrStorage.Error(), "c-late")
+}

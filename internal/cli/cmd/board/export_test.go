@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// Server is exported for the tests, which are external because clitest imports this package.
+type Server = board
+
+const MaxRows = maxRows
+
+// Open returns a server for the namespace ops whose URL token is TOKEN.
+func Open(ctx context.Context, f *cmdutil.Factory, c client.WithWatch) (*Server, error) {
+	b := &board{Factory: f, client: c, place: "Namespace ops", token: "TOKEN", files: map[client.ObjectKey]*file{}}
+	return b, b.open(ctx, &client.ListOptions{Namespace: "ops"})
+}

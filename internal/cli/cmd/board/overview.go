@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// maxRows is how many items of a part are listed.
+const maxRows = 100
+
+// overview is the page of all items.
+func (b *board) overview() ui.Board {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if now := b.Clock.Now(); b.listed.IsZero() || now.Sub(b.listed) >= fresh {
+		b.list, b.listed = b.survey(), now
+	}
+	return b.list
+}
+
+// survey finds out how all items stand.
+func (b *board) survey() ui.Board {
+	var late, ahead []*v1alpha1.WorkItem
+	nobody, undated, ended := 0, 0, 0
+	for _, obj := range b.items.Objects() {
+		switch item, ok := obj.(*v1alpha1.WorkItem); {
+		case !ok:
+		case !lifecycle.IsActive(item) || itemcmd.PhaseRank(item.Status.Phase) > itemcmd.PhaseRank(v1alpha1.PhaseOpen):
+			ended++
+		case item.Status.Phase == v1alpha1.PhaseOverdue:
+			late = append(late, item)
+			if itemcmd.AcknowledgedBy(item, b.Clock.Now()) == printers.None {
+				nobody++
+			}
+		case item.Spec.DueAt().IsZero():
+			undated++
+		default:
+			ahead = append(ahead, item)
+		}
+	}
+	out := ui.Board{Place: b.place, Sum: "Nothing is overdue", Parts: []ui.Part{
+		b.part("Overdue", "Nothing is overdue.", late), b.part("Next", "Nothing else has a due time.", ahead),
+	}}
+	if len(late)+len(ahead)+undated+ended == 0 {
+		out.Sum = "There are no work items"
+	}
+	if len(late) > 0 {
+		out.Sum = count(len(late), "is overdue", "are overdue")
+	}
+	switch {
+	case nobody == 0:
+	case len(late) == 1:
+		out.Sum += ", and nobody has it"
+	case nobody == len(late):
+		out.Sum += ", and nobody has them"
+	default:
+		out.Sum += ", and nobody has " + strconv.Itoa(nobody) + " of them"
+	}
+	var rest []string
+	if undated > 0 {
+		rest = append(rest, count(undated, "item without a due time", "items without a due time"))
+	}
+	if ended > 0 {
+		rest = append(rest, count(ended, "item that has ended", "items that have ended"))
+	}
+	if len(rest) > 0 {
+		out.Rest = "Not listed: " + strings.Join(rest, ", ") + "."
+	}
+	if since, cause := b.items.StaleSince(); !since.IsZero() {
+		out.Old = b.outdated(since, cause)
+	} else if _, cause := b.outboxes.StaleSince(); cause != nil {
+		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+		out.Old = capital(resource.IncompleteStatusWarning) + ": " + message + "."
+	}
+	return out
+}
+
+func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) ui.Part {
+	taken := map[*v1alpha1.WorkItem]int{} // What nobody has comes first, or it could be left out.
+	for _, item := range items {
+		if itemcmd.AcknowledgedBy(item, b.Clock.Now()) != printers.None {
+			taken[item] = 1
+		}
+	}
+	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int { return cmp.Or(taken[x]-taken[y], itemcmd.Compare(*x, *y)) })
+	out := ui.Part{Name: name, Count: len(items), None: nothing}
+	for _, item := range items[:min(len(items), maxRows)] {
+		out.Rows = append(out.Rows, b.row(item))
+	}
+	if more := len(items) - len(out.Rows); more > 0 {
+		out.More = "And " + strconv.Itoa(more) + ` more. "kubectl workitem list" has all of them.`
+	}
+	return out
+}
+
+// troubles are those of which a person has to know.
+var troubles = []diagnosis.Notice{
+	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
+}
+
+func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
+	at := item.Spec.DueAt()
+	out := ui.Row{
+		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Place: item.Name, Assignee: item.Spec.Assignee,
+		Due: itemcmd.FormatDue(item, b.Clock.Now()), At: at.Local(), Late: !at.After(b.Clock.Now()),
+	}
+	if b.all {
+		out.Place = item.Namespace + "/" + item.Name
+	}
+	if p := item.Spec.Priority; p == v1alpha1.PriorityHigh || p == v1alpha1.PriorityCritical {
+		out.Priority = string(p)
+	}
+	if holder := itemcmd.AcknowledgedBy(item, b.Clock.Now()); holder != printers.None {
+		out.Holder = holder
+	}
+	if what, next := itemcmd.NextNotification(item, b.Clock.Now()); what != "" {
+		out.Next = "Next " + what + " " + printers.RelativeTime(next, b.Clock.Now())
+	}
+	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
+		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+	})
+	for _, n := range diagnosis.Notices {
+		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
+			out.Told = capital(n.Means)
+		}
+	}
+	if notice == diagnosis.NoticeNobody {
+		out.Told = "Nobody is told"
+	}
+	out.Trouble = slices.Contains(troubles, notice)
+	return out
+}
+
+// facts are what the page of an item says in a few words.
+func (b *board) facts(item *v1alpha1.WorkItem) []ui.Fact {
+	var out []ui.Fact
+	add := func(name, value string) {
+		if value != printers.None && value != "" {
+			out = append(out, ui.Fact{Name: name, Value: value})
+		}
+	}
+	add("Has it", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
+	add("Assignee", item.Spec.Assignee)
+	add("Priority", string(item.Spec.Priority))
+	return out
+}
+
+// outdated says since when a page is as it is.
+func (b *board) outdated(since time.Time, cause error) string {
+	at := &metav1.Time{Time: since}
+	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+	return "This is how it was at " + since.UTC().Format(time.RFC3339) + ", " + printers.RelativeTime(at, b.Clock.Now()) + ". " + capital(message) + "."
+}
+
+func capital(text string) string {
+	if text == "" {
+		return ""
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// count is a number with what it counts.
+func count(n int, one, several string) string {
+	if n == 1 {
+		return "1 " + one
+	}
+	return strconv.Itoa(n) + " " + several
+}

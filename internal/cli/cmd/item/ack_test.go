@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestAck_NamesWhatThePersonSaw(t *testing.T) {
+	t.Parallel()
+	soon := wrappers.MakeWorkItem("soon", "ops").UID("uid-1").Due(clitest.Now.Add(2 * time.Hour)).Phase(v1alpha1.PhaseOpen).Occurrence(2)
+	for command, want := range map[string]struct {
+		says, note string
+		answer     v1alpha1.Acknowledgement
+	}{
+		"ack late":              {"acknowledged", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue}},
+		"ack late 4h --note CA": {"acknowledged until 2026-12-01T13:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue, Until: clitest.MetaTime(clitest.Now.Add(4 * time.Hour)), Note: "CA"}},
+		"ack late --until 2d":   {"acknowledged until 2026-12-03T09:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue, Until: clitest.MetaTime(clitest.Now.Add(48 * time.Hour))}},
+		"acknowledge soon":      {"acknowledged until 2026-12-01T11:00:00Z", "soon is due 2026-12-01T11:00:00Z: if", v1alpha1.Acknowledgement{Occurrence: 3, Phase: v1alpha1.PhaseOpen}},
+		"ack soon --for 1h":     {"acknowledged until 2026-12-01T10:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 3, Phase: v1alpha1.PhaseOpen, Until: clitest.MetaTime(clitest.Now.Add(time.Hour))}},
+		"ack soon --until 1w":   {"acknowledged until 2026-12-01T11:00:00Z", "soon is due 2026-12-01T11:00:00Z: if", v1alpha1.Acknowledgement{Occurrence: 3, Phase: v1alpha1.PhaseOpen, Until: clitest.MetaTime(clitest.Now.Add(7 * 24 * time.Hour))}},
+		"ack unseen":            {"acknowledged", "acknowledge it again then", v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}},
+		"ack never":             {"acknowledged", "", v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}},
+	} {
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("late").Obj(), soon.Obj(), wrappers.MakeWorkItem("never", "ops").UID("uid-1").Obj(),
+			wrappers.MakeWorkItem("unseen", "ops").UID("uid-1").Due(clitest.Now.Add(-time.Second)).Obj())
+		out, errOut, code := s.Run(command)
+		name := strings.Fields(command)[1]
+		if line := "workitem.workitem.dev/" + name + " " + want.says + "\n"; code != cmdutil.ExitOK || out != line || !strings.Contains(errOut, want.note) || (errOut == "") != (want.note == "") {
+			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
+		}
+		want.answer.By, want.answer.Time, want.answer.UID, want.answer.DueTime = "anna", clitest.MetaTime(clitest.Now), "uid-1", s.GetItem(name).Spec.DueTime
+		if diff := cmp.Diff(&want.answer, s.GetItem(name).Spec.Acknowledgement); diff != "" {
+			t.Errorf("%s (-want +got)\n%s", command, diff)
+		}
+	}
+}
+
+func TestAck_SaysWhatBecameOfIt(t *testing.T) {
+	t.Parallel()
+	stands := func(*v1alpha1.Acknowledgement) {}
+	done := clitest.MakeOverdueItem("x").State(v1alpha1.StateCompleted).Obj()
+	done.Spec.Completion = &v1alpha1.Completion{By: "ada", Time: clitest.MetaTime(clitest.Now.Add(-time.Minute)), Note: "serial"}
+	const yours = "workitem.workitem.dev/x acknowledged\n"
+	for name, tc := range map[string]struct {
+		item      *v1alpha1.WorkItem
+		command   string
+		out, says string
+	}{
+		"somebody else has it":   {clitest.MakeAcknowledgedItem("ada", stands), "ack x", "", "work item x was acknowledged by ada 5m ago (waiting); --take-over makes it yours"},
+		"it is taken over":       {clitest.MakeAcknowledgedItem("ada", stands), "ack x --take-over", yours, ""},
+		"it is yours already":    {clitest.MakeAcknowledgedItem("anna", stands), "ack x", "workitem.workitem.dev/x unchanged\n", "x is yours already: you said so 5m ago (waiting)"},
+		"yours, with a new end":  {clitest.MakeAcknowledgedItem("anna", stands), "ack x --for 1h", "workitem.workitem.dev/x acknowledged until 2026-12-01T10:00:00Z\n", ""},
+		"that ended":             {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", yours, ""},
+		"of another occurrence":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", yours, ""},
+		"of before the due time": {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", yours, ""},
+		"copied from another":    {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", yours, ""},
+		"somebody completed it":  {done, "ack x", "", "work item x was completed by ada 60s ago (serial): nothing is left to do"},
+		"it need not be done":    {clitest.MakeOverdueItem("x").State(v1alpha1.StateCancelled).Obj(), "ack x", "", "work item x is Cancelled: nothing is left to do"},
+		"it is taken back":       {clitest.MakeAcknowledgedItem("anna", stands), "reopen x", "workitem.workitem.dev/x reopened\n", ""},
+	} {
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), tc.item)
+		out, errOut, code := s.Run(tc.command)
+		if out != tc.out || !strings.Contains(errOut, tc.says) || (errOut == "") != (tc.says == "") || (code == cmdutil.ExitOK) != (tc.out != "") {
+			t.Errorf("%s: exit code %d\n%s%s", name, code, out, errOut)
+		}
+	}
+}
+
+func TestAck_ARaceIsTold(t *testing.T) {
+	t.Parallel()
+	for says, write := range map[string]func(c client.Client, item *v1alpha1.WorkItem) error{
+		"was acknowledged by ada": func(c client.Client, item *v1alpha1.WorkItem) error {
+			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 2}
+			item.Generation++ // The API server does this.
+			return c.Update(t.Context(), item)
+		},
+		"was completed by ada": func(c client.Client, item *v1alpha1.WorkItem) error {
+			item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ada"}
+			item.Generation++
+			return c.Update(t.Context(), item)
+		},
+		"is Open since this moment": func(c client.Client, item *v1alpha1.WorkItem) error {
+			item.Status.Phase = v1alpha1.PhaseOpen
+			return c.Status().Update(t.Context(), item)
+		},
+	} {
+		funcs := meanwhile(t, write)
+		funcs.Create = clitest.FakeOperator(nil).Create
+		s := clitest.NewShell(t, funcs, clitest.MakeOverdueItem("x").Obj())
+		if out, errOut, code := s.Run("ack x"); code != cmdutil.ExitFailed || out != "" || !strings.Contains(errOut, says) {
+			t.Errorf("%s: exit code %d\n%s%s", says, code, out, errOut)
+		}
+		if a := s.GetItem("x").Spec.Acknowledgement; a != nil && a.By == "anna" {
+			t.Errorf("%s, and it was acknowledged all the same", says)
+		}
+	}
+}

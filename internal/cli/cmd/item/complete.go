@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
+	var note string
+	var takeOver bool
+	cmd := &cobra.Command{
+		Use:        "complete NAME...",
+		SuggestFor: []string{"done", "finish", "close", "resolve"},
+		Short:      "Say that work items are done",
+		Long: `Say that work items are done. Nobody is told any more that they are late. Providers with "onEnd: Tell", such as
+PagerDuty, hear that they are done.
+
+The item keeps who said so first, when, the note, and the due time that it was done for. A later due time is a new
+task. "reopen" takes the answer back.`,
+		Example: `  kubectl workitem complete renew-ingress-certificate --note "serial 4711"
+  kubectl workitem complete $(kubectl workitem list -l sprint=41 -o name)`,
+		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
+	}
+	cmd.Flags().StringVar(&note, "note", "", "what there is to say about it, for those who look at this later")
+	cmd.Flags().BoolVar(&takeOver, "take-over", false, "also replace what somebody else said when they completed it")
+	output := printers.AddObjectOutput(cmd, nil)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		c, err := f.Client()
+		if err != nil {
+			return err
+		}
+		// Who may complete an item may do so without being known by name.
+		by, err := cmdutil.CurrentUser(cmd.Context(), c)
+		f.Warn("your user name is not recorded", err)
+		d := completion{Factory: f, by: by, note: note, takeOver: takeOver, now: cmdutil.TruncateToSeconds(f.Clock.Now())}
+		return resource.ChangeItems(f, cmd, args, output, d.complete)
+	}
+	return cmd
+}
+
+// completion is what somebody says about items that are done.
+type completion struct {
+	*cmdutil.Factory
+
+	by, note string
+	takeOver bool
+	now      *metav1.Time
+}
+
+// complete completes an item. If it is done already, what was said first stands, unless its author corrects
+// the note.
+func (d *completion) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	first, done := item.Spec.Completion, !lifecycle.IsActive(item) && item.Spec.State == v1alpha1.StateCompleted
+	said := done && first != nil
+	switch {
+	case done && d.note == "" && (first == nil || first.By == d.by), said && first.By == d.by && first.Note == d.note:
+		return resource.ChangeResult{}, nil
+	case said && first.By == d.by:
+		corrected := *first
+		corrected.Note = d.note
+		item.Spec.Completion = &corrected
+		return resource.ChangeResult{Operation: "completed"}, nil
+	case said && !d.takeOver && d.note == "":
+		return resource.ChangeResult{SkipReason: describeCompletion(first, d.Clock.Now())}, nil
+	case said && !d.takeOver:
+		return resource.ChangeResult{}, fmt.Errorf("%s; --take-over replaces that", describeCompletion(first, d.Clock.Now()))
+	}
+	item.Spec.State = v1alpha1.StateCompleted
+	item.Spec.Completion = &v1alpha1.Completion{By: d.by, Time: d.now, Note: d.note, DueTime: item.Spec.DueTime}
+	return resource.ChangeResult{Operation: "completed"}, nil
+}

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestComplete_KeepsTheEvidence(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(-time.Hour)).Obj())
+	for _, command := range []string{"complete x --note serial", "complete x"} {
+		if _, errOut, code := s.Run(command); code != cmdutil.ExitOK || errOut != "" {
+			t.Fatalf("%s: exit code %d\n%s", command, code, errOut)
+		}
+		s.Clock.Step(time.Hour)
+	}
+	want := &v1alpha1.Completion{By: "anna", Time: clitest.MetaTime(clitest.Now), Note: "serial", DueTime: clitest.MetaTime(clitest.Now.Add(-time.Hour))}
+	if diff := cmp.Diff(want, s.GetItem("x").Spec.Completion); diff != "" {
+		t.Errorf("(-want +got)\n%s", diff)
+	}
+	if _, errOut, code := s.Run("reopen x"); code != cmdutil.ExitOK || s.GetItem("x").Spec.Completion != nil {
+		t.Errorf("exit code %d\n%s%+v", code, errOut, s.GetItem("x").Spec)
+	}
+}
+
+// Whoever completed an item first is the one who did. Others hear of it, and lose no words unnoticed.
+func TestComplete_TheFirstAnswerStands(t *testing.T) {
+	t.Parallel()
+	const serial = "was completed by ada 5m ago (serial)"
+	for command, want := range map[string]struct {
+		by         string
+		says, errs string
+		code       int
+		answer     v1alpha1.Completion
+	}{
+		"complete x --note mine":             {"ada", "", "error: work item x " + serial + "; --take-over replaces that\n", cmdutil.ExitFailed, v1alpha1.Completion{By: "ada", Note: "serial"}},
+		"complete x":                         {"ada", "unchanged", "Note: x " + serial + "\n", cmdutil.ExitOK, v1alpha1.Completion{By: "ada", Note: "serial"}},
+		"complete x --note mine --take-over": {"ada", "completed", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "mine"}},
+		"complete x --note serial":           {"anna", "unchanged", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "serial"}},
+		"complete x --note corrected":        {"anna", "completed", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "corrected"}},
+		"complete x --take-over":             {"anna", "unchanged", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "serial"}},
+	} {
+		item := wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(-time.Hour)).State(v1alpha1.StateCompleted).Obj()
+		first := clitest.MetaTime(clitest.Now.Add(-5 * time.Minute))
+		item.Spec.Completion = &v1alpha1.Completion{By: want.by, Time: first, Note: "serial", DueTime: item.Spec.DueTime}
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
+		out, errOut, code := s.Run(command)
+		if want.says != "" {
+			want.says = "workitem.workitem.dev/x " + want.says + "\n"
+		}
+		if out != want.says || errOut != want.errs || code != want.code {
+			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
+		}
+		want.answer.Time, want.answer.DueTime = first, item.Spec.DueTime
+		if want.answer.By != want.by {
+			want.answer.Time = clitest.MetaTime(clitest.Now)
+		}
+		if diff := cmp.Diff(&want.answer, s.GetItem("x").Spec.Completion); diff != "" {
+			t.Errorf("%s (-want +got)\n%s", command, diff)
+		}
+	}
+}

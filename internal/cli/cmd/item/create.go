@@ -1,0 +1,274 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/prometheus/common/model"
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+)
+
+// draft is a work item as the flags of "create" say it.
+type draft struct {
+	title, description, assignee, priority, due, repeat string
+	notify, remind, escalate, links                     []string
+}
+
+func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
+	d := &draft{}
+	cmd := &cobra.Command{
+		Use:        "create NAME",
+		Aliases:    []string{"add", "new"},
+		SuggestFor: []string{"apply"},
+		Short:      "Make a work item",
+		Long: `Make a work item. Without --title, its title is made from the name.
+
+A day alone, as in --due monday, means 09:00. The answer has the time that was understood.
+
+--remind and --escalate may name who is told, as in 1d=pager; without a name, a reminder goes to those of --notify.`,
+		Example: `  kubectl workitem create renew-certificate --due monday --notify team-chat
+  kubectl workitem create renew-certificate --due "2027-03-01 09:00" \
+    --remind 30d,7d,1d=pager --notify team-chat --repeat 1d --escalate 1h=boss
+  kubectl workitem create renew-certificate --due 14d --dry-run=client -o yaml`,
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&d.due, "due", "", "the `time` from which it is overdue: "+cmdutil.TimeExamples)
+	flags.StringVar(&d.title, "title", "", "what has to be done, in one line")
+	flags.StringVar(&d.description, "description", "", "the details")
+	flags.StringVar(&d.assignee, "assignee", "", "who has to do it")
+	flags.StringVar(&d.priority, "priority", "", "how important it is: "+strings.Join(priorities, ", "))
+	flags.StringArrayVar(&d.links, "link", nil, "a page that helps, as a `URL` or TITLE=URL; may be repeated")
+	flags.StringSliceVar(&d.notify, "notify", nil, "the `providers` that tell people when it is overdue")
+	flags.StringSliceVar(&d.remind, "remind", nil, "how long before the due time people are reminded: `periods` such as 30d,7d,1d")
+	flags.StringSliceVar(&d.escalate, "escalate", nil, "who is told if it stays undone, and how long after the due time: `steps` such as 1h=boss")
+	flags.StringVar(&d.repeat, "repeat", "", "tell people again each `period`, as long as it is overdue: 1d, 4h")
+	dry := cmdutil.AddDryRunFlag(cmd)
+	// These fail only for a flag that does not exist.
+	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("notify", cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 0))
+	output := printers.AddObjectOutput(cmd, nil)
+	cmd.Args = func(_ *cobra.Command, args []string) error {
+		if len(cmdutil.TrimKind(v1alpha1.KindWorkItem, cmdutil.RejoinTimeArg(&d.due, args))) != 1 {
+			return errors.New("give the work item one name, such as renew-ingress-certificate")
+		}
+		return nil
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		name, err := cmdutil.ParseName(v1alpha1.KindWorkItem, cmdutil.TrimKind(v1alpha1.KindWorkItem, args)[0])
+		if err != nil {
+			return err
+		}
+		if err := cmdutil.CheckNotEmpty(flags, "due"); err != nil {
+			return err
+		}
+		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		if err := d.fill(&item.Spec, name, f.Clock.Now()); err != nil {
+			return err
+		}
+		return createItem(cmd.Context(), f, item, dry, output)
+	}
+	return cmd
+}
+
+var priorities = []string{
+	string(v1alpha1.PriorityLow), string(v1alpha1.PriorityNormal), string(v1alpha1.PriorityHigh), string(v1alpha1.PriorityCritical),
+}
+
+// createItem makes an item, or shows what would be made.
+func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun, output *printers.ObjectOutput) error {
+	if err := dry.Validate(); err != nil {
+		return err
+	}
+	done := dry.FormatOperation("created")
+	if item.Spec.DueTime != nil {
+		done += ", due " + printers.LocalTime(item.Spec.DueTime, f.Clock.Now())
+	}
+	if dry.IsClient() {
+		// A manifest is for any namespace, unless one was asked for.
+		if f.ConfigFlags.Namespace != nil {
+			item.Namespace = *f.ConfigFlags.Namespace
+		}
+		return output.Print(f, done, item)
+	}
+	// A format that does not exist is found before anything is made.
+	if _, err := output.Printer(f, ""); err != nil {
+		return err
+	}
+	c, namespace, err := f.ClientAndNamespace()
+	if err != nil {
+		return err
+	}
+	item.Namespace = namespace
+	if err := dry.WrapClient(c).Create(ctx, item); apierrors.IsAlreadyExists(err) {
+		return fmt.Errorf("work item %s exists already, and was left as it is: choose another name, or look at it with: kubectl workitem explain %s", item.Name, item.Name)
+	} else if err != nil {
+		return err
+	}
+	if err := output.Print(f, done, item); err != nil {
+		return err
+	}
+	warnAboutProviders(ctx, f, c, item)
+	return nil
+}
+
+// fill writes what the flags say into a spec.
+func (d *draft) fill(spec *v1alpha1.WorkItemSpec, name string, now time.Time) error {
+	var err error
+	if spec.DueTime, err = cmdutil.ParseTimeFlag("due", d.due, now); err != nil {
+		return err
+	}
+	if spec.DueTime == nil && (len(d.remind) > 0 || len(d.escalate) > 0 || d.repeat != "") {
+		return cmdutil.UsageErrorf("say when it is due, as in --due tomorrow: --remind, --escalate and --repeat count from that time")
+	}
+	spec.Title, spec.Description, spec.Assignee = d.title, d.description, d.assignee
+	if spec.Title == "" {
+		spec.Title = titleOf(name)
+	}
+	if d.priority != "" {
+		at := slices.IndexFunc(priorities, func(p string) bool { return strings.EqualFold(p, d.priority) })
+		if at < 0 {
+			return cmdutil.UsageErrorf("there is no priority %q: write one of %s", d.priority, strings.Join(priorities, ", "))
+		}
+		spec.Priority = v1alpha1.WorkItemPriority(priorities[at])
+	}
+	for _, link := range d.links {
+		title, url, titled := strings.Cut(link, "=")
+		if !titled || strings.Contains(title, "://") {
+			title, url = "", link
+		}
+		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
+	}
+	for _, name := range d.notify {
+		spec.Notify = alsoTell(spec.Notify, name)
+	}
+	if d.repeat != "" {
+		if _, err := period.Of(d.repeat); err != nil {
+			return cmdutil.UsageErrorf("--repeat is %q: %w", d.repeat, err)
+		}
+		spec.RepeatEvery = d.repeat
+	}
+	if spec.Reminders, err = reminders(d.remind); err != nil {
+		return err
+	}
+	spec.Escalations, err = escalations(d.escalate)
+	return err
+}
+
+// titleOf makes a title of a name: "Renew ingress certificate".
+func titleOf(name string) string {
+	first, size := utf8.DecodeRuneInString(name)
+	return string(unicode.ToUpper(first)) + strings.ReplaceAll(name[size:], "-", " ")
+}
+
+// alsoTell adds a provider to a list that has each once.
+func alsoTell(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.NotifyTarget {
+	target := v1alpha1.NotifyTarget{ProviderName: strings.TrimSpace(provider)}
+	if slices.Contains(targets, target) {
+		return targets
+	}
+	return append(targets, target)
+}
+
+// reminders reads 30d,7d,1d=pager. The same length twice is one reminder to both.
+func reminders(texts []string) ([]v1alpha1.Reminder, error) {
+	var all []v1alpha1.Reminder
+	lengths := map[time.Duration]int{}
+	for _, text := range texts {
+		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
+		length, err := period.Of(before)
+		if err != nil {
+			return nil, cmdutil.UsageErrorf("--remind has %q: %w", text, err)
+		}
+		at, known := lengths[length]
+		if !known {
+			at = len(all)
+			lengths[length] = at
+			all = append(all, v1alpha1.Reminder{Before: before})
+		}
+		if known && (!named || len(all[at].Notify) == 0) {
+			return nil, cmdutil.UsageErrorf("--remind has %s twice: name who is told each time, as in %s=pager, or leave one out", before, before)
+		}
+		if named {
+			all[at].Notify = alsoTell(all[at].Notify, provider)
+		}
+	}
+	return all, nil
+}
+
+// escalations reads 1h=boss,1d=ceo. The same length twice is one step that tells both.
+func escalations(texts []string) ([]v1alpha1.EscalationStep, error) {
+	var all []v1alpha1.EscalationStep
+	for _, text := range texts {
+		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
+		after, err := model.ParseDuration(span)
+		if err != nil || !named {
+			return nil, cmdutil.UsageErrorf("--escalate has %q: write how long after the due time, and who is told then, as in 1h=boss", text)
+		}
+		at := slices.IndexFunc(all, func(s v1alpha1.EscalationStep) bool { return s.After.Duration == time.Duration(after) })
+		if at < 0 {
+			at = len(all)
+			all = append(all, v1alpha1.EscalationStep{After: metav1.Duration{Duration: time.Duration(after)}})
+		}
+		all[at].Notify = alsoTell(all[at].Notify, provider)
+	}
+	slices.SortFunc(all, func(a, b v1alpha1.EscalationStep) int { return cmp.Compare(a.After.Duration, b.After.Duration) })
+	return all, nil
+}
+
+// warnAboutProviders says which providers do not exist: nobody would hear of the item, and nobody would notice.
+func warnAboutProviders(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) {
+	targets := slices.Clone(item.Spec.Notify)
+	for _, r := range item.Spec.Reminders {
+		targets = append(targets, r.Notify...)
+	}
+	for _, e := range item.Spec.Escalations {
+		targets = append(targets, e.Notify...)
+	}
+	if len(targets) == 0 {
+		if item.Spec.DueTime != nil {
+			f.Notef("nobody is told when %s is due: --notify names who", item.Name)
+		}
+		return
+	}
+	providers := &v1alpha1.NotificationProviderList{}
+	if err := c.List(ctx, providers, client.InNamespace(item.Namespace)); err != nil {
+		f.Warn("provider names were not checked", err)
+		return
+	}
+	var names []string
+	for i := range providers.Items {
+		names = append(names, providers.Items[i].Name)
+	}
+	told := map[string]bool{}
+	for _, target := range targets {
+		name := target.ProviderName
+		if slices.Contains(names, name) || told[name] || strings.Contains(name, "/") {
+			continue
+		}
+		told[name] = true
+		hint := "kubectl workitem provider create makes one"
+		if meant := snapshot.Similar(name, names); meant != "" {
+			hint = "there is one called " + meant
+		}
+		f.Notef("the notification provider %s does not exist: %s", name, hint)
+	}
+}

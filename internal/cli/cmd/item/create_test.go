@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func toldBy(names ...string) []v1alpha1.NotifyTarget {
+	var targets []v1alpha1.NotifyTarget
+	for _, name := range names {
+		targets = append(targets, v1alpha1.NotifyTarget{ProviderName: name})
+	}
+	return targets
+}
+
+func TestCreate_MakesWhatTheFlagsSay(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("chat", "ops").Obj(), wrappers.MakeProvider("pager", "ops").Obj(),
+		wrappers.MakeProvider("boss", "ops").Obj())
+	out, errOut, code := s.Run("create renew-it --due 2027-03-01 9:00 --remind 30d,7d,1d=pager,24h=boss --notify chat,chat --repeat 1d " +
+		"--escalate 1d=boss,1h=pager,60m=boss --priority high --assignee ada --description serial --link Runbook=https://a.example/?b=c --link https://a.example/?b=c")
+	if want := "workitem.workitem.dev/renew-it created, due 2027-03-01T09:00:00Z\n"; code != cmdutil.ExitOK || out != want || errOut != "" {
+		t.Errorf("exit code %d\n%s%s", code, out, errOut)
+	}
+	want := v1alpha1.WorkItemSpec{
+		Title: "Renew it", Description: "serial", Assignee: "ada", Priority: v1alpha1.PriorityHigh,
+		DueTime:     clitest.MetaTime(time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)),
+		Links:       []v1alpha1.Link{{Title: "Runbook", URL: "https://a.example/?b=c"}, {URL: "https://a.example/?b=c"}},
+		Notify:      toldBy("chat"),
+		Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d", Notify: toldBy("pager", "boss")}},
+		RepeatEvery: "1d",
+		Escalations: []v1alpha1.EscalationStep{
+			{After: metav1.Duration{Duration: time.Hour}, Notify: toldBy("pager", "boss")},
+			{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: toldBy("boss")},
+		},
+	}
+	if diff := cmp.Diff(want, s.GetItem("renew-it").Spec); diff != "" {
+		t.Errorf("the spec (-want +got)\n%s", diff)
+	}
+}
+
+func TestCreate_EachMistakeHasItsAdvice(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").Title("as it was").Obj())
+	for command, want := range map[string]string{
+		"create":                                 "give the work item one name",
+		"create y z":                             "give the work item one name",
+		"create x --due 1d":                      "x exists already, and was left as it is",
+		"create y --due soon":                    "write a time such as 17:00",
+		"create y --due 2020-01-01":              "2020-01-01T09:00:00Z has passed",
+		"create y --remind 1d":                   "say when it is due",
+		"create y --due 7d --remind 1":           "write 1m, 1h, 1d or 1w",
+		"create y --due 7d --remind 1d,24h":      "--remind has 24h twice",
+		"create y --due 7d --remind 1d,24h=boss": "--remind has 24h twice",
+		"create y --due 7d --repeat 1.5d":        "write whole numbers",
+		"create y --due 7d --escalate boss":      "as in 1h=boss",
+		"create y --due 7d --escalate 1h":        "as in 1h=boss",
+		"create y --priority urgent":             "write one of Low, Normal, High, Critical",
+		"create y --dry-run=yes":                 "write client, server or none",
+		"create y --dry-run=client -o xml":       "there is no output format",
+	} {
+		if out, errOut, code := s.Run(command); code == cmdutil.ExitOK || out != "" || !strings.Contains(errOut, want) {
+			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
+		}
+	}
+	if title := s.GetItem("x").Spec.Title; title != "as it was" {
+		t.Errorf("the item that was there is called %q", title)
+	}
+}
+
+func TestCreate_ADryRunMakesNothing(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	want := `apiVersion: workitem.dev/v1alpha1
+kind: WorkItem
+metadata:
+  name: tea
+  namespace: ops
+spec:
+  dueTime: "2026-12-02T09:00:00Z"
+  reminders:
+  - before: 1h
+  title: Tea
+`
+	if out, errOut, code := s.Run("create tea --due tomorrow --remind 1h --dry-run=client -o yaml"); out != want || errOut != "" || code != cmdutil.ExitOK {
+		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
+	}
+	items := &v1alpha1.WorkItemList{}
+	if err := s.Client.List(t.Context(), items); err != nil || len(items.Items) > 0 {
+		t.Errorf("%d items were made (%v)", len(items.Items), err)
+	}
+}
+
+func TestCreate_SaysWhenNobodyWillHear(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("team-chat", "ops").Obj())
+	for command, want := range map[string]string{
+		"create a --due 1d":                    "Note: nobody is told when a is due: --notify names who\n",
+		"create b":                             "",
+		"create c --due 1d --notify team-chat": "",
+		"create d --due 1d --notify team-chta --escalate 1h=pager": "Note: the notification provider team-chta does not exist: there is one called team-chat\n" + "Note: the notification provider pager does not exist: kubectl workitem provider create makes one\n",
+	} {
+		if _, errOut, code := s.Run(command); errOut != want || code != cmdutil.ExitOK {
+			t.Errorf("%s: exit code %d\n%s", command, code, errOut)
+		}
+	}
+}

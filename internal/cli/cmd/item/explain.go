@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+)
+
+func NewExplainCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "explain NAME",
+		Aliases: []string{"describe", "why"},
+		Short:   "Say why nothing happens to a work item, or what happens next",
+		Long: `Say why nothing happens to a work item, or what happens next and when, and what you can do about it.
+
+There is one answer for the item and one for each of its notifications. They follow from the operator's own rules, and
+name what you may not read.`,
+		Example: `  kubectl workitem explain renew-ingress-certificate
+  kubectl workitem explain renew-ingress-certificate -o json`,
+		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItem),
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),
+	}
+	output := printers.AddValueOutput(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := output.Validate(); err != nil {
+			return err
+		}
+		k, err := resource.LoadNamedSnapshot(f, cmd, args)
+		if err != nil {
+			return err
+		}
+		found := k.Explain(cmd.Context())
+		return output.Print(f.Out, found, func(w io.Writer) error {
+			printExplanation(w, found, f.Width())
+			return nil
+		})
+	}
+	return cmd
+}
+
+func printExplanation(w io.Writer, found explain.Explanation, width int) {
+	for i, a := range found.Answers {
+		about := a.Notification
+		if i > 0 {
+			fmt.Fprintln(w)
+		}
+		if about == "" {
+			about = found.Name
+		}
+		fmt.Fprintf(w, "%s: %s\n", about, a.State)
+		const indent = "         "
+		for _, part := range []struct{ head, text string }{{"  Why:   ", a.Why}, {"  Next:  ", a.Next}, {"  Do:    ", a.Do}} {
+			fmt.Fprintln(w, part.head+term.Wrap(term.Sanitize(part.text), width, indent))
+		}
+		if a.Command != "" {
+			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(a.Command), width, indent))
+		}
+	}
+}

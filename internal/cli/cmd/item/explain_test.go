@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestExplain_SaysWhyWhatIsNextAndWhatToDo(t *testing.T) {
+	t.Parallel()
+	sh := clitest.NewShellFromStage(t, clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Suspend()).Dispatch("hook"), interceptor.Funcs{})
+	for command, want := range map[string]string{
+		"explain workitem/renew": `renew: Overdue
+  Why:   The item is overdue for the first time: it was due at 2026-12-01T09:00:00Z, 0s ago.
+  Next:  Nothing, until somebody answers.
+  Do:    Complete it, or snooze it.
+         kubectl workitem -n ops complete renew
+
+hook/overdue-1: ProviderSuspended
+  Why:   The NotificationProvider hook is suspended.
+  Next:  It is sent as soon as the provider is resumed. The wait does not count towards its deadline.
+  Do:    Resume the provider, if its owner agrees.
+         kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'
+`,
+		"explain renew -o yaml": `answers:
+- command: kubectl workitem -n ops complete renew
+  do: Complete it, or snooze it.
+  next: Nothing, until somebody answers.
+  state: Overdue
+  why: 'The item is overdue for the first time: it was due at 2026-12-01T09:00:00Z,
+    0s ago.'
+- command: kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge
+    -p '{"spec":{"suspend":false}}'
+  do: Resume the provider, if its owner agrees.
+  next: It is sent as soon as the provider is resumed. The wait does not count towards
+    its deadline.
+  notification: hook/overdue-1
+  state: ProviderSuspended
+  why: The NotificationProvider hook is suspended.
+name: renew
+namespace: ops
+`,
+	} {
+		out, errOut, code := sh.Run(command)
+		if code != cmdutil.ExitOK || errOut != "" || out != want {
+			t.Errorf("%s: exit code %d, %s\n%s\n%s", command, code, errOut, cmp.Diff(want, out), out)
+		}
+	}
+}
+
+func TestExplain_LooksAtOtherItemsOnlyWhenThatHelps(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		stage *stage.Stage
+		lists int
+	}{
+		"suspended":          {clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Suspend()), 1},
+		"nothing in its way": {clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")), 2},
+	} {
+		lists := 0
+		count := interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+			if _, ok := list.(*v1alpha1.NotificationOutboxList); ok {
+				lists++
+			}
+			return c.List(ctx, list, opts...)
+		}}
+		if _, errOut, code := clitest.NewShellFromStage(t, tc.stage, count).Run("explain renew"); code != cmdutil.ExitOK || lists != tc.lists {
+			t.Errorf("%s: outboxes were listed %d times, want %d (%d, %s)", name, lists, tc.lists, code, errOut)
+		}
+	}
+}

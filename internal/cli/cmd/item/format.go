@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+)
+
+// formatTimeAndNote says when somebody answered, and what they noted.
+func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
+	text := ""
+	if at != nil {
+		text = " " + printers.RelativeTime(at, now)
+	}
+	if note != "" {
+		text += " (" + term.Sanitize(note) + ")"
+	}
+	return text
+}
+
+func orSomebody(name string) string {
+	if name == "" {
+		return "somebody"
+	}
+	return term.Sanitize(name)
+}
+
+// describeCompletion says who completed an item, and when.
+func describeCompletion(by *v1alpha1.Completion, now time.Time) string {
+	return "was completed by " + orSomebody(by.By) + formatTimeAndNote(by.Time, by.Note, now)
+}

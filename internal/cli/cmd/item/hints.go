@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// NewHintCommands returns commands that do not exist here, and say what does what they promise.
+func NewHintCommands() []*cobra.Command {
+	hint := func(use string, aliases []string, say func(name string) error) *cobra.Command {
+		return &cobra.Command{
+			Use: use, Aliases: aliases, Hidden: true, DisableFlagParsing: true,
+			RunE: func(_ *cobra.Command, args []string) error {
+				name := "NAME"
+				if args = cmdutil.TrimKind(v1alpha1.KindWorkItem, args); len(args) > 0 {
+					name = args[0]
+				}
+				return say(name)
+			},
+		}
+	}
+	return []*cobra.Command{
+		hint("delete", []string{"rm", "remove"}, func(name string) error {
+			return cmdutil.UsageErrorf(`"cancel %s" ends an item and keeps it; to delete it: kubectl delete workitems.workitem.dev %s`, name, name)
+		}),
+		hint("edit", []string{"set", "patch"}, func(name string) error {
+			return cmdutil.UsageErrorf("change the manifest and apply it again, or: kubectl edit workitems.workitem.dev %s", name)
+		}),
+	}
+}

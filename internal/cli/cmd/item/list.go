@@ -1,0 +1,216 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+func NewListCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "list [NAME...]",
+		Aliases: []string{"ls", "get"},
+		Short:   "List work items, the overdue ones first",
+		Long: `List work items: the overdue ones first, then the open ones, then what has ended, each by due time.
+
+NEXT says of what people hear next if nobody answers, and in how long: a reminder, that the item is due, a step of its
+escalations, or a repetition. HAS IT names who acknowledged the item. Of an
+answer by a link it has the provider whose message that was in, as link:NAME; "explain" has the name that was typed.
+
+NOTIFIED says whether people were told. Of several notifications it is the one that is worst off; "explain" tells of
+each.
+
+` + notices(),
+		Example: `  kubectl workitem list
+  kubectl workitem list -A -l team=sre -o wide`,
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
+	}
+	waiting := &resource.PendingOutboxes{}
+	l := resource.NewListing(f, cmd, itemTable(f, waiting))
+	l.Prefetch = func(ctx context.Context, c client.WithWatch, objects []runtime.Object) {
+		f.Warn(resource.IncompleteStatusWarning, waiting.Load(ctx, c, objects))
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		missing, err := filterByName(l, args)
+		if err != nil {
+			return err
+		}
+		items := &v1alpha1.WorkItemList{}
+		if err := l.Print(cmd.Context(), items, func() { slices.SortFunc(items.Items, Compare) }); err != nil {
+			return err
+		}
+		return missing()
+	}
+	return cmd
+}
+
+// notices explains the words below NOTIFIED.
+func notices() string {
+	var text strings.Builder
+	for _, n := range diagnosis.Notices {
+		fmt.Fprintf(&text, "  %-13s %s\n", n.Notice, n.Means)
+	}
+	return strings.TrimSuffix(text.String(), "\n")
+}
+
+// filterByName narrows a list of work items to the named ones. missing complains of those that were not found.
+func filterByName(l *resource.Listing, args []string) (missing func() error, err error) {
+	if len(args) == 1 && cmdutil.IsKind(args[0], v1alpha1.KindWorkItem) {
+		args = nil
+	}
+	names := map[string]bool{}
+	for _, arg := range cmdutil.TrimKind(v1alpha1.KindWorkItem, args) {
+		name, err := cmdutil.ParseName(v1alpha1.KindWorkItem, arg)
+		if err != nil {
+			return nil, err
+		}
+		names[name] = false
+	}
+	if l.ByName = len(names) > 0; l.ByName {
+		l.Filter = func(obj client.Object) bool {
+			_, named := names[obj.GetName()]
+			if named {
+				names[obj.GetName()] = true
+			}
+			return named
+		}
+	}
+	return func() error {
+		var errs []error
+		for _, name := range slices.Sorted(maps.Keys(names)) {
+			if !names[name] {
+				errs = append(errs, apierrors.NewNotFound(schema.GroupResource{Group: v1alpha1.GroupName, Resource: "workitems"}, name))
+			}
+		}
+		return utilerrors.NewAggregate(errs)
+	}, nil
+}
+
+// itemTable is how work items are listed: the columns of kubectl get, with the due time as people say it.
+func itemTable(f *cmdutil.Factory, waiting *resource.PendingOutboxes) *printers.Table {
+	return &printers.Table{
+		Columns: []metav1.TableColumnDefinition{
+			{Name: "Name"},
+			{Name: "Phase"},
+			{Name: "Priority"},
+			{Name: "Due"},
+			{Name: "Next"},
+			{Name: "Assignee"},
+			{Name: "Has it"},
+			{Name: "Notified"},
+			{Name: "Age"},
+			{Name: "Due time", Priority: 1},
+			{Name: "Snoozed until", Priority: 1},
+			{Name: "Escalations", Priority: 1},
+			{Name: "Title", Priority: 1},
+		},
+		Droppable: []string{"Age", "Priority", "Assignee", "Next", "Has it"},
+		Cells: func(obj runtime.Object) []any {
+			item, ok := obj.(*v1alpha1.WorkItem)
+			if !ok {
+				return nil
+			}
+			return []any{
+				item.Name, printers.OrNone(item.Status.Phase), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(item, f.Clock.Now()),
+				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, waiting.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
+				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
+			}
+		},
+	}
+}
+
+// FormatDue is the due time as people say it, or the end of a snooze; an item that has ended is not due any more.
+func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
+	if !lifecycle.IsActive(item) {
+		return printers.None
+	}
+	at := item.Spec.DueAt()
+	if at != item.Spec.DueTime && at.After(now) {
+		return printers.RelativeTime(at, now) + ", snoozed"
+	}
+	return printers.RelativeTime(at, now)
+}
+
+// nexts are the transitions of which people are notified, in the words of the list.
+var nexts = map[v1alpha1.Transition]string{
+	v1alpha1.TransitionReminder: "reminder", v1alpha1.TransitionEscalated: "step", v1alpha1.TransitionRepeated: "repeat",
+}
+
+// formatNext is of what people hear next if nobody does anything, and in how long.
+func formatNext(item *v1alpha1.WorkItem, now time.Time) string {
+	switch what, at := NextNotification(item, now); {
+	case at.IsZero():
+		return printers.None
+	case what == "":
+		return "due" // The time stands beside it.
+	default:
+		return what + " " + strings.TrimPrefix(printers.RelativeTime(at, now), "in ")
+	}
+}
+
+// NextNotification is of what people hear next if nobody does anything, and when; the time is zero if that is nothing. That an item is due
+// has no word of its own.
+func NextNotification(item *v1alpha1.WorkItem, now time.Time) (what string, at *metav1.Time) {
+	next, when := lifecycle.Outlook(item, now)
+	return nexts[next.Transition], &metav1.Time{Time: when}
+}
+
+// AcknowledgedBy is who has acknowledged an item.
+func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
+	if !lifecycle.Evaluate(item, now).IsAcknowledged {
+		return printers.None
+	}
+	return orSomebody(item.Spec.Acknowledgement.By)
+}
+
+// Compare puts first what needs somebody soonest.
+func Compare(a, b v1alpha1.WorkItem) int {
+	return cmp.Or(
+		cmp.Compare(PhaseRank(a.Status.Phase), PhaseRank(b.Status.Phase)),
+		dueTime(a).Compare(dueTime(b)),
+		cmp.Compare(a.Namespace, b.Namespace),
+		cmp.Compare(a.Name, b.Name),
+	)
+}
+
+func PhaseRank(phase v1alpha1.WorkItemPhase) int {
+	switch phase {
+	case v1alpha1.PhaseOverdue:
+		return 0
+	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
+		return 2
+	case v1alpha1.PhaseOpen:
+	}
+	return 1
+}
+
+// dueTime is the due time; an item without one comes after all others.
+func dueTime(item v1alpha1.WorkItem) time.Time {
+	due := item.Spec.DueAt()
+	if due.IsZero() {
+		return time.Unix(1<<40, 0)
+	}
+	return due.Time
+}

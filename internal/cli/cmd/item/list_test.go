@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestList_PutsFirstWhatIsOverdueAndLastWhatIsDone(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...)
+	for command, want := range map[string]string{
+		"list -o name":    "d-very-late c-late e-soon b-later a-done",
+		"list -A -o name": "d-very-late c-late e-soon b-later f-elsewhere a-done",
+	} {
+		out, errOut, code := s.Run(command)
+		got := strings.Join(strings.Fields(strings.ReplaceAll(out, "workitem.workitem.dev/", "")), " ")
+		if got != want || errOut != "" || code != cmdutil.ExitOK {
+			t.Errorf("%s: got %q, want %q (%d, %s)", command, got, want, code, errOut)
+		}
+	}
+}
+
+func TestList_SaysTheDueTimeAsPeopleDo(t *testing.T) {
+	t.Parallel()
+	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...).Run("list")
+	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE
+d-very-late   Overdue     Normal     120m ago   <none>   <none>     <none>   Nobody     <unknown>
+c-late        Overdue     Normal     60m ago    <none>   <none>     <none>   Nobody     <unknown>
+e-soon        Open        Normal     in 60s     due      <none>     <none>   Nobody     <unknown>
+b-later       Open        Normal     in 3h      due      <none>     <none>   Nobody     <unknown>
+a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nobody     <unknown>
+`
+	if code != cmdutil.ExitOK || errOut != "" || out != want {
+		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
+	}
+}
+
+func TestList_MarksWhatIsSnoozed(t *testing.T) {
+	t.Parallel()
+	put := func(name string, until time.Duration) client.Object {
+		item := wrappers.MakeWorkItem(name, "ops").Due(clitest.Now.Add(-time.Hour)).Phase(v1alpha1.PhaseOpen).Obj()
+		item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(until))
+		return item
+	}
+	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, put("off", 2*time.Hour), put("over", -time.Minute)).Run("list --no-headers")
+	want := `over   Open   Normal   60s ago            <none>   <none>   <none>   Nobody   <unknown>
+off    Open   Normal   in 120m, snoozed   due      <none>   <none>   Nobody   <unknown>
+`
+	if code != cmdutil.ExitOK || errOut != "" || out != want {
+		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
+	}
+}
+
+func TestList_SaysWhatIsNextAndWhoHasIt(t *testing.T) {
+	t.Parallel()
+	soon := wrappers.MakeWorkItem("renew-ingress-certificate", "ops").Due(clitest.Now.Add(48 * time.Hour)).Phase(v1alpha1.PhaseOpen).Notify("chat").Obj()
+	soon.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}}
+	escalating := clitest.MakeOverdueItem("rotate-database-password").Escalate(3*time.Hour, "boss").Notify("chat").Obj()
+	escalating.Spec.RepeatEvery = "1d"
+	repeating := clitest.MakeOverdueItem("upgrade-cluster").Notify("chat").Obj()
+	repeating.Spec.RepeatEvery = "1d"
+	taken := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
+	taken.Name, taken.Spec.RepeatEvery = "order-disks", "1d"
+	s := clitest.NewShell(t, interceptor.Funcs{}, soon, escalating, repeating, taken)
+	s.Width = 80
+	want := `NAME                        PHASE     DUE       NEXT           HAS IT   NOTIFIED
+order-disks                 Overdue   60m ago   <none>         ada      Nobody
+rotate-database-password    Overdue   60m ago   step 120m      <none>   NotDue
+upgrade-cluster             Overdue   60m ago   repeat 23h     <none>   NotDue
+renew-ingress-certificate   Open      in 2d     reminder 24h   <none>   NotDue
+`
+	if out, errOut, code := s.Run("list"); code != cmdutil.ExitOK || errOut != "" || out != want {
+		t.Errorf("exit code %d, %s\n%s\n%s", code, errOut, cmp.Diff(want, out), out)
+	}
+}

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:        "reopen NAME...",
+		SuggestFor: []string{"open", "undo", "unsnooze"},
+		Short:      "Take back what was answered to work items",
+		Long: `Take back that work items are completed, cancelled, snoozed or acknowledged.
+
+A late item becomes overdue again at once, and everybody is told, also by the steps of its escalations that have
+passed. To avoid that, snooze it with --for or --until.`,
+		Example:           `  kubectl workitem reopen renew-ingress-certificate --for 2d`,
+		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
+	}
+	output := printers.AddObjectOutput(cmd, nil)
+	moment := cmdutil.AddTimeFlags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		args = moment.ConsumeArgs(args, f.Clock.Now())
+		until, err := moment.Resolve(f.Clock.Now())
+		if err != nil {
+			return err
+		}
+		return resource.ChangeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			now := f.Clock.Now()
+			item.Spec.Acknowledgement = nil
+			if over := item.Spec.SnoozedUntil; until == nil && item.Spec.State == v1alpha1.StateActive && (over.IsZero() || !over.After(now)) {
+				return resource.ChangeResult{Operation: "reopened"}, nil // A snooze that is over stays: steps count from its end.
+			}
+			item.Spec.State, item.Spec.Completion, item.Spec.SnoozedUntil = v1alpha1.StateActive, nil, nil
+			if until != nil {
+				done := snooze(item, until, f.Clock.Now())
+				if done.SkipReason != "" {
+					return resource.ChangeResult{Operation: "reopened", Note: done.SkipReason}, nil
+				}
+				done.Operation = "reopened, " + done.Operation
+				return done, nil
+			}
+			done := resource.ChangeResult{Operation: "reopened"}
+			if at := item.Spec.DueTime; !at.IsZero() && !at.After(now) {
+				done.Note = "was due " + printers.RelativeTime(at, f.Clock.Now()) + ": it becomes overdue again now" + describeEscalation(item, f.Clock.Now())
+			}
+			return done, nil
+		})
+	}
+	return cmd
+}
+
+// describeEscalation says who is told at once of a late item that is opened again, and who is told next. The steps
+// of its escalations count from the due time, so those whose time has come follow at once.
+func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
+	fresh := item.DeepCopy()
+	fresh.Status = v1alpha1.WorkItemStatus{} // Of a new occurrence nobody has heard.
+	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
+	d := lifecycle.Evaluate(fresh, now)
+	var names []string
+	for _, fired := range d.Fired {
+		names = append(names, providerNames(fired.Notify)...)
+	}
+	slices.Sort(names)
+	text := ""
+	if told := slices.Compact(names); len(told) > 0 {
+		text = ", and tells " + strings.Join(told, ", ")
+	}
+	switch d.Level {
+	case 0:
+	case 1:
+		text += ". 1 step of its escalations follows at once"
+	default:
+		text += fmt.Sprintf(". %d steps of its escalations follow at once", d.Level)
+	}
+	if !d.NextCheck.IsZero() {
+		next := providerNames(item.Spec.Escalations[d.Level].Notify)
+		text += ". The next step, " + printers.RelativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", tells " + strings.Join(next, ", ")
+	}
+	return text
+}
+
+func providerNames(targets []v1alpha1.NotifyTarget) []string {
+	names := make([]string, 0, len(targets))
+	for _, target := range targets {
+		names = append(names, target.ProviderName)
+	}
+	return names
+}

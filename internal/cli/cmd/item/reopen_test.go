@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// The steps of an item whose snooze is over count from its end.
+func TestReopen_LeavesASnoozeThatIsOver(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Obj()
+	item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(-time.Hour))
+	s := clitest.NewShell(t, interceptor.Funcs{}, item)
+	if out, errOut, code := s.Run("reopen late"); out != "workitem.workitem.dev/late unchanged\n" || errOut != "" || code != cmdutil.ExitOK {
+		t.Errorf("exit code %d\n%s%s", code, out, errOut)
+	}
+	if s.GetItem("late").Spec.SnoozedUntil == nil {
+		t.Error("the end of the snooze is forgotten")
+	}
+}
+
+// A late item that is said again each day has a time ahead, and no step that belongs to it.
+func TestReopen_AnItemThatRepeats(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Notify("hook").State(v1alpha1.StateCompleted).Obj()
+	item.Spec.RepeatEvery = "1d"
+	s := clitest.NewShell(t, interceptor.Funcs{}, item)
+	if out, errOut, code := s.Run("reopen late"); out != "workitem.workitem.dev/late reopened\n" || !strings.Contains(errOut, "tells hook") || code != cmdutil.ExitOK {
+		t.Errorf("exit code %d\n%s%s", code, out, errOut)
+	}
+}
+
+func TestNotes_SayWhatPeopleMayNotExpect(t *testing.T) {
+	t.Parallel()
+	late := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-time.Hour)).Phase(v1alpha1.PhaseOverdue)
+	done := wrappers.MakeWorkItem("done", "ops").Due(clitest.Now.Add(-time.Hour)).State(v1alpha1.StateCompleted)
+	escalated := wrappers.MakeWorkItem("escalated", "ops").Due(clitest.Now.Add(-26*time.Hour)).State(v1alpha1.StateCompleted).Notify("chat").
+		Escalate(2*time.Hour, "chat").Escalate(24*time.Hour, "chat", "pager").Escalate(48*time.Hour, "boss")
+	for command, want := range map[string]string{
+		"reopen done":          "Note: done was due 60m ago: it becomes overdue again now\n",
+		"reopen done --for 1d": "",
+		"reopen late":          "",
+		"reopen escalated": "Note: escalated was due 26h ago: it becomes overdue again now, and tells chat, pager. " +
+			"2 steps of its escalations follow at once. The next step, in 22h, tells boss\n",
+	} {
+		if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, late.Obj(), done.Obj(), escalated.Obj()).Run(command); errOut != want || code != cmdutil.ExitOK {
+			t.Errorf("%s: exit code %d, it says %q, want %q", command, code, errOut, want)
+		}
+	}
+}

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+func NewSnoozeCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:        "snooze (NAME... | --overdue) (--for DURATION | --until TIME)",
+		SuggestFor: []string{"postpone", "defer", "delay"},
+		Short:      "Put work items off",
+		Long: `Put work items off. Until then they are not overdue, and nobody is told that they are. Then everybody is told, and
+the steps of their escalations count from that time.
+
+The due time stays, and an item that is due later than that is left as it is. "reopen" ends a snooze.`,
+		Example: `  kubectl workitem snooze renew-ingress-certificate 2h
+  kubectl workitem snooze renew-ingress-certificate --until "monday 14:00"
+  kubectl workitem snooze --overdue -l team=sre --until tomorrow`,
+		DisableFlagsInUseLine: true,
+		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
+	}
+	output := printers.AddObjectOutput(cmd, nil)
+	moment := cmdutil.AddTimeFlags(cmd)
+	moment.Required = true
+	late := &lateItems{}
+	cmd.Flags().BoolVar(&late.all, "overdue", false, "instead of names: all items of the namespace that are overdue")
+	cmd.Flags().StringVarP(&late.selector, "selector", "l", "", "with --overdue: those with these `labels` only, as in team=sre")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		args, err := late.take(moment, args, f.Clock.Now())
+		if err != nil {
+			return err
+		}
+		until, err := moment.Resolve(f.Clock.Now())
+		if err != nil {
+			return err
+		}
+		if until == nil {
+			return cmdutil.UsageErrorf("say for how long, as in --for 2h, or until when, as in --until 17:30")
+		}
+		if late.all {
+			if args, err = late.names(cmd.Context(), f); err != nil || len(args) == 0 {
+				return err
+			}
+		}
+		return resource.ChangeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			if !lifecycle.IsActive(item) {
+				return resource.ChangeResult{}, fmt.Errorf(`is %s: "reopen" takes that back, and has --for and --until too`, item.Spec.State)
+			}
+			return snooze(item, until, f.Clock.Now()), nil
+		})
+	}
+	return cmd
+}
+
+// lateItems are all items that are overdue, if they are meant, or those of them with some labels.
+type lateItems struct {
+	all      bool
+	selector string
+}
+
+// take takes a time that stands behind the names, or behind the flags that stand for them.
+func (l *lateItems) take(m *cmdutil.TimeFlags, args []string, now time.Time) ([]string, error) {
+	if !l.all {
+		if args = m.ConsumeArgs(args, now); l.selector != "" {
+			return nil, cmdutil.UsageErrorf("-l selects items that are overdue: add --overdue")
+		}
+		if err := cmdutil.RequireNames(v1alpha1.KindWorkItem)(nil, args); err != nil {
+			return nil, cmdutil.UsageErrorf("%w, and --overdue takes all that are overdue", err)
+		}
+		return args, nil
+	}
+	if args = m.ConsumeArgs(append([]string{""}, args...), now)[1:]; len(args) > 0 {
+		return nil, cmdutil.UsageErrorf("name items, or take all with --overdue, not both")
+	}
+	return nil, nil
+}
+
+// names are their names in the namespace.
+func (l *lateItems) names(ctx context.Context, f *cmdutil.Factory) ([]string, error) {
+	labelled, err := labels.Parse(l.selector)
+	if err != nil {
+		return nil, cmdutil.UsageErrorf("the selector cannot be read: %w", err)
+	}
+	c, namespace, err := f.ClientAndNamespace()
+	if err != nil {
+		return nil, err
+	}
+	var names []string
+	err = resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(l *v1alpha1.WorkItemList) {
+		for i := range l.Items {
+			if item := &l.Items[i]; item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.IsActive(item) {
+				names = append(names, item.Name)
+			}
+		}
+	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: labelled})
+	if err == nil && len(names) == 0 {
+		fmt.Fprintf(f.MessageWriter(), "Nothing is overdue in namespace %s.\n", namespace)
+	}
+	return names, err
+}
+
+// snooze snoozes an item. The due time is left to whoever wrote it, often a manifest that is
+// deployed again and again; only an item that has none gets one.
+func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
+	switch due := item.Spec.DueTime; {
+	case due.IsZero():
+		item.Spec.DueTime = until
+		return resource.ChangeResult{Operation: "due " + printers.LocalTime(until, now), Note: "had no due time: it has one now"}
+	case !until.After(due.Time):
+		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + ", which is not before that: a snooze brings no due time forward"}
+	}
+	item.Spec.SnoozedUntil = until
+	return resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}
+}

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+)
+
+func NewTimelineCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:        "timeline NAME",
+		SuggestFor: []string{"history", "log", "logs", "events"},
+		Short:      "Tell what has happened to a work item",
+		Long: `Tell what has happened to a work item and its notifications: one line for each fact, with its time and the object that
+says so.
+
+A time such as 09:00:00Z/09:01:05Z lies between the two. What only an Event knows, such as the note of an item that
+was opened again, is gone after an hour, in most clusters.`,
+		Example: `  kubectl workitem timeline renew-ingress-certificate
+  kubectl workitem timeline renew-ingress-certificate -o json`,
+		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItem),
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),
+	}
+	output := printers.AddValueOutput(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := output.Validate(); err != nil {
+			return err
+		}
+		k, err := resource.LoadNamedSnapshot(f, cmd, args)
+		if err != nil {
+			return err
+		}
+		story := timeline.Of(k.Snapshot)
+		return output.Print(f.Out, story, func(w io.Writer) error {
+			if f.IsColorEnabled() {
+				w = term.NewColorWriter(w)
+			}
+			// The facts themselves say what else could not be read.
+			if why := k.Snapshot.WhyUnread(snapshot.KindEvent); why != "" {
+				fmt.Fprintln(f.MessageWriter(), "Warning: Events are left out:", term.Sanitize(why))
+			}
+			return printTimeline(w, story, f.Width())
+		})
+	}
+	return cmd
+}
+
+// sources are the kinds of objects as kubectl's users write them.
+var sources = map[string]string{
+	v1alpha1.KindWorkItem: "wi", v1alpha1.KindNotificationOutbox: "nob", snapshot.KindLease: "lease", snapshot.KindEvent: "event",
+}
+
+// printTimeline prints one line for each fact. Where that is too long for the terminal, the detail
+// stands below the rest.
+func printTimeline(w io.Writer, story timeline.Timeline, width int) error {
+	lines := [][]string{{"TIME", "WHAT", "NOTIFICATION", "SOURCE", "DETAIL"}}
+	for i := range story.Facts {
+		fact := &story.Facts[i]
+		detail := term.Sanitize(fact.Detail)
+		if by := term.Sanitize(snapshot.Replica(fact.By)); by != "" {
+			detail = strings.TrimPrefix(detail+"; by "+by, "; ")
+		}
+		lines = append(lines, []string{span(fact), term.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), sources[fact.Source.Kind], detail})
+	}
+	widths, total := make([]int, len(lines[0])), -printers.ColumnGap
+	for column := range widths {
+		for _, line := range lines {
+			widths[column] = max(widths[column], utf8.RuneCountInString(line[column]))
+		}
+		total += widths[column] + printers.ColumnGap
+	}
+	const indent = "    "
+	var text strings.Builder
+	for i, line := range lines {
+		detail, cells := line[len(line)-1], make([]string, 0, len(line))
+		for column, cell := range line[:len(line)-1] {
+			cells = append(cells, cell+strings.Repeat(" ", widths[column]-utf8.RuneCountInString(cell)+printers.ColumnGap))
+		}
+		below := ""
+		if width > 0 && total > width {
+			if i > 0 && detail != "" {
+				below = indent + term.Wrap(detail, width, indent) + "\n"
+			}
+			detail = ""
+		}
+		text.WriteString(strings.TrimRight(strings.Join(cells, "")+detail, " ") + "\n" + below)
+	}
+	_, err := io.WriteString(w, text.String())
+	return err
+}
+
+// span is the time of a fact, or the range in which it lies.
+func span(fact *timeline.Fact) string {
+	from := fact.Time.UTC()
+	if fact.Until == nil {
+		return from.Format(time.RFC3339)
+	}
+	until := fact.Until.UTC()
+	if from.Truncate(24 * time.Hour).Equal(until.Truncate(24 * time.Hour)) {
+		return from.Format(time.RFC3339) + "/" + until.Format("15:04:05Z07:00")
+	}
+	return from.Format(time.RFC3339) + "/" + until.Format(time.RFC3339)
+}

@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestDecisions_AreCarriedOutByTheOperator(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]struct {
+		out    string
+		phase  v1alpha1.OutboxPhase
+		reason string
+	}{
+		"outbox replay e-held --reason repaired":                        {"replayed and sent", v1alpha1.OutboxSent, "repaired"},
+		"outbox replay notificationoutbox.workitem.dev/c-dead":          {"replayed and sent", v1alpha1.OutboxSent, "replayed with kubectl workitem"},
+		"outbox resolve e-held --mark sent --reason called --yes":       {"marked as sent", v1alpha1.OutboxSent, "called"},
+		"outbox resolve b-new --mark abandoned --reason obsolete --yes": {"abandoned", v1alpha1.OutboxSuperseded, "obsolete"},
+	} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.SampleOutboxes()...)
+			out, errOut, code := s.Run(command)
+			name := strings.TrimPrefix(strings.Fields(command)[2], "notificationoutbox.workitem.dev/")
+			if wanted := "notificationoutbox.workitem.dev/" + name + " " + want.out + "\n"; out != wanted || errOut != "" || code != cmdutil.ExitOK {
+				t.Errorf("got %q, want %q (%d, %s)", out, wanted, code, errOut)
+			}
+			ob := &v1alpha1.NotificationOutbox{}
+			if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: name}, ob); err != nil {
+				t.Fatal(err)
+			}
+			if d := ob.Status.Decision; ob.Status.Phase != want.phase || d == nil || d.By != "anna" || d.Reason != want.reason {
+				t.Errorf("it is %s by %+v", ob.Status.Phase, d)
+			}
+		})
+	}
+}
+
+func TestDecisions_ThatDoNotApplyAreExplained(t *testing.T) {
+	t.Parallel()
+	sentMeanwhile := func(ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxSent }
+	for name, tc := range map[string]struct {
+		command string
+		between func(*v1alpha1.NotificationOutbox)
+		want    string
+		code    int
+	}{
+		"already sent":            {"outbox resolve a-sent --mark abandoned --reason x --yes", nil, "the outbox is Sent, which is final", cmdutil.ExitFailed},
+		"on its way":              {"outbox replay b-new", nil, "only an outbox that is Held or DeadLettered can be replayed", cmdutil.ExitFailed},
+		"sent meanwhile":          {"outbox resolve b-new --mark abandoned --reason x --yes", sentMeanwhile, "the outbox is Sent, which is final", cmdutil.ExitFailed},
+		"without a reason":        {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
+		"with an end of its own":  {"outbox resolve e-held --mark lost --reason x", nil, `--mark is "lost": write sent or abandoned`, cmdutil.ExitUsage},
+		"without consent":         {"outbox resolve e-held --mark sent --reason x", nil, "this needs --yes", cmdutil.ExitUsage},
+		"of something else":       {"outbox replay workitem/one", nil, "does not name a NotificationOutbox", cmdutil.ExitUsage},
+		"of one that is not here": {"outbox replay nowhere", nil, `"nowhere" not found`, cmdutil.ExitNotFound},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			out, errOut, code := clitest.NewShell(t, clitest.FakeOperator(tc.between), clitest.SampleOutboxes()...).Run(tc.command)
+			if out != "" || !strings.Contains(errOut, tc.want) || code != tc.code {
+				t.Errorf("got %d %q %q, want %d %q", code, out, errOut, tc.code, tc.want)
+			}
+		})
+	}
+}
+
+func TestDecisions_WaitOnlyAsLongAsTheyAreTold(t *testing.T) {
+	t.Parallel()
+	nobody := clitest.FakeOperator(nil)
+	nobody.Patch = nil // There is no operator.
+	s := clitest.NewShell(t, nobody, clitest.SampleOutboxes()...)
+	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
+		t.Errorf("got %d %q %q", code, out, errOut)
+	}
+	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
+		t.Errorf("once more: got %d %q %q", code, out, errOut)
+	}
+	if _, errOut, code := s.Run("outbox resolve e-held --mark sent --reason x --yes"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "anna has just decided about e-held (Replay)") {
+		t.Errorf("got %d %q", code, errOut)
+	}
+	if _, errOut, code := s.Run("outbox replay c-dead --timeout 1ms"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "the operator has not answered within 1ms") {
+		t.Errorf("got %d %q", code, errOut)
+	}
+}
+
+func TestAReplaySaysWhatBecameOfIt(t *testing.T) {
+	t.Parallel()
+	objects := clitest.SampleOutboxes()
+	fussy := clitest.MakeOutbox("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
+	fussy.Spec.ProviderName = "fussy"
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), append(objects, fussy)...)
+	for range 2 { // The second one comes within the same second.
+		if out, errOut, code := s.Run("outbox replay e-held"); code != cmdutil.ExitOK || errOut != "" || !strings.HasPrefix(out, "notificationoutbox.workitem.dev/e-held ") {
+			t.Errorf("got %d %q %q", code, out, errOut)
+		}
+	}
+	out, errOut, code := s.Run("outbox replay g-fussy")
+	if want := "notification g-fussy was replayed, and is DeadLettered again (Refused): "; out != "" || !strings.Contains(errOut, want) || code != cmdutil.ExitFailed {
+		t.Errorf("got %d %q %q, want %q", code, out, errOut, want)
+	}
+}
+
+func TestReplay_SelectsWhatAProviderDidNotGet(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]struct {
+		out, errOut string
+		code        int
+	}{
+		"outbox replay --provider hook --yes":                            {"d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox replay --provider hook --phase held --yes":               {"e-held", "", cmdutil.ExitOK},
+		"outbox replay --provider hook --cause Refused --yes":            {"d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox replay --provider other --yes":                           {"", "there is no notification to other that is DeadLettered", cmdutil.ExitOK},
+		"outbox replay --provider hook":                                  {"", "this needs --yes", cmdutil.ExitUsage},
+		"outbox replay --provider hook c-dead":                           {"", "not both", cmdutil.ExitUsage},
+		"outbox replay --phase Dead --yes":                               {"", `there is no phase "Dead"`, cmdutil.ExitUsage},
+		"outbox replay":                                                  {"", "or select them, as in --provider", cmdutil.ExitUsage},
+		"outbox list --provider hook --phase Held,Superseded -o name":    {"e-held f-over", "", cmdutil.ExitOK},
+		"outbox list --reason refused -o name":                           {"d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox resolve --provider hook --mark sent --reason told --yes": {"e-held d-dead-longer c-dead", "", cmdutil.ExitOK},
+	} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			out, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.SampleOutboxes()...).Run(command)
+			var names []string
+			for line := range strings.Lines(out) {
+				name, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(line), "notificationoutbox.workitem.dev/"), " ")
+				names = append(names, name)
+			}
+			if got := strings.Join(names, " "); got != want.out || !strings.Contains(errOut, want.errOut) || code != want.code {
+				t.Errorf("got %d %q %q", code, got, errOut)
+			}
+		})
+	}
+}

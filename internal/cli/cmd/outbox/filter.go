@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+)
+
+// selection says which notifications are meant, by what they have in common. What is empty selects
+// nothing out.
+type selection struct{ providers, phases, reasons []string }
+
+// AddFlags adds --provider, --phase, and a flag for the reason: commands that decide have
+// --reason for the person's own.
+func (s *selection) addFlags(cmd *cobra.Command, reason string) {
+	flags := cmd.Flags()
+	flags.StringSliceVar(&s.providers, "provider", nil, "those to this `provider`; may be repeated")
+	flags.StringSliceVar(&s.phases, "phase", s.phases, "those in this `phase`: "+phaseList())
+	flags.StringSliceVar(&s.reasons, reason, nil, "those with this `word` below REASON in \"outbox list\"")
+	// It fails only for a flag that does not exist.
+	_ = cmd.RegisterFlagCompletionFunc("phase", cobra.FixedCompletions(phaseNames(), cobra.ShellCompDirectiveNoFileComp))
+}
+
+func phaseNames() []string {
+	names := make([]string, 0, len(urgency))
+	for _, phase := range urgency {
+		names = append(names, string(phase))
+	}
+	return names
+}
+
+func phaseList() string { return strings.Join(phaseNames(), ", ") }
+
+// validate refuses a phase that does not exist: it would select nothing, silently.
+func (s *selection) validate() error {
+	for _, phase := range s.phases {
+		if !has(phaseNames(), phase) {
+			return cmdutil.UsageErrorf("there is no phase %q: write one of %s", phase, phaseList())
+		}
+	}
+	return nil
+}
+
+// has tells whether a list has a word, however it is capitalised.
+func has(list []string, word string) bool {
+	return slices.ContainsFunc(list, func(one string) bool { return strings.EqualFold(one, word) })
+}
+
+// selects tells whether a notification is meant.
+func (s *selection) selects(obj client.Object) bool {
+	ob, ok := obj.(*v1alpha1.NotificationOutbox)
+	if !ok {
+		return false
+	}
+	reason, _ := delivered(ob)
+	return (len(s.providers) == 0 || slices.Contains(s.providers, ob.Spec.ProviderName)) &&
+		(len(s.phases) == 0 || has(s.phases, string(phaseOf(ob)))) &&
+		(len(s.reasons) == 0 || has(s.reasons, reason))
+}
+
+// names are the notifications that a command is about: the named ones, or all that are selected,
+// the oldest first.
+func (s *selection) names(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
+	changed := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
+	if changed && len(args) > 0 {
+		return nil, false, cmdutil.UsageErrorf("name notifications, or select them with flags, not both")
+	}
+	if !changed {
+		if err := cmdutil.RequireNames(v1alpha1.KindNotificationOutbox)(cmd, args); err != nil {
+			return nil, false, cmdutil.UsageErrorf("%w; or select them, as in --provider ops-webhook", err)
+		}
+		return args, false, nil
+	}
+	if err := s.validate(); err != nil {
+		return nil, true, err
+	}
+	c, namespace, err := f.ClientAndNamespace()
+	if err != nil {
+		return nil, true, err
+	}
+	var found []v1alpha1.NotificationOutbox
+	err = resource.ForEachPage(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
+		for i := range l.Items {
+			if ob := &l.Items[i]; s.selects(ob) {
+				ob.Spec.Payload = v1alpha1.Payload{} // Of no interest, and up to 20 kB each.
+				found = append(found, *ob)
+			}
+		}
+	}, client.InNamespace(namespace))
+	if err != nil {
+		return nil, true, err
+	}
+	slices.SortFunc(found, compareOutboxes)
+	for i := range found {
+		names = append(names, found[i].Name)
+	}
+	if len(names) == 0 {
+		fmt.Fprintf(f.MessageWriter(), "Nothing found in namespace %s: there is %s.\n", namespace, s.count(0))
+	}
+	return names, true, nil
+}
+
+// count says how many are meant, and which: "3 notifications to ops-webhook that are DeadLettered".
+func (s *selection) count(n int) string {
+	text := fmt.Sprintf("%d notifications", n)
+	switch n {
+	case 0:
+		text = "no notification"
+	case 1:
+		text = "1 notification"
+	}
+	if len(s.providers) > 0 {
+		text += " to " + strings.Join(s.providers, " or ")
+	}
+	verb := " that are "
+	if n < 2 {
+		verb = " that is "
+	}
+	if len(s.phases) > 0 {
+		text += verb + strings.Join(s.phases, " or ")
+	}
+	if len(s.reasons) > 0 {
+		text += " (" + strings.Join(s.reasons, " or ") + ")"
+	}
+	return text
+}
+
+// CountPending counts the notifications that wait for a provider.
+func CountPending(ctx context.Context, c client.Client, provider *v1alpha1.NotificationProvider) (int, error) {
+	wanted := selection{providers: []string{provider.Name}, phases: []string{string(v1alpha1.OutboxPending)}}
+	waiting := 0
+	err := resource.ForEachPage(ctx, c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
+		for i := range l.Items {
+			if wanted.selects(&l.Items[i]) {
+				waiting++
+			}
+		}
+	}, client.InNamespace(provider.Namespace))
+	return waiting, err
+}

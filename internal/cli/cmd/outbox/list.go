@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+func newOutboxListCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "list [WORKITEM]",
+		Aliases: []string{"ls"},
+		Short:   "List notifications, those first that wait for a person",
+		Long: `List notifications, of one work item or of all: first those that wait for a person, then those on their way, then
+the rest.`,
+		Example: `  kubectl workitem outbox list -A
+  kubectl workitem outbox list --provider ops-webhook --phase DeadLettered
+  kubectl workitem outbox list renew-ingress-certificate -o wide`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return nil
+			}
+			return cmdutil.RequireOneName(v1alpha1.KindWorkItem)(cmd, args)
+		},
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),
+	}
+	l, s := resource.NewListing(f, cmd, outboxTable(f)), &selection{}
+	s.addFlags(cmd, "reason")
+	l.Filter = s.selects
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := s.validate(); err != nil {
+			return err
+		}
+		if len(args) > 0 {
+			if err := filterByItem(cmd.Context(), f, l, args); err != nil {
+				return err
+			}
+		}
+		outboxes := &v1alpha1.NotificationOutboxList{}
+		return l.Print(cmd.Context(), outboxes, func() { slices.SortFunc(outboxes.Items, compareOutboxes) })
+	}
+	return cmd
+}
+
+// filterByItem narrows a list of outboxes to those of one work item.
+func filterByItem(ctx context.Context, f *cmdutil.Factory, l *resource.Listing, args []string) error {
+	if l.AllNamespaces {
+		return cmdutil.UsageErrorf("a work item is in one namespace: name it with -n, or leave out -A")
+	}
+	item := &v1alpha1.WorkItem{}
+	if _, err := resource.Get(ctx, f, v1alpha1.KindWorkItem, args, item); err != nil {
+		return err
+	}
+	its := v1alpha1.LabelWorkItemUID + "=" + string(item.UID)
+	if l.Selector != "" {
+		its += "," + l.Selector
+	}
+	l.Selector = its
+	return nil
+}
+
+// outboxTable is how notifications are listed.
+func outboxTable(f *cmdutil.Factory) *printers.Table {
+	return &printers.Table{
+		Columns: []metav1.TableColumnDefinition{
+			{Name: "Name"},
+			{Name: "Phase"},
+			{Name: "Reason"},
+			{Name: "Provider"},
+			{Name: "Attempts"},
+			{Name: "Next"},
+			{Name: "Age"},
+			{Name: "Guarantee", Priority: 1},
+			{Name: "Work item", Priority: 1},
+			{Name: "Message", Priority: 1},
+		},
+		Droppable: []string{"Age", "Next", "Attempts", "Reason", "Provider"},
+		Cells: func(obj runtime.Object) []any {
+			ob, ok := obj.(*v1alpha1.NotificationOutbox)
+			if !ok {
+				return nil
+			}
+			c := apiutil.DeliveredCondition(&ob.Status)
+			return []any{
+				ob.Name, string(phaseOf(ob)), printers.OrNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), printers.RelativeTime(ob.Status.NextAttemptTime, f.Clock.Now()),
+				printers.Age(ob.CreationTimestamp, f.Clock.Now()), printers.OrNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, printers.OrNone(c.Message),
+			}
+		},
+	}
+}

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func NewCommand(f *cmdutil.Factory) *cobra.Command {
+	return cmdutil.NewGroup("outbox", "See notifications, and decide about those that are stuck",
+		newOutboxListCommand(f), newReplayCommand(f), newResolveCommand(f))
+}
+
+// phaseOf is the phase of an outbox; one without a phase is Pending.
+func phaseOf(ob *v1alpha1.NotificationOutbox) v1alpha1.OutboxPhase {
+	return cmp.Or(ob.Status.Phase, v1alpha1.OutboxPending)
+}
+
+// urgency is the order in which phases ask for attention.
+var urgency = []v1alpha1.OutboxPhase{
+	v1alpha1.OutboxHeld, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxPending, v1alpha1.OutboxSuperseded, v1alpha1.OutboxSent,
+}
+
+// compareOutboxes puts first what needs a person, and of that what has waited longest.
+func compareOutboxes(a, b v1alpha1.NotificationOutbox) int {
+	return cmp.Or(
+		cmp.Compare(slices.Index(urgency, phaseOf(&a)), slices.Index(urgency, phaseOf(&b))),
+		a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
+		cmp.Compare(a.Namespace, b.Namespace),
+		cmp.Compare(a.Name, b.Name),
+	)
+}

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+)
+
+// resolutions are the ends that a person can give a notification, and what they are called
+// when it is done.
+var resolutions = map[string]struct {
+	action v1alpha1.DecisionAction
+	done   string
+}{
+	"sent":      {v1alpha1.DecisionMarkSent, "marked as sent"},
+	"abandoned": {v1alpha1.DecisionAbandon, "abandoned"},
+}
+
+func newResolveCommand(f *cmdutil.Factory) *cobra.Command {
+	d, mark := &decision{factory: f}, ""
+	s := &selection{phases: []string{string(v1alpha1.OutboxHeld), string(v1alpha1.OutboxDeadLettered)}}
+	cmd := &cobra.Command{
+		Use:   "resolve NAME... --mark sent|abandoned --reason TEXT",
+		Short: "End notifications for good without sending them",
+		Long: `End notifications for good without sending them: as sent if people know already, or as abandoned if nobody has to be
+told any more. Your name and the reason are recorded.`,
+		Example: `  kubectl workitem outbox resolve \
+    renew-ingress-certificate-overdue-1-9b97a083 --mark sent --reason "by phone"`,
+		DisableFlagsInUseLine: true, ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
+	}
+	output := printers.AddObjectOutput(cmd, nil)
+	cmd.Flags().StringVar(&mark, "mark", "", "the `end` to record: sent or abandoned")
+	cmd.Flags().StringVar(&d.reason, "reason", "", "why; it is recorded with your name")
+	s.addFlags(cmd, "cause")
+	addTimeout(cmd, d)
+	yes := cmdutil.AddYesFlag(cmd)
+	for _, name := range []string{"mark", "reason"} {
+		_ = cmd.MarkFlagRequired(name) // It fails only for a flag that does not exist.
+	}
+	_ = cmd.RegisterFlagCompletionFunc("mark", cobra.FixedCompletions([]string{"sent", "abandoned"}, cobra.ShellCompDirectiveNoFileComp))
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		end, ok := resolutions[mark]
+		if !ok {
+			return cmdutil.UsageErrorf("--mark is %q: write sent or abandoned", mark)
+		}
+		if strings.TrimSpace(d.reason) == "" {
+			return cmdutil.UsageErrorf("--reason is empty: say why, for those who look at this later")
+		}
+		args, selected, err := s.names(cmd, f, args)
+		if err != nil || len(args) == 0 {
+			return err
+		}
+		which := strings.Join(args, ", ")
+		if selected {
+			which = s.count(len(args))
+		}
+		if err := cmdutil.Confirm(cmd.Context(), f, fmt.Sprintf("Never send, and record as %s: %s?", mark, which), *yes); err != nil {
+			return err
+		}
+		d.action, d.done = end.action, end.done
+		return d.run(cmd.Context(), args, output)
+	}
+	return cmd
+}

@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package process
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	"k8s.io/client-go/tools/portforward"
+	"k8s.io/client-go/transport/spdy"
+	"k8s.io/klog/v2"
+	"k8s.io/streaming/pkg/httpstream"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// forwardPort opens a port of this machine that leads to a pod behind a Service, through the API
+// server, and returns its address. It is closed when ctx ends.
+//
+// The API server's proxy for Services would need no port, but takes the caller's token out of the request.
+func forwardPort(ctx context.Context, f *cmdutil.Factory, service types.NamespacedName) (string, error) {
+	pod, port, err := findReadyPod(ctx, f, service)
+	if err != nil {
+		return "", err
+	}
+	dialer, err := newPodDialer(ctx, f, pod)
+	if err != nil {
+		return "", fmt.Errorf("connecting to pod %s: %w", pod.Name, err)
+	}
+	ready := make(chan struct{})
+	forwarder, err := portforward.NewOnAddressesForStreamingWithContext(
+		ctx, dialer, []string{"127.0.0.1"}, []string{fmt.Sprintf("0:%d", port)}, ready, io.Discard, io.Discard)
+	if err != nil {
+		return "", fmt.Errorf("connecting to pod %s: %w", pod.Name, err)
+	}
+	failed := make(chan error, 1)
+	go func() { failed <- forwarder.ForwardPorts() }()
+	select {
+	case err := <-failed:
+		return "", fmt.Errorf("connecting to pod %s: %w", pod.Name, err)
+	case <-ready:
+	}
+	ports, err := forwarder.GetPorts()
+	if err != nil {
+		return "", fmt.Errorf("connecting to pod %s: %w", pod.Name, err)
+	}
+	return net.JoinHostPort("127.0.0.1", strconv.Itoa(int(ports[0].Local))), nil
+}
+
+// newPodDialer connects to a pod as kubectl does: by a WebSocket, or by SPDY where that fails.
+func newPodDialer(ctx context.Context, f *cmdutil.Factory, pod *corev1.Pod) (httpstream.Dialer, error) {
+	config, err := f.RESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	core, err := corev1client.NewForConfig(config)
+	if err != nil {
+		return nil, err
+	}
+	address := core.RESTClient().Post().Resource("pods").Namespace(pod.Namespace).Name(pod.Name).SubResource("portforward").URL()
+	transport, upgrader, err := spdy.RoundTripperFor(config)
+	if err != nil {
+		return nil, err
+	}
+	older := spdy.NewDialerForStreaming(upgrader, &http.Client{Transport: transport}, http.MethodPost, address)
+	newer, err := portforward.NewSPDYOverWebsocketDialerForStreamingWithLogger(klog.FromContext(ctx), address, config)
+	if err != nil {
+		return nil, err
+	}
+	return portforward.NewFallbackDialerForStreaming(newer, older, func(err error) bool {
+		return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
+	}), nil
+}
+
+// findReadyPod finds a pod that a Service leads to, and the port there.
+func findReadyPod(ctx context.Context, f *cmdutil.Factory, key types.NamespacedName) (*corev1.Pod, int32, error) {
+	c, err := f.Client()
+	if err != nil {
+		return nil, 0, err
+	}
+	service := &corev1.Service{}
+	if err := c.Get(ctx, key, service); err != nil {
+		return nil, 0, fmt.Errorf("looking for the operator (--service and --url say where it is): %w", err)
+	}
+	if len(service.Spec.Selector) == 0 || len(service.Spec.Ports) == 0 {
+		return nil, 0, fmt.Errorf("the Service %s leads to no pods", key)
+	}
+	pods := &corev1.PodList{}
+	if err := c.List(ctx, pods, client.InNamespace(key.Namespace), client.MatchingLabels(service.Spec.Selector)); err != nil {
+		return nil, 0, fmt.Errorf("looking for the operator's pods: %w", err)
+	}
+	for i := range pods.Items {
+		pod := &pods.Items[i]
+		if port := portOf(pod, service.Spec.Ports[0].TargetPort); ready(pod) && port != 0 {
+			return pod, port, nil
+		}
+	}
+	return nil, 0, fmt.Errorf("no pod behind the Service %s is ready", key)
+}
+
+func ready(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}
+
+// portOf is the number of a port of a pod; 0 if it has none of this name.
+func portOf(pod *corev1.Pod, port intstr.IntOrString) int32 {
+	if port.Type == intstr.Int {
+		return port.IntVal
+	}
+	for _, container := range pod.Spec.Containers {
+		for _, p := range container.Ports {
+			if p.Name == port.StrVal {
+				return p.ContainerPort
+			}
+		}
+	}
+	return 0
+}

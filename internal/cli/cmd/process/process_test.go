@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package process_test
+
+import (
+	"encoding/json"
+	"encoding/pem"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
+)
+
+// operator answers as the trigger does, and keeps what it was asked.
+type operator struct {
+	status int
+	answer any
+	asked  []*http.Request
+}
+
+// ServeHTTP implements http.Handler.
+func (o *operator) ServeHTTP(w http.ResponseWriter, req *http.Request) {
+	o.asked = append(o.asked, req)
+	w.WriteHeader(o.status)
+	_ = json.NewEncoder(w).Encode(o.answer)
+}
+
+// serve starts it and returns the flags that lead there, with a token.
+func (o *operator) serve(t *testing.T) string {
+	t.Helper()
+	server := httptest.NewTLSServer(o)
+	t.Cleanup(server.Close)
+	ca := filepath.Join(t.TempDir(), "ca.crt")
+	if err := os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return " --token secret -s https://nowhere.invalid --url " + server.URL + " --url-ca " + ca
+}
+
+func TestProcess_AsksWithTheUsersTokenAndPrintsTheCounts(t *testing.T) {
+	t.Parallel()
+	done := trigger.Result{ProcessedCount: 2, NotificationCount: 3, FailedNotificationWorkItemIDs: []string{}}
+	failed := trigger.Result{ProcessedCount: 1, NotificationCount: 1, FailedNotificationWorkItemIDs: []string{"ops/x"}}
+	for command, c := range map[string]struct {
+		answer       trigger.Result
+		query, shown string
+		code         int
+	}{
+		"process":              {done, "namespace=ops&wait=0s", "Work items processed: 2\nNotifications recorded: 3\n", cmdutil.ExitOK},
+		"process -A --wait 9s": {done, "wait=9s", "Work items processed: 2\nNotifications recorded: 3\n", cmdutil.ExitOK},
+		"process --wait 1m": {
+			failed, "namespace=ops&wait=1m0s",
+			"Work items processed: 1\nNotifications recorded: 1\nNot everybody notified: ops/x\n", cmdutil.ExitFailed,
+		},
+		"process -o yaml": {
+			failed, "namespace=ops&wait=0s",
+			"failedNotificationWorkItemIds:\n- ops/x\nnotificationCount: 1\nprocessedCount: 1\n", cmdutil.ExitFailed,
+		},
+	} {
+		o := &operator{status: http.StatusOK, answer: c.answer}
+		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run(command + o.serve(t))
+		if out != c.shown || code != c.code {
+			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
+		}
+		if len(o.asked) != 1 {
+			t.Fatalf("%s: the operator was asked %d times", command, len(o.asked))
+		}
+		req := o.asked[0]
+		if req.URL.RawQuery != c.query || req.Method != http.MethodPost || req.Header.Get("Authorization") != "Bearer secret" {
+			t.Errorf("%s: the operator was asked %s %s with %v", command, req.Method, req.URL, req.Header)
+		}
+	}
+}
+
+func TestProcess_ARefusalSaysWhatIsMissing(t *testing.T) {
+	t.Parallel()
+	for status, want := range map[int]struct {
+		says string
+		code int
+	}{
+		http.StatusForbidden:       {"kubectl auth can-i process workitems.workitem.dev -n ops", cmdutil.ExitDenied},
+		http.StatusUnauthorized:    {"does not accept your token", cmdutil.ExitDenied},
+		http.StatusTooManyRequests: {"do something else", cmdutil.ExitFailed},
+	} {
+		o := &operator{status: status, answer: map[string]string{"detail": "do something else"}}
+		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t))
+		if code != want.code || !strings.Contains(errOut, want.says) || strings.Contains(errOut, "secret") {
+			t.Errorf("%d: exit code %d\n%s%s", status, code, out, errOut)
+		}
+	}
+	o := &operator{status: http.StatusFound}
+	if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t)); code != cmdutil.ExitFailed || !strings.Contains(errOut, "not the operator's trigger") {
+		t.Errorf("somebody else's answer: exit code %d\n%s", code, errOut)
+	}
+}
+
+// People save a certificate as their system does.
+func TestProcess_TheAuthorityMayBeSavedOnWindows(t *testing.T) {
+	t.Parallel()
+	for name, save := range map[string]transform.Transformer{
+		"UTF-8 with a byte order mark": unicode.UTF8BOM.NewEncoder(),
+		"UTF-16":                       unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder(),
+	} {
+		o := &operator{status: http.StatusOK, answer: trigger.Result{}}
+		flags := o.serve(t)
+		file := flags[strings.LastIndex(flags, " ")+1:]
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		saved, _, err := transform.Bytes(save, text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(file, saved, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + flags); code != cmdutil.ExitOK {
+			t.Errorf("%s: exit code %d\n%s", name, code, errOut)
+		}
+	}
+}

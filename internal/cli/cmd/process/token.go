@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package process
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// tokenLifetime is how long a token of a ServiceAccount is good for, in seconds: the shortest
+// that the API server allows.
+const tokenLifetime = 600
+
+// token is what the operator knows the caller by.
+func (c *triggerCall) token(ctx context.Context) (string, error) {
+	if c.account != "" {
+		return c.accountToken(ctx)
+	}
+	config, err := c.factory.RESTConfig()
+	if err != nil {
+		return "", err
+	}
+	if config.Impersonate.UserName != "" {
+		return "", cmdutil.UsageErrorf("the operator cannot be asked in the name of another user (--as): use --service-account")
+	}
+	token, err := bearer(config)
+	if err != nil {
+		return "", fmt.Errorf("getting your token: %w", err)
+	}
+	if token == "" {
+		return "", cmdutil.UsageErrorf("you have no token, only a certificate, which cannot be passed on: name a ServiceAccount with --service-account")
+	}
+	return token, nil
+}
+
+// accountToken asks the API server for a token of a ServiceAccount.
+func (c *triggerCall) accountToken(ctx context.Context) (string, error) {
+	api, namespace, err := c.factory.ClientAndNamespace()
+	if err != nil {
+		return "", err
+	}
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.account}}
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(tokenLifetime))}}
+	if err := api.SubResource("token").Create(ctx, account, request); err != nil {
+		return "", fmt.Errorf("asking for a token of ServiceAccount %s: %w", c.account, err)
+	}
+	return request.Status.Token, nil
+}
+
+// recorder is a way to an API server that leads nowhere.
+type recorder struct{ authorization string }
+
+// RoundTrip implements http.RoundTripper.
+func (r *recorder) RoundTrip(req *http.Request) (*http.Response, error) {
+	r.authorization = req.Header.Get("Authorization")
+	return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody, Request: req}, nil
+}
+
+// bearer is the token that a client with this configuration sends to the API server; empty if it
+// sends none. It may come from a plugin that asks an identity provider, so the client's own
+// code adds it to a request that is not sent.
+func bearer(config *rest.Config) (string, error) {
+	last := &recorder{}
+	client, err := rest.HTTPWrappersForConfig(config, last)
+	if err != nil {
+		return "", err
+	}
+	req, err := http.NewRequest(http.MethodGet, "https://nowhere.invalid/", http.NoBody) //nolint:noctx // It is not sent.
+	if err != nil {
+		return "", err
+	}
+	answer, err := client.RoundTrip(req)
+	if err != nil {
+		return "", err
+	}
+	_ = answer.Body.Close()
+	if token, ok := strings.CutPrefix(last.authorization, "Bearer "); ok {
+		return token, nil
+	}
+	return "", nil
+}

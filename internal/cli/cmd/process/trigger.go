@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package process
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
+)
+
+// maxAnswer is the longest answer, in bytes, that is read: a name for each of some ten thousand items.
+const maxAnswer = 8 << 20
+
+// triggerCall asks the operator for a pass.
+type triggerCall struct {
+	factory *cmdutil.Factory
+	// service is the Service of the trigger, as namespace/name; url is the trigger's address if
+	// it is called directly, and ca the file with the authority of its certificate.
+	service, url, ca string
+	// account is the ServiceAccount that asks; empty is the user.
+	account string
+}
+
+func (c *triggerCall) addFlags(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringVar(&c.account, "service-account", "", "ask as this ServiceAccount of the namespace, with a token that ends after 10 minutes")
+	flags.StringVar(&c.service, "service", "workitem-system/workitem-operator-trigger", "the operator's Service, as `namespace/name`")
+	flags.StringVar(&c.url, "url", "",
+		"call the operator at this `address`, not through the API server, for example https://workitem-operator.example:9443")
+	flags.StringVar(&c.ca, "url-ca", "", "`file` with the authority that signed the certificate at --url, if this machine does not know it")
+	cmd.MarkFlagsMutuallyExclusive("service", "url")
+	cmd.MarkFlagsMutuallyExclusive("service", "url-ca")
+}
+
+// do asks, and returns the answer.
+func (c *triggerCall) do(ctx context.Context, query url.Values) (*trigger.Result, error) {
+	token, err := c.token(ctx)
+	if err != nil {
+		return nil, err
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop() // It ends the tunnel too.
+	base, config, err := c.route(ctx)
+	if err != nil {
+		return nil, err
+	}
+	address := base.JoinPath(trigger.Path)
+	address.RawQuery = query.Encode()
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address.String(), http.NoBody)
+	if err != nil {
+		return nil, fmt.Errorf("asking for a pass: %w", err)
+	}
+	req.Header.Set("Authorization", "Bearer "+token)
+	client := &http.Client{
+		Transport: &http.Transport{TLSClientConfig: config, Proxy: http.ProxyFromEnvironment},
+		// A token goes where it was meant to go, and nowhere else.
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
+	answer, err := client.Do(req)
+	if err != nil {
+		return nil, fmt.Errorf("asking for a pass: %w", err)
+	}
+	defer func() { _ = answer.Body.Close() }()
+	result, err := read(answer, query.Get("namespace"))
+	if missing, ok := errors.AsType[*cmdutil.PermissionError](err); ok && c.account != "" {
+		namespace, _ := c.factory.Namespace() // It could be read when the token was asked for.
+		missing.As = "system:serviceaccount:" + namespace + ":" + c.account
+	}
+	return result, err
+}
+
+// read turns an answer into a result, or into what the operator says against it.
+func read(answer *http.Response, namespace string) (*trigger.Result, error) {
+	body, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
+	if err != nil {
+		return nil, fmt.Errorf("reading the operator's answer: %w", err)
+	}
+	if answer.StatusCode == http.StatusOK {
+		result := &trigger.Result{}
+		if err := json.Unmarshal(body, result); err != nil {
+			return nil, fmt.Errorf("reading the operator's answer: %w", err)
+		}
+		return result, nil
+	}
+	var problem struct{ Detail string }
+	if json.Unmarshal(body, &problem) != nil || problem.Detail == "" {
+		return nil, fmt.Errorf("this is not the operator's trigger: it answers %s", answer.Status)
+	}
+	switch answer.StatusCode {
+	case http.StatusForbidden:
+		return nil, &cmdutil.PermissionError{Verb: trigger.Verb, Resource: "workitems", Group: v1alpha1.GroupName, Namespace: namespace}
+	case http.StatusUnauthorized:
+		return nil, cmdutil.NewCredentialsError("the operator does not accept your token: " + problem.Detail)
+	}
+	return nil, fmt.Errorf("the operator answers: %s", problem.Detail)
+}
+
+// route finds the way to the operator, and how to know that it is the one.
+func (c *triggerCall) route(ctx context.Context) (*url.URL, *tls.Config, error) {
+	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	if c.url == "" {
+		namespace, name, ok := strings.Cut(c.service, "/")
+		if !ok || namespace == "" || name == "" {
+			return nil, nil, cmdutil.UsageErrorf("--service is %q: write namespace/name", c.service)
+		}
+		address, err := forwardPort(ctx, c.factory, types.NamespacedName{Namespace: namespace, Name: name})
+		// The API server says which pod is at the other end. Its certificate may be signed by nobody.
+		config.InsecureSkipVerify = true
+		return &url.URL{Scheme: "https", Host: address}, config, err
+	}
+	base, err := url.Parse(c.url)
+	if err != nil || base.Scheme != "https" || base.Host == "" {
+		return nil, nil, cmdutil.UsageErrorf("--url is %q: write an address such as https://workitem-operator.example:9443", c.url)
+	}
+	if c.ca != "" {
+		pem, err := os.ReadFile(c.ca)
+		if err != nil {
+			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
+		}
+		// Windows saves the output of a command as UTF-16, and other texts with a byte order mark.
+		if pem, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), pem); err != nil {
+			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
+		}
+		config.RootCAs = x509.NewCertPool()
+		if !config.RootCAs.AppendCertsFromPEM(pem) {
+			return nil, nil, cmdutil.UsageErrorf("--url-ca: %s has no certificate in PEM", c.ca)
+		}
+	}
+	return base, config, nil
+}

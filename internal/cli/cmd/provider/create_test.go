@@ -1,0 +1,231 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+const (
+	credential = "https://hooks.example.com/services/T0/B0/s3cret"
+	botToken   = "xoxb-0123456789-s3cret"
+)
+
+func TestProviderCreate_MakesTheProviderAndItsSecret(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]string{
+		"slack chat":                 "Slack credential",
+		"slack chat --channel C0123": "Slack credential",
+		"teams chat":                 "MicrosoftTeams url",
+		"pagerduty chat --region eu": "PagerDuty routing-key",
+		"webhook chat":               "Webhook url",
+		"email chat --host mail.example.com --from a@example.com --to b@example.com,c@example.com --user ops": "Email password",
+	} {
+		s, typed := clitest.NewShell(t, interceptor.Funcs{}), credential
+		switch command {
+		case "slack chat --channel C0123":
+			typed = botToken
+		case "pagerduty chat --region eu":
+			typed = "0123456789abcdef01234567890s3cret"
+		}
+		s.Input = typed + "\nanother line\n"
+		out, errOut, code := s.Run("provider create " + command)
+		if code != cmdutil.ExitOK || !strings.Contains(out, "notificationprovider.workitem.dev/chat created") || !strings.Contains(out, "secret/chat created") {
+			t.Fatalf("%s: %d %q %q", command, code, out, errOut)
+		}
+		if strings.Contains(out+errOut, "s3cret") {
+			t.Errorf("%s shows the credential: %q %q", command, out, errOut)
+		}
+		kind, key, _ := strings.Cut(want, " ")
+		p, secret := &v1alpha1.NotificationProvider{}, &corev1.Secret{}
+		for _, obj := range []client.Object{p, secret} {
+			if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, obj); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if string(p.Spec.Type) != kind || secret.StringData[key] != typed {
+			t.Errorf("%s: the provider is %+v, the Secret has %v", command, p.Spec, secret.StringData)
+		}
+	}
+}
+
+func TestProviderCreate_NeedsWhatNobodyCanBeAsked(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]string{
+		"slack chat": "write it to the standard input: URL of the incoming webhook",
+		"email chat --from a@example.com --to b@example.com": "--host is needed: the name of the mail server",
+		"slack": "one name",
+	} {
+		s := clitest.NewShell(t, interceptor.Funcs{})
+		if _, errOut, code := s.Run("provider create " + command); code != cmdutil.ExitUsage || !strings.Contains(errOut, want) {
+			t.Errorf("%s: %d %q, want %q", command, code, errOut, want)
+		}
+	}
+}
+
+func TestProviderCreate_PrintsManifestsInsteadOfMakingThem(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+		return errors.New("something was made")
+	}})
+	for _, flag := range []string{"--dry-run", "--dry-run=client", "--dry-run=true"} {
+		s.Input = credential
+		out, errOut, code := s.Run("provider create slack chat -o yaml " + flag)
+		if code != cmdutil.ExitOK || !strings.Contains(out, "credential: "+credential) || !strings.Contains(out, "type: Slack") || strings.Contains(out, "timeout") {
+			t.Errorf("%s: %d %q\n%s", flag, code, errOut, out)
+		}
+	}
+	if _, errOut, code := s.Run("provider create slack chat --dry-run=yes"); code != cmdutil.ExitUsage || !strings.Contains(errOut, "client, server or none") {
+		t.Errorf("%d %q", code, errOut)
+	}
+}
+
+func TestProviderCreate_HasTheClusterCheckADryRun(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	s.Input = credential
+	out, errOut, code := s.Run("provider create slack chat --dry-run=server")
+	if code != cmdutil.ExitOK || errOut != "" || !strings.Contains(out, "notificationprovider.workitem.dev/chat created (server dry run)") {
+		t.Errorf("%d %q %q", code, out, errOut)
+	}
+	for _, obj := range []client.Object{&corev1.Secret{}, &v1alpha1.NotificationProvider{}} {
+		if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, obj); !apierrors.IsNotFound(err) {
+			t.Errorf("%T was made: %v", obj, err)
+		}
+	}
+}
+
+// People copy the credential that is nearest. It would be noticed when the first item is overdue.
+func TestProviderCreate_RefusesACredentialOfAnotherKind(t *testing.T) {
+	t.Parallel()
+	const (
+		webhook = "https://hooks.slack.com/services/T0/B0/s3cret"
+		flow    = "https://prod-12.westeurope.logic.azure.com:443/workflows/s3cret/triggers/manual/paths/invoke?sig=s3cret"
+		email   = "email chat --from a@example.com --to b@example.com --host "
+	)
+	for _, tc := range []struct{ command, typed, want string }{
+		{"slack chat", botToken, "the credential is a token of Slack, and needed here is: URL of the incoming webhook. For a token of Slack there is: kubectl workitem provider create slack chat --channel CHANNEL"},
+		{"slack chat", flow, "For a URL of Microsoft Teams there is: kubectl workitem provider create teams chat"},
+		{"slack chat --channel C0123", webhook, "For the URL of an incoming webhook in Slack there is: kubectl workitem provider create slack chat\n"},
+		{"slack chat", "hooks.slack.com/services/s3cret", "the URL is neither http nor https"},
+		{"teams chat", webhook, "the credential is the URL of an incoming webhook in Slack"},
+		{"teams chat", "https://s3cret.webhook.office.com/webhookb2/s3cret", "the URL of a connector"},
+		{"pagerduty chat", botToken, "the credential is a token of Slack"},
+		{"pagerduty chat", credential, "the credential is a URL"},
+		{"webhook chat", botToken, "the credential is a token of Slack"},
+		{"webhook chat --url ftp://hooks.example.com", "", "the URL is neither http nor https"},
+		{email + "ops@example.com", "", `--host is "ops@example.com": write the name of the mail server`},
+		{"email chat --host mail.example.com --from ops --to b@example.com", "", "notification provider chat could not be used"},
+	} {
+		s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+			return errors.New("something was made")
+		}})
+		s.Input = tc.typed
+		out, errOut, code := s.Run("provider create " + tc.command)
+		if code != cmdutil.ExitUsage || !strings.Contains(errOut, tc.want) || strings.Contains(out+errOut, "s3cret") {
+			t.Errorf("%s: %d %q %q, want %q", tc.command, code, out, errOut, tc.want)
+		}
+	}
+}
+
+// A Secret without its provider would be in the way of the next try.
+func TestProviderCreate_LeavesNothingHalfDone(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
+		if _, ok := obj.(*v1alpha1.NotificationProvider); ok {
+			return apierrors.NewBadRequest("channel must be the ID of a channel")
+		}
+		return c.Create(ctx, obj, opts...)
+	}})
+	s.Input = botToken
+	if _, errOut, code := s.Run("provider create slack chat --channel C0123"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "channel must be") {
+		t.Errorf("%d %q", code, errOut)
+	}
+	if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, &corev1.Secret{}); !apierrors.IsNotFound(err) {
+		t.Errorf("the Secret is still there: %v", err)
+	}
+}
+
+func TestProviderCreate_ReplacesACredentialAndKeepsTheRest(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	for _, step := range []struct{ typed, flags, want string }{
+		{"https://hooks.example.com/services/old", "", "created"}, {credential, "", "add --replace"}, {credential, " --replace", "replaced"},
+	} {
+		s.Input = step.typed
+		if out, errOut, _ := s.Run("provider create slack chat" + step.flags); !strings.Contains(out+errOut, step.want) {
+			t.Fatalf("%q %q, want %q", out, errOut, step.want)
+		}
+		p := &v1alpha1.NotificationProvider{}
+		if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, p); err != nil {
+			t.Fatal(err)
+		}
+		if step.want == "replaced" && p.Spec.MaxInFlight != 3 {
+			t.Errorf("the rest of the provider is gone: %+v", p.Spec)
+		}
+		p.Spec.MaxInFlight = 3
+		if err := s.Client.Update(t.Context(), p); err != nil {
+			t.Fatal(err)
+		}
+	}
+	secret := &corev1.Secret{}
+	if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, secret); err != nil || secret.StringData["credential"] != credential {
+		t.Errorf("%v, %v", secret.StringData, err)
+	}
+}
+
+// A new credential changes nothing that nobody was asked for, but takes the place of one of another kind.
+func TestProviderCreate_ReplaceKeepsTheSettingsOfItsType(t *testing.T) {
+	t.Parallel()
+	key := &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "x", Key: "old"}}
+	for name, tc := range map[string]struct {
+		spec           v1alpha1.NotificationProviderSpec
+		command, input string
+		keeps          func(v1alpha1.NotificationProviderSpec) bool
+	}{
+		"region": {
+			v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderPagerDuty, PagerDuty: &v1alpha1.PagerDutyProvider{RoutingKeyFrom: *key, Region: "EU"}},
+			"pagerduty", "0123456789abcdef0123456789abcdef",
+			func(s v1alpha1.NotificationProviderSpec) bool { return s.PagerDuty.Region == "EU" },
+		},
+		"channel": {
+			v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderSlack, Slack: &v1alpha1.SlackProvider{TokenFrom: key, Channel: "#ops"}},
+			"slack", "xoxb-0123456789-new",
+			func(s v1alpha1.NotificationProviderSpec) bool { return s.Slack.Channel == "#ops" },
+		},
+		"format": {
+			v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderWebhook, Webhook: &v1alpha1.WebhookProvider{URLFrom: key, Format: v1alpha1.FormatJSON}},
+			"webhook --url https://hooks.example.com/new", "",
+			func(s v1alpha1.NotificationProviderSpec) bool {
+				return s.Webhook.Format == v1alpha1.FormatJSON && (s.Webhook.URL == "") != (s.Webhook.URLFrom == nil)
+			},
+		},
+	} {
+		p := wrappers.MakeProvider("x", "ops").Obj()
+		p.Spec = tc.spec
+		s := clitest.NewShell(t, interceptor.Funcs{}, p)
+		s.Input = tc.input
+		kind, flags, _ := strings.Cut(tc.command, " ")
+		if out, errOut, code := s.Run("provider create " + kind + " x --replace " + flags); code != cmdutil.ExitOK {
+			t.Errorf("%s: %q %q", name, out, errOut)
+			continue
+		}
+		if err := s.Client.Get(t.Context(), client.ObjectKeyFromObject(p), p); err != nil || !tc.keeps(p.Spec) {
+			t.Errorf("%s is lost: %+v %+v %+v, %v", name, p.Spec.Slack, p.Spec.PagerDuty, p.Spec.Webhook, err)
+		}
+	}
+}

@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func NewCommand(f *cmdutil.Factory) *cobra.Command {
+	return cmdutil.NewGroup("provider", "Make notification providers, and try whether notifications arrive", newCreateProviderCommand(f), newTestCommand(f))
+}

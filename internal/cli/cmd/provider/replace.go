@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// replaceAll puts a provider and its Secret in the place of those of the same names, or makes them. What
+// else is set in them stays.
+func replaceAll(ctx context.Context, c client.Client, objects []client.Object) error {
+	for _, obj := range objects {
+		var err error
+		key := client.ObjectKeyFromObject(obj)
+		switch made := obj.(type) {
+		case *corev1.Secret:
+			values := made.StringData
+			if err = c.Get(ctx, key, made); err == nil {
+				made.StringData = values
+			}
+		case *v1alpha1.NotificationProvider:
+			spec := made.Spec
+			if err = c.Get(ctx, key, made); err == nil {
+				err = settle(&made.Spec, spec)
+			}
+		}
+		switch {
+		case apierrors.IsNotFound(err):
+			err = c.Create(ctx, obj)
+		case err == nil:
+			err = c.Update(ctx, obj)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// alternatives are the fields of a type of provider that one takes the place of.
+var alternatives = map[string][]string{
+	"url": {"urlFrom"}, "urlFrom": {"url"}, "webhookURLFrom": {"tokenFrom", "channel"}, "tokenFrom": {"webhookURLFrom"},
+}
+
+// settle writes what was asked for into the spec of a provider that exists. If it is of the same type, what
+// nobody was asked for stays, such as its channel or its headers.
+func settle(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.NotificationProviderSpec) error {
+	old := *spec
+	spec.Type, spec.Webhook, spec.Slack = wanted.Type, wanted.Webhook, wanted.Slack
+	spec.MicrosoftTeams, spec.PagerDuty, spec.Email = wanted.MicrosoftTeams, wanted.PagerDuty, wanted.Email
+	if old.Type != wanted.Type {
+		return nil
+	}
+	var before, after map[string]any
+	for from, to := range map[*v1alpha1.NotificationProviderSpec]*map[string]any{&old: &before, &wanted: &after} {
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(from)
+		if err != nil {
+			return fmt.Errorf("reading the provider: %w", err)
+		}
+		*to = content
+	}
+	for member, fields := range after {
+		stays, isMember := before[member].(map[string]any)
+		given, also := fields.(map[string]any)
+		if !isMember || !also || !slices.Contains([]string{"webhook", "slack", "microsoftTeams", "pagerDuty", "email"}, member) {
+			continue
+		}
+		for field := range given {
+			for _, other := range alternatives[field] {
+				delete(stays, other)
+			}
+		}
+		maps.Copy(stays, given)
+		var merged v1alpha1.NotificationProviderSpec
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{member: stays}, &merged); err != nil {
+			return fmt.Errorf("writing the provider: %w", err)
+		}
+		spec.Webhook, spec.Slack, spec.MicrosoftTeams = merged.Webhook, merged.Slack, merged.MicrosoftTeams
+		spec.PagerDuty, spec.Email = merged.PagerDuty, merged.Email
+	}
+	return nil
+}

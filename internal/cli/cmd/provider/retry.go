@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// requestRetry has the operator send now what waits for a provider that is known to be well: it
+// would find that out by itself only with the next attempt, perhaps minutes later.
+func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.NotificationProvider) error {
+	c, err := f.Client()
+	if err != nil {
+		return err
+	}
+	waiting, err := outbox.CountPending(ctx, c, provider)
+	f.Warn("pending notifications may not be retried immediately", err)
+	if all := provider.Status.Waiting; all != nil && provider.Spec.SharedWith != nil {
+		waiting = max(waiting, int(all.Notifications)) // Those of other namespaces wait, too.
+	}
+	if provider.Spec.Suspend || (waiting == 0 && provider.Status.Pause == nil) {
+		return nil
+	}
+	at := f.Clock.Now().UTC().Format(time.RFC3339)
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]string{v1alpha1.AnnotationRetryNow: at}}})
+	if err != nil {
+		return fmt.Errorf("asking the operator to try again: %w", err)
+	}
+	what := "what waits for " + provider.Name
+	if waiting > 0 {
+		what += fmt.Sprintf(" (%d)", waiting)
+	}
+	err = c.Patch(ctx, provider.DeepCopy(), client.RawPatch(types.MergePatchType, patch))
+	switch {
+	case apierrors.IsForbidden(err):
+		f.Notef("you may not ask the operator to send %s now. Somebody who may change the provider can:\n"+
+			"  kubectl -n %s annotate --overwrite notificationproviders.workitem.dev %s %s=%s",
+			what, provider.Namespace, provider.Name, v1alpha1.AnnotationRetryNow, at)
+		return nil
+	case err != nil:
+		return fmt.Errorf("asking the operator to try again: %w", err)
+	}
+	f.Notef("the operator was asked to send %s now.", what)
+	return nil
+}

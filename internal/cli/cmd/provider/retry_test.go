@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestAProviderThatPassesItsTestIsTriedAtOnce(t *testing.T) {
+	t.Parallel()
+	forbid := interceptor.Funcs{Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
+		return apierrors.NewForbidden(schema.GroupResource{Group: "workitem.dev", Resource: "notificationproviders"}, "hook", errors.New("no"))
+	}}
+	item := wrappers.MakeWorkItem("one", "ops").Obj()
+	for name, tc := range map[string]struct {
+		funcs  interceptor.Funcs
+		phase  v1alpha1.OutboxPhase
+		script deliverytest.Script
+		says   string
+		asked  bool
+	}{
+		"something waits":                  {phase: v1alpha1.OutboxPending, says: "was asked to send what waits for hook (1) now", asked: true},
+		"nothing waits":                    {phase: v1alpha1.OutboxSent},
+		"it is still unwell":               {phase: v1alpha1.OutboxPending, script: deliverytest.AlwaysStatus(403), says: "did not accept"},
+		"the user may not ask for it":      {phase: v1alpha1.OutboxPending, funcs: forbid, says: "annotate --overwrite notificationproviders.workitem.dev hook workitem.dev/retry-now=2026-12-01T09:00:00Z"},
+		"nothing waits that could be sent": {phase: v1alpha1.OutboxDeadLettered, funcs: forbid},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			endpoint := clitest.StartReceiver(t, tc.script)
+			s := clitest.NewShell(t, tc.funcs, item, clitest.MakeOutbox("n", item, tc.phase, "", 1), wrappers.MakeProvider("hook", "ops").URL(endpoint.URL()).Obj())
+			_, errOut, _ := s.Run("provider test hook" + clitest.LoopbackFlags(t))
+			if !strings.Contains(errOut, tc.says) || (tc.says == "" && strings.Contains(errOut, "waits")) {
+				t.Errorf("it says %s", errOut)
+			}
+			provider := &v1alpha1.NotificationProvider{}
+			if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "hook"}, provider); err != nil {
+				t.Fatal(err)
+			}
+			if at := provider.Annotations[v1alpha1.AnnotationRetryNow]; (at != "") != tc.asked {
+				t.Errorf("the provider has the time %q", at)
+			}
+		})
+	}
+}

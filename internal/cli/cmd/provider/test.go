@@ -1,0 +1,265 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package provider
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
+)
+
+// trial is one call that a person makes to a provider.
+type trial struct {
+	factory *cmdutil.Factory
+	allowed []string
+	dryRun  bool
+	// recipient is whose recipient gets the event; empty for the usual one.
+	recipient string
+}
+
+func newTestCommand(f *cmdutil.Factory) *cobra.Command {
+	t := &trial{factory: f}
+	cmd := &cobra.Command{
+		Use:   "test NAME",
+		Short: "Send a test event to a notification provider",
+		Long: `Send a test event to a notification provider, as the operator sends notifications, and show the answer. The event has
+the type ` + message.TypeTest + ` and a key of its own. Nothing is tried again.
+
+The call comes from this machine, not from the cluster. You need the right to read the provider and its Secrets.
+
+Once the event is accepted, the operator is asked to send now what waits for the provider, by the annotation
+` + v1alpha1.AnnotationRetryNow + `. If you may not write that, you see the command for somebody who may.`,
+		Example: `  kubectl workitem provider test ops-webhook --dry-run
+  kubectl workitem provider test ops-webhook -o json
+  kubectl workitem provider test team-chat --recipient ada@example.com`,
+		Args:              cmdutil.RequireOneName(v1alpha1.KindNotificationProvider),
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 1),
+	}
+	output := printers.AddValueOutput(cmd)
+	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request, with secrets redacted, and send nothing")
+	cmd.Flags().StringVar(&t.recipient, "recipient", "", "send it to the recipient that the provider has for this `assignee`, in place of the usual one")
+	cmd.Flags().StringArrayVar(&t.allowed, "allow-provider-cidr", nil,
+		"an address `range` that providers may reach although it is closed by default, as the operator's flag; may be repeated")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := output.Validate(); err != nil {
+			return err
+		}
+		return t.run(cmd.Context(), args, output)
+	}
+	return cmd
+}
+
+func (t *trial) run(ctx context.Context, args []string, output *printers.ValueOutput) error {
+	f := t.factory
+	guard, err := t.guard(ctx)
+	if err != nil {
+		return err
+	}
+	provider, ep, err := t.open(ctx, args, guard)
+	if err != nil {
+		return err
+	}
+	to, err := recipientOf(provider, t.recipient)
+	if err != nil {
+		return err
+	}
+	now := f.Clock.Now()
+	key := "provider-test:" + uuid.NewString()
+	msg, failed, err := testMessage(provider, key, now)
+	if err != nil {
+		return err
+	}
+	msg.Recipient = string(to)
+	if failed != "" {
+		f.Notef("%s. So this event is sent as the operator sends one then: in the type's own form.", failed)
+	}
+	if t.dryRun {
+		return preview(f.Out, ep.Sender, msg, output)
+	}
+	if provider.Spec.Suspend {
+		f.Notef("the provider is suspended: the operator sends it nothing.")
+	}
+	f.Notef("this call is made from your machine, not from the cluster.")
+	calling, stop := context.WithTimeout(ctx, ep.Timeout)
+	defer stop()
+	alive := cmdutil.ShowProgress(ctx, f, "waiting for the answer")
+	result := ep.Sender.Send(calling, msg)
+	alive()
+	answer := answerOf(provider, key, result, f.Clock.Since(now))
+	answer.Recipient = msg.Recipient
+	if err := output.Print(f.Out, answer, func(io.Writer) error { return answer.write(f.ResultWriter()) }); err != nil {
+		return err
+	}
+	switch {
+	case result.Reason == outcome.ReasonAddressForbidden:
+		return fmt.Errorf("notification provider %s was not called; if the operator may reach its address, give this command --allow-provider-cidr, too", provider.Name)
+	case outcome.IsPartial(result.Reason):
+		return fmt.Errorf("notification provider %s accepted the test event for only some recipients", provider.Name)
+	case result.Class != outcome.Accepted:
+		return fmt.Errorf("notification provider %s did not accept the test event", provider.Name)
+	}
+	return requestRetry(ctx, f, provider)
+}
+
+// recipientOf is whom a provider has for an assignee; a recipient can also be named itself. Nobody else can be sent a
+// test event.
+func recipientOf(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recipient, error) {
+	if who == "" {
+		return "", nil
+	}
+	if to, ok := p.Spec.Recipients[who]; ok {
+		return to, nil
+	}
+	known := slices.Sorted(maps.Keys(p.Spec.Recipients))
+	for _, assignee := range known {
+		if to := p.Spec.Recipients[assignee]; string(to) == who {
+			return to, nil
+		}
+	}
+	if len(known) == 0 {
+		return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has no recipients: all items go to the usual one", who, p.Name)
+	}
+	return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has recipients only for %s; items of others go to the usual one", who, p.Name, strings.Join(known, ", "))
+}
+
+// testMessage is the test event as the provider is sent it. failed says why its expression does not
+// work for that event, which has no assignee; it is empty if it does.
+func testMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (msg delivery.Message, failed string, err error) {
+	payload, err := provider.Payload(p, message.OfTest(p, key, now))
+	msg = delivery.Message{Key: key, Body: []byte(payload.Body), ContentType: payload.ContentType, Time: now}
+	return msg, payload.ExpressionError, err
+}
+
+// open reads a provider and its Secrets as the user, and makes its sender as the operator does.
+func (t *trial) open(ctx context.Context, args []string, guard *delivery.Guard) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
+	p := &v1alpha1.NotificationProvider{}
+	c, err := resource.Get(ctx, t.factory, v1alpha1.KindNotificationProvider, args, p)
+	if err != nil {
+		return nil, endpoint.Endpoint{}, err
+	}
+	provider.ApplyDefaults(p)
+	reader := &secretReader{Reader: c}
+	resolver := endpoint.NewResolver(reader, t.factory.Clock, guard, "workitem-operator/"+version.Get().Version)
+	ep, err := resolver.Resolve(ctx, p, endpoint.Now)
+	switch {
+	case reader.refused != nil:
+		return nil, ep, reader.refused
+	case err != nil:
+		return nil, ep, fmt.Errorf("notification provider %s cannot be called: %w", p.Name, err)
+	}
+	return p, ep, nil
+}
+
+// secretReader keeps the API server's words when the user may not read a Secret: the
+// operator's own would speak of the operator's rights.
+type secretReader struct {
+	client.Reader
+	refused error
+}
+
+// Get implements client.Reader.
+func (r *secretReader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	err := r.Reader.Get(ctx, key, obj, opts...)
+	if _, secret := obj.(*corev1.Secret); secret && apierrors.IsForbidden(err) {
+		r.refused = err
+	}
+	return err
+}
+
+// guard closes the addresses that the operator closes: who writes a provider shall not have
+// others call what only their machines reach.
+func (t *trial) guard(ctx context.Context) (*delivery.Guard, error) {
+	var allowed []netip.Prefix
+	for _, value := range t.allowed {
+		prefix, err := netip.ParsePrefix(value)
+		if err != nil {
+			return nil, cmdutil.UsageErrorf("--allow-provider-cidr is %q: write an address range such as 10.0.0.0/8 or 127.0.0.1/32", value)
+		}
+		allowed = append(allowed, prefix)
+	}
+	config, err := t.factory.RESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	servers, err := kube.APIServerAddresses(ctx, config)
+	if !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err) { // Few users can read the API servers' EndpointSlice.
+		t.factory.Warn("some API server addresses are unknown and not blocked in this test", err)
+	}
+	return delivery.NewGuard(allowed, servers), nil
+}
+
+// preview prints a request instead of sending it.
+func preview(out io.Writer, sender delivery.Sender, msg delivery.Message, output *printers.ValueOutput) error {
+	previewer, ok := sender.(delivery.Previewer)
+	if !ok {
+		return errors.New("this type of provider cannot show its requests")
+	}
+	text, err := previewer.Preview(msg)
+	if err != nil {
+		return err
+	}
+	return output.Print(out, map[string]string{"request": text}, func(w io.Writer) error {
+		_, err := fmt.Fprintln(w, text)
+		return err
+	})
+}
+
+// answer is what came of a test event.
+type answer struct {
+	Provider string `json:"provider"`
+	// Recipient is who got it in place of the provider's usual recipient.
+	Recipient  string `json:"recipient,omitempty"`
+	Key        string `json:"key"`
+	Outcome    string `json:"outcome"`
+	Reason     string `json:"reason"`
+	HTTPStatus int    `json:"httpStatus,omitempty"`
+	Message    string `json:"message,omitempty"`
+	// Milliseconds is how long the call took.
+	Milliseconds int64 `json:"milliseconds"`
+}
+
+func answerOf(provider *v1alpha1.NotificationProvider, key string, result outcome.Result, took time.Duration) answer {
+	return answer{
+		Provider: provider.Name, Key: key, Outcome: string(result.Class), Reason: result.Reason,
+		HTTPStatus: result.HTTPStatus, Message: result.Message, Milliseconds: took.Milliseconds(),
+	}
+}
+
+// write prints an answer for people.
+func (a answer) write(w io.Writer) error {
+	took := time.Duration(a.Milliseconds) * time.Millisecond
+	to := ""
+	if outcome.IsPartial(a.Reason) {
+		to = " for only some recipients"
+	}
+	if a.Recipient != "" {
+		to = " for " + a.Recipient
+	}
+	_, err := fmt.Fprintf(w, "%s%s after %s (%s): %s\nkey %s\n", a.Outcome, to, took, a.Reason, a.Message, a.Key)
+	return err
+}

@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package schedule
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+)
+
+func newListSchedulesCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "list",
+		Aliases: []string{"ls", "get"},
+		Short:   "List schedules, that whose work is due next first",
+		Long: `List schedules: first the one whose work is due next, last those that are suspended or invalid.
+
+STATE is Active, Suspended, or the reason why no items are made; -o wide has the message.`,
+		Example: `  kubectl workitem schedule list -A -o wide`,
+		Args:    cobra.NoArgs,
+	}
+	l := resource.NewListing(f, cmd, scheduleTable(f))
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		schedules := &v1alpha1.WorkItemScheduleList{}
+		return l.Print(cmd.Context(), schedules, func() { slices.SortFunc(schedules.Items, compareSchedules) })
+	}
+	return cmd
+}
+
+// scheduleTable is how schedules are listed.
+func scheduleTable(f *cmdutil.Factory) *printers.Table {
+	return &printers.Table{
+		Columns: []metav1.TableColumnDefinition{
+			{Name: "Name"},
+			{Name: "Schedule"},
+			{Name: "Time zone"},
+			{Name: "Next due"},
+			{Name: "Open"},
+			{Name: "State"},
+			{Name: "Title", Priority: 1},
+			{Name: "Message", Priority: 1},
+		},
+		Droppable: []string{"Open", "Time zone"},
+		Cells: func(obj runtime.Object) []any {
+			s, ok := obj.(*v1alpha1.WorkItemSchedule)
+			if !ok {
+				return nil
+			}
+			state, message := stateOf(s)
+			return []any{
+				s.Name, s.Spec.Schedule, cmp.Or(s.Spec.TimeZone, "UTC"), printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()), fmt.Sprint(s.Status.OpenItems), state,
+				s.Spec.Template.Spec.Title, printers.OrNone(message),
+			}
+		},
+	}
+}
+
+// stateOf says in a word whether a schedule makes items, and why not. Missed due times are worth a message.
+func stateOf(s *v1alpha1.WorkItemSchedule) (state, message string) {
+	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
+	if missed := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes); missed != nil {
+		message = missed.Message
+	}
+	switch {
+	case s.Spec.Suspend:
+		return v1alpha1.ReasonSuspended, message
+	case ready == nil:
+		return printers.None, "no operator has seen the schedule yet"
+	case ready.Status != metav1.ConditionTrue:
+		return ready.Reason, ready.Message
+	}
+	return "Active", message
+}
+
+// upcomingDueTime falls back to nextDueTime, which is all that an older operator writes.
+func upcomingDueTime(s *v1alpha1.WorkItemSchedule) *metav1.Time {
+	return cmp.Or(s.Status.UpcomingDueTime, s.Status.NextDueTime)
+}
+
+func compareSchedules(a, b v1alpha1.WorkItemSchedule) int {
+	never := func(s v1alpha1.WorkItemSchedule) int {
+		if upcomingDueTime(&s) == nil {
+			return 1
+		}
+		return 0
+	}
+	if order := cmp.Compare(never(a), never(b)); order != 0 {
+		return order
+	}
+	if never(a) == 0 {
+		if order := upcomingDueTime(&a).Compare(upcomingDueTime(&b).Time); order != 0 {
+			return order
+		}
+	}
+	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package schedule
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+)
+
+func newRunNowCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:        "run-now NAME",
+		SuggestFor: []string{"run", "trigger", "start"},
+		Short:      "Make the next work items of a schedule now",
+		Long: `Make the work items of a schedule's next due time now, for example to see what they look like, or to do the work
+early. They are due when they would have been, and the schedule does not make them again. It may be suspended.`,
+		Example:           "  kubectl workitem schedule run-now access-review",
+		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItemSchedule),
+		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItemSchedule, 1),
+	}
+	output := printers.AddObjectOutput(cmd, nil)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if _, err := output.Printer(f, ""); err != nil {
+			return err
+		}
+		s := &v1alpha1.WorkItemSchedule{}
+		c, err := resource.Get(cmd.Context(), f, v1alpha1.KindWorkItemSchedule, args, s)
+		if err != nil {
+			return err
+		}
+		due, err := recurrence.Upcoming(s, f.Clock.Now())
+		if err != nil {
+			return fmt.Errorf("schedule %s makes no items: %w", s.Name, err)
+		}
+		var errs []error
+		for _, entry := range recurrence.Entries(s) {
+			item, done, err := makeNow(cmd.Context(), c, recurrence.Item(s, entry, due))
+			if err == nil {
+				err = output.Print(f, done, item)
+			}
+			if err != nil {
+				errs = append(errs, err)
+			}
+		}
+		if len(errs) == 0 {
+			f.Notef("due %s", printers.Timestamp(&metav1.Time{Time: due}))
+		}
+		return utilerrors.NewAggregate(errs)
+	}
+	return cmd
+}
+
+// makeNow makes an item, unless it exists.
+func makeNow(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (made *v1alpha1.WorkItem, done string, err error) {
+	err = c.Create(ctx, item)
+	if apierrors.IsAlreadyExists(err) {
+		return item, "unchanged", c.Get(ctx, client.ObjectKeyFromObject(item), item)
+	}
+	return item, "created", err
+}

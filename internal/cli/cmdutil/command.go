@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import "github.com/spf13/cobra"
+
+// NewGroup returns a command that only holds others.
+func NewGroup(use, short string, commands ...*cobra.Command) *cobra.Command {
+	group := &cobra.Command{
+		Use: use, Short: short,
+		Args: cobra.NoArgs, // Without this an unknown command would print the help, and succeed.
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	group.AddCommand(commands...)
+	return group
+}
+
+// MarkFailures marks what commands return while they run. Everything else that comes out
+// of cobra is a wrong usage.
+func MarkFailures(cmd *cobra.Command) {
+	if run := cmd.RunE; run != nil {
+		cmd.RunE = func(cmd *cobra.Command, args []string) error {
+			if err := run(cmd, args); err != nil {
+				return &failure{err}
+			}
+			return nil
+		}
+	}
+	for _, child := range cmd.Commands() {
+		MarkFailures(child)
+	}
+}

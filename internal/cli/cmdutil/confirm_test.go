@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+)
+
+func TestAsk_OnlyYesIsYes(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]bool{
+		"y\n": true, "Yes\n": true, " y \r\n": true,
+		"\n": false, "n\n": false, "yesterday\n": false, "": false, "y": false, // A line that was not finished.
+	} {
+		var shown bytes.Buffer
+		f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader(typed), Out: &shown, ErrOut: &shown})
+		if got := askYesNo(f, "Cancel x?"); got != want || !strings.HasPrefix(shown.String(), "Cancel x? [y/N] ") {
+			t.Errorf("%q: got %t, it shows %q", typed, got, shown.String())
+		}
+	}
+}

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func TestJudge_NamesTheMissingPermissionAndHowToCheckIt(t *testing.T) {
+	t.Parallel()
+	for said, want := range map[string]string{
+		`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`: "you (ann) lack the permission to patch workitems.workitem.dev in namespace ops; " +
+			"check it with: kubectl auth can-i patch workitems.workitem.dev -n ops",
+		`User "system:serviceaccount:ops:x" cannot list resource "workitems" in API group "workitem.dev" at the cluster scope: RBAC: more`: "you (system:serviceaccount:ops:x) " +
+			"lack the permission to list workitems.workitem.dev in all namespaces; check it with: kubectl auth can-i list workitems.workitem.dev -A",
+		`User "ann" cannot create resource "pods/portforward" in API group "" in the namespace "workitem-system"`: "you (ann) lack the permission to create pods/portforward " +
+			"in namespace workitem-system; check it with: kubectl auth can-i create pods --subresource=portforward -n workitem-system",
+	} {
+		err := fmt.Errorf("doing something: %w", apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New(said)))
+		if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); got != want || code != cmdutil.ExitDenied {
+			t.Errorf("got %d\n%s\nwant %d\n%s", code, got, cmdutil.ExitDenied, want)
+		}
+	}
+}
+
+func TestJudge_ARefusalThatIsNoMissingPermissionKeepsItsWords(t *testing.T) {
+	t.Parallel()
+	err := apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New("ValidatingAdmissionPolicy 'p' denied request: say why"))
+	if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); code != cmdutil.ExitFailed || !strings.Contains(got, "say why") {
+		t.Errorf("got %d %s", code, got)
+	}
+}
+
+func TestJudge_NamesTheClusterThatIsAtFault(t *testing.T) {
+	t.Parallel()
+	at := httptest.NewServer(http.NotFoundHandler())
+	at.Close() // From now on nobody listens there.
+	config := filepath.Join(t.TempDir(), "config")
+	text := strings.ReplaceAll(`{"current-context":"staging","contexts":[{"name":"staging","context":{"cluster":"a"}},{"name":"prod","context":{"cluster":"a"}}],
+"clusters":[{"name":"a","cluster":{"server":"URL"}}]}`, "URL", at.URL)
+	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for flags, context := range map[string]string{"": "staging", " --context prod": "prod"} {
+		var stderr bytes.Buffer
+		f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &stderr})
+		code := cli.RunWithFactory(t.Context(), f, strings.Fields("list --kubeconfig "+config+flags))
+		if want := "error: the API server " + at.URL + " (context " + context + ") cannot be reached: dial tcp "; code != cmdutil.ExitFailed || !strings.HasPrefix(stderr.String(), want) {
+			t.Errorf("got %d %q, want %q", code, stderr.String(), want)
+		}
+	}
+	missing := &meta.NoKindMatchError{GroupKind: schema.GroupKind{Group: "workitem.dev", Kind: "WorkItem"}, SearchedVersions: []string{"v1alpha1"}}
+	got, code := cmdutil.ClassifyError(missing, cmdutil.APIServer{Host: "https://10.0.0.1", Context: "prod"})
+	if want := "the API server https://10.0.0.1 (context prod) knows no such resource: install the operator in that cluster"; code != cmdutil.ExitFailed || !strings.HasPrefix(got, want) {
+		t.Errorf("got %d %q, want %q", code, got, want)
+	}
+}

@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// completionTimeout bounds how long a shell waits for names.
+const completionTimeout = 3 * time.Second
+
+// called has what people and kubectl call the kinds of this project, besides the kind itself.
+var called = map[string][]string{
+	v1alpha1.KindWorkItem:             {"workitems", "wi"},
+	v1alpha1.KindNotificationOutbox:   {"notificationoutboxes", "nob"},
+	v1alpha1.KindNotificationProvider: {"notificationproviders", "np"},
+	v1alpha1.KindWorkItemSchedule:     {"workitemschedules", "wis", "schedule", "schedules"},
+}
+
+// IsKind tells whether a word, such as workitems.workitem.dev, names a kind.
+func IsKind(word, kind string) bool {
+	word, group, qualified := strings.Cut(strings.ToLower(word), ".")
+	if qualified && group != v1alpha1.GroupName && group != v1alpha1.GroupVersion.Version+"."+v1alpha1.GroupName {
+		return false
+	}
+	return word == strings.ToLower(kind) || slices.Contains(called[kind], word)
+}
+
+// TrimKind leaves out the kind where somebody writes it before the names, as kubectl has it:
+// "complete workitem x". An object that is called like a kind is named as in workitem/workitem.
+func TrimKind(kind string, args []string) []string {
+	if len(args) > 1 && IsKind(args[0], kind) {
+		return args[1:]
+	}
+	return args
+}
+
+// words are a kind as people say it.
+var words = map[string]string{
+	v1alpha1.KindWorkItem:             "work item",
+	v1alpha1.KindNotificationOutbox:   "notification",
+	v1alpha1.KindNotificationProvider: "notification provider",
+	v1alpha1.KindWorkItemSchedule:     "schedule",
+}
+
+// look has the commands that list the objects of a kind.
+var look = map[string]string{
+	v1alpha1.KindWorkItem:             "kubectl workitem list",
+	v1alpha1.KindNotificationOutbox:   "kubectl workitem outbox list",
+	v1alpha1.KindNotificationProvider: "kubectl get notificationproviders.workitem.dev",
+	v1alpha1.KindWorkItemSchedule:     "kubectl workitem schedule list",
+}
+
+// RequireNames wants at least one name of a kind.
+func RequireNames(kind string) cobra.PositionalArgs {
+	return func(_ *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return fmt.Errorf("say which %s; %q shows them", words[kind], look[kind])
+		}
+		return nil
+	}
+}
+
+// RequireOneName wants exactly one name of a kind.
+func RequireOneName(kind string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if n := len(TrimKind(kind, args)); n > 1 {
+			return fmt.Errorf("name one %s, not %d", words[kind], n)
+		}
+		return RequireNames(kind)(cmd, args)
+	}
+}
+
+// ParseName reads the name of an object of a kind, also as `-o name` prints it:
+// workitem.workitem.dev/x.
+func ParseName(kind, arg string) (string, error) {
+	prefix, name, found := strings.Cut(arg, "/")
+	if !found {
+		return arg, nil
+	}
+	if name == "" || !IsKind(prefix, kind) {
+		return "", UsageErrorf("%q does not name a %s: write its name, or %s/NAME", arg, kind, strings.ToLower(kind))
+	}
+	return name, nil
+}
+
+// ParseSharedName reads the name of a provider as items of other namespaces write it: platform/pager.
+func ParseSharedName(kind, arg string) (namespace, name string, shared bool) {
+	namespace, name, found := strings.Cut(arg, "/")
+	if kind != v1alpha1.KindNotificationProvider || !found || namespace == "" || name == "" || IsKind(namespace, kind) {
+		return "", "", false
+	}
+	return namespace, name, true
+}
+
+// ForEachName does something for each name. When one fails the others are done all the same.
+func ForEachName(kind string, args []string, do func(name string) error) error {
+	names := make([]string, 0, len(args))
+	for _, arg := range TrimKind(kind, args) {
+		name, err := ParseName(kind, arg)
+		if err != nil {
+			return err // A mistake in the command: nothing is done.
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	var errs []error
+	for _, name := range names {
+		if err := do(name); err != nil {
+			errs = append(errs, err)
+		}
+	}
+	return utilerrors.NewAggregate(errs)
+}
+
+// CompleteNames completes the names of objects of a kind of this project, for at most as
+// many arguments as limit; 0 is any number. After platform/ these are the providers of that namespace.
+func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) > 0 && IsKind(args[0], kind) {
+			args = args[1:]
+		}
+		if limit > 0 && len(args) >= limit {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		owner, _, shared := strings.Cut(typed, "/")
+		if shared = shared && kind == v1alpha1.KindNotificationProvider && !IsKind(owner, kind); !shared {
+			owner = ""
+		}
+		names, err := listNames(f, cmd, kind, owner)
+		if err != nil {
+			cobra.CompErrorln(err.Error())
+			return nil, cobra.ShellCompDirectiveError
+		}
+		for i := range names {
+			if shared {
+				names[i] = owner + "/" + names[i]
+			}
+		}
+		return slices.DeleteFunc(names, func(name string) bool {
+			return !strings.HasPrefix(name, typed) || slices.Contains(args, name)
+		}), cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// listNames lists the names of the objects of a kind in a namespace; empty for the user's own.
+func listNames(f *Factory, cmd *cobra.Command, kind, owner string) ([]string, error) {
+	c, namespace, err := f.ClientAndNamespace()
+	if err != nil {
+		return nil, err
+	}
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind + "List"))
+	timeout := int64(completionTimeout / time.Second)
+	if err := c.List(cmd.Context(), list, client.InNamespace(cmp.Or(owner, namespace)),
+		&client.ListOptions{Raw: &metav1.ListOptions{TimeoutSeconds: &timeout}}); err != nil {
+		return nil, err
+	}
+	names := make([]string, 0, len(list.Items))
+	for i := range list.Items {
+		names = append(names, list.Items[i].Name)
+	}
+	return names, nil
+}

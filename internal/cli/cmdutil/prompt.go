@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"golang.org/x/term"
+	"k8s.io/cli-runtime/pkg/printers"
+)
+
+// PromptLine prompts for one line of input. Unless it is optional, an empty line repeats the prompt.
+func PromptLine(ctx context.Context, f *Factory, prompt string, optional bool) (string, error) {
+	return promptUntilEntered(ctx, f, prompt, optional, func() (string, error) { return readLine(f.In) })
+}
+
+// PromptSecret asks for a credential without showing it. Where nobody can be asked, it is the first
+// line of the standard input.
+func PromptSecret(ctx context.Context, f *Factory, prompt string) (string, error) {
+	if !printers.IsTerminal(f.In) {
+		value, err := readLine(f.In)
+		if value == "" {
+			return "", UsageErrorf("write it to the standard input: %s", prompt)
+		}
+		return value, err
+	}
+	return promptUntilEntered(ctx, f, prompt+" (not shown)", false, func() (string, error) {
+		in, ok := f.In.(*os.File)
+		if !ok {
+			return "", errors.New("the standard input is no file")
+		}
+		value, err := term.ReadPassword(int(in.Fd()))
+		fmt.Fprintln(f.MessageWriter()) // The line break is not shown either.
+		return strings.TrimSpace(string(value)), err
+	})
+}
+
+// promptUntilEntered asks until there is an answer, or the command is interrupted. An optional one may be empty.
+func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional bool, read func() (string, error)) (string, error) {
+	type line struct {
+		text string
+		err  error
+	}
+	for {
+		fmt.Fprint(f.MessageWriter(), prompt+": ")
+		got := make(chan line, 1)
+		go func() { // An interrupt does not end the reading.
+			text, err := read()
+			got <- line{text, err}
+		}()
+		select {
+		case <-ctx.Done():
+			return "", ctx.Err()
+		case answer := <-got:
+			if answer.text != "" || answer.err != nil || optional {
+				return answer.text, answer.err
+			}
+		}
+	}
+}
+
+// readLine reads one line, and no further: the next one may be another answer.
+func readLine(in io.Reader) (string, error) {
+	var line strings.Builder
+	for one := make([]byte, 1); ; {
+		n, err := in.Read(one)
+		if n == 1 && one[0] != '\n' {
+			line.WriteByte(one[0])
+			continue
+		}
+		if n == 1 || (errors.Is(err, io.EOF) && line.Len() > 0) {
+			return strings.TrimSpace(line.String()), nil
+		}
+		if err != nil {
+			return "", fmt.Errorf("reading the answer: %w", err)
+		}
+	}
+}

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"context"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+)
+
+// strictClient fails writes from which an outdated CRD would prune fields.
+type strictClient struct{ client.WithWatch }
+
+// Create implements client.Writer.
+func (c strictClient) Create(ctx context.Context, obj client.Object, opts ...client.CreateOption) error {
+	return c.detectOutdatedCRD(obj, c.WithWatch.Create(ctx, obj, append(opts, kube.Strict)...))
+}
+
+// Update implements client.Writer.
+func (c strictClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
+	return c.detectOutdatedCRD(obj, c.WithWatch.Update(ctx, obj, append(opts, kube.Strict)...))
+}
+
+// Patch implements client.Writer.
+func (c strictClient) Patch(ctx context.Context, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+	return c.detectOutdatedCRD(obj, c.WithWatch.Patch(ctx, obj, patch, append(opts, kube.Strict)...))
+}
+
+func (c strictClient) detectOutdatedCRD(obj client.Object, err error) error {
+	if !kube.Refused(err) {
+		return err
+	}
+	kind, lookupErr := c.GroupVersionKindFor(obj)
+	if lookupErr != nil || kind.Group != v1alpha1.GroupName {
+		return err
+	}
+	mapping, lookupErr := c.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
+	if lookupErr != nil {
+		return err
+	}
+	return kube.DetectOutdatedCRD(err, mapping.Resource.Resource)
+}

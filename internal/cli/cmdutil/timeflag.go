@@ -1,0 +1,164 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/prometheus/common/model"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// TimeExamples are ways to write a time to come, for help and advice.
+const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 2027-03-01 or "2027-03-01 09:00"`
+
+// morning is the time of day that is meant where only the day is told.
+const morning = 9 * time.Hour
+
+// TimeFlags is a time to come, as the flags --for and --until say it.
+type TimeFlags struct {
+	span, until string
+	// Required tells that the command makes no sense without one. Then a word such as monday behind the
+	// names is a time; elsewhere it is a name.
+	Required bool
+	flags    *pflag.FlagSet
+}
+
+func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
+	m := &TimeFlags{flags: cmd.Flags()}
+	cmd.Flags().StringVar(&m.span, "for", "", "this `duration` from now: 90m, 2h, 3d, 1w")
+	cmd.Flags().StringVar(&m.until, "until", "", "at this `time`, in this machine's zone unless it has one: "+TimeExamples)
+	cmd.MarkFlagsMutuallyExclusive("for", "until")
+	return m
+}
+
+// Resolve is the time that is meant; nil if none was given.
+func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
+	m.span = strings.TrimSpace(m.span) // Blanks come along when a time is copied.
+	if m.span == "" {
+		if err := CheckNotEmpty(m.flags, "for", "until"); err != nil {
+			return nil, err
+		}
+		return ParseTimeFlag("until", m.until, now)
+	}
+	span, err := model.ParseDuration(m.span)
+	if err != nil || span <= 0 {
+		return nil, UsageErrorf("--for is %q: %s", m.span, spanAdvice(m.span, now))
+	}
+	return TruncateToSeconds(now.Add(time.Duration(span))), nil
+}
+
+// CheckNotEmpty refuses flags without a value, as in --until "$END": there was to be one.
+func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
+	for _, name := range names {
+		if flags != nil && flags.Changed(name) && strings.TrimSpace(flags.Lookup(name).Value.String()) == "" {
+			return UsageErrorf("--%s has no value: leave it out, or say when", name)
+		}
+	}
+	return nil
+}
+
+// ParseTimeFlag reads the value of a flag that is a time to come; nil if there is none.
+func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
+	text = strings.TrimSpace(text)
+	if text == "" {
+		return nil, nil
+	}
+	at, err := parseTime(text, now)
+	if err != nil {
+		return nil, UsageErrorf("--%s is %q: %s", flag, text, timeAdvice(text, err))
+	}
+	if !at.After(now) {
+		return nil, UsageErrorf("--%s is %q: %s has passed", flag, text, at.In(now.Location()).Format(time.RFC3339))
+	}
+	return TruncateToSeconds(at), nil
+}
+
+// TruncateToSeconds is a time as the API keeps it.
+func TruncateToSeconds(t time.Time) *metav1.Time {
+	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
+}
+
+// ConsumeArgs takes a time that stands behind the names, as in "snooze x 2h", and returns the names.
+// A single argument is a name, whatever it looks like.
+func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
+	switch last := len(args) - 1; {
+	case m.span != "" || last < 1:
+		return args
+	case m.until != "":
+		return RejoinTimeArg(&m.until, args)
+	case !m.Required && !strings.ContainsFunc(args[last], unicode.IsDigit):
+		return args
+	}
+	for from := max(len(args)-2, 1); from < len(args); from++ {
+		text := strings.Join(args[from:], " ")
+		if _, err := model.ParseDuration(text); err == nil {
+			m.span = text
+			return args[:from]
+		}
+		if _, err := parseTime(text, now); err == nil && positionalTime.MatchString(text) {
+			m.until = text
+			return args[:from]
+		}
+	}
+	return args
+}
+
+// RejoinTimeArg gives the value of a flag back what the shell took from it, as in --until tomorrow 09:00. No
+// name has a colon.
+func RejoinTimeArg(value *string, args []string) []string {
+	if last := len(args) - 1; last > 0 && strings.Contains(args[last], ":") {
+		*value += " " + args[last]
+		return args[:last]
+	}
+	return args
+}
+
+// parseTime parses a duration from now, or a date in the time zone of now.
+func parseTime(text string, now time.Time) (time.Time, error) {
+	if span, err := model.ParseDuration(text); err == nil && span > 0 {
+		return now.Add(time.Duration(span)), nil
+	}
+	return datetime.ParseFrom(text, now, morning)
+}
+
+var (
+	number  = regexp.MustCompile(`^\d+$`)
+	decimal = regexp.MustCompile(`^\d+[.,]\d+[a-z]+$`)
+	// positionalTime matches the spellings that count as a time without --until. Others, such as 20270301 or
+	// mar-1-2027, may be the name of an item.
+	positionalTime = regexp.MustCompile(`(?i)^(\d{4}[-.]\d|\d\d? ?[ap]m|(mon|tue|wed|thu|fri|sat|sun|to)[a-z]*($| \d\d?(:| ?[ap]m))|\S*[^ a-z\d.-])`)
+)
+
+// spanAdvice says what to write instead of something that is no duration.
+func spanAdvice(text string, now time.Time) string {
+	switch _, err := parseTime(text, now); {
+	case number.MatchString(text) && strings.Trim(text, "0") != "":
+		return "say of what: " + text + "m, " + text + "h or " + text + "d"
+	case decimal.MatchString(text):
+		return "write whole numbers, such as 1h30m"
+	case err == nil:
+		return "that is a time, and belongs to --until"
+	}
+	return "write a duration such as 90m, 2h, 3d or 1w"
+}
+
+// timeAdvice says what to write instead of something that is no time.
+func timeAdvice(text string, err error) string {
+	switch {
+	case !errors.Is(err, datetime.ErrFormat):
+		return err.Error()
+	case number.MatchString(text) || decimal.MatchString(text):
+		return spanAdvice(text, time.Time{})
+	}
+	return "write a time such as " + TimeExamples
+}

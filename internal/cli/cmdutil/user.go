@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"context"
+	"fmt"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// CurrentUser is the user's own name.
+func CurrentUser(ctx context.Context, c client.Client) (string, error) {
+	me := &authenticationv1.SelfSubjectReview{}
+	if err := c.Create(ctx, me); err != nil {
+		return "", fmt.Errorf("asking the API server who you are: %w", err)
+	}
+	return me.Status.UserInfo.Username, nil
+}

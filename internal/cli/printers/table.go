@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package printers
+
+import (
+	"fmt"
+	"slices"
+	"unicode/utf8"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+)
+
+// Table says how objects of a kind are printed for people.
+type Table struct {
+	// Columns are the heads; one with a Priority above 0 is printed with -o wide only.
+	Columns []metav1.TableColumnDefinition
+	// Droppable are the columns that a narrow terminal does without: those that are empty, then the
+	// first one first.
+	Droppable []string
+	// Cells returns what stands below them for one object.
+	Cells func(obj runtime.Object) []any
+	// Options has WithNamespace and NoHeaders.
+	Options printers.PrintOptions
+}
+
+// printer prints objects and lists as lines of one table: the columns keep their widths.
+func (t *Table) printer(f *cmdutil.Factory, wide bool) func(runtime.Object) error {
+	options := t.Options
+	options.Wide = wide
+	p := printers.NewTablePrinter(options)
+	out := f.Out
+	if f.IsColorEnabled() {
+		out = term.NewColorWriter(out)
+	}
+	w := printers.GetNewTabWriter(out)
+	var left []int // The columns that are printed, once it is known how wide they are.
+	return func(obj runtime.Object) error {
+		rows, err := t.rows(obj)
+		if err != nil {
+			return err
+		}
+		if left == nil {
+			left = t.fitting(rows, wide, f.Width())
+		}
+		if err := p.PrintObj(&metav1.Table{ColumnDefinitions: pick(t.Columns, left), Rows: picked(rows, left)}, w); err != nil {
+			return err
+		}
+		return w.Flush()
+	}
+}
+
+// ColumnGap is what stands between two columns.
+const ColumnGap = 3
+
+// fitting are the columns that fit into the width of a terminal; 0 is any width. Who asks for a wide
+// table gets all of it.
+func (t *Table) fitting(rows []metav1.TableRow, wide bool, width int) []int {
+	var left []int
+	widths := make([]int, len(t.Columns))
+	total := -ColumnGap
+	for i, column := range t.Columns {
+		widths[i] = utf8.RuneCountInString(column.Name)
+		for _, row := range rows {
+			widths[i] = max(widths[i], utf8.RuneCountInString(fmt.Sprint(row.Cells[i])))
+		}
+		if wide || column.Priority == 0 {
+			left = append(left, i)
+			total += widths[i] + ColumnGap
+		}
+	}
+	if t.Options.WithNamespace {
+		total += t.namespaceWidth(rows) + ColumnGap
+	}
+	for _, name := range slices.Concat(t.empty(rows), t.Droppable) {
+		if wide || width == 0 || total <= width {
+			break
+		}
+		left = slices.DeleteFunc(left, func(i int) bool {
+			if t.Columns[i].Name != name {
+				return false
+			}
+			total -= widths[i] + ColumnGap
+			return true
+		})
+	}
+	return left
+}
+
+// empty are the spare columns that say nothing in these rows.
+func (t *Table) empty(rows []metav1.TableRow) []string {
+	return slices.DeleteFunc(slices.Clone(t.Droppable), func(name string) bool {
+		i := slices.IndexFunc(t.Columns, func(column metav1.TableColumnDefinition) bool { return column.Name == name })
+		return slices.ContainsFunc(rows, func(row metav1.TableRow) bool { return row.Cells[i] != None })
+	})
+}
+
+func (*Table) namespaceWidth(rows []metav1.TableRow) int {
+	width := len("NAMESPACE")
+	for _, row := range rows {
+		if m, err := meta.Accessor(row.Object.Object); err == nil {
+			width = max(width, len(m.GetNamespace()))
+		}
+	}
+	return width
+}
+
+// pick returns what has these places.
+func pick[T any](all []T, places []int) []T {
+	some := make([]T, 0, len(places))
+	for _, i := range places {
+		some = append(some, all[i])
+	}
+	return some
+}
+
+func picked(rows []metav1.TableRow, places []int) []metav1.TableRow {
+	for i := range rows {
+		rows[i].Cells = pick(rows[i].Cells, places)
+	}
+	return rows
+}
+
+func (t *Table) rows(obj runtime.Object) ([]metav1.TableRow, error) {
+	objects := []runtime.Object{obj}
+	if meta.IsListType(obj) {
+		var err error
+		if objects, err = meta.ExtractList(obj); err != nil {
+			return nil, err
+		}
+	}
+	rows := make([]metav1.TableRow, 0, len(objects))
+	for _, o := range objects {
+		rows = append(rows, metav1.TableRow{Cells: t.Cells(o), Object: runtime.RawExtension{Object: o}})
+	}
+	return rows, nil
+}

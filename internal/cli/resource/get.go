@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package resource
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// pageSize is how many objects are read at once.
+const pageSize = 500
+
+// ForEachPage reads objects page by page.
+func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page L, take func(L), options ...client.ListOption) error {
+	options = append(options, client.Limit(pageSize))
+	for {
+		if err := c.List(ctx, page, options...); err != nil {
+			return fmt.Errorf("listing %T: %w", page, err)
+		}
+		take(page)
+		m, err := meta.ListAccessor(page)
+		if err != nil || m.GetContinue() == "" {
+			return err
+		}
+		options = append(options, client.Continue(m.GetContinue()))
+	}
+}
+
+// Get reads the object of a kind that the arguments name, and returns the client.
+func Get(ctx context.Context, f *cmdutil.Factory, kind string, args []string, obj client.Object) (client.WithWatch, error) {
+	arg := cmdutil.TrimKind(kind, args)[0]
+	owner, name, shared := cmdutil.ParseSharedName(kind, arg)
+	var err error
+	if !shared {
+		if name, err = cmdutil.ParseName(kind, arg); err != nil {
+			return nil, err
+		}
+	}
+	c, namespace, err := f.ClientAndNamespace()
+	if err != nil {
+		return nil, err
+	}
+	return c, c.Get(ctx, client.ObjectKey{Namespace: cmp.Or(owner, namespace), Name: name}, obj)
+}

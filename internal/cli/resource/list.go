@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package resource
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+)
+
+// Listing is what every list has: -A, -l, --watch and -o.
+type Listing struct {
+	factory               *cmdutil.Factory
+	output                *printers.ObjectOutput
+	table                 *printers.Table
+	Selector              string
+	AllNamespaces, follow bool
+	// ByName tells that the objects were asked for by name: somebody else complains of a missing one.
+	ByName bool
+	// Filter tells which objects are listed of those that were read; nil is all.
+	Filter func(client.Object) bool
+	// Prefetch reads what else the table needs of objects that are about to be shown; nil is nothing.
+	Prefetch func(context.Context, client.WithWatch, []runtime.Object)
+}
+
+// NewListing adds the flags to a command that prints such a table.
+func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *Listing {
+	l := &Listing{factory: f, table: t}
+	cmd.Flags().BoolVarP(&l.AllNamespaces, "all-namespaces", "A", false, "list those of all namespaces")
+	cmd.Flags().StringVarP(&l.Selector, "selector", "l", "", "list those with these `labels` only, as in team=sre")
+	cmd.Flags().BoolVarP(&l.follow, "watch", "w", false, "then print every change as a new line, until interrupted")
+	l.output = printers.AddObjectOutput(cmd, t)
+	return l
+}
+
+// Print reads a list and prints it; arrange puts it in order, and may shorten it.
+func (l *Listing) Print(ctx context.Context, list client.ObjectList, arrange func()) error {
+	f := l.factory
+	labelled, err := labels.Parse(l.Selector)
+	if err != nil {
+		return cmdutil.UsageErrorf("the selector cannot be read: %w", err)
+	}
+	l.table.Options.WithNamespace = l.AllNamespaces
+	show, err := l.output.Printer(f, "")
+	if err != nil {
+		return err
+	}
+	namespace, where := metav1.NamespaceAll, ""
+	if !l.AllNamespaces {
+		if namespace, err = f.Namespace(); err != nil {
+			return err
+		}
+		where = " in namespace " + namespace
+	}
+	c, err := f.Client()
+	if err != nil {
+		return err
+	}
+	options := &client.ListOptions{Namespace: namespace, LabelSelector: labelled}
+	if err := c.List(ctx, list, options); err != nil {
+		return err
+	}
+	if err := l.narrow(list); err != nil {
+		return err
+	}
+	arrange()
+	show = l.with(ctx, c, show)
+	if meta.LenList(list) == 0 && l.output.Format() == "" {
+		if !l.ByName {
+			fmt.Fprintf(f.MessageWriter(), "Nothing found%s.\n", where)
+		}
+	} else if err := show(list); err != nil {
+		return err
+	}
+	if !l.follow {
+		return nil
+	}
+	return watchChanges(ctx, f, &ListWatcher{c, list, options}, func(obj runtime.Object) error {
+		if o, ok := obj.(client.Object); ok && l.Filter != nil && !l.Filter(o) {
+			return nil
+		}
+		return show(obj)
+	})
+}
+
+// narrow leaves in a list what is wanted.
+func (l *Listing) narrow(list client.ObjectList) error {
+	if l.Filter == nil {
+		return nil
+	}
+	objects, err := meta.ExtractList(list)
+	if err != nil {
+		return err
+	}
+	return meta.SetList(list, slices.DeleteFunc(objects, func(obj runtime.Object) bool {
+		o, ok := obj.(client.Object)
+		return ok && !l.Filter(o)
+	}))
+}
+
+// with reads what the table needs besides, before it shows something.
+func (l *Listing) with(ctx context.Context, c client.WithWatch, show func(runtime.Object) error) func(runtime.Object) error {
+	if l.Prefetch == nil {
+		return show
+	}
+	return func(obj runtime.Object) error {
+		objects := []runtime.Object{obj}
+		if meta.IsListType(obj) {
+			var err error
+			if objects, err = meta.ExtractList(obj); err != nil {
+				return err
+			}
+		}
+		l.Prefetch(ctx, c, objects)
+		return show(obj)
+	}
+}

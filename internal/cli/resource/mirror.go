@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package resource
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/go-logr/logr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/tools/cache"
+	"k8s.io/klog/v2"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Mirror has the objects of a list as the API server has them: one watch keeps it up to date, for however many
+// readers. Nobody may change the objects.
+type Mirror struct {
+	*cache.ListWatch
+
+	informer cache.SharedIndexInformer
+	clock    clock.PassiveClock
+	// firstList receives the result of the first list, after its last page or an error.
+	firstList chan error
+
+	mu sync.Mutex
+	// since is when the API server was first asked in vain; zero while it answers. cause is what it said last.
+	since time.Time
+	cause error
+}
+
+// NewMirror mirrors what a list has. lean leaves out of an object what nobody will ask for.
+func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, lean cache.TransformFunc) (*Mirror, error) {
+	m := &Mirror{clock: clk, firstList: make(chan error, 1)}
+	var once sync.Once
+	m.ListWatch = &cache.ListWatch{
+		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
+			page, ok := c.List.DeepCopyObject().(client.ObjectList)
+			if !ok {
+				return nil, fmt.Errorf("%T is no list", c.List)
+			}
+			options := *c.Options
+			options.Raw, options.Limit, options.Continue = &raw, raw.Limit, raw.Continue
+			err := c.Client.List(ctx, page, &options)
+			m.note(err)
+			if err != nil || page.GetContinue() == "" {
+				once.Do(func() { m.firstList <- err })
+			}
+			return page, err
+		},
+		WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
+			w, err := c.WatchWithContext(ctx, raw)
+			m.note(err)
+			return w, err
+		},
+	}
+	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
+	// It would write to the log, which a command does not have.
+	if err := m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {}); err != nil {
+		return nil, err
+	}
+	return m, m.informer.SetTransform(lean)
+}
+
+// Start runs the mirror until ctx ends. It returns once the mirror is filled or the first list has
+// failed, in which case the mirror keeps retrying.
+func (m *Mirror) Start(ctx context.Context) error {
+	go m.informer.RunWithContext(klog.NewContext(ctx, logr.Discard()))
+	select {
+	case err := <-m.firstList:
+		if err != nil {
+			return err
+		}
+		cache.WaitForCacheSync(ctx.Done(), m.informer.HasSynced)
+	case <-ctx.Done():
+	}
+	return ctx.Err()
+}
+
+// IsWatchListSemanticsUnSupported has the objects listed page by page, and then watched.
+func (*Mirror) IsWatchListSemanticsUnSupported() bool { return true }
+
+// note notes whether the API server answers.
+func (m *Mirror) note(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.cause = err
+	if err == nil {
+		m.since = time.Time{}
+	} else if m.since.IsZero() {
+		m.since = m.clock.Now()
+	}
+}
+
+// StaleSince says since when the mirror is not up to date, and why; the time is zero if it is.
+func (m *Mirror) StaleSince() (since time.Time, cause error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.since, m.cause
+}
+
+// Objects returns all cached objects.
+func (m *Mirror) Objects() []any { return m.informer.GetStore().List() }
+
+// Lookup is an object of the mirror; nil if it has none.
+func Lookup[T client.Object](m *Mirror, key client.ObjectKey) (obj T) {
+	if found, ok, err := m.informer.GetStore().GetByKey(key.String()); ok && err == nil {
+		obj, _ = found.(T)
+	}
+	return obj
+}

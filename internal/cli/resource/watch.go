@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package resource
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/go-logr/logr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/tools/cache"
+	watchtools "k8s.io/client-go/tools/watch"
+	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// ListWatcher watches what a list has.
+type ListWatcher struct {
+	Client  client.WithWatch
+	List    client.ObjectList
+	Options *client.ListOptions
+}
+
+// WatchWithContext implements cache.WatcherWithContext.
+func (c *ListWatcher) WatchWithContext(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
+	options := *c.Options
+	options.Raw = &raw
+	return c.Client.Watch(ctx, c.List, &options)
+}
+
+// watchChanges shows every change since the list was read. It goes on when the API server closes
+// the watch, as it does every few minutes.
+func watchChanges(ctx context.Context, f *cmdutil.Factory, c *ListWatcher, show func(runtime.Object) error) error {
+	quiet := klog.NewContext(ctx, logr.Discard())
+	watcher, err := watchtools.NewRetryWatcherWithContext(quiet, c.List.GetResourceVersion(), reportWatchErrors(f, c))
+	if err != nil {
+		return fmt.Errorf("watching: %w", err)
+	}
+	defer watcher.Stop()
+	for event := range watcher.ResultChan() {
+		switch event.Type {
+		case watch.Added, watch.Modified, watch.Deleted:
+			if err := show(event.Object); err != nil {
+				return err
+			}
+		case watch.Error:
+			return fmt.Errorf("watching: %w", apierrors.FromObject(event.Object))
+		case watch.Bookmark:
+		}
+	}
+	return ctx.Err()
+}
+
+// reportWatchErrors prints the errors after which a RetryWatcher reconnects without returning them.
+func reportWatchErrors(f *cmdutil.Factory, c *ListWatcher) cache.WatcherWithContext {
+	const consequence = "the watch was interrupted"
+	return &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
+		w, err := c.WatchWithContext(ctx, raw)
+		if err != nil {
+			if !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err) { // These end the command.
+				f.Warn(consequence, err)
+			}
+			return nil, err
+		}
+		return watch.Filter(w, func(event watch.Event) (watch.Event, bool) {
+			if event.Type == watch.Error && ctx.Err() == nil {
+				f.Warn(consequence, apierrors.FromObject(event.Object))
+			}
+			return event, true
+		}), nil
+	}}
+}

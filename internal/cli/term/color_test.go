@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package term
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestPainter_ColoursPhasesAndNothingElse(t *testing.T) {
+	t.Parallel()
+	table := `NAME     PHASE       TITLE
+Sent-x   Overdue     Held by nobody
+done     Completed   Overdue books
+last     Open        Overdue
+`
+	want := strings.NewReplacer("Overdue  ", red+"Overdue"+plain+"  ", "Completed", green+"Completed"+plain, "Overdue\n", red+"Overdue"+plain+"\n").Replace(table)
+	var out bytes.Buffer
+	p := &painter{out: &out}
+	for piece := range strings.SplitAfterSeq(table, " ") { // As a tabwriter writes it.
+		if n, err := p.Write([]byte(piece)); n != len(piece) || err != nil {
+			t.Fatalf("wrote %d of %d: %v", n, len(piece), err)
+		}
+	}
+	if out.String() != want {
+		t.Errorf("got\n%q\nwant\n%q", out.String(), want)
+	}
+}
+
+// Yellow, white and bright colours cannot be read on white, and blue cannot on black.
+func TestTheColoursCanBeReadOnBlackAndOnWhite(t *testing.T) {
+	t.Parallel()
+	for phase, colour := range colours {
+		if !slices.Contains([]string{"\x1b[31m", "\x1b[32m", "\x1b[35m", "\x1b[36m"}, colour) {
+			t.Errorf("%s has the colour %q", phase, colour)
+		}
+	}
+}

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package term
+
+import (
+	"io"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+)
+
+var (
+	// piece finds what stays on one line: a word, or a command in quotes, so that it can be copied.
+	piece = regexp.MustCompile(`\S*"kubectl [^"]*"\S*|\S+`)
+	// argument finds the words of a command, to which the spaces in quotes belong.
+	argument = regexp.MustCompile(`(?:[^\s"']|"[^"]*"|'[^']*'|["'])+`)
+	// ending finds the command with which a line ends.
+	ending = regexp.MustCompile(`^(.*: | *)(kubectl .+)$`)
+)
+
+// Wrap breaks a text into lines of at most width characters; 0 is any number. Every line but the
+// first begins with the indent. A word that is longer, such as a name, stays whole.
+func Wrap(text string, width int, indent string) string {
+	if width == 0 {
+		return text
+	}
+	return wrap(piece.FindAllString(text, -1), width, indent, "")
+}
+
+// WrapCommand does the same with a command, which a shell still takes as one.
+func WrapCommand(command string, width int, indent string) string {
+	if width == 0 || utf8.RuneCountInString(indent+command) <= width {
+		return command
+	}
+	return wrap(argument.FindAllString(command, -1), width, indent+"  ", ` \`)
+}
+
+// wrap puts words on lines; each line but the last ends with end.
+func wrap(words []string, width int, indent, end string) string {
+	var out strings.Builder
+	used := utf8.RuneCountInString(indent)
+	for i, word := range words {
+		n := utf8.RuneCountInString(word)
+		switch {
+		case i == 0:
+		case used+1+n+len(end) > width:
+			out.WriteString(end + "\n" + indent)
+			used = utf8.RuneCountInString(indent)
+		default:
+			out.WriteByte(' ')
+			used++
+		}
+		out.WriteString(word)
+		used += n
+	}
+	return out.String()
+}
+
+// foldMessage folds the lines of a message that are too long. A command at the end of one begins on a line of
+// its own.
+func foldMessage(text string, width int) string {
+	if width == 0 {
+		return text
+	}
+	var out strings.Builder
+	for line := range strings.Lines(text) {
+		line, ended := strings.CutSuffix(line, "\n")
+		out.WriteString(foldLine(line, width))
+		if ended {
+			out.WriteByte('\n')
+		}
+	}
+	return out.String()
+}
+
+func foldLine(line string, width int) string {
+	const indent = "  "
+	if utf8.RuneCountInString(line) <= width {
+		return line
+	}
+	if found := ending.FindStringSubmatch(line); found != nil {
+		before := Wrap(found[1], width, indent)
+		if before != "" {
+			before += "\n"
+		}
+		return before + indent + WrapCommand(found[2], width, indent)
+	}
+	margin := line[:len(line)-len(strings.TrimLeft(line, " "))]
+	rest := ""
+	if strings.HasSuffix(line, " ") {
+		rest = " " // A question ends with it.
+	}
+	return margin + Wrap(line, width, margin+indent) + rest
+}
+
+// folder is a stream whose lines fit into a terminal. Every write is a message, or several.
+type folder struct {
+	out     io.Writer
+	columns func(stream io.Writer) int
+}
+
+// NewWrapWriter returns a writer that wraps lines at the width that columns reports for out. Each Write must
+// contain whole messages.
+func NewWrapWriter(out io.Writer, columns func(stream io.Writer) int) io.Writer {
+	return folder{out, columns}
+}
+
+// Write implements io.Writer.
+func (f folder) Write(b []byte) (int, error) {
+	if _, err := io.WriteString(f.out, foldMessage(string(b), f.columns(f.out))); err != nil {
+		return 0, err
+	}
+	return len(b), nil
+}

@@ -18,9 +18,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestExitCode_SaysWhatKindOfTroubleItWas(t *testing.T) {
+func TestExitCode_MatchesErrorKind(t *testing.T) {
 	t.Parallel()
-	refuse := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+	deny := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
 		if obj.GetName() == "refused" {
 			return apierrors.NewForbidden(clitest.WorkItemResource, "refused", errors.New(
 				`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`))
@@ -48,7 +48,7 @@ func TestExitCode_SaysWhatKindOfTroubleItWas(t *testing.T) {
 		"create fine":                   cmdutil.ExitFailed,
 		"delete fine":                   cmdutil.ExitUsage,
 	} {
-		s := clitest.NewShell(t, refuse, wrappers.MakeWorkItem("fine", "ops").Obj(), wrappers.MakeWorkItem("refused", "ops").Obj())
+		s := clitest.NewShell(t, deny, wrappers.MakeWorkItem("fine", "ops").Obj(), wrappers.MakeWorkItem("refused", "ops").Obj())
 		out, errOut, code := s.Run(command)
 		if code != want {
 			t.Errorf("%s: exit code %d, want %d\n%s%s", command, code, want, out, errOut)

@@ -17,8 +17,8 @@ import (
 // helpWidth is how long the lines of a help text are at most: terminals have at least 80 columns.
 const helpWidth = 80
 
-// foldParagraphs folds each paragraph of a help text. Indented lines are tables, and stay.
-func foldParagraphs(text string) string {
+// wrapParagraphs folds each paragraph of a help text. Indented lines are tables, and stay.
+func wrapParagraphs(text string) string {
 	paragraphs := strings.Split(text, "\n\n")
 	for i, p := range paragraphs {
 		if !strings.HasPrefix(p, " ") {
@@ -28,14 +28,14 @@ func foldParagraphs(text string) string {
 	return strings.Join(paragraphs, "\n\n")
 }
 
-// narrowHelp has the help of a command, and of all below it, fit into a terminal.
-func narrowHelp(root *cobra.Command) {
-	usual := root.UsageFunc()
+// wrapHelp has the help of a command, and of all below it, fit into a terminal.
+func wrapHelp(root *cobra.Command) {
+	defaultUsage := root.UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		out := cmd.OutOrStderr()
 		var usage bytes.Buffer
 		cmd.SetOut(&usage)
-		err := usual(cmd)
+		err := defaultUsage(cmd)
 		cmd.SetOut(out)
 		if err != nil {
 			return err
@@ -51,7 +51,7 @@ func narrowHelp(root *cobra.Command) {
 	})
 	var each func(*cobra.Command)
 	each = func(cmd *cobra.Command) {
-		cmd.Long = foldParagraphs(cmd.Long)
+		cmd.Long = wrapParagraphs(cmd.Long)
 		for _, child := range cmd.Commands() {
 			each(child)
 		}

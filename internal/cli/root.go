@@ -79,6 +79,6 @@ It uses your own credentials, and takes the connection flags of kubectl, which
 	)
 	root.AddCommand(item.NewHintCommands()...)
 	cmdutil.MarkFailures(root)
-	narrowHelp(root)
+	wrapHelp(root)
 	return root
 }

@@ -24,8 +24,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// tooLong are the lines that a terminal of 80 columns would wrap.
-func tooLong(text string) []string {
+// findLongLines are the lines that a terminal of 80 columns would wrap.
+func findLongLines(text string) []string {
 	var long []string
 	for line := range strings.Lines(text) {
 		if line = strings.TrimSuffix(line, "\n"); utf8.RuneCountInString(line) > 80 {
@@ -35,7 +35,7 @@ func tooLong(text string) []string {
 	return long
 }
 
-func TestEightyColumnsAreEnough(t *testing.T) {
+func TestHelp_FitsEightyColumns(t *testing.T) {
 	t.Parallel()
 	root := cli.New(genericiooptions.NewTestIOStreamsDiscard())
 	var each func(*cobra.Command)
@@ -45,7 +45,7 @@ func TestEightyColumnsAreEnough(t *testing.T) {
 		if err := cmd.Help(); err != nil {
 			t.Fatal(err)
 		}
-		if long := tooLong(help.String()); len(long) > 0 && cmd.Name() != "completion" && cmd.Parent() != nil && cmd.Parent().Name() != "completion" {
+		if long := findLongLines(help.String()); len(long) > 0 && cmd.Name() != "completion" && cmd.Parent() != nil && cmd.Parent().Name() != "completion" {
 			t.Errorf("the help of %s has\n%s", cmd.CommandPath(), strings.Join(long, "\n"))
 		}
 		for _, child := range cmd.Commands() {
@@ -56,10 +56,10 @@ func TestEightyColumnsAreEnough(t *testing.T) {
 }
 
 // What people meet every day, and what goes wrong, on a terminal of 80 columns.
-func TestMessagesFitIntoEightyColumns(t *testing.T) {
+func TestMessages_FitEightyColumns(t *testing.T) {
 	t.Parallel()
 	const name = "renew-ingress-certificate"
-	refuse := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+	deny := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
 		if obj.GetName() == "refused" {
 			return apierrors.NewForbidden(clitest.WorkItemResource, "refused", errors.New(
 				`User "system:serviceaccount:ops:importer" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`))
@@ -68,10 +68,10 @@ func TestMessagesFitIntoEightyColumns(t *testing.T) {
 	}}
 	late := wrappers.MakeWorkItem(name, "ops").Due(clitest.Now.Add(-26*time.Hour)).Assignee("sre-oncall").Notify("ops-webhook").
 		Escalate(time.Hour, "ops-webhook", "pager").Escalate(48*time.Hour, "ops-webhook", "pager")
-	refuse.Create = clitest.FakeOperator(nil).Create
+	deny.Create = clitest.FakeOperator(nil).Create
 	taken, done := clitest.MakeAcknowledgedItem("system:serviceaccount:ops:importer", func(*v1alpha1.Acknowledgement) {}), wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCompleted).Obj()
 	done.Spec.Completion = &v1alpha1.Completion{By: "ada@example.com", Time: clitest.MetaTime(clitest.Now.Add(-time.Hour)), Note: "the new certificate has the serial number 4711"}
-	s := clitest.NewShell(t, refuse, late.State(v1alpha1.StateCompleted).Obj(), wrappers.MakeWorkItem("refused", "ops").Obj(), taken, done,
+	s := clitest.NewShell(t, deny, late.State(v1alpha1.StateCompleted).Obj(), wrappers.MakeWorkItem("refused", "ops").Obj(), taken, done,
 		wrappers.MakeWorkItem("next-year", "ops").Due(clitest.Now.Add(8760*time.Hour)).Obj())
 	s.Width = 80
 	for _, command := range []string{
@@ -81,7 +81,7 @@ func TestMessagesFitIntoEightyColumns(t *testing.T) {
 		"snooze " + name, "outbox replay", "outbox replay " + name, "outbox list --phase Lost", "complete " + name + " -o xml",
 	} {
 		out, errOut, _ := s.Run(command)
-		if long := tooLong(out + errOut); len(long) > 0 {
+		if long := findLongLines(out + errOut); len(long) > 0 {
 			t.Errorf("%s shows\n%s", command, strings.Join(long, "\n"))
 		}
 	}

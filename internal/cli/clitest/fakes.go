@@ -27,7 +27,7 @@ import (
 // FakeOperator answers for a cluster in which the user is anna, and an operator carries out
 // decisions as soon as they are written. What is replayed to hook is accepted, and what is replayed
 // to another provider is refused. between happens before the operator reads a decision.
-func FakeOperator(between func(ob *v1alpha1.NotificationOutbox)) interceptor.Funcs {
+func FakeOperator(beforeDecision func(ob *v1alpha1.NotificationOutbox)) interceptor.Funcs {
 	return interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
 			if review, ok := obj.(*authenticationv1.SelfSubjectReview); ok {
@@ -47,21 +47,21 @@ func FakeOperator(between func(ob *v1alpha1.NotificationOutbox)) interceptor.Fun
 			if err := c.Get(ctx, client.ObjectKeyFromObject(obj), ob); err != nil {
 				return err
 			}
-			if between != nil {
-				between(ob)
+			if beforeDecision != nil {
+				beforeDecision(ob)
 			}
-			asked := outbox.ReadDecision(ob)
-			if verdict, _ := outbox.ValidateDecision(ob, asked); verdict == outbox.DecisionValid {
+			requested := outbox.ReadDecision(ob)
+			if validity, _ := outbox.ValidateDecision(ob, requested); validity == outbox.DecisionValid {
 				hook := wrappers.MakeProvider("hook", "ops").Obj()
-				ob.Status = outbox.RecordDecision(ob, hook, nil, asked, Now)
-				if asked.Action == v1alpha1.DecisionReplay {
-					answer := httpcall.FromStatus(200)
+				ob.Status = outbox.RecordDecision(ob, hook, nil, requested, Now)
+				if requested.Action == v1alpha1.DecisionReplay {
+					result := httpcall.FromStatus(200)
 					if ob.Spec.ProviderName != "hook" {
-						answer = httpcall.FromStatus(413)
+						result = httpcall.FromStatus(413)
 					}
 					var started outbox.RunningAttempt
 					ob.Status, started = outbox.BeginAttempt(ob, hook, nil, "here", Now)
-					ob.Status = outbox.RecordOutcome(ob, hook, started, answer, Now, Now)
+					ob.Status = outbox.RecordOutcome(ob, hook, started, result, Now, Now)
 				}
 			}
 			if err := c.Status().Update(ctx, ob); err != nil {
@@ -79,12 +79,12 @@ var WorkItemResource = schema.GroupResource{Group: "workitem.dev", Resource: "wo
 // there: "provider test" asks for the addresses that are closed to providers.
 func StartAPIServer(t *testing.T) string {
 	t.Helper()
-	answers := http.NewServeMux()
-	answers.HandleFunc("/api", func(w http.ResponseWriter, _ *http.Request) {
+	mux := http.NewServeMux()
+	mux.HandleFunc("/api", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		_, _ = io.WriteString(w, `{"kind":"APIVersions","versions":["v1"],"serverAddressByClientCIDRs":[]}`)
 	})
-	server := httptest.NewServer(answers)
+	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	return " --server " + server.URL
 }

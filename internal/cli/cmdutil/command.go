@@ -22,7 +22,7 @@ func MarkFailures(cmd *cobra.Command) {
 	if run := cmd.RunE; run != nil {
 		cmd.RunE = func(cmd *cobra.Command, args []string) error {
 			if err := run(cmd, args); err != nil {
-				return &failure{err}
+				return &runError{err}
 			}
 			return nil
 		}

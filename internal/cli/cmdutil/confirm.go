@@ -31,12 +31,12 @@ func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 	if !f.IsInteractive() {
 		return UsageErrorf("nobody can be asked here, so this needs --yes")
 	}
-	answer := make(chan bool, 1)
-	go func() { answer <- askYesNo(f, question) }() // An interrupt does not end the reading.
+	confirmed := make(chan bool, 1)
+	go func() { confirmed <- askYesNo(f, question) }() // An interrupt does not end the reading.
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
-	case agreed := <-answer:
+	case agreed := <-confirmed:
 		if !agreed {
 			return errDeclined
 		}
@@ -47,10 +47,10 @@ func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 // askYesNo asks a question, and tells whether the answer is yes.
 func askYesNo(f *Factory, question string) bool {
 	fmt.Fprint(f.MessageWriter(), question+" [y/N] ")
-	answer, err := bufio.NewReader(f.In).ReadString('\n')
+	input, err := bufio.NewReader(f.In).ReadString('\n')
 	if err != nil {
 		fmt.Fprintln(f.MessageWriter()) // What comes next begins on a line of its own.
 		return false
 	}
-	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer)))
+	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(input)))
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-func TestAsk_OnlyYesIsYes(t *testing.T) {
+func TestAskYesNo_AcceptsOnlyYes(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]bool{
 		"y\n": true, "Yes\n": true, " y \r\n": true,

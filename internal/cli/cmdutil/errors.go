@@ -27,10 +27,10 @@ const (
 	ExitInterrupted = 130 // By Ctrl-C, as shells report it.
 )
 
-// failure marks an error of a command that was understood.
-type failure struct{ error }
+// runError marks an error of a command that was understood.
+type runError struct{ error }
 
-func (f *failure) Unwrap() error { return f.error }
+func (f *runError) Unwrap() error { return f.error }
 
 // usageError is a mistake in the command, found while it ran.
 type usageError struct{ error }
@@ -81,9 +81,9 @@ func (p *PermissionError) Error() string {
 	return fmt.Sprintf("%s the permission to %s %s %s; check it with: %s", who, p.Verb, what, where, check)
 }
 
-// refusal finds the permission in the words of the API server: only they name the verb. Other
+// forbiddenPattern finds the permission in the words of the API server: only they name the verb. Other
 // refusals, such as those of an admission policy, do not match.
-var refusal = regexp.MustCompile(
+var forbiddenPattern = regexp.MustCompile(
 	`User "(.*?)" cannot (\S+) resource "([^"]+)" in API group "([^"]*)" (?:in the namespace "([^"]+)"|at the cluster scope)`)
 
 // APIServer is the one that a command asks. Messages about it as a whole name it: many users have several clusters.
@@ -116,13 +116,13 @@ func (s APIServer) String() string {
 	return name
 }
 
-// lost is why an API server could not be asked; nil if something else is wrong.
-func (s APIServer) lost(err error) error {
-	call, ok := errors.AsType[*url.Error](err)
-	if !ok || s.Host == "" || !strings.Contains(call.URL, strings.TrimSuffix(s.Host, "/")) {
+// connectionError is why an API server could not be asked; nil if something else is wrong.
+func (s APIServer) connectionError(err error) error {
+	urlErr, ok := errors.AsType[*url.Error](err)
+	if !ok || s.Host == "" || !strings.Contains(urlErr.URL, strings.TrimSuffix(s.Host, "/")) {
 		return nil
 	}
-	return call.Err
+	return urlErr.Err
 }
 
 // ClassifyError turns an error into what to say of it, and its exit code.
@@ -137,7 +137,7 @@ func ClassifyError(err error, server APIServer) (message string, code int) {
 		return err.Error(), ExitDenied
 	}
 	// The type of the error is lost when a connection is upgraded, so only the words count.
-	if m := refusal.FindStringSubmatch(err.Error()); m != nil {
+	if m := forbiddenPattern.FindStringSubmatch(err.Error()); m != nil {
 		missing := &PermissionError{User: m[1], Verb: m[2], Resource: m[3], Group: m[4], Namespace: m[5]}
 		return missing.Error(), ExitDenied
 	}
@@ -146,8 +146,8 @@ func ClassifyError(err error, server APIServer) (message string, code int) {
 		return server.String() + " does not accept your credentials: log in again, or choose others with --context", ExitDenied
 	case meta.IsNoMatchError(err):
 		return server.String() + " knows no such resource: install the operator in that cluster, or choose another one with --context; " + err.Error(), ExitFailed
-	case server.lost(err) != nil:
-		return server.String() + " cannot be reached: " + server.lost(err).Error(), ExitFailed
+	case server.connectionError(err) != nil:
+		return server.String() + " cannot be reached: " + server.connectionError(err).Error(), ExitFailed
 	case apierrors.IsNotFound(err):
 		return err.Error(), ExitNotFound
 	}
@@ -157,24 +157,24 @@ func ClassifyError(err error, server APIServer) (message string, code int) {
 // ReportError prints an error of a command, each of several on a line of its own, and returns the
 // exit code.
 func ReportError(f *Factory, cmd *cobra.Command, err error) int {
-	ran, ok := errors.AsType[*failure](err)
+	runErr, ok := errors.AsType[*runError](err)
 	if !ok {
 		err = &usageError{err}
 	} else {
-		err = ran.error
+		err = runErr.error
 	}
 	all := []error{err}
-	if several, ok := errors.AsType[utilerrors.Aggregate](err); ok {
-		all = utilerrors.Flatten(several).Errors()
+	if aggregate, ok := errors.AsType[utilerrors.Aggregate](err); ok {
+		all = utilerrors.Flatten(aggregate).Errors()
 	}
 	code, server := ExitOK, f.APIServer()
 	for _, err := range all {
-		message, its := ClassifyError(err, server)
+		message, errCode := ClassifyError(err, server)
 		fmt.Fprintln(f.MessageWriter(), "error: "+message)
-		if code != ExitOK && code != its {
-			its = ExitFailed
+		if code != ExitOK && code != errCode {
+			errCode = ExitFailed
 		}
-		code = its
+		code = errCode
 	}
 	if cmd.Hidden {
 		cmd = cmd.Parent() // It stands for one that does not exist.

@@ -25,9 +25,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-func TestJudge_NamesTheMissingPermissionAndHowToCheckIt(t *testing.T) {
+func TestClassifyError_NamesMissingPermission(t *testing.T) {
 	t.Parallel()
-	for said, want := range map[string]string{
+	for message, want := range map[string]string{
 		`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`: "you (ann) lack the permission to patch workitems.workitem.dev in namespace ops; " +
 			"check it with: kubectl auth can-i patch workitems.workitem.dev -n ops",
 		`User "system:serviceaccount:ops:x" cannot list resource "workitems" in API group "workitem.dev" at the cluster scope: RBAC: more`: "you (system:serviceaccount:ops:x) " +
@@ -35,14 +35,14 @@ func TestJudge_NamesTheMissingPermissionAndHowToCheckIt(t *testing.T) {
 		`User "ann" cannot create resource "pods/portforward" in API group "" in the namespace "workitem-system"`: "you (ann) lack the permission to create pods/portforward " +
 			"in namespace workitem-system; check it with: kubectl auth can-i create pods --subresource=portforward -n workitem-system",
 	} {
-		err := fmt.Errorf("doing something: %w", apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New(said)))
+		err := fmt.Errorf("doing something: %w", apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New(message)))
 		if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); got != want || code != cmdutil.ExitDenied {
 			t.Errorf("got %d\n%s\nwant %d\n%s", code, got, cmdutil.ExitDenied, want)
 		}
 	}
 }
 
-func TestJudge_ARefusalThatIsNoMissingPermissionKeepsItsWords(t *testing.T) {
+func TestClassifyError_KeepsAdmissionDenialMessage(t *testing.T) {
 	t.Parallel()
 	err := apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New("ValidatingAdmissionPolicy 'p' denied request: say why"))
 	if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); code != cmdutil.ExitFailed || !strings.Contains(got, "say why") {
@@ -50,7 +50,7 @@ func TestJudge_ARefusalThatIsNoMissingPermissionKeepsItsWords(t *testing.T) {
 	}
 }
 
-func TestJudge_NamesTheClusterThatIsAtFault(t *testing.T) {
+func TestClassifyError_NamesFailingCluster(t *testing.T) {
 	t.Parallel()
 	at := httptest.NewServer(http.NotFoundHandler())
 	at.Close() // From now on nobody listens there.

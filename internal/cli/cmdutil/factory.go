@@ -42,7 +42,7 @@ type Factory struct {
 }
 
 func NewFactory(streams genericiooptions.IOStreams) *Factory {
-	f := &Factory{IOStreams: streams, Clock: clock.RealClock{}, NewClient: connect, TerminalWidth: term.Width}
+	f := &Factory{IOStreams: streams, Clock: clock.RealClock{}, NewClient: newClient, TerminalWidth: term.Width}
 	// It would write in bright yellow on a terminal.
 	f.ConfigFlags = genericclioptions.NewConfigFlags(true).WithWarningPrinter(genericiooptions.IOStreams{ErrOut: f.MessageWriter()})
 	return f
@@ -100,9 +100,9 @@ func NewScheme() *runtime.Scheme {
 	return s
 }
 
-// connect makes a client for the API server. What it serves is remembered where kubectl
+// newClient makes a client for the API server. What it serves is remembered where kubectl
 // does it too.
-func connect(f *Factory) (client.WithWatch, error) {
+func newClient(f *Factory) (client.WithWatch, error) {
 	config, err := f.RESTConfig()
 	if err != nil {
 		return nil, err

@@ -21,8 +21,8 @@ import (
 // completionTimeout bounds how long a shell waits for names.
 const completionTimeout = 3 * time.Second
 
-// called has what people and kubectl call the kinds of this project, besides the kind itself.
-var called = map[string][]string{
+// kindAliases has what people and kubectl call the kinds of this project, besides the kind itself.
+var kindAliases = map[string][]string{
 	v1alpha1.KindWorkItem:             {"workitems", "wi"},
 	v1alpha1.KindNotificationOutbox:   {"notificationoutboxes", "nob"},
 	v1alpha1.KindNotificationProvider: {"notificationproviders", "np"},
@@ -35,7 +35,7 @@ func IsKind(word, kind string) bool {
 	if qualified && group != v1alpha1.GroupName && group != v1alpha1.GroupVersion.Version+"."+v1alpha1.GroupName {
 		return false
 	}
-	return word == strings.ToLower(kind) || slices.Contains(called[kind], word)
+	return word == strings.ToLower(kind) || slices.Contains(kindAliases[kind], word)
 }
 
 // TrimKind leaves out the kind where somebody writes it before the names, as kubectl has it:
@@ -47,16 +47,16 @@ func TrimKind(kind string, args []string) []string {
 	return args
 }
 
-// words are a kind as people say it.
-var words = map[string]string{
+// kindDisplayNames are a kind as people say it.
+var kindDisplayNames = map[string]string{
 	v1alpha1.KindWorkItem:             "work item",
 	v1alpha1.KindNotificationOutbox:   "notification",
 	v1alpha1.KindNotificationProvider: "notification provider",
 	v1alpha1.KindWorkItemSchedule:     "schedule",
 }
 
-// look has the commands that list the objects of a kind.
-var look = map[string]string{
+// listCommands has the commands that list the objects of a kind.
+var listCommands = map[string]string{
 	v1alpha1.KindWorkItem:             "kubectl workitem list",
 	v1alpha1.KindNotificationOutbox:   "kubectl workitem outbox list",
 	v1alpha1.KindNotificationProvider: "kubectl get notificationproviders.workitem.dev",
@@ -67,7 +67,7 @@ var look = map[string]string{
 func RequireNames(kind string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return fmt.Errorf("say which %s; %q shows them", words[kind], look[kind])
+			return fmt.Errorf("say which %s; %q shows them", kindDisplayNames[kind], listCommands[kind])
 		}
 		return nil
 	}
@@ -77,7 +77,7 @@ func RequireNames(kind string) cobra.PositionalArgs {
 func RequireOneName(kind string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if n := len(TrimKind(kind, args)); n > 1 {
-			return fmt.Errorf("name one %s, not %d", words[kind], n)
+			return fmt.Errorf("name one %s, not %d", kindDisplayNames[kind], n)
 		}
 		return RequireNames(kind)(cmd, args)
 	}
@@ -129,14 +129,14 @@ func ForEachName(kind string, args []string, do func(name string) error) error {
 // CompleteNames completes the names of objects of a kind of this project, for at most as
 // many arguments as limit; 0 is any number. After platform/ these are the providers of that namespace.
 func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
-	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	return func(cmd *cobra.Command, args []string, toComplete string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) > 0 && IsKind(args[0], kind) {
 			args = args[1:]
 		}
 		if limit > 0 && len(args) >= limit {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
-		owner, _, shared := strings.Cut(typed, "/")
+		owner, _, shared := strings.Cut(toComplete, "/")
 		if shared = shared && kind == v1alpha1.KindNotificationProvider && !IsKind(owner, kind); !shared {
 			owner = ""
 		}
@@ -151,7 +151,7 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 			}
 		}
 		return slices.DeleteFunc(names, func(name string) bool {
-			return !strings.HasPrefix(name, typed) || slices.Contains(args, name)
+			return !strings.HasPrefix(name, toComplete) || slices.Contains(args, name)
 		}), cobra.ShellCompDirectiveNoFileComp
 	}
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestCompleteNames_OffersWhatIsNotNamedYet(t *testing.T) {
+func TestCompleteNames_OmitsNamesAlreadyGiven(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("a", "ops").Obj(), wrappers.MakeWorkItem("b", "ops").Obj(),
 		wrappers.MakeWorkItem("c", "elsewhere").Obj(), wrappers.MakeProvider("hook", "ops").Obj(), wrappers.MakeProvider("pager", "platform").Obj())
@@ -52,7 +52,7 @@ func TestCompleteNames_OffersWhatIsNotNamedYet(t *testing.T) {
 	}
 }
 
-func TestObjectName_ReadsWhatIsPrinted(t *testing.T) {
+func TestParseName_AcceptsKindPrefix(t *testing.T) {
 	t.Parallel()
 	for arg, want := range map[string]string{
 		"x": "x", "workitem/x": "x", "workitem.workitem.dev/x": "x", "notificationoutbox.workitem.dev/x": "", "workitem/": "",
@@ -63,7 +63,7 @@ func TestObjectName_ReadsWhatIsPrinted(t *testing.T) {
 	}
 }
 
-func TestGroup_RefusesAnUnknownCommand(t *testing.T) {
+func TestNewGroup_RejectsUnknownCommand(t *testing.T) {
 	t.Parallel()
 	group := cmdutil.NewGroup("outbox", "Decide on notifications", &cobra.Command{Use: "list", Run: func(*cobra.Command, []string) {}})
 	group.SilenceErrors, group.SilenceUsage = true, true

@@ -57,9 +57,9 @@ func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional
 		select {
 		case <-ctx.Done():
 			return "", ctx.Err()
-		case answer := <-got:
-			if answer.text != "" || answer.err != nil || optional {
-				return answer.text, answer.err
+		case input := <-got:
+			if input.text != "" || input.err != nil || optional {
+				return input.text, input.err
 			}
 		}
 	}

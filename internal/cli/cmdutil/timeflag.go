@@ -21,12 +21,12 @@ import (
 // TimeExamples are ways to write a time to come, for help and advice.
 const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 2027-03-01 or "2027-03-01 09:00"`
 
-// morning is the time of day that is meant where only the day is told.
-const morning = 9 * time.Hour
+// defaultTimeOfDay is the time of day that is meant where only the day is told.
+const defaultTimeOfDay = 9 * time.Hour
 
 // TimeFlags is a time to come, as the flags --for and --until say it.
 type TimeFlags struct {
-	span, until string
+	duration, until string
 	// Required tells that the command makes no sense without one. Then a word such as monday behind the
 	// names is a time; elsewhere it is a name.
 	Required bool
@@ -35,7 +35,7 @@ type TimeFlags struct {
 
 func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
-	cmd.Flags().StringVar(&m.span, "for", "", "this `duration` from now: 90m, 2h, 3d, 1w")
+	cmd.Flags().StringVar(&m.duration, "for", "", "this `duration` from now: 90m, 2h, 3d, 1w")
 	cmd.Flags().StringVar(&m.until, "until", "", "at this `time`, in this machine's zone unless it has one: "+TimeExamples)
 	cmd.MarkFlagsMutuallyExclusive("for", "until")
 	return m
@@ -43,16 +43,16 @@ func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 
 // Resolve is the time that is meant; nil if none was given.
 func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
-	m.span = strings.TrimSpace(m.span) // Blanks come along when a time is copied.
-	if m.span == "" {
+	m.duration = strings.TrimSpace(m.duration) // Blanks come along when a time is copied.
+	if m.duration == "" {
 		if err := CheckNotEmpty(m.flags, "for", "until"); err != nil {
 			return nil, err
 		}
 		return ParseTimeFlag("until", m.until, now)
 	}
-	span, err := model.ParseDuration(m.span)
+	span, err := model.ParseDuration(m.duration)
 	if err != nil || span <= 0 {
-		return nil, UsageErrorf("--for is %q: %s", m.span, spanAdvice(m.span, now))
+		return nil, UsageErrorf("--for is %q: %s", m.duration, suggestDuration(m.duration, now))
 	}
 	return TruncateToSeconds(now.Add(time.Duration(span))), nil
 }
@@ -75,7 +75,7 @@ func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	}
 	at, err := parseTime(text, now)
 	if err != nil {
-		return nil, UsageErrorf("--%s is %q: %s", flag, text, timeAdvice(text, err))
+		return nil, UsageErrorf("--%s is %q: %s", flag, text, suggestTime(text, err))
 	}
 	if !at.After(now) {
 		return nil, UsageErrorf("--%s is %q: %s has passed", flag, text, at.In(now.Location()).Format(time.RFC3339))
@@ -92,7 +92,7 @@ func TruncateToSeconds(t time.Time) *metav1.Time {
 // A single argument is a name, whatever it looks like.
 func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
 	switch last := len(args) - 1; {
-	case m.span != "" || last < 1:
+	case m.duration != "" || last < 1:
 		return args
 	case m.until != "":
 		return RejoinTimeArg(&m.until, args)
@@ -102,10 +102,10 @@ func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
 	for from := max(len(args)-2, 1); from < len(args); from++ {
 		text := strings.Join(args[from:], " ")
 		if _, err := model.ParseDuration(text); err == nil {
-			m.span = text
+			m.duration = text
 			return args[:from]
 		}
-		if _, err := parseTime(text, now); err == nil && positionalTime.MatchString(text) {
+		if _, err := parseTime(text, now); err == nil && positionalTimePattern.MatchString(text) {
 			m.until = text
 			return args[:from]
 		}
@@ -128,23 +128,23 @@ func parseTime(text string, now time.Time) (time.Time, error) {
 	if span, err := model.ParseDuration(text); err == nil && span > 0 {
 		return now.Add(time.Duration(span)), nil
 	}
-	return datetime.ParseFrom(text, now, morning)
+	return datetime.ParseFrom(text, now, defaultTimeOfDay)
 }
 
 var (
-	number  = regexp.MustCompile(`^\d+$`)
-	decimal = regexp.MustCompile(`^\d+[.,]\d+[a-z]+$`)
-	// positionalTime matches the spellings that count as a time without --until. Others, such as 20270301 or
+	numberPattern  = regexp.MustCompile(`^\d+$`)
+	decimalPattern = regexp.MustCompile(`^\d+[.,]\d+[a-z]+$`)
+	// positionalTimePattern matches the spellings that count as a time without --until. Others, such as 20270301 or
 	// mar-1-2027, may be the name of an item.
-	positionalTime = regexp.MustCompile(`(?i)^(\d{4}[-.]\d|\d\d? ?[ap]m|(mon|tue|wed|thu|fri|sat|sun|to)[a-z]*($| \d\d?(:| ?[ap]m))|\S*[^ a-z\d.-])`)
+	positionalTimePattern = regexp.MustCompile(`(?i)^(\d{4}[-.]\d|\d\d? ?[ap]m|(mon|tue|wed|thu|fri|sat|sun|to)[a-z]*($| \d\d?(:| ?[ap]m))|\S*[^ a-z\d.-])`)
 )
 
-// spanAdvice says what to write instead of something that is no duration.
-func spanAdvice(text string, now time.Time) string {
+// suggestDuration says what to write instead of something that is no duration.
+func suggestDuration(text string, now time.Time) string {
 	switch _, err := parseTime(text, now); {
-	case number.MatchString(text) && strings.Trim(text, "0") != "":
+	case numberPattern.MatchString(text) && strings.Trim(text, "0") != "":
 		return "say of what: " + text + "m, " + text + "h or " + text + "d"
-	case decimal.MatchString(text):
+	case decimalPattern.MatchString(text):
 		return "write whole numbers, such as 1h30m"
 	case err == nil:
 		return "that is a time, and belongs to --until"
@@ -152,13 +152,13 @@ func spanAdvice(text string, now time.Time) string {
 	return "write a duration such as 90m, 2h, 3d or 1w"
 }
 
-// timeAdvice says what to write instead of something that is no time.
-func timeAdvice(text string, err error) string {
+// suggestTime says what to write instead of something that is no time.
+func suggestTime(text string, err error) string {
 	switch {
 	case !errors.Is(err, datetime.ErrFormat):
 		return err.Error()
-	case number.MatchString(text) || decimal.MatchString(text):
-		return spanAdvice(text, time.Time{})
+	case numberPattern.MatchString(text) || decimalPattern.MatchString(text):
+		return suggestDuration(text, time.Time{})
 	}
 	return "write a time such as " + TimeExamples
 }

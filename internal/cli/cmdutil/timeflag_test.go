@@ -21,13 +21,13 @@ func formatTime(t *metav1.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
-func TestMoment_IsWhatPeopleMean(t *testing.T) {
+func TestTimeFlags_ParsesSupportedFormats(t *testing.T) {
 	t.Parallel()
 	zone := time.FixedZone("CET", 3600)
 	at := time.Date(2026, 12, 31, 17, 0, 0, 5, zone)
 	for text, want := range map[TimeFlags]string{
-		{span: "90m"}:                        "2026-12-31T17:30:00Z",
-		{span: "1w"}:                         "2027-01-07T16:00:00Z",
+		{duration: "90m"}:                    "2026-12-31T17:30:00Z",
+		{duration: "1w"}:                     "2027-01-07T16:00:00Z",
 		{until: "17:30"}:                     "2026-12-31T16:30:00Z",
 		{until: "09:00"}:                     "2027-01-01T08:00:00Z",
 		{until: "2027-01-04 09:00"}:          "2027-01-04T08:00:00Z",
@@ -63,7 +63,7 @@ func TestMoment_IsWhatPeopleMean(t *testing.T) {
 	}
 }
 
-func TestAnHourThatTheClocksSkipIsTheLaterOne(t *testing.T) {
+func TestTimeFlags_HandlesDSTTransitions(t *testing.T) {
 	t.Parallel()
 	newYork, err := time.LoadLocation("America/New_York")
 	if err != nil {
@@ -86,16 +86,16 @@ func TestAnHourThatTheClocksSkipIsTheLaterOne(t *testing.T) {
 	}
 }
 
-func TestMoment_EachMistakeHasItsAdvice(t *testing.T) {
+func TestTimeFlags_ExplainsInvalidValues(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[TimeFlags]string{
-		{span: "0s"}:                "write a duration such as",
-		{span: "-2h"}:               "write a duration such as",
-		{span: "soon"}:              "write a duration such as",
-		{span: "2"}:                 "say of what: 2m, 2h or 2d",
-		{span: "1.5h"}:              "such as 1h30m",
+		{duration: "0s"}:            "write a duration such as",
+		{duration: "-2h"}:           "write a duration such as",
+		{duration: "soon"}:          "write a duration such as",
+		{duration: "2"}:             "say of what: 2m, 2h or 2d",
+		{duration: "1.5h"}:          "such as 1h30m",
 		{until: "soon"}:             "write a time such as",
-		{span: "tomorrow"}:          "belongs to --until",
+		{duration: "tomorrow"}:      "belongs to --until",
 		{until: "next week"}:        "write a time such as",
 		{until: "monday noon"}:      "write a time such as",
 		{until: "9"}:                "say of what: 9m, 9h or 9d",
@@ -115,14 +115,14 @@ func TestMoment_EachMistakeHasItsAdvice(t *testing.T) {
 	}
 }
 
-func TestATimeBehindTheNamesIsTaken(t *testing.T) {
+func TestTimeFlags_ConsumesTrailingTime(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]struct {
 		names string
 		TimeFlags
 	}{
-		"x 2h":                    {"x", TimeFlags{span: "2h"}},
-		"x y 3d":                  {"x y", TimeFlags{span: "3d"}},
+		"x 2h":                    {"x", TimeFlags{duration: "2h"}},
+		"x y 3d":                  {"x y", TimeFlags{duration: "3d"}},
 		"x 17:30":                 {"x", TimeFlags{until: "17:30"}},
 		"x 2026-12-02 09:00":      {"x", TimeFlags{until: "2026-12-02 09:00"}},
 		"x y 2026-12-02T09:00:00": {"x y", TimeFlags{until: "2026-12-02T09:00:00"}},
@@ -142,7 +142,7 @@ func TestATimeBehindTheNamesIsTaken(t *testing.T) {
 	}
 }
 
-func TestMoment_TakesAWordOnlyWhereATimeIsNeeded(t *testing.T) {
+func TestTimeFlags_ConsumesWeekdayOnlyIfRequired(t *testing.T) {
 	t.Parallel()
 	m := TimeFlags{Required: true}
 	if names := m.ConsumeArgs([]string{"x", "monday"}, now); len(names) != 1 || m.until != "monday" {
@@ -155,9 +155,9 @@ func TestMoment_TakesAWordOnlyWhereATimeIsNeeded(t *testing.T) {
 	}
 }
 
-func TestMoment_BlanksAroundATimeMeanNothing(t *testing.T) {
+func TestTimeFlags_TrimsWhitespace(t *testing.T) {
 	t.Parallel()
-	for _, m := range []TimeFlags{{span: " 2h\u00a0"}, {until: " 2026-12-01 11:00\t"}} {
+	for _, m := range []TimeFlags{{duration: " 2h\u00a0"}, {until: " 2026-12-01 11:00\t"}} {
 		if got, err := m.Resolve(now); err != nil || !got.Time.Equal(now.Add(2*time.Hour)) {
 			t.Errorf("%+v: got %s and %v", m, got, err)
 		}

@@ -13,9 +13,9 @@ import (
 
 // CurrentUser is the user's own name.
 func CurrentUser(ctx context.Context, c client.Client) (string, error) {
-	me := &authenticationv1.SelfSubjectReview{}
-	if err := c.Create(ctx, me); err != nil {
+	review := &authenticationv1.SelfSubjectReview{}
+	if err := c.Create(ctx, review); err != nil {
 		return "", fmt.Errorf("asking the API server who you are: %w", err)
 	}
-	return me.Status.UserInfo.Username, nil
+	return review.Status.UserInfo.Username, nil
 }

@@ -44,7 +44,7 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 		cmd.Flags().Lookup(rare).Hidden = true
 	}
 	o.formats = formats
-	completeFormats(cmd, formats)
+	registerFormatCompletion(cmd, formats)
 	return o
 }
 
@@ -53,7 +53,7 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 func (o *ObjectOutput) Printer(f *cmdutil.Factory, operation string) (func(runtime.Object) error, error) {
 	format := o.Format()
 	if o.table != nil && (format == "" || format == "wide") {
-		return o.table.printer(f, format == "wide"), nil
+		return o.table.newPrinter(f, format == "wide"), nil
 	}
 	o.flags.NamePrintFlags.Operation = operation
 	p, err := o.flags.ToPrinter()
@@ -118,7 +118,7 @@ type ValueOutput struct{ format string }
 func AddValueOutput(cmd *cobra.Command) *ValueOutput {
 	o, formats := &ValueOutput{}, []string{"json", "yaml"}
 	cmd.Flags().StringVarP(&o.format, "output", "o", "", "output `format`: one of "+strings.Join(formats, ", "))
-	completeFormats(cmd, formats)
+	registerFormatCompletion(cmd, formats)
 	return o
 }
 
@@ -150,7 +150,7 @@ func (o *ValueOutput) Print(w io.Writer, value any, text func(io.Writer) error) 
 	return err
 }
 
-func completeFormats(cmd *cobra.Command, formats []string) {
+func registerFormatCompletion(cmd *cobra.Command, formats []string) {
 	// It fails only for a flag that does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))
 }

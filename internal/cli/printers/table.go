@@ -30,8 +30,8 @@ type Table struct {
 	Options printers.PrintOptions
 }
 
-// printer prints objects and lists as lines of one table: the columns keep their widths.
-func (t *Table) printer(f *cmdutil.Factory, wide bool) func(runtime.Object) error {
+// newPrinter prints objects and lists as lines of one table: the columns keep their widths.
+func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) error {
 	options := t.Options
 	options.Wide = wide
 	p := printers.NewTablePrinter(options)
@@ -40,16 +40,16 @@ func (t *Table) printer(f *cmdutil.Factory, wide bool) func(runtime.Object) erro
 		out = term.NewColorWriter(out)
 	}
 	w := printers.GetNewTabWriter(out)
-	var left []int // The columns that are printed, once it is known how wide they are.
+	var visible []int // The columns that are printed, once it is known how wide they are.
 	return func(obj runtime.Object) error {
-		rows, err := t.rows(obj)
+		rows, err := t.buildRows(obj)
 		if err != nil {
 			return err
 		}
-		if left == nil {
-			left = t.fitting(rows, wide, f.Width())
+		if visible == nil {
+			visible = t.selectColumns(rows, wide, f.Width())
 		}
-		if err := p.PrintObj(&metav1.Table{ColumnDefinitions: pick(t.Columns, left), Rows: picked(rows, left)}, w); err != nil {
+		if err := p.PrintObj(&metav1.Table{ColumnDefinitions: pickIndexes(t.Columns, visible), Rows: pickCells(rows, visible)}, w); err != nil {
 			return err
 		}
 		return w.Flush()
@@ -59,10 +59,10 @@ func (t *Table) printer(f *cmdutil.Factory, wide bool) func(runtime.Object) erro
 // ColumnGap is what stands between two columns.
 const ColumnGap = 3
 
-// fitting are the columns that fit into the width of a terminal; 0 is any width. Who asks for a wide
+// selectColumns are the columns that fit into the width of a terminal; 0 is any width. Who asks for a wide
 // table gets all of it.
-func (t *Table) fitting(rows []metav1.TableRow, wide bool, width int) []int {
-	var left []int
+func (t *Table) selectColumns(rows []metav1.TableRow, wide bool, width int) []int {
+	var visible []int
 	widths := make([]int, len(t.Columns))
 	total := -ColumnGap
 	for i, column := range t.Columns {
@@ -71,18 +71,18 @@ func (t *Table) fitting(rows []metav1.TableRow, wide bool, width int) []int {
 			widths[i] = max(widths[i], utf8.RuneCountInString(fmt.Sprint(row.Cells[i])))
 		}
 		if wide || column.Priority == 0 {
-			left = append(left, i)
+			visible = append(visible, i)
 			total += widths[i] + ColumnGap
 		}
 	}
 	if t.Options.WithNamespace {
 		total += t.namespaceWidth(rows) + ColumnGap
 	}
-	for _, name := range slices.Concat(t.empty(rows), t.Droppable) {
+	for _, name := range slices.Concat(t.emptyColumns(rows), t.Droppable) {
 		if wide || width == 0 || total <= width {
 			break
 		}
-		left = slices.DeleteFunc(left, func(i int) bool {
+		visible = slices.DeleteFunc(visible, func(i int) bool {
 			if t.Columns[i].Name != name {
 				return false
 			}
@@ -90,11 +90,11 @@ func (t *Table) fitting(rows []metav1.TableRow, wide bool, width int) []int {
 			return true
 		})
 	}
-	return left
+	return visible
 }
 
-// empty are the spare columns that say nothing in these rows.
-func (t *Table) empty(rows []metav1.TableRow) []string {
+// emptyColumns are the spare columns that say nothing in these rows.
+func (t *Table) emptyColumns(rows []metav1.TableRow) []string {
 	return slices.DeleteFunc(slices.Clone(t.Droppable), func(name string) bool {
 		i := slices.IndexFunc(t.Columns, func(column metav1.TableColumnDefinition) bool { return column.Name == name })
 		return slices.ContainsFunc(rows, func(row metav1.TableRow) bool { return row.Cells[i] != None })
@@ -111,23 +111,23 @@ func (*Table) namespaceWidth(rows []metav1.TableRow) int {
 	return width
 }
 
-// pick returns what has these places.
-func pick[T any](all []T, places []int) []T {
-	some := make([]T, 0, len(places))
-	for _, i := range places {
+// pickIndexes returns what has these places.
+func pickIndexes[T any](all []T, indexes []int) []T {
+	some := make([]T, 0, len(indexes))
+	for _, i := range indexes {
 		some = append(some, all[i])
 	}
 	return some
 }
 
-func picked(rows []metav1.TableRow, places []int) []metav1.TableRow {
+func pickCells(rows []metav1.TableRow, indexes []int) []metav1.TableRow {
 	for i := range rows {
-		rows[i].Cells = pick(rows[i].Cells, places)
+		rows[i].Cells = pickIndexes(rows[i].Cells, indexes)
 	}
 	return rows
 }
 
-func (t *Table) rows(obj runtime.Object) ([]metav1.TableRow, error) {
+func (t *Table) buildRows(obj runtime.Object) ([]metav1.TableRow, error) {
 	objects := []runtime.Object{obj}
 	if meta.IsListType(obj) {
 		var err error

@@ -47,11 +47,11 @@ func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, output *
 		return err
 	}
 	return output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (runtime.Object, string, error) {
-		item, done, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: name}, change)
-		if err == nil && done.Note != "" {
-			f.Notef("%s %s", name, done.Note)
+		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: name}, change)
+		if err == nil && result.Note != "" {
+			f.Notef("%s %s", name, result.Note)
 		}
-		return item, done.Operation, err
+		return item, result.Operation, err
 	})
 }
 
@@ -69,12 +69,12 @@ func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, chan
 			first = item.DeepCopy()
 		}
 		before := item.DeepCopy()
-		done, err := change(item)
+		result, err := change(item)
 		if err != nil {
 			return nil, ChangeResult{}, fmt.Errorf("work item %s %w", key.Name, err)
 		}
 		if equality.Semantic.DeepEqual(before.Spec, item.Spec) {
-			return item, ChangeResult{Operation: "unchanged", Note: done.SkipReason}, nil
+			return item, ChangeResult{Operation: "unchanged", Note: result.SkipReason}, nil
 		}
 		if item.UID != first.UID || item.Generation != first.Generation {
 			return nil, ChangeResult{}, fmt.Errorf("work item %s was changed by somebody else at this moment: look at it, and try again", key.Name)
@@ -82,7 +82,7 @@ func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, chan
 		// A patch leaves alone what a newer API has and this plugin does not know.
 		err = c.Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
-			return item, done, err
+			return item, result, err
 		}
 	}
 	return nil, ChangeResult{}, fmt.Errorf("work item %s is written again and again: try later", key.Name)

@@ -18,13 +18,13 @@ import (
 const pageSize = 500
 
 // ForEachPage reads objects page by page.
-func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page L, take func(L), options ...client.ListOption) error {
+func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page L, visit func(L), options ...client.ListOption) error {
 	options = append(options, client.Limit(pageSize))
 	for {
 		if err := c.List(ctx, page, options...); err != nil {
 			return fmt.Errorf("listing %T: %w", page, err)
 		}
-		take(page)
+		visit(page)
 		m, err := meta.ListAccessor(page)
 		if err != nil || m.GetContinue() == "" {
 			return err

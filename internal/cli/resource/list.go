@@ -21,11 +21,11 @@ import (
 
 // Listing is what every list has: -A, -l, --watch and -o.
 type Listing struct {
-	factory               *cmdutil.Factory
-	output                *printers.ObjectOutput
-	table                 *printers.Table
-	Selector              string
-	AllNamespaces, follow bool
+	factory              *cmdutil.Factory
+	output               *printers.ObjectOutput
+	table                *printers.Table
+	Selector             string
+	AllNamespaces, watch bool
 	// ByName tells that the objects were asked for by name: somebody else complains of a missing one.
 	ByName bool
 	// Filter tells which objects are listed of those that were read; nil is all.
@@ -39,15 +39,15 @@ func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *List
 	l := &Listing{factory: f, table: t}
 	cmd.Flags().BoolVarP(&l.AllNamespaces, "all-namespaces", "A", false, "list those of all namespaces")
 	cmd.Flags().StringVarP(&l.Selector, "selector", "l", "", "list those with these `labels` only, as in team=sre")
-	cmd.Flags().BoolVarP(&l.follow, "watch", "w", false, "then print every change as a new line, until interrupted")
+	cmd.Flags().BoolVarP(&l.watch, "watch", "w", false, "then print every change as a new line, until interrupted")
 	l.output = printers.AddObjectOutput(cmd, t)
 	return l
 }
 
 // Print reads a list and prints it; arrange puts it in order, and may shorten it.
-func (l *Listing) Print(ctx context.Context, list client.ObjectList, arrange func()) error {
+func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems func()) error {
 	f := l.factory
-	labelled, err := labels.Parse(l.Selector)
+	selector, err := labels.Parse(l.Selector)
 	if err != nil {
 		return cmdutil.UsageErrorf("the selector cannot be read: %w", err)
 	}
@@ -67,15 +67,15 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, arrange fun
 	if err != nil {
 		return err
 	}
-	options := &client.ListOptions{Namespace: namespace, LabelSelector: labelled}
+	options := &client.ListOptions{Namespace: namespace, LabelSelector: selector}
 	if err := c.List(ctx, list, options); err != nil {
 		return err
 	}
-	if err := l.narrow(list); err != nil {
+	if err := l.applyFilter(list); err != nil {
 		return err
 	}
-	arrange()
-	show = l.with(ctx, c, show)
+	sortItems()
+	show = l.withPrefetch(ctx, c, show)
 	if meta.LenList(list) == 0 && l.output.Format() == "" {
 		if !l.ByName {
 			fmt.Fprintf(f.MessageWriter(), "Nothing found%s.\n", where)
@@ -83,7 +83,7 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, arrange fun
 	} else if err := show(list); err != nil {
 		return err
 	}
-	if !l.follow {
+	if !l.watch {
 		return nil
 	}
 	return watchChanges(ctx, f, &ListWatcher{c, list, options}, func(obj runtime.Object) error {
@@ -94,8 +94,8 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, arrange fun
 	})
 }
 
-// narrow leaves in a list what is wanted.
-func (l *Listing) narrow(list client.ObjectList) error {
+// applyFilter leaves in a list what is wanted.
+func (l *Listing) applyFilter(list client.ObjectList) error {
 	if l.Filter == nil {
 		return nil
 	}
@@ -109,8 +109,8 @@ func (l *Listing) narrow(list client.ObjectList) error {
 	}))
 }
 
-// with reads what the table needs besides, before it shows something.
-func (l *Listing) with(ctx context.Context, c client.WithWatch, show func(runtime.Object) error) func(runtime.Object) error {
+// withPrefetch reads what the table needs besides, before it shows something.
+func (l *Listing) withPrefetch(ctx context.Context, c client.WithWatch, show func(runtime.Object) error) func(runtime.Object) error {
 	if l.Prefetch == nil {
 		return show
 	}

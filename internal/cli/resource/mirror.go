@@ -36,7 +36,7 @@ type Mirror struct {
 }
 
 // NewMirror mirrors what a list has. lean leaves out of an object what nobody will ask for.
-func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, lean cache.TransformFunc) (*Mirror, error) {
+func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, transform cache.TransformFunc) (*Mirror, error) {
 	m := &Mirror{clock: clk, firstList: make(chan error, 1)}
 	var once sync.Once
 	m.ListWatch = &cache.ListWatch{
@@ -48,7 +48,7 @@ func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, le
 			options := *c.Options
 			options.Raw, options.Limit, options.Continue = &raw, raw.Limit, raw.Continue
 			err := c.Client.List(ctx, page, &options)
-			m.note(err)
+			m.recordResult(err)
 			if err != nil || page.GetContinue() == "" {
 				once.Do(func() { m.firstList <- err })
 			}
@@ -56,7 +56,7 @@ func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, le
 		},
 		WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
 			w, err := c.WatchWithContext(ctx, raw)
-			m.note(err)
+			m.recordResult(err)
 			return w, err
 		},
 	}
@@ -65,7 +65,7 @@ func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, le
 	if err := m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {}); err != nil {
 		return nil, err
 	}
-	return m, m.informer.SetTransform(lean)
+	return m, m.informer.SetTransform(transform)
 }
 
 // Start runs the mirror until ctx ends. It returns once the mirror is filled or the first list has
@@ -86,8 +86,8 @@ func (m *Mirror) Start(ctx context.Context) error {
 // IsWatchListSemanticsUnSupported has the objects listed page by page, and then watched.
 func (*Mirror) IsWatchListSemanticsUnSupported() bool { return true }
 
-// note notes whether the API server answers.
-func (m *Mirror) note(err error) {
+// recordResult notes whether the API server answers.
+func (m *Mirror) recordResult(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.cause = err

@@ -25,45 +25,45 @@ const IncompleteStatusWarning = "delivery status may be incomplete"
 // PendingOutboxes are the outboxes of notifications that have not ended as far as their items
 // know. Only they say whether one is tried again, or suspended.
 type PendingOutboxes struct {
-	known map[types.NamespacedName]*v1alpha1.NotificationOutbox
+	byName map[types.NamespacedName]*v1alpha1.NotificationOutbox
 }
 
 // ForItem finds the outboxes of an item.
 func (w *PendingOutboxes) ForItem(item *v1alpha1.WorkItem) func(name string) *v1alpha1.NotificationOutbox {
 	return func(name string) *v1alpha1.NotificationOutbox {
-		return w.known[types.NamespacedName{Namespace: item.Namespace, Name: name}]
+		return w.byName[types.NamespacedName{Namespace: item.Namespace, Name: name}]
 	}
 }
 
 // Load reads them for items that are about to be shown. A list that nothing
 // waits in costs no request.
 func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects []runtime.Object) error {
-	w.known = map[types.NamespacedName]*v1alpha1.NotificationOutbox{}
-	var waiting []*v1alpha1.WorkItem
+	w.byName = map[types.NamespacedName]*v1alpha1.NotificationOutbox{}
+	var pendingItems []*v1alpha1.WorkItem
 	namespaces := map[string]bool{}
 	for _, obj := range objects {
 		item, ok := obj.(*v1alpha1.WorkItem)
 		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) }) {
-			waiting = append(waiting, item)
+			pendingItems = append(pendingItems, item)
 			namespaces[item.Namespace] = true
 		}
 	}
 	var options []client.ListOption
 	switch {
-	case len(waiting) == 0:
+	case len(pendingItems) == 0:
 		return nil
-	case len(waiting) == 1:
-		options = append(options, client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(waiting[0].UID)})
+	case len(pendingItems) == 1:
+		options = append(options, client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(pendingItems[0].UID)})
 	default:
 		options = append(options, client.MatchingFieldsSelector{Selector: UnfinishedOutboxes})
 	}
 	if len(namespaces) == 1 {
-		options = append(options, client.InNamespace(waiting[0].Namespace))
+		options = append(options, client.InNamespace(pendingItems[0].Namespace))
 	}
 	return ForEachPage(ctx, SelectorFallbackClient{c}, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
 			ob := &l.Items[i]
-			w.known[client.ObjectKeyFromObject(ob)] = &v1alpha1.NotificationOutbox{ObjectMeta: ob.ObjectMeta, Status: ob.Status}
+			w.byName[client.ObjectKeyFromObject(ob)] = &v1alpha1.NotificationOutbox{ObjectMeta: ob.ObjectMeta, Status: ob.Status}
 		}
 	}, options...)
 }

@@ -41,51 +41,51 @@ func LoadNamedSnapshot(f *cmdutil.Factory, cmd *cobra.Command, args []string) (*
 
 // LoadSnapshot reads all that the user may read about an item.
 func LoadSnapshot(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) (*SnapshotLoader, error) {
-	k := &SnapshotLoader{client: c, Snapshot: &snapshot.Dossier{Item: item}, warn: f.Warn}
-	if err := k.read(ctx); err != nil {
+	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Dossier{Item: item}, warn: f.Warn}
+	if err := loader.load(ctx); err != nil {
 		return nil, err
 	}
-	k.Snapshot.Now = f.Clock.Now()
-	return k, nil
+	loader.Snapshot.Now = f.Clock.Now()
+	return loader, nil
 }
 
-func (k *SnapshotLoader) read(ctx context.Context) error {
-	d := k.Snapshot
-	ours := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
+func (loader *SnapshotLoader) load(ctx context.Context) error {
+	d := loader.Snapshot
+	ownedByItem := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
 	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
-	k.note(v1alpha1.KindNotificationOutbox, k.outboxes(ctx, ours))
-	k.note(snapshot.KindLease, list(ctx, k, &coordinationv1.LeaseList{}, func(l *coordinationv1.LeaseList) {
+	loader.recordError(v1alpha1.KindNotificationOutbox, loader.loadOutboxes(ctx, ownedByItem))
+	loader.recordError(snapshot.KindLease, listInNamespace(ctx, loader, &coordinationv1.LeaseList{}, func(l *coordinationv1.LeaseList) {
 		d.Leases = append(d.Leases, l.Items...)
 	}, claims))
-	k.note(v1alpha1.KindNotificationProvider, list(ctx, k, &v1alpha1.NotificationProviderList{}, func(l *v1alpha1.NotificationProviderList) {
+	loader.recordError(v1alpha1.KindNotificationProvider, listInNamespace(ctx, loader, &v1alpha1.NotificationProviderList{}, func(l *v1alpha1.NotificationProviderList) {
 		for i := range l.Items {
 			provider.ApplyDefaults(&l.Items[i])
 		}
 		d.Providers = append(d.Providers, l.Items...)
 	}))
-	k.note(snapshot.KindEvent, k.events(ctx))
+	loader.recordError(snapshot.KindEvent, loader.loadEvents(ctx))
 	return ctx.Err()
 }
 
-// note notes why objects of a kind could not be read.
-func (k *SnapshotLoader) note(kind string, err error) {
+// recordError notes why objects of a kind could not be read.
+func (loader *SnapshotLoader) recordError(kind string, err error) {
 	if err != nil {
 		cause, _ := cmdutil.ClassifyError(err, cmdutil.APIServer{}) // It has answered: the item was read.
-		k.Snapshot.Unread = append(k.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
+		loader.Snapshot.Unread = append(loader.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
 	}
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.
 	if !apierrors.IsForbidden(err) {
-		k.warn(kind+" objects are left out", err)
+		loader.warn(kind+" objects are left out", err)
 	}
 }
 
-// outboxes reads those that carry the item's label, and what else has the name of one that
+// loadOutboxes reads those that carry the item's label, and what else has the name of one that
 // the item waits for.
-func (k *SnapshotLoader) outboxes(ctx context.Context, ours client.MatchingLabels) error {
-	d := k.Snapshot
-	if err := list(ctx, k, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
+func (loader *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
+	d := loader.Snapshot
+	if err := listInNamespace(ctx, loader, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		d.Outboxes = append(d.Outboxes, l.Items...)
-	}, ours); err != nil {
+	}, ownedByItem); err != nil {
 		return err
 	}
 	for _, in := range d.Item.Status.Notifications {
@@ -93,7 +93,7 @@ func (k *SnapshotLoader) outboxes(ctx context.Context, ours client.MatchingLabel
 			continue
 		}
 		ob := &v1alpha1.NotificationOutbox{}
-		err := k.client.Get(ctx, client.ObjectKey{Namespace: k.Snapshot.Item.Namespace, Name: in.OutboxName}, ob)
+		err := loader.client.Get(ctx, client.ObjectKey{Namespace: loader.Snapshot.Item.Namespace, Name: in.OutboxName}, ob)
 		if err == nil {
 			d.Outboxes = append(d.Outboxes, *ob)
 		} else if !apierrors.IsNotFound(err) {
@@ -103,11 +103,11 @@ func (k *SnapshotLoader) outboxes(ctx context.Context, ours client.MatchingLabel
 	return nil
 }
 
-// events reads the Events on the item and on its outboxes.
-func (k *SnapshotLoader) events(ctx context.Context) error {
-	d := k.Snapshot
+// loadEvents reads the Events on the item and on its outboxes.
+func (loader *SnapshotLoader) loadEvents(ctx context.Context) error {
+	d := loader.Snapshot
 	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
-		err := list(ctx, k, &corev1.EventList{}, func(l *corev1.EventList) {
+		err := listInNamespace(ctx, loader, &corev1.EventList{}, func(l *corev1.EventList) {
 			d.Events = append(d.Events, slices.DeleteFunc(l.Items, func(ev corev1.Event) bool {
 				about := ev.InvolvedObject
 				ob := d.Outbox(about.Name)
@@ -121,30 +121,30 @@ func (k *SnapshotLoader) events(ctx context.Context) error {
 	return nil
 }
 
-// others reads the outboxes of other items: they say how busy and how well a provider is.
-func (k *SnapshotLoader) others(ctx context.Context) error {
-	err := list(ctx, k, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
+// loadOtherOutboxes reads the outboxes of other items: they say how busy and how well a provider is.
+func (loader *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
+	err := listInNamespace(ctx, loader, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
-			if l.Items[i].Spec.WorkItemRef.UID != k.Snapshot.Item.UID {
+			if l.Items[i].Spec.WorkItemRef.UID != loader.Snapshot.Item.UID {
 				l.Items[i].Spec.Payload = v1alpha1.Payload{} // Of no interest, and up to 20 kB each.
-				k.Snapshot.Others = append(k.Snapshot.Others, l.Items[i])
+				loader.Snapshot.Others = append(loader.Snapshot.Others, l.Items[i])
 			}
 		}
 	})
-	k.warn("notifications of other items are left out", err)
+	loader.warn("notifications of other items are left out", err)
 	return err
 }
 
-// list reads objects of the item's namespace.
-func list[L client.ObjectList](ctx context.Context, k *SnapshotLoader, page L, take func(L), options ...client.ListOption) error {
-	return ForEachPage(ctx, k.client, page, take, append(options, client.InNamespace(k.Snapshot.Item.Namespace))...)
+// listInNamespace reads objects of the item's namespace.
+func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotLoader, page L, visit func(L), options ...client.ListOption) error {
+	return ForEachPage(ctx, loader.client, page, visit, append(options, client.InNamespace(loader.Snapshot.Item.Namespace))...)
 }
 
 // Explain explains what the dossier has. What other items say of a provider is read only if it matters.
-func (k *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
-	found := explain.Of(k.Snapshot)
-	if found.NeedsOthers() && k.others(ctx) == nil {
-		found = explain.Of(k.Snapshot)
+func (loader *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
+	found := explain.Of(loader.Snapshot)
+	if found.NeedsOthers() && loader.loadOtherOutboxes(ctx) == nil {
+		found = explain.Of(loader.Snapshot)
 	}
 	return found
 }

@@ -14,46 +14,46 @@ const (
 	red     = "\x1b[31m"
 	magenta = "\x1b[35m"
 	green   = "\x1b[32m"
-	plain   = "\x1b[0m"
+	reset   = "\x1b[0m"
 )
 
-// colours has the phases that people look for.
-var colours = map[string]string{
+// phaseColors has the phases that people look for.
+var phaseColors = map[string]string{
 	"Overdue": red, "DeadLettered": red,
 	"Held": magenta, "Pending": magenta, "Quiet": magenta, "Recorded": magenta, "Retrying": magenta, "Suspended": magenta, "Waiting": magenta,
 	"Sent": green, "Completed": green,
 }
 
-// cell finds the cells of a printed table: at least two spaces are between them.
-var cell = regexp.MustCompile(`\S+(?: \S+)*`)
+// cellPattern finds the cells of a printed table: at least two spaces are between them.
+var cellPattern = regexp.MustCompile(`\S+(?: \S+)*`)
 
-// painter colours the phases in a table. It does so after the columns have their widths:
+// colorWriter colours the phases in a table. It does so after the columns have their widths:
 // those would count the colours too.
-type painter struct {
+type colorWriter struct {
 	out  io.Writer
 	line []byte
 }
 
 // NewColorWriter returns a writer that colors the phases in an aligned table.
-func NewColorWriter(out io.Writer) io.Writer { return &painter{out: out} }
+func NewColorWriter(out io.Writer) io.Writer { return &colorWriter{out: out} }
 
 // Write passes whole lines on; the table ends with one.
-func (p *painter) Write(b []byte) (int, error) {
+func (p *colorWriter) Write(b []byte) (int, error) {
 	p.line = append(p.line, b...)
 	end := bytes.LastIndexByte(p.line, '\n') + 1
 	if end == 0 {
 		return len(b), nil
 	}
-	_, err := p.out.Write(cell.ReplaceAllFunc(p.line[:end], func(found []byte) []byte { return []byte(paint(string(found))) }))
+	_, err := p.out.Write(cellPattern.ReplaceAllFunc(p.line[:end], func(found []byte) []byte { return []byte(colorize(string(found))) }))
 	p.line = append(p.line[:0], p.line[end:]...)
 	return len(b), err
 }
 
-// paint colours a phase.
-func paint(phase string) string {
-	colour, ok := colours[phase]
+// colorize colours a phase.
+func colorize(phase string) string {
+	color, ok := phaseColors[phase]
 	if !ok {
 		return phase
 	}
-	return colour + phase + plain
+	return color + phase + reset
 }

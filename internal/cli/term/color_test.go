@@ -10,16 +10,16 @@ import (
 	"testing"
 )
 
-func TestPainter_ColoursPhasesAndNothingElse(t *testing.T) {
+func TestColorWriter_ColorsOnlyPhases(t *testing.T) {
 	t.Parallel()
 	table := `NAME     PHASE       TITLE
 Sent-x   Overdue     Held by nobody
 done     Completed   Overdue books
 last     Open        Overdue
 `
-	want := strings.NewReplacer("Overdue  ", red+"Overdue"+plain+"  ", "Completed", green+"Completed"+plain, "Overdue\n", red+"Overdue"+plain+"\n").Replace(table)
+	want := strings.NewReplacer("Overdue  ", red+"Overdue"+reset+"  ", "Completed", green+"Completed"+reset, "Overdue\n", red+"Overdue"+reset+"\n").Replace(table)
 	var out bytes.Buffer
-	p := &painter{out: &out}
+	p := &colorWriter{out: &out}
 	for piece := range strings.SplitAfterSeq(table, " ") { // As a tabwriter writes it.
 		if n, err := p.Write([]byte(piece)); n != len(piece) || err != nil {
 			t.Fatalf("wrote %d of %d: %v", n, len(piece), err)
@@ -31,9 +31,9 @@ last     Open        Overdue
 }
 
 // Yellow, white and bright colours cannot be read on white, and blue cannot on black.
-func TestTheColoursCanBeReadOnBlackAndOnWhite(t *testing.T) {
+func TestPhaseColors_AreReadableOnBlackAndWhite(t *testing.T) {
 	t.Parallel()
-	for phase, colour := range colours {
+	for phase, colour := range phaseColors {
 		if !slices.Contains([]string{"\x1b[31m", "\x1b[32m", "\x1b[35m", "\x1b[36m"}, colour) {
 			t.Errorf("%s has the colour %q", phase, colour)
 		}

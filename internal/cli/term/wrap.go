@@ -11,12 +11,12 @@ import (
 )
 
 var (
-	// piece finds what stays on one line: a word, or a command in quotes, so that it can be copied.
-	piece = regexp.MustCompile(`\S*"kubectl [^"]*"\S*|\S+`)
-	// argument finds the words of a command, to which the spaces in quotes belong.
-	argument = regexp.MustCompile(`(?:[^\s"']|"[^"]*"|'[^']*'|["'])+`)
-	// ending finds the command with which a line ends.
-	ending = regexp.MustCompile(`^(.*: | *)(kubectl .+)$`)
+	// wordPattern finds what stays on one line: a word, or a command in quotes, so that it can be copied.
+	wordPattern = regexp.MustCompile(`\S*"kubectl [^"]*"\S*|\S+`)
+	// shellWordPattern finds the words of a command, to which the spaces in quotes belong.
+	shellWordPattern = regexp.MustCompile(`(?:[^\s"']|"[^"]*"|'[^']*'|["'])+`)
+	// trailingCommandPattern finds the command with which a line ends.
+	trailingCommandPattern = regexp.MustCompile(`^(.*: | *)(kubectl .+)$`)
 )
 
 // Wrap breaks a text into lines of at most width characters; 0 is any number. Every line but the
@@ -25,7 +25,7 @@ func Wrap(text string, width int, indent string) string {
 	if width == 0 {
 		return text
 	}
-	return wrap(piece.FindAllString(text, -1), width, indent, "")
+	return joinWrapped(wordPattern.FindAllString(text, -1), width, indent, "")
 }
 
 // WrapCommand does the same with a command, which a shell still takes as one.
@@ -33,11 +33,11 @@ func WrapCommand(command string, width int, indent string) string {
 	if width == 0 || utf8.RuneCountInString(indent+command) <= width {
 		return command
 	}
-	return wrap(argument.FindAllString(command, -1), width, indent+"  ", ` \`)
+	return joinWrapped(shellWordPattern.FindAllString(command, -1), width, indent+"  ", ` \`)
 }
 
-// wrap puts words on lines; each line but the last ends with end.
-func wrap(words []string, width int, indent, end string) string {
+// joinWrapped puts words on lines; each line but the last ends with end.
+func joinWrapped(words []string, width int, indent, end string) string {
 	var out strings.Builder
 	used := utf8.RuneCountInString(indent)
 	for i, word := range words {
@@ -57,16 +57,16 @@ func wrap(words []string, width int, indent, end string) string {
 	return out.String()
 }
 
-// foldMessage folds the lines of a message that are too long. A command at the end of one begins on a line of
+// wrapMessage folds the lines of a message that are too long. A command at the end of one begins on a line of
 // its own.
-func foldMessage(text string, width int) string {
+func wrapMessage(text string, width int) string {
 	if width == 0 {
 		return text
 	}
 	var out strings.Builder
 	for line := range strings.Lines(text) {
 		line, ended := strings.CutSuffix(line, "\n")
-		out.WriteString(foldLine(line, width))
+		out.WriteString(wrapLine(line, width))
 		if ended {
 			out.WriteByte('\n')
 		}
@@ -74,12 +74,12 @@ func foldMessage(text string, width int) string {
 	return out.String()
 }
 
-func foldLine(line string, width int) string {
+func wrapLine(line string, width int) string {
 	const indent = "  "
 	if utf8.RuneCountInString(line) <= width {
 		return line
 	}
-	if found := ending.FindStringSubmatch(line); found != nil {
+	if found := trailingCommandPattern.FindStringSubmatch(line); found != nil {
 		before := Wrap(found[1], width, indent)
 		if before != "" {
 			before += "\n"
@@ -94,8 +94,8 @@ func foldLine(line string, width int) string {
 	return margin + Wrap(line, width, margin+indent) + rest
 }
 
-// folder is a stream whose lines fit into a terminal. Every write is a message, or several.
-type folder struct {
+// wrapWriter is a stream whose lines fit into a terminal. Every write is a message, or several.
+type wrapWriter struct {
 	out     io.Writer
 	columns func(stream io.Writer) int
 }
@@ -103,12 +103,12 @@ type folder struct {
 // NewWrapWriter returns a writer that wraps lines at the width that columns reports for out. Each Write must
 // contain whole messages.
 func NewWrapWriter(out io.Writer, columns func(stream io.Writer) int) io.Writer {
-	return folder{out, columns}
+	return wrapWriter{out, columns}
 }
 
 // Write implements io.Writer.
-func (f folder) Write(b []byte) (int, error) {
-	if _, err := io.WriteString(f.out, foldMessage(string(b), f.columns(f.out))); err != nil {
+func (f wrapWriter) Write(b []byte) (int, error) {
+	if _, err := io.WriteString(f.out, wrapMessage(string(b), f.columns(f.out))); err != nil {
 		return 0, err
 	}
 	return len(b), nil

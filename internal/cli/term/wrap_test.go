@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestFold_BreaksBetweenWords(t *testing.T) {
+func TestWrap_BreaksBetweenWords(t *testing.T) {
 	t.Parallel()
 	for width, want := range map[int]string{0: "one two three-and-more", 12: "one two\n  three-and-more", 100: "one two three-and-more"} {
 		if got := Wrap("one two three-and-more", width, "  "); got != want {
@@ -18,7 +18,7 @@ func TestFold_BreaksBetweenWords(t *testing.T) {
 	}
 }
 
-func TestFoldMessage_KeepsWhatIsToBeCopied(t *testing.T) {
+func TestWrapMessage_KeepsCommandsCopyable(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"a line that fits\n": "a line that fits\n",
@@ -27,10 +27,10 @@ func TestFoldMessage_KeepsWhatIsToBeCopied(t *testing.T) {
 		"Cancel in namespace ops: one, two, three? [y/N] ":                                         "Cancel in namespace ops:\n  one, two, three? [y/N] ",
 		"  a list of things that does not fit":                                                     "  a list of things that does\n    not fit",
 	} {
-		if diff := cmp.Diff(want, foldMessage(text, 30)); diff != "" {
+		if diff := cmp.Diff(want, wrapMessage(text, 30)); diff != "" {
 			t.Errorf("%q (-want +got)\n%s", text, diff)
 		}
-		if got := foldMessage(text, 0); got != text {
+		if got := wrapMessage(text, 0); got != text {
 			t.Errorf("in a file, %q becomes %q", text, got)
 		}
 	}

@@ -48,7 +48,7 @@ Only this machine can open the page, and only with the whole address: other user
 	cmd.Flags().StringVarP(&selector, "selector", "l", "", "show those with these `labels` only, as in team=sre")
 	cmd.Flags().Uint16Var(&port, "port", 0, "listen on this `port` of 127.0.0.1; 0 is any that is free")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		labelled, err := labels.Parse(selector)
+		labelSelector, err := labels.Parse(selector)
 		if err != nil {
 			return cmdutil.UsageErrorf("the selector cannot be read: %w", err)
 		}
@@ -56,7 +56,7 @@ Only this machine can open the page, and only with the whole address: other user
 		if err != nil {
 			return err
 		}
-		b := &board{Factory: f, client: c, place: "Namespace " + namespace, token: rand.Text(), files: map[client.ObjectKey]*file{}}
+		b := &server{Factory: f, client: c, scope: "Namespace " + namespace, token: rand.Text(), itemPages: map[client.ObjectKey]*itemPage{}}
 		if !all {
 			// Without this, nothing would be overdue where a name is misspelt. Who may not read namespaces knows theirs.
 			if err := c.Get(cmd.Context(), client.ObjectKey{Name: namespace}, &corev1.Namespace{}); apierrors.IsNotFound(err) {
@@ -65,15 +65,15 @@ Only this machine can open the page, and only with the whole address: other user
 				f.Warn("the namespace was not checked", err)
 			}
 		} else {
-			b.all, b.place, namespace = true, "All namespaces", metav1.NamespaceAll
+			b.allNamespaces, b.scope, namespace = true, "All namespaces", metav1.NamespaceAll
 		}
 		if context := f.APIServer().Context; context != "" {
-			b.place += ", context " + context // Somebody may have the boards of several clusters open.
+			b.scope += ", context " + context // Somebody may have the boards of several clusters open.
 		}
 		if selector != "" {
-			b.place += ", " + selector
+			b.scope += ", " + selector
 		}
-		if err := b.open(cmd.Context(), &client.ListOptions{Namespace: namespace, LabelSelector: labelled}); err != nil {
+		if err := b.startMirrors(cmd.Context(), &client.ListOptions{Namespace: namespace, LabelSelector: labelSelector}); err != nil {
 			return err
 		}
 		return b.serve(cmd.Context(), port)
@@ -81,8 +81,8 @@ Only this machine can open the page, and only with the whole address: other user
 	return cmd
 }
 
-// open begins to read what the board shows. What the user may not read at all ends the command.
-func (b *board) open(ctx context.Context, options *client.ListOptions) error {
+// startMirrors begins to read what the board shows. What the user may not read at all ends the command.
+func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
 	var err error
 	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
 	if b.items, err = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(obj any) (any, error) {
@@ -114,16 +114,16 @@ func (b *board) open(ctx context.Context, options *client.ListOptions) error {
 }
 
 // serve serves the board until ctx ends.
-func (b *board) serve(ctx context.Context, port uint16) error {
+func (b *server) serve(ctx context.Context, port uint16) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp4", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
 	if err != nil {
 		return fmt.Errorf("serving the page: %w", err)
 	}
-	server := &http.Server{Handler: b, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
-	context.AfterFunc(ctx, func() { _ = server.Close() })
+	httpServer := &http.Server{Handler: b, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
+	context.AfterFunc(ctx, func() { _ = httpServer.Close() })
 	fmt.Fprintln(b.MessageWriter(), "The board is at this address until you press Ctrl-C:")
 	fmt.Fprintf(b.Out, "http://%s/%s/\n", listener.Addr(), b.token)
-	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+	if err := httpServer.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("serving the page: %w", err)
 	}
 	return ctx.Err()

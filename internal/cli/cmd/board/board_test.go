@@ -40,8 +40,8 @@ func newBoard(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *
 	return b
 }
 
-// load loads a page of a board.
-func load(t *testing.T, b *board.Server, method, address string) (status int, text string) {
+// fetchPage loads a page of a board.
+func fetchPage(t *testing.T, b *board.Server, method, address string) (status int, text string) {
 	t.Helper()
 	w := httptest.NewRecorder()
 	b.ServeHTTP(w, httptest.NewRequest(method, address, http.NoBody))
@@ -50,8 +50,8 @@ func load(t *testing.T, b *board.Server, method, address string) (status int, te
 
 const address = "http://127.0.0.1:8001/TOKEN/"
 
-// contains checks that a page has some texts, in this order.
-func contains(t *testing.T, page string, texts ...string) {
+// assertContainsInOrder checks that a page has some texts, in this order.
+func assertContainsInOrder(t *testing.T, page string, texts ...string) {
 	t.Helper()
 	_, rest, _ := strings.Cut(page, "<body>")
 	for _, text := range texts {
@@ -63,20 +63,20 @@ func contains(t *testing.T, page string, texts ...string) {
 	}
 }
 
-func TestBoard_PutsFirstWhatIsOverdue(t *testing.T) {
+func TestBoard_ListsOverdueItemsFirst(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
-	status, page := load(t, b, http.MethodGet, address)
+	status, page := fetchPage(t, b, http.MethodGet, address)
 	if status != http.StatusOK {
 		t.Errorf("got the status %d", status)
 	}
-	contains(t, page, "2 are overdue, and nobody has them", "items/ops/d-very-late", "120m ago", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 item that has ended")
+	assertContainsInOrder(t, page, "2 are overdue, and nobody has them", "items/ops/d-very-late", "120m ago", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 item that has ended")
 	if strings.Contains(page, "f-elsewhere") {
 		t.Error("the board shows an item of another namespace")
 	}
 }
 
-func TestBoard_OpensOnlyWithItsWholeAddressOnThisMachine(t *testing.T) {
+func TestBoard_RequiresTokenAndLoopbackHost(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
 	for _, c := range []struct {
@@ -94,7 +94,7 @@ func TestBoard_OpensOnlyWithItsWholeAddressOnThisMachine(t *testing.T) {
 		{http.MethodGet, "http://127.0.0.1.board.example/TOKEN/", http.StatusMisdirectedRequest},
 		{http.MethodPost, address, http.StatusMethodNotAllowed},
 	} {
-		status, page := load(t, b, c.method, c.address)
+		status, page := fetchPage(t, b, c.method, c.address)
 		if status != c.want {
 			t.Errorf("%s %s: got the status %d, want %d", c.method, c.address, status, c.want)
 		}
@@ -104,7 +104,7 @@ func TestBoard_OpensOnlyWithItsWholeAddressOnThisMachine(t *testing.T) {
 	}
 }
 
-func TestBoard_ListsSoManyAndCountsTheRest(t *testing.T) {
+func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 	t.Parallel()
 	var many []client.Object
 	for i := range 10_000 {
@@ -118,15 +118,15 @@ func TestBoard_ListsSoManyAndCountsTheRest(t *testing.T) {
 		}
 		many = append(many, item)
 	}
-	_, page := load(t, newBoard(t, interceptor.Funcs{}, many...), http.MethodGet, address)
+	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, many...), http.MethodGet, address)
 	if rows := strings.Count(page, `<li class="late">`); rows != board.MaxRows {
 		t.Errorf("the page has %d rows, want %d", rows, board.MaxRows)
 	}
-	contains(t, page, "10000 are overdue, and nobody has 1 of them", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
+	assertContainsInOrder(t, page, "10000 are overdue, and nobody has 1 of them", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
 }
 
 // However many people look, the API server is asked once.
-func TestBoard_AsksOnceForAllWhoLook(t *testing.T) {
+func TestBoard_CachesItemPage(t *testing.T) {
 	t.Parallel()
 	var asked atomic.Int32
 	b := newBoard(t, interceptor.Funcs{
@@ -136,15 +136,15 @@ func TestBoard_AsksOnceForAllWhoLook(t *testing.T) {
 		},
 	}, clitest.SampleItems()...)
 	for range 50 {
-		_, page := load(t, b, http.MethodGet, address+"items/ops/c-late")
-		contains(t, page, "All items", "Overdue")
+		_, page := fetchPage(t, b, http.MethodGet, address+"items/ops/c-late")
+		assertContainsInOrder(t, page, "All items", "Overdue")
 	}
 	if n := asked.Load(); n != 1 {
 		t.Errorf("the item was read %d times, want once", n)
 	}
 }
 
-func TestBoard_SaysSinceWhenItIsOld(t *testing.T) {
+func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 	t.Parallel()
 	noted := make(chan struct{})
 	var dead atomic.Bool
@@ -171,11 +171,11 @@ func TestBoard_SaysSinceWhenItIsOld(t *testing.T) {
 		t.Fatal("the clock cannot be set")
 	}
 	s.Step(4 * time.Minute)
-	_, page := load(t, b, http.MethodGet, address)
-	contains(t, page, "This is how it was at ", `T09:00:00Z"`, ", 4m ago. The line is dead.", "c-late")
+	_, page := fetchPage(t, b, http.MethodGet, address)
+	assertContainsInOrder(t, page, "This is how it was at ", `T09:00:00Z"`, ", 4m ago. The line is dead.", "c-late")
 }
 
-func TestBoard_KeepsThePageOfAnItemWhileItCannotBeRead(t *testing.T) {
+func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 	t.Parallel()
 	var asked atomic.Int32
 	b := newBoard(t, interceptor.Funcs{
@@ -187,18 +187,18 @@ func TestBoard_KeepsThePageOfAnItemWhileItCannotBeRead(t *testing.T) {
 		},
 	}, clitest.SampleItems()...)
 	item := address + "items/ops/c-late"
-	load(t, b, http.MethodGet, item)
+	fetchPage(t, b, http.MethodGet, item)
 	s, ok := b.Clock.(interface{ Step(d time.Duration) })
 	if !ok {
 		t.Fatal("the clock cannot be set")
 	}
 	s.Step(time.Minute)
 	for range 10 {
-		status, page := load(t, b, http.MethodGet, item)
+		status, page := fetchPage(t, b, http.MethodGet, item)
 		if status != http.StatusOK {
 			t.Errorf("got the status %d", status)
 		}
-		contains(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. The line is dead.")
+		assertContainsInOrder(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. The line is dead.")
 	}
 	if n := asked.Load(); n != 2 {
 		t.Errorf("the item was asked for %d times, want 2: once, and once in vain", n)
@@ -213,6 +213,6 @@ func TestBoard_ReportsOutboxesThatCannotBeRead(t *testing.T) {
 		}
 		return c.List(ctx, list, opts...)
 	}}, clitest.SampleItems()...)
-	_, page := load(t, b, http.MethodGet, address)
-	contains(t, page, "Delivery status may be incomplete", clitest.ErrStorage.Error(), "c-late")
+	_, page := fetchPage(t, b, http.MethodGet, address)
+	assertContainsInOrder(t, page, "Delivery status may be incomplete", clitest.ErrStorage.Error(), "c-late")
 }

@@ -12,12 +12,12 @@ import (
 )
 
 // Server is exported for the tests, which are external because clitest imports this package.
-type Server = board
+type Server = server
 
 const MaxRows = maxRows
 
 // Open returns a server for the namespace ops whose URL token is TOKEN.
 func Open(ctx context.Context, f *cmdutil.Factory, c client.WithWatch) (*Server, error) {
-	b := &board{Factory: f, client: c, place: "Namespace ops", token: "TOKEN", files: map[client.ObjectKey]*file{}}
-	return b, b.open(ctx, &client.ListOptions{Namespace: "ops"})
+	b := &server{Factory: f, client: c, scope: "Namespace ops", token: "TOKEN", itemPages: map[client.ObjectKey]*itemPage{}}
+	return b, b.startMirrors(ctx, &client.ListOptions{Namespace: "ops"})
 }

@@ -27,83 +27,85 @@ import (
 const maxRows = 100
 
 // overview is the page of all items.
-func (b *board) overview() ui.Board {
+func (b *server) overview() ui.Board {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if now := b.Clock.Now(); b.listed.IsZero() || now.Sub(b.listed) >= fresh {
-		b.list, b.listed = b.survey(), now
+	if now := b.Clock.Now(); b.overviewTime.IsZero() || now.Sub(b.overviewTime) >= minRefreshInterval {
+		b.overviewPage, b.overviewTime = b.buildOverview(), now
 	}
-	return b.list
+	return b.overviewPage
 }
 
-// survey finds out how all items stand.
-func (b *board) survey() ui.Board {
-	var late, ahead []*v1alpha1.WorkItem
-	nobody, undated, ended := 0, 0, 0
+// buildOverview finds out how all items stand.
+func (b *server) buildOverview() ui.Board {
+	var overdue, upcoming []*v1alpha1.WorkItem
+	unacknowledged, undated, finished := 0, 0, 0
 	for _, obj := range b.items.Objects() {
 		switch item, ok := obj.(*v1alpha1.WorkItem); {
 		case !ok:
 		case !lifecycle.IsActive(item) || itemcmd.PhaseRank(item.Status.Phase) > itemcmd.PhaseRank(v1alpha1.PhaseOpen):
-			ended++
+			finished++
 		case item.Status.Phase == v1alpha1.PhaseOverdue:
-			late = append(late, item)
+			overdue = append(overdue, item)
 			if itemcmd.AcknowledgedBy(item, b.Clock.Now()) == printers.None {
-				nobody++
+				unacknowledged++
 			}
 		case item.Spec.DueAt().IsZero():
 			undated++
 		default:
-			ahead = append(ahead, item)
+			upcoming = append(upcoming, item)
 		}
 	}
-	out := ui.Board{Place: b.place, Sum: "Nothing is overdue", Parts: []ui.Part{
-		b.part("Overdue", "Nothing is overdue.", late), b.part("Next", "Nothing else has a due time.", ahead),
+	out := ui.Board{Place: b.scope, Sum: "Nothing is overdue", Parts: []ui.Part{
+		b.buildSection("Overdue", "Nothing is overdue.", overdue), b.buildSection("Next", "Nothing else has a due time.", upcoming),
 	}}
-	if len(late)+len(ahead)+undated+ended == 0 {
+	if len(overdue)+len(upcoming)+undated+finished == 0 {
 		out.Sum = "There are no work items"
 	}
-	if len(late) > 0 {
-		out.Sum = count(len(late), "is overdue", "are overdue")
+	if len(overdue) > 0 {
+		out.Sum = pluralize(len(overdue), "is overdue", "are overdue")
 	}
 	switch {
-	case nobody == 0:
-	case len(late) == 1:
+	case unacknowledged == 0:
+	case len(overdue) == 1:
 		out.Sum += ", and nobody has it"
-	case nobody == len(late):
+	case unacknowledged == len(overdue):
 		out.Sum += ", and nobody has them"
 	default:
-		out.Sum += ", and nobody has " + strconv.Itoa(nobody) + " of them"
+		out.Sum += ", and nobody has " + strconv.Itoa(unacknowledged) + " of them"
 	}
 	var rest []string
 	if undated > 0 {
-		rest = append(rest, count(undated, "item without a due time", "items without a due time"))
+		rest = append(rest, pluralize(undated, "item without a due time", "items without a due time"))
 	}
-	if ended > 0 {
-		rest = append(rest, count(ended, "item that has ended", "items that have ended"))
+	if finished > 0 {
+		rest = append(rest, pluralize(finished, "item that has ended", "items that have ended"))
 	}
 	if len(rest) > 0 {
 		out.Rest = "Not listed: " + strings.Join(rest, ", ") + "."
 	}
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
-		out.Old = b.outdated(since, cause)
+		out.Old = b.describeStaleness(since, cause)
 	} else if _, cause := b.outboxes.StaleSince(); cause != nil {
 		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-		out.Old = capital(resource.IncompleteStatusWarning) + ": " + message + "."
+		out.Old = capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
 	}
 	return out
 }
 
-func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) ui.Part {
-	taken := map[*v1alpha1.WorkItem]int{} // What nobody has comes first, or it could be left out.
+func (b *server) buildSection(name, emptyText string, items []*v1alpha1.WorkItem) ui.Part {
+	acknowledged := map[*v1alpha1.WorkItem]int{} // What nobody has comes first, or it could be left out.
 	for _, item := range items {
 		if itemcmd.AcknowledgedBy(item, b.Clock.Now()) != printers.None {
-			taken[item] = 1
+			acknowledged[item] = 1
 		}
 	}
-	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int { return cmp.Or(taken[x]-taken[y], itemcmd.Compare(*x, *y)) })
-	out := ui.Part{Name: name, Count: len(items), None: nothing}
+	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int {
+		return cmp.Or(acknowledged[x]-acknowledged[y], itemcmd.Compare(*x, *y))
+	})
+	out := ui.Part{Name: name, Count: len(items), None: emptyText}
 	for _, item := range items[:min(len(items), maxRows)] {
-		out.Rows = append(out.Rows, b.row(item))
+		out.Rows = append(out.Rows, b.buildRow(item))
 	}
 	if more := len(items) - len(out.Rows); more > 0 {
 		out.More = "And " + strconv.Itoa(more) + ` more. "kubectl workitem list" has all of them.`
@@ -111,18 +113,18 @@ func (b *board) part(name, nothing string, items []*v1alpha1.WorkItem) ui.Part {
 	return out
 }
 
-// troubles are those of which a person has to know.
-var troubles = []diagnosis.Notice{
+// problemNotices are those of which a person has to know.
+var problemNotices = []diagnosis.Notice{
 	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
 }
 
-func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
+func (b *server) buildRow(item *v1alpha1.WorkItem) ui.Row {
 	at := item.Spec.DueAt()
 	out := ui.Row{
 		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Place: item.Name, Assignee: item.Spec.Assignee,
 		Due: itemcmd.FormatDue(item, b.Clock.Now()), At: at.Local(), Late: !at.After(b.Clock.Now()),
 	}
-	if b.all {
+	if b.allNamespaces {
 		out.Place = item.Namespace + "/" + item.Name
 	}
 	if p := item.Spec.Priority; p == v1alpha1.PriorityHigh || p == v1alpha1.PriorityCritical {
@@ -139,18 +141,18 @@ func (b *board) row(item *v1alpha1.WorkItem) ui.Row {
 	})
 	for _, n := range diagnosis.Notices {
 		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
-			out.Told = capital(n.Means)
+			out.Told = capitalize(n.Means)
 		}
 	}
 	if notice == diagnosis.NoticeNobody {
 		out.Told = "Nobody is told"
 	}
-	out.Trouble = slices.Contains(troubles, notice)
+	out.Trouble = slices.Contains(problemNotices, notice)
 	return out
 }
 
-// facts are what the page of an item says in a few words.
-func (b *board) facts(item *v1alpha1.WorkItem) []ui.Fact {
+// buildFacts are what the page of an item says in a few words.
+func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	var out []ui.Fact
 	add := func(name, value string) {
 		if value != printers.None && value != "" {
@@ -163,22 +165,22 @@ func (b *board) facts(item *v1alpha1.WorkItem) []ui.Fact {
 	return out
 }
 
-// outdated says since when a page is as it is.
-func (b *board) outdated(since time.Time, cause error) string {
+// describeStaleness says since when a page is as it is.
+func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-	return "This is how it was at " + since.UTC().Format(time.RFC3339) + ", " + printers.RelativeTime(at, b.Clock.Now()) + ". " + capital(message) + "."
+	return "This is how it was at " + since.UTC().Format(time.RFC3339) + ", " + printers.RelativeTime(at, b.Clock.Now()) + ". " + capitalize(message) + "."
 }
 
-func capital(text string) string {
+func capitalize(text string) string {
 	if text == "" {
 		return ""
 	}
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// count is a number with what it counts.
-func count(n int, one, several string) string {
+// pluralize is a number with what it counts.
+func pluralize(n int, one, several string) string {
 	if n == 1 {
 		return "1 " + one
 	}

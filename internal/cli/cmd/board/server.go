@@ -28,53 +28,53 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// board serves the pages.
-type board struct {
+// server serves the pages.
+type server struct {
 	*cmdutil.Factory
 
 	client client.WithWatch
-	// place says which items are shown; all tells that they are those of all namespaces.
-	place string
-	all   bool
+	// scope says which items are shown; all tells that they are those of all namespaces.
+	scope         string
+	allNamespaces bool
 	// token is in every address: without it, other users of this machine could read the pages.
 	token           string
 	items, outboxes *resource.Mirror
 
-	mu    sync.Mutex
-	files map[client.ObjectKey]*file
-	// list is the page of all items, as it was at a time.
-	list   ui.Board
-	listed time.Time
+	mu        sync.Mutex
+	itemPages map[client.ObjectKey]*itemPage
+	// overviewPage is the page of all items, as it was at a time.
+	overviewPage ui.Board
+	overviewTime time.Time
 }
 
-// file is what the page of one item shows.
-type file struct {
+// itemPage is what the page of one item shows.
+type itemPage struct {
 	mu sync.Mutex
-	// read is when it was read. It was tried later if there is an err.
-	read, tried time.Time
-	err         error
-	// version is that of the item when it was read.
-	version string
-	page    ui.Delivery
-	// open tells that a notification has not ended.
-	open bool
+	// readTime is when it was read. It was tried later if there is an err.
+	readTime, attemptTime time.Time
+	err                   error
+	// resourceVersion is that of the item when it was read.
+	resourceVersion string
+	page            ui.Delivery
+	// hasPending tells that a notification has not ended.
+	hasPending bool
 }
 
 const (
-	// fresh is how long a page stays as it is, however many people load it.
-	fresh = time.Second
-	// reread is how often a notification is looked at that is on its way, and seldom how often anything else is,
+	// minRefreshInterval is how long a page stays as it is, however many people load it.
+	minRefreshInterval = time.Second
+	// pendingRefreshInterval is how often a notification is looked at that is on its way, and seldom how often anything else is,
 	// unless the item changes.
-	reread, seldom = 3 * time.Second, 30 * time.Second
-	// patience is how long the API server may take to tell of one item.
-	patience = 10 * time.Second
+	pendingRefreshInterval, idleRefreshInterval = 3 * time.Second, 30 * time.Second
+	// readTimeout is how long the API server may take to tell of one item.
+	readTimeout = 10 * time.Second
 )
 
-// toBoard leads from an item to the page of all.
-const toBoard = "../../"
+// overviewLink leads from an item to the page of all.
+const overviewLink = "../../"
 
 // ServeHTTP implements http.Handler.
-func (b *board) ServeHTTP(w http.ResponseWriter, req *http.Request) {
+func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header := w.Header()
 	header.Set("Content-Type", "text/html; charset=utf-8")
 	header.Set("Content-Security-Policy", ui.LivePolicy)
@@ -82,9 +82,9 @@ func (b *board) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header.Set("Referrer-Policy", "no-referrer") // The address is a secret.
 	header.Set("Cache-Control", "no-store")
 	header.Set("X-Content-Type-Options", "nosniff")
-	status, sheet := b.reply(req)
+	status, content := b.route(req)
 	var body bytes.Buffer
-	if err := sheet.Write(&body); err != nil {
+	if err := content.Write(&body); err != nil {
 		http.Error(w, "This page could not be written.", http.StatusInternalServerError)
 		return
 	}
@@ -92,11 +92,11 @@ func (b *board) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	_, _ = w.Write(body.Bytes()) // Whoever went away needs no page.
 }
 
-// sheet is a page.
-type sheet interface{ Write(w io.Writer) error }
+// page is a page.
+type page interface{ Write(w io.Writer) error }
 
-func (b *board) reply(req *http.Request) (int, sheet) {
-	if !toHere(req.Host) {
+func (b *server) route(req *http.Request) (int, page) {
+	if !isLoopbackHost(req.Host) {
 		return http.StatusMisdirectedRequest, ui.Notice{Title: "This does not work", Says: ui.Sentence{Before: "The board answers to 127.0.0.1 and localhost only."}}
 	}
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
@@ -113,105 +113,105 @@ func (b *board) reply(req *http.Request) (int, sheet) {
 		return http.StatusOK, b.overview()
 	}
 	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
-		return b.item(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})
+		return b.serveItem(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})
 	}
 	return http.StatusNotFound, ui.Notice{Title: "There is no page here", Says: ui.Sentence{Before: "The board has no such page."}}
 }
 
-// toHere tells whether a request was made to this machine by a name that nobody else can give it. A page of another
+// isLoopbackHost tells whether a request was made to this machine by a name that nobody else can give it. A page of another
 // site could otherwise have its own name lead here, and read the board.
-func toHere(host string) bool {
+func isLoopbackHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
 	}
 	return host == "127.0.0.1" || strings.EqualFold(host, "localhost")
 }
 
-// item is the page of one item.
-func (b *board) item(ctx context.Context, key client.ObjectKey) (int, sheet) {
+// serveItem is the page of one item.
+func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page) {
 	b.mu.Lock()
 	now := b.Clock.Now()
-	for other, f := range b.files {
-		if f.mu.TryLock() { // Else somebody looks at it.
-			if now.Sub(f.tried) > time.Minute {
-				delete(b.files, other)
+	for other, entry := range b.itemPages {
+		if entry.mu.TryLock() { // Else somebody looks at it.
+			if now.Sub(entry.attemptTime) > time.Minute {
+				delete(b.itemPages, other)
 			}
-			f.mu.Unlock()
+			entry.mu.Unlock()
 		}
 	}
-	f := b.files[key]
-	if f == nil {
-		f = &file{}
-		b.files[key] = f
+	entry := b.itemPages[key]
+	if entry == nil {
+		entry = &itemPage{}
+		b.itemPages[key] = entry
 	}
 	b.mu.Unlock()
 
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if b.stale(f, key) {
+	entry.mu.Lock()
+	defer entry.mu.Unlock()
+	if b.isStale(entry, key) {
 		// It is read for everybody who looks at it, and not only for the first.
-		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), patience)
+		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 		defer stop()
-		f.err = b.draw(ctx, f, key)
-		f.tried = b.Clock.Now()
+		entry.err = b.refreshItem(ctx, entry, key)
+		entry.attemptTime = b.Clock.Now()
 	}
-	return b.answer(f, key)
+	return b.cachedResponse(entry, key)
 }
 
-// answer is the page of an item as it was read last.
-func (b *board) answer(f *file, key client.ObjectKey) (int, sheet) {
+// cachedResponse is the page of an item as it was read last.
+func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, page) {
 	switch {
-	case f.err == nil:
-		return http.StatusOK, f.page
-	case apierrors.IsNotFound(f.err):
-		return http.StatusNotFound, ui.LiveNotice{Title: "There is no such item", Says: ui.Sentence{Before: key.String() + " does not exist, or not any more."}, Board: toBoard}
-	case f.read.IsZero():
-		message, _ := cmdutil.ClassifyError(f.err, b.APIServer())
-		return http.StatusBadGateway, ui.LiveNotice{Title: "This item cannot be read", Says: ui.Sentence{Before: capital(message) + "."}, Board: toBoard}
+	case entry.err == nil:
+		return http.StatusOK, entry.page
+	case apierrors.IsNotFound(entry.err):
+		return http.StatusNotFound, ui.LiveNotice{Title: "There is no such item", Says: ui.Sentence{Before: key.String() + " does not exist, or not any more."}, Board: overviewLink}
+	case entry.readTime.IsZero():
+		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
+		return http.StatusBadGateway, ui.LiveNotice{Title: "This item cannot be read", Says: ui.Sentence{Before: capitalize(message) + "."}, Board: overviewLink}
 	}
-	old := f.page
-	old.Old = b.outdated(f.read, f.err)
+	old := entry.page
+	old.Old = b.describeStaleness(entry.readTime, entry.err)
 	return http.StatusOK, old
 }
 
-// stale tells whether an item has to be read again.
-func (b *board) stale(f *file, key client.ObjectKey) bool {
-	if f.err != nil {
-		return b.Clock.Since(f.tried) >= reread
+// isStale tells whether an item has to be read again.
+func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
+	if entry.err != nil {
+		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
 	}
-	age := b.Clock.Since(f.read)
+	age := b.Clock.Since(entry.readTime)
 	known := resource.Lookup[*v1alpha1.WorkItem](b.items, key)
-	changed := known == nil || known.ResourceVersion != f.version
-	return age >= seldom || f.open && age >= reread || changed && age >= fresh
+	changed := known == nil || known.ResourceVersion != entry.resourceVersion
+	return age >= idleRefreshInterval || entry.hasPending && age >= pendingRefreshInterval || changed && age >= minRefreshInterval
 }
 
-// draw reads an item, and draws its page.
-func (b *board) draw(ctx context.Context, f *file, key client.ObjectKey) error {
+// refreshItem reads an item, and draws its page.
+func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.ObjectKey) error {
 	item := &v1alpha1.WorkItem{}
 	if err := b.client.Get(ctx, key, item); err != nil {
 		return err
 	}
-	k, err := resource.LoadSnapshot(ctx, b.Factory, b.client, item)
+	loader, err := resource.LoadSnapshot(ctx, b.Factory, b.client, item)
 	if err != nil {
 		return err
 	}
-	f.read, f.version = b.Clock.Now(), item.ResourceVersion
-	f.open = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
-	explained := k.Explain(ctx)
+	entry.readTime, entry.resourceVersion = b.Clock.Now(), item.ResourceVersion
+	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
+	explained := loader.Explain(ctx)
 	p := ui.Delivery{
-		Board: toBoard, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), Late: item.Status.Phase == v1alpha1.PhaseOverdue,
-		Title: item.Spec.Title, Place: key.String(), Facts: b.facts(item), Advice: *diagram.Advice(&explained.Answers[0]),
+		Board: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), Late: item.Status.Phase == v1alpha1.PhaseOverdue,
+		Title: item.Spec.Title, Place: key.String(), Facts: b.buildFacts(item), Advice: *diagram.Advice(&explained.Answers[0]),
 	}
 	if at := item.Spec.DueAt(); !at.IsZero() {
 		p.Due, p.Since = at.Local(), printers.RelativeTime(at, b.Clock.Now())
 	}
-	for _, unread := range k.Snapshot.Unread {
-		p.Unread = append(p.Unread, "Not shown: "+unread.Kind+" objects. "+capital(unread.Cause)+".")
+	for _, unread := range loader.Snapshot.Unread {
+		p.Unread = append(p.Unread, "Not shown: "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
 	}
 	var more int
-	if p.Steps, p.Processes, more = diagram.Of(k.Snapshot, &explained); more > 0 {
-		p.More = count(more, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
+	if p.Steps, p.Processes, more = diagram.Of(loader.Snapshot, &explained); more > 0 {
+		p.More = pluralize(more, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
 	}
-	f.page = p
+	entry.page = p
 	return nil
 }

@@ -39,10 +39,10 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 	cmd.Flags().StringVar(&note, "note", "", "what there is to say about it")
 	cmd.Flags().BoolVar(&takeOver, "take-over", false, "also take items that somebody else has")
 	output := printers.AddObjectOutput(cmd, nil)
-	moment := cmdutil.AddTimeFlags(cmd)
+	timeFlags := cmdutil.AddTimeFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		args = moment.ConsumeArgs(args, f.Clock.Now())
-		until, err := moment.Resolve(f.Clock.Now())
+		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
+		until, err := timeFlags.Resolve(f.Clock.Now())
 		if err != nil {
 			return err
 		}
@@ -53,74 +53,74 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 		// Who may answer may do so without being known by name.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("your user name is not recorded", err)
-		a := ack{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]sight{}}
+		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]observedState{}}
 		return resource.ChangeItems(f, cmd, args, output, a.acknowledge)
 	}
 	return cmd
 }
 
-// ack is what somebody says about items that they have.
-type ack struct {
+// ackOptions is what somebody says about items that they have.
+type ackOptions struct {
 	*cmdutil.Factory
 
 	by, note string
 	until    *metav1.Time
 	takeOver bool
 	// seen is what the items were when the command began.
-	seen map[types.UID]sight
+	seen map[types.UID]observedState
 }
 
-// sight is what an acknowledgement is about: an occurrence, or the time before it.
-type sight struct {
+// observedState is what an acknowledgement is about: an occurrence, or the time before it.
+type observedState struct {
 	phase      v1alpha1.WorkItemPhase
 	occurrence int32
 }
 
-// sightOf is what somebody sees who looks at an active item.
-func sightOf(item *v1alpha1.WorkItem) sight {
+// observeState is what somebody sees who looks at an active item.
+func observeState(item *v1alpha1.WorkItem) observedState {
 	if item.Status.Phase == v1alpha1.PhaseOverdue {
-		return sight{v1alpha1.PhaseOverdue, item.Status.Occurrence}
+		return observedState{v1alpha1.PhaseOverdue, item.Status.Occurrence}
 	}
-	return sight{v1alpha1.PhaseOpen, item.Status.Occurrence + 1}
+	return observedState{v1alpha1.PhaseOpen, item.Status.Occurrence + 1}
 }
 
-func (a *ack) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 	if !lifecycle.IsActive(item) {
-		return resource.ChangeResult{}, a.ended(item)
+		return resource.ChangeResult{}, a.inactiveError(item)
 	}
-	saw := sightOf(item)
-	if before, known := a.seen[item.UID]; known && before != saw {
-		return resource.ChangeResult{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", saw.phase)
+	observed := observeState(item)
+	if before, known := a.seen[item.UID]; known && before != observed {
+		return resource.ChangeResult{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", observed.phase)
 	}
-	a.seen[item.UID] = saw
+	a.seen[item.UID] = observed
 	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, a.Clock.Now()).IsAcknowledged {
 		switch mine := old.By == a.by; {
 		case mine && a.until == nil && a.note == "":
 			return resource.ChangeResult{SkipReason: "is yours already: you said so" + formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil
 		case !mine && !a.takeOver:
-			return resource.ChangeResult{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", orSomebody(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
+			return resource.ChangeResult{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", displayName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
 		}
 	}
 	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
-		By: a.by, Time: cmdutil.TruncateToSeconds(a.Clock.Now()), Until: a.until, Note: a.note, UID: item.UID, Occurrence: saw.occurrence, Phase: saw.phase,
+		By: a.by, Time: cmdutil.TruncateToSeconds(a.Clock.Now()), Until: a.until, Note: a.note, UID: item.UID, Occurrence: observed.occurrence, Phase: observed.phase,
 		DueTime: item.Spec.DueTime,
 	}
-	end, done := a.until, resource.ChangeResult{Operation: "acknowledged"}
+	end, result := a.until, resource.ChangeResult{Operation: "acknowledged"}
 	switch due := item.Spec.DueAt(); {
-	case saw.phase == v1alpha1.PhaseOverdue || due == nil:
+	case observed.phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator decides when it is overdue, not the clock of this machine.
-		done.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + ", and becomes overdue when the operator looks: acknowledge it again then"
+		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + ", and becomes overdue when the operator looks: acknowledge it again then"
 	case end == nil || end.After(due.Time):
-		end, done.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+": if it is not completed by then, people are told all the same"
+		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+": if it is not completed by then, people are told all the same"
 	}
 	if end != nil {
-		done.Operation += " until " + printers.LocalTime(end, a.Clock.Now())
+		result.Operation += " until " + printers.LocalTime(end, a.Clock.Now())
 	}
-	return done, nil
+	return result, nil
 }
 
-// ended says who was faster.
-func (a *ack) ended(item *v1alpha1.WorkItem) error {
+// inactiveError says who was faster.
+func (a *ackOptions) inactiveError(item *v1alpha1.WorkItem) error {
 	if done := item.Spec.Completion; done != nil && item.Spec.State == v1alpha1.StateCompleted {
 		return fmt.Errorf("%s: nothing is left to do", describeCompletion(done, a.Clock.Now()))
 	}

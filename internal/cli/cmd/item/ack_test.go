@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestAck_NamesWhatThePersonSaw(t *testing.T) {
+func TestAck_RecordsObservedPhaseAndOccurrence(t *testing.T) {
 	t.Parallel()
 	soon := wrappers.MakeWorkItem("soon", "ops").UID("uid-1").Due(clitest.Now.Add(2 * time.Hour)).Phase(v1alpha1.PhaseOpen).Occurrence(2)
 	for command, want := range map[string]struct {
@@ -47,7 +47,7 @@ func TestAck_NamesWhatThePersonSaw(t *testing.T) {
 	}
 }
 
-func TestAck_SaysWhatBecameOfIt(t *testing.T) {
+func TestAck_ReportsResult(t *testing.T) {
 	t.Parallel()
 	stands := func(*v1alpha1.Acknowledgement) {}
 	done := clitest.MakeOverdueItem("x").State(v1alpha1.StateCompleted).Obj()
@@ -78,7 +78,7 @@ func TestAck_SaysWhatBecameOfIt(t *testing.T) {
 	}
 }
 
-func TestAck_ARaceIsTold(t *testing.T) {
+func TestAck_ReportsConcurrentChange(t *testing.T) {
 	t.Parallel()
 	for says, write := range map[string]func(c client.Client, item *v1alpha1.WorkItem) error{
 		"was acknowledged by ada": func(c client.Client, item *v1alpha1.WorkItem) error {
@@ -96,7 +96,7 @@ func TestAck_ARaceIsTold(t *testing.T) {
 			return c.Status().Update(t.Context(), item)
 		},
 	} {
-		funcs := meanwhile(t, write)
+		funcs := writeBeforeFirstPatch(t, write)
 		funcs.Create = clitest.FakeOperator(nil).Create
 		s := clitest.NewShell(t, funcs, clitest.MakeOverdueItem("x").Obj())
 		if out, errOut, code := s.Run("ack x"); code != cmdutil.ExitFailed || out != "" || !strings.Contains(errOut, says) {

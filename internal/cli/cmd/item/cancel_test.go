@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestCancelWarnsThatAWithdrawnItemMayReopen(t *testing.T) {
+func TestCancel_WarnsThatWithdrawnItemMayReopen(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("x", "ops").State(v1alpha1.StateCancelled).Obj()
 	item.Annotations = map[string]string{v1alpha1.AnnotationWithdrawnDate: "2027-03-01"}

@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// meanwhile has somebody else write an item just before the first patch arrives.
-func meanwhile(t *testing.T, write func(c client.Client, item *v1alpha1.WorkItem) error) interceptor.Funcs {
+// writeBeforeFirstPatch has somebody else write an item just before the first patch arrives.
+func writeBeforeFirstPatch(t *testing.T, write func(c client.Client, item *v1alpha1.WorkItem) error) interceptor.Funcs {
 	t.Helper()
 	done := false
 	return interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
@@ -37,9 +37,9 @@ func meanwhile(t *testing.T, write func(c client.Client, item *v1alpha1.WorkItem
 	}}
 }
 
-func TestChange_ItDecidesAgainWhenTheOperatorWroteMeanwhile(t *testing.T) {
+func TestChange_RetriesAfterStatusUpdate(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, meanwhile(t, func(c client.Client, item *v1alpha1.WorkItem) error {
+	s := clitest.NewShell(t, writeBeforeFirstPatch(t, func(c client.Client, item *v1alpha1.WorkItem) error {
 		item.Status.Phase = v1alpha1.PhaseOverdue
 		return c.Status().Update(t.Context(), item)
 	}), wrappers.MakeWorkItem("x", "ops").Obj())
@@ -52,9 +52,9 @@ func TestChange_ItDecidesAgainWhenTheOperatorWroteMeanwhile(t *testing.T) {
 	}
 }
 
-func TestChange_WhatAPersonChangedMeanwhileStands(t *testing.T) {
+func TestChange_KeepsConcurrentSpecChange(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, meanwhile(t, func(c client.Client, item *v1alpha1.WorkItem) error {
+	s := clitest.NewShell(t, writeBeforeFirstPatch(t, func(c client.Client, item *v1alpha1.WorkItem) error {
 		item.Spec.DueTime = clitest.MetaTime(clitest.Now.Add(time.Hour))
 		item.Generation++ // The API server does this.
 		return c.Update(t.Context(), item)
@@ -68,7 +68,7 @@ func TestChange_WhatAPersonChangedMeanwhileStands(t *testing.T) {
 	}
 }
 
-func TestVerbs_ChangeWhatTheySay(t *testing.T) {
+func TestCommands_UpdateStateAndSnooze(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]struct {
 		says  string

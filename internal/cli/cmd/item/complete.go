@@ -44,14 +44,14 @@ task. "reopen" takes the answer back.`,
 		// Who may complete an item may do so without being known by name.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("your user name is not recorded", err)
-		d := completion{Factory: f, by: by, note: note, takeOver: takeOver, now: cmdutil.TruncateToSeconds(f.Clock.Now())}
-		return resource.ChangeItems(f, cmd, args, output, d.complete)
+		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver, now: cmdutil.TruncateToSeconds(f.Clock.Now())}
+		return resource.ChangeItems(f, cmd, args, output, options.complete)
 	}
 	return cmd
 }
 
-// completion is what somebody says about items that are done.
-type completion struct {
+// completeOptions is what somebody says about items that are done.
+type completeOptions struct {
 	*cmdutil.Factory
 
 	by, note string
@@ -61,23 +61,23 @@ type completion struct {
 
 // complete completes an item. If it is done already, what was said first stands, unless its author corrects
 // the note.
-func (d *completion) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	first, done := item.Spec.Completion, !lifecycle.IsActive(item) && item.Spec.State == v1alpha1.StateCompleted
-	said := done && first != nil
+func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	first, isCompleted := item.Spec.Completion, !lifecycle.IsActive(item) && item.Spec.State == v1alpha1.StateCompleted
+	hasCompletion := isCompleted && first != nil
 	switch {
-	case done && d.note == "" && (first == nil || first.By == d.by), said && first.By == d.by && first.Note == d.note:
+	case isCompleted && o.note == "" && (first == nil || first.By == o.by), hasCompletion && first.By == o.by && first.Note == o.note:
 		return resource.ChangeResult{}, nil
-	case said && first.By == d.by:
+	case hasCompletion && first.By == o.by:
 		corrected := *first
-		corrected.Note = d.note
+		corrected.Note = o.note
 		item.Spec.Completion = &corrected
 		return resource.ChangeResult{Operation: "completed"}, nil
-	case said && !d.takeOver && d.note == "":
-		return resource.ChangeResult{SkipReason: describeCompletion(first, d.Clock.Now())}, nil
-	case said && !d.takeOver:
-		return resource.ChangeResult{}, fmt.Errorf("%s; --take-over replaces that", describeCompletion(first, d.Clock.Now()))
+	case hasCompletion && !o.takeOver && o.note == "":
+		return resource.ChangeResult{SkipReason: describeCompletion(first, o.Clock.Now())}, nil
+	case hasCompletion && !o.takeOver:
+		return resource.ChangeResult{}, fmt.Errorf("%s; --take-over replaces that", describeCompletion(first, o.Clock.Now()))
 	}
 	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{By: d.by, Time: d.now, Note: d.note, DueTime: item.Spec.DueTime}
+	item.Spec.Completion = &v1alpha1.Completion{By: o.by, Time: o.now, Note: o.note, DueTime: item.Spec.DueTime}
 	return resource.ChangeResult{Operation: "completed"}, nil
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestComplete_KeepsTheEvidence(t *testing.T) {
+func TestComplete_RecordsUserTimeAndNote(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, clitest.FakeOperator(nil), wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(-time.Hour)).Obj())
 	for _, command := range []string{"complete x --note serial", "complete x"} {
@@ -34,7 +34,7 @@ func TestComplete_KeepsTheEvidence(t *testing.T) {
 }
 
 // Whoever completed an item first is the one who did. Others hear of it, and lose no words unnoticed.
-func TestComplete_TheFirstAnswerStands(t *testing.T) {
+func TestComplete_KeepsFirstCompletion(t *testing.T) {
 	t.Parallel()
 	const serial = "was completed by ada 5m ago (serial)"
 	for command, want := range map[string]struct {

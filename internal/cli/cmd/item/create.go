@@ -27,14 +27,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-// draft is a work item as the flags of "create" say it.
-type draft struct {
+// createOptions is a work item as the flags of "create" say it.
+type createOptions struct {
 	title, description, assignee, priority, due, repeat string
 	notify, remind, escalate, links                     []string
 }
 
 func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
-	d := &draft{}
+	d := &createOptions{}
 	cmd := &cobra.Command{
 		Use:        "create NAME",
 		Aliases:    []string{"add", "new"},
@@ -81,7 +81,7 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
 			return err
 		}
 		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
-		if err := d.fill(&item.Spec, name, f.Clock.Now()); err != nil {
+		if err := d.fillSpec(&item.Spec, name, f.Clock.Now()); err != nil {
 			return err
 		}
 		return createItem(cmd.Context(), f, item, dry, output)
@@ -98,16 +98,16 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	if err := dry.Validate(); err != nil {
 		return err
 	}
-	done := dry.FormatOperation("created")
+	operation := dry.FormatOperation("created")
 	if item.Spec.DueTime != nil {
-		done += ", due " + printers.LocalTime(item.Spec.DueTime, f.Clock.Now())
+		operation += ", due " + printers.LocalTime(item.Spec.DueTime, f.Clock.Now())
 	}
 	if dry.IsClient() {
 		// A manifest is for any namespace, unless one was asked for.
 		if f.ConfigFlags.Namespace != nil {
 			item.Namespace = *f.ConfigFlags.Namespace
 		}
-		return output.Print(f, done, item)
+		return output.Print(f, operation, item)
 	}
 	// A format that does not exist is found before anything is made.
 	if _, err := output.Printer(f, ""); err != nil {
@@ -123,15 +123,15 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	} else if err != nil {
 		return err
 	}
-	if err := output.Print(f, done, item); err != nil {
+	if err := output.Print(f, operation, item); err != nil {
 		return err
 	}
 	warnAboutProviders(ctx, f, c, item)
 	return nil
 }
 
-// fill writes what the flags say into a spec.
-func (d *draft) fill(spec *v1alpha1.WorkItemSpec, name string, now time.Time) error {
+// fillSpec writes what the flags say into a spec.
+func (d *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now time.Time) error {
 	var err error
 	if spec.DueTime, err = cmdutil.ParseTimeFlag("due", d.due, now); err != nil {
 		return err
@@ -141,7 +141,7 @@ func (d *draft) fill(spec *v1alpha1.WorkItemSpec, name string, now time.Time) er
 	}
 	spec.Title, spec.Description, spec.Assignee = d.title, d.description, d.assignee
 	if spec.Title == "" {
-		spec.Title = titleOf(name)
+		spec.Title = titleFromName(name)
 	}
 	if d.priority != "" {
 		at := slices.IndexFunc(priorities, func(p string) bool { return strings.EqualFold(p, d.priority) })
@@ -158,7 +158,7 @@ func (d *draft) fill(spec *v1alpha1.WorkItemSpec, name string, now time.Time) er
 		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
 	}
 	for _, name := range d.notify {
-		spec.Notify = alsoTell(spec.Notify, name)
+		spec.Notify = addTarget(spec.Notify, name)
 	}
 	if d.repeat != "" {
 		if _, err := period.Of(d.repeat); err != nil {
@@ -166,21 +166,21 @@ func (d *draft) fill(spec *v1alpha1.WorkItemSpec, name string, now time.Time) er
 		}
 		spec.RepeatEvery = d.repeat
 	}
-	if spec.Reminders, err = reminders(d.remind); err != nil {
+	if spec.Reminders, err = parseReminders(d.remind); err != nil {
 		return err
 	}
-	spec.Escalations, err = escalations(d.escalate)
+	spec.Escalations, err = parseEscalations(d.escalate)
 	return err
 }
 
-// titleOf makes a title of a name: "Renew ingress certificate".
-func titleOf(name string) string {
+// titleFromName makes a title of a name: "Renew ingress certificate".
+func titleFromName(name string) string {
 	first, size := utf8.DecodeRuneInString(name)
 	return string(unicode.ToUpper(first)) + strings.ReplaceAll(name[size:], "-", " ")
 }
 
-// alsoTell adds a provider to a list that has each once.
-func alsoTell(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.NotifyTarget {
+// addTarget adds a provider to a list that has each once.
+func addTarget(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.NotifyTarget {
 	target := v1alpha1.NotifyTarget{ProviderName: strings.TrimSpace(provider)}
 	if slices.Contains(targets, target) {
 		return targets
@@ -188,8 +188,8 @@ func alsoTell(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.Notif
 	return append(targets, target)
 }
 
-// reminders reads 30d,7d,1d=pager. The same length twice is one reminder to both.
-func reminders(texts []string) ([]v1alpha1.Reminder, error) {
+// parseReminders reads 30d,7d,1d=pager. The same length twice is one reminder to both.
+func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	var all []v1alpha1.Reminder
 	lengths := map[time.Duration]int{}
 	for _, text := range texts {
@@ -208,14 +208,14 @@ func reminders(texts []string) ([]v1alpha1.Reminder, error) {
 			return nil, cmdutil.UsageErrorf("--remind has %s twice: name who is told each time, as in %s=pager, or leave one out", before, before)
 		}
 		if named {
-			all[at].Notify = alsoTell(all[at].Notify, provider)
+			all[at].Notify = addTarget(all[at].Notify, provider)
 		}
 	}
 	return all, nil
 }
 
-// escalations reads 1h=boss,1d=ceo. The same length twice is one step that tells both.
-func escalations(texts []string) ([]v1alpha1.EscalationStep, error) {
+// parseEscalations reads 1h=boss,1d=ceo. The same length twice is one step that tells both.
+func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	var all []v1alpha1.EscalationStep
 	for _, text := range texts {
 		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
@@ -228,7 +228,7 @@ func escalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 			at = len(all)
 			all = append(all, v1alpha1.EscalationStep{After: metav1.Duration{Duration: time.Duration(after)}})
 		}
-		all[at].Notify = alsoTell(all[at].Notify, provider)
+		all[at].Notify = addTarget(all[at].Notify, provider)
 	}
 	slices.SortFunc(all, func(a, b v1alpha1.EscalationStep) int { return cmp.Compare(a.After.Duration, b.After.Duration) })
 	return all, nil
@@ -258,16 +258,16 @@ func warnAboutProviders(ctx context.Context, f *cmdutil.Factory, c client.Client
 	for i := range providers.Items {
 		names = append(names, providers.Items[i].Name)
 	}
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, target := range targets {
 		name := target.ProviderName
-		if slices.Contains(names, name) || told[name] || strings.Contains(name, "/") {
+		if slices.Contains(names, name) || reported[name] || strings.Contains(name, "/") {
 			continue
 		}
-		told[name] = true
+		reported[name] = true
 		hint := "kubectl workitem provider create makes one"
-		if meant := snapshot.Similar(name, names); meant != "" {
-			hint = "there is one called " + meant
+		if similar := snapshot.Similar(name, names); similar != "" {
+			hint = "there is one called " + similar
 		}
 		f.Notef("the notification provider %s does not exist: %s", name, hint)
 	}

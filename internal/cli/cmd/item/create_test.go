@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func toldBy(names ...string) []v1alpha1.NotifyTarget {
+func notifyTargets(names ...string) []v1alpha1.NotifyTarget {
 	var targets []v1alpha1.NotifyTarget
 	for _, name := range names {
 		targets = append(targets, v1alpha1.NotifyTarget{ProviderName: name})
@@ -26,7 +26,7 @@ func toldBy(names ...string) []v1alpha1.NotifyTarget {
 	return targets
 }
 
-func TestCreate_MakesWhatTheFlagsSay(t *testing.T) {
+func TestCreate_BuildsSpecFromFlags(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("chat", "ops").Obj(), wrappers.MakeProvider("pager", "ops").Obj(),
 		wrappers.MakeProvider("boss", "ops").Obj())
@@ -39,12 +39,12 @@ func TestCreate_MakesWhatTheFlagsSay(t *testing.T) {
 		Title: "Renew it", Description: "serial", Assignee: "ada", Priority: v1alpha1.PriorityHigh,
 		DueTime:     clitest.MetaTime(time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)),
 		Links:       []v1alpha1.Link{{Title: "Runbook", URL: "https://a.example/?b=c"}, {URL: "https://a.example/?b=c"}},
-		Notify:      toldBy("chat"),
-		Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d", Notify: toldBy("pager", "boss")}},
+		Notify:      notifyTargets("chat"),
+		Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d", Notify: notifyTargets("pager", "boss")}},
 		RepeatEvery: "1d",
 		Escalations: []v1alpha1.EscalationStep{
-			{After: metav1.Duration{Duration: time.Hour}, Notify: toldBy("pager", "boss")},
-			{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: toldBy("boss")},
+			{After: metav1.Duration{Duration: time.Hour}, Notify: notifyTargets("pager", "boss")},
+			{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: notifyTargets("boss")},
 		},
 	}
 	if diff := cmp.Diff(want, s.GetItem("renew-it").Spec); diff != "" {
@@ -52,7 +52,7 @@ func TestCreate_MakesWhatTheFlagsSay(t *testing.T) {
 	}
 }
 
-func TestCreate_EachMistakeHasItsAdvice(t *testing.T) {
+func TestCreate_ExplainsInvalidInput(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").Title("as it was").Obj())
 	for command, want := range map[string]string{
@@ -81,7 +81,7 @@ func TestCreate_EachMistakeHasItsAdvice(t *testing.T) {
 	}
 }
 
-func TestCreate_ADryRunMakesNothing(t *testing.T) {
+func TestCreate_DryRunCreatesNothing(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{})
 	want := `apiVersion: workitem.dev/v1alpha1
@@ -104,7 +104,7 @@ spec:
 	}
 }
 
-func TestCreate_SaysWhenNobodyWillHear(t *testing.T) {
+func TestCreate_WarnsAboutMissingProviders(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("team-chat", "ops").Obj())
 	for command, want := range map[string]string{

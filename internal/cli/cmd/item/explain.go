@@ -36,27 +36,27 @@ name what you may not read.`,
 		if err := output.Validate(); err != nil {
 			return err
 		}
-		k, err := resource.LoadNamedSnapshot(f, cmd, args)
+		loader, err := resource.LoadNamedSnapshot(f, cmd, args)
 		if err != nil {
 			return err
 		}
-		found := k.Explain(cmd.Context())
-		return output.Print(f.Out, found, func(w io.Writer) error {
-			printExplanation(w, found, f.Width())
+		explanation := loader.Explain(cmd.Context())
+		return output.Print(f.Out, explanation, func(w io.Writer) error {
+			printExplanation(w, explanation, f.Width())
 			return nil
 		})
 	}
 	return cmd
 }
 
-func printExplanation(w io.Writer, found explain.Explanation, width int) {
-	for i, a := range found.Answers {
+func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
+	for i, a := range explanation.Answers {
 		about := a.Notification
 		if i > 0 {
 			fmt.Fprintln(w)
 		}
 		if about == "" {
-			about = found.Name
+			about = explanation.Name
 		}
 		fmt.Fprintf(w, "%s: %s\n", about, a.State)
 		const indent = "         "

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestExplain_SaysWhyWhatIsNextAndWhatToDo(t *testing.T) {
+func TestExplain_PrintsCauseNextStepAndRemedy(t *testing.T) {
 	t.Parallel()
 	sh := clitest.NewShellFromStage(t, clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Suspend()).Dispatch("hook"), interceptor.Funcs{})
 	for command, want := range map[string]string{
@@ -60,7 +60,7 @@ namespace: ops
 	}
 }
 
-func TestExplain_LooksAtOtherItemsOnlyWhenThatHelps(t *testing.T) {
+func TestExplain_ListsOtherOutboxesOnlyIfNeeded(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		stage *stage.Stage

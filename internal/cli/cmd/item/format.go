@@ -25,7 +25,7 @@ func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
 	return text
 }
 
-func orSomebody(name string) string {
+func displayName(name string) string {
 	if name == "" {
 		return "somebody"
 	}
@@ -34,5 +34,5 @@ func orSomebody(name string) string {
 
 // describeCompletion says who completed an item, and when.
 func describeCompletion(by *v1alpha1.Completion, now time.Time) string {
-	return "was completed by " + orSomebody(by.By) + formatTimeAndNote(by.Time, by.Note, now)
+	return "was completed by " + displayName(by.By) + formatTimeAndNote(by.Time, by.Note, now)
 }

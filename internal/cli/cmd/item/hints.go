@@ -12,7 +12,7 @@ import (
 
 // NewHintCommands returns commands that do not exist here, and say what does what they promise.
 func NewHintCommands() []*cobra.Command {
-	hint := func(use string, aliases []string, say func(name string) error) *cobra.Command {
+	hint := func(use string, aliases []string, explain func(name string) error) *cobra.Command {
 		return &cobra.Command{
 			Use: use, Aliases: aliases, Hidden: true, DisableFlagParsing: true,
 			RunE: func(_ *cobra.Command, args []string) error {
@@ -20,7 +20,7 @@ func NewHintCommands() []*cobra.Command {
 				if args = cmdutil.TrimKind(v1alpha1.KindWorkItem, args); len(args) > 0 {
 					name = args[0]
 				}
-				return say(name)
+				return explain(name)
 			},
 		}
 	}

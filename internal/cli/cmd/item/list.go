@@ -42,15 +42,15 @@ answer by a link it has the provider whose message that was in, as link:NAME; "e
 NOTIFIED says whether people were told. Of several notifications it is the one that is worst off; "explain" tells of
 each.
 
-` + notices(),
+` + describeNotices(),
 		Example: `  kubectl workitem list
   kubectl workitem list -A -l team=sre -o wide`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	waiting := &resource.PendingOutboxes{}
-	l := resource.NewListing(f, cmd, itemTable(f, waiting))
+	pending := &resource.PendingOutboxes{}
+	l := resource.NewListing(f, cmd, itemTable(f, pending))
 	l.Prefetch = func(ctx context.Context, c client.WithWatch, objects []runtime.Object) {
-		f.Warn(resource.IncompleteStatusWarning, waiting.Load(ctx, c, objects))
+		f.Warn(resource.IncompleteStatusWarning, pending.Load(ctx, c, objects))
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		missing, err := filterByName(l, args)
@@ -66,8 +66,8 @@ each.
 	return cmd
 }
 
-// notices explains the words below NOTIFIED.
-func notices() string {
+// describeNotices explains the words below NOTIFIED.
+func describeNotices() string {
 	var text strings.Builder
 	for _, n := range diagnosis.Notices {
 		fmt.Fprintf(&text, "  %-13s %s\n", n.Notice, n.Means)
@@ -109,7 +109,7 @@ func filterByName(l *resource.Listing, args []string) (missing func() error, err
 }
 
 // itemTable is how work items are listed: the columns of kubectl get, with the due time as people say it.
-func itemTable(f *cmdutil.Factory, waiting *resource.PendingOutboxes) *printers.Table {
+func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
 			{Name: "Name"},
@@ -134,7 +134,7 @@ func itemTable(f *cmdutil.Factory, waiting *resource.PendingOutboxes) *printers.
 			}
 			return []any{
 				item.Name, printers.OrNone(item.Status.Phase), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(item, f.Clock.Now()),
-				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, waiting.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
+				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, pending.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 			}
 		},
@@ -153,8 +153,8 @@ func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
 	return printers.RelativeTime(at, now)
 }
 
-// nexts are the transitions of which people are notified, in the words of the list.
-var nexts = map[v1alpha1.Transition]string{
+// transitionLabels are the transitions of which people are notified, in the words of the list.
+var transitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder: "reminder", v1alpha1.TransitionEscalated: "step", v1alpha1.TransitionRepeated: "repeat",
 }
 
@@ -174,7 +174,7 @@ func formatNext(item *v1alpha1.WorkItem, now time.Time) string {
 // has no word of its own.
 func NextNotification(item *v1alpha1.WorkItem, now time.Time) (what string, at *metav1.Time) {
 	next, when := lifecycle.Outlook(item, now)
-	return nexts[next.Transition], &metav1.Time{Time: when}
+	return transitionLabels[next.Transition], &metav1.Time{Time: when}
 }
 
 // AcknowledgedBy is who has acknowledged an item.
@@ -182,14 +182,14 @@ func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
 	if !lifecycle.Evaluate(item, now).IsAcknowledged {
 		return printers.None
 	}
-	return orSomebody(item.Spec.Acknowledgement.By)
+	return displayName(item.Spec.Acknowledgement.By)
 }
 
 // Compare puts first what needs somebody soonest.
 func Compare(a, b v1alpha1.WorkItem) int {
 	return cmp.Or(
 		cmp.Compare(PhaseRank(a.Status.Phase), PhaseRank(b.Status.Phase)),
-		dueTime(a).Compare(dueTime(b)),
+		sortableDueTime(a).Compare(sortableDueTime(b)),
 		cmp.Compare(a.Namespace, b.Namespace),
 		cmp.Compare(a.Name, b.Name),
 	)
@@ -206,8 +206,8 @@ func PhaseRank(phase v1alpha1.WorkItemPhase) int {
 	return 1
 }
 
-// dueTime is the due time; an item without one comes after all others.
-func dueTime(item v1alpha1.WorkItem) time.Time {
+// sortableDueTime is the due time; an item without one comes after all others.
+func sortableDueTime(item v1alpha1.WorkItem) time.Time {
 	due := item.Spec.DueAt()
 	if due.IsZero() {
 		return time.Unix(1<<40, 0)

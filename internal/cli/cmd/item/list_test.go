@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestList_PutsFirstWhatIsOverdueAndLastWhatIsDone(t *testing.T) {
+func TestList_SortsOverdueFirstAndCompletedLast(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...)
 	for command, want := range map[string]string{
@@ -33,7 +33,7 @@ func TestList_PutsFirstWhatIsOverdueAndLastWhatIsDone(t *testing.T) {
 	}
 }
 
-func TestList_SaysTheDueTimeAsPeopleDo(t *testing.T) {
+func TestList_ShowsRelativeDueTime(t *testing.T) {
 	t.Parallel()
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...).Run("list")
 	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE
@@ -48,7 +48,7 @@ a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nob
 	}
 }
 
-func TestList_MarksWhatIsSnoozed(t *testing.T) {
+func TestList_MarksSnoozedItems(t *testing.T) {
 	t.Parallel()
 	put := func(name string, until time.Duration) client.Object {
 		item := wrappers.MakeWorkItem(name, "ops").Due(clitest.Now.Add(-time.Hour)).Phase(v1alpha1.PhaseOpen).Obj()
@@ -64,7 +64,7 @@ off    Open   Normal   in 120m, snoozed   due      <none>   <none>   Nobody   <u
 	}
 }
 
-func TestList_SaysWhatIsNextAndWhoHasIt(t *testing.T) {
+func TestList_ShowsNextNotificationAndAcknowledgement(t *testing.T) {
 	t.Parallel()
 	soon := wrappers.MakeWorkItem("renew-ingress-certificate", "ops").Due(clitest.Now.Add(48 * time.Hour)).Phase(v1alpha1.PhaseOpen).Notify("chat").Obj()
 	soon.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}}

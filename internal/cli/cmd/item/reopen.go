@@ -33,10 +33,10 @@ passed. To avoid that, snooze it with --for or --until.`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	output := printers.AddObjectOutput(cmd, nil)
-	moment := cmdutil.AddTimeFlags(cmd)
+	timeFlags := cmdutil.AddTimeFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		args = moment.ConsumeArgs(args, f.Clock.Now())
-		until, err := moment.Resolve(f.Clock.Now())
+		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
+		until, err := timeFlags.Resolve(f.Clock.Now())
 		if err != nil {
 			return err
 		}
@@ -48,18 +48,18 @@ passed. To avoid that, snooze it with --for or --until.`,
 			}
 			item.Spec.State, item.Spec.Completion, item.Spec.SnoozedUntil = v1alpha1.StateActive, nil, nil
 			if until != nil {
-				done := snooze(item, until, f.Clock.Now())
-				if done.SkipReason != "" {
-					return resource.ChangeResult{Operation: "reopened", Note: done.SkipReason}, nil
+				result := snooze(item, until, f.Clock.Now())
+				if result.SkipReason != "" {
+					return resource.ChangeResult{Operation: "reopened", Note: result.SkipReason}, nil
 				}
-				done.Operation = "reopened, " + done.Operation
-				return done, nil
+				result.Operation = "reopened, " + result.Operation
+				return result, nil
 			}
-			done := resource.ChangeResult{Operation: "reopened"}
+			result := resource.ChangeResult{Operation: "reopened"}
 			if at := item.Spec.DueTime; !at.IsZero() && !at.After(now) {
-				done.Note = "was due " + printers.RelativeTime(at, f.Clock.Now()) + ": it becomes overdue again now" + describeEscalation(item, f.Clock.Now())
+				result.Note = "was due " + printers.RelativeTime(at, f.Clock.Now()) + ": it becomes overdue again now" + describeEscalation(item, f.Clock.Now())
 			}
-			return done, nil
+			return result, nil
 		})
 	}
 	return cmd
@@ -78,8 +78,8 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	}
 	slices.Sort(names)
 	text := ""
-	if told := slices.Compact(names); len(told) > 0 {
-		text = ", and tells " + strings.Join(told, ", ")
+	if providers := slices.Compact(names); len(providers) > 0 {
+		text = ", and tells " + strings.Join(providers, ", ")
 	}
 	switch d.Level {
 	case 0:

@@ -17,7 +17,7 @@ import (
 )
 
 // The steps of an item whose snooze is over count from its end.
-func TestReopen_LeavesASnoozeThatIsOver(t *testing.T) {
+func TestReopen_KeepsExpiredSnooze(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Obj()
 	item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(-time.Hour))
@@ -31,7 +31,7 @@ func TestReopen_LeavesASnoozeThatIsOver(t *testing.T) {
 }
 
 // A late item that is said again each day has a time ahead, and no step that belongs to it.
-func TestReopen_AnItemThatRepeats(t *testing.T) {
+func TestReopen_HandlesRepeatingItem(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Notify("hook").State(v1alpha1.StateCompleted).Obj()
 	item.Spec.RepeatEvery = "1d"
@@ -41,7 +41,7 @@ func TestReopen_AnItemThatRepeats(t *testing.T) {
 	}
 }
 
-func TestNotes_SayWhatPeopleMayNotExpect(t *testing.T) {
+func TestReopen_WarnsAboutImmediateNotifications(t *testing.T) {
 	t.Parallel()
 	late := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-time.Hour)).Phase(v1alpha1.PhaseOverdue)
 	done := wrappers.MakeWorkItem("done", "ops").Due(clitest.Now.Add(-time.Hour)).State(v1alpha1.StateCompleted)

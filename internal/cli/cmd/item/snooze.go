@@ -36,25 +36,25 @@ The due time stays, and an item that is due later than that is left as it is. "r
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	output := printers.AddObjectOutput(cmd, nil)
-	moment := cmdutil.AddTimeFlags(cmd)
-	moment.Required = true
-	late := &lateItems{}
-	cmd.Flags().BoolVar(&late.all, "overdue", false, "instead of names: all items of the namespace that are overdue")
-	cmd.Flags().StringVarP(&late.selector, "selector", "l", "", "with --overdue: those with these `labels` only, as in team=sre")
+	timeFlags := cmdutil.AddTimeFlags(cmd)
+	timeFlags.Required = true
+	overdue := &overdueSelector{}
+	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "instead of names: all items of the namespace that are overdue")
+	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "with --overdue: those with these `labels` only, as in team=sre")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		args, err := late.take(moment, args, f.Clock.Now())
+		args, err := overdue.consumeArgs(timeFlags, args, f.Clock.Now())
 		if err != nil {
 			return err
 		}
-		until, err := moment.Resolve(f.Clock.Now())
+		until, err := timeFlags.Resolve(f.Clock.Now())
 		if err != nil {
 			return err
 		}
 		if until == nil {
 			return cmdutil.UsageErrorf("say for how long, as in --for 2h, or until when, as in --until 17:30")
 		}
-		if late.all {
-			if args, err = late.names(cmd.Context(), f); err != nil || len(args) == 0 {
+		if overdue.all {
+			if args, err = overdue.listNames(cmd.Context(), f); err != nil || len(args) == 0 {
 				return err
 			}
 		}
@@ -68,14 +68,14 @@ The due time stays, and an item that is due later than that is left as it is. "r
 	return cmd
 }
 
-// lateItems are all items that are overdue, if they are meant, or those of them with some labels.
-type lateItems struct {
+// overdueSelector are all items that are overdue, if they are meant, or those of them with some labels.
+type overdueSelector struct {
 	all      bool
 	selector string
 }
 
-// take takes a time that stands behind the names, or behind the flags that stand for them.
-func (l *lateItems) take(m *cmdutil.TimeFlags, args []string, now time.Time) ([]string, error) {
+// consumeArgs takes a time that stands behind the names, or behind the flags that stand for them.
+func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now time.Time) ([]string, error) {
 	if !l.all {
 		if args = m.ConsumeArgs(args, now); l.selector != "" {
 			return nil, cmdutil.UsageErrorf("-l selects items that are overdue: add --overdue")
@@ -91,9 +91,9 @@ func (l *lateItems) take(m *cmdutil.TimeFlags, args []string, now time.Time) ([]
 	return nil, nil
 }
 
-// names are their names in the namespace.
-func (l *lateItems) names(ctx context.Context, f *cmdutil.Factory) ([]string, error) {
-	labelled, err := labels.Parse(l.selector)
+// listNames are their names in the namespace.
+func (l *overdueSelector) listNames(ctx context.Context, f *cmdutil.Factory) ([]string, error) {
+	selector, err := labels.Parse(l.selector)
 	if err != nil {
 		return nil, cmdutil.UsageErrorf("the selector cannot be read: %w", err)
 	}
@@ -108,7 +108,7 @@ func (l *lateItems) names(ctx context.Context, f *cmdutil.Factory) ([]string, er
 				names = append(names, item.Name)
 			}
 		}
-	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: labelled})
+	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
 	if err == nil && len(names) == 0 {
 		fmt.Fprintf(f.MessageWriter(), "Nothing is overdue in namespace %s.\n", namespace)
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestSnooze_WhatIsDoneIsReopenedInstead(t *testing.T) {
+func TestSnooze_RejectsInactiveItem(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCancelled).Obj())
 	if _, errOut, code := s.Run("snooze done --for 1d"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "reopen") {
@@ -24,7 +24,7 @@ func TestSnooze_WhatIsDoneIsReopenedInstead(t *testing.T) {
 	}
 }
 
-func TestASnoozeBringsNoDueTimeForward(t *testing.T) {
+func TestSnooze_NeverAdvancesDueTime(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-time.Hour)).Obj(),
 		wrappers.MakeWorkItem("week", "ops").Due(clitest.Now.Add(7*24*time.Hour)).Obj(), wrappers.MakeWorkItem("never", "ops").Obj())
@@ -44,7 +44,7 @@ Note: never had no due time: it has one now
 	}
 }
 
-func TestSnooze_AllThatIsOverdue(t *testing.T) {
+func TestSnooze_SelectsAllOverdueItems(t *testing.T) {
 	t.Parallel()
 	labelled := clitest.MakeOverdueItem("b").Obj()
 	labelled.Labels = map[string]string{"team": "sre"}

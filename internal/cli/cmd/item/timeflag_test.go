@@ -16,7 +16,7 @@ import (
 )
 
 // A variable of a script may be empty: "reopen" would tell everybody, and "create" nobody ever.
-func TestMoment_AFlagWithoutAValueIsRefused(t *testing.T) {
+func TestTimeFlags_RejectEmptyValue(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").State(v1alpha1.StateCompleted).Obj())
 	for _, command := range []string{"reopen x --for=", "reopen x --until=", "create y --due="} {

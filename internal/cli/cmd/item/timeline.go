@@ -42,41 +42,41 @@ was opened again, is gone after an hour, in most clusters.`,
 		if err := output.Validate(); err != nil {
 			return err
 		}
-		k, err := resource.LoadNamedSnapshot(f, cmd, args)
+		loader, err := resource.LoadNamedSnapshot(f, cmd, args)
 		if err != nil {
 			return err
 		}
-		story := timeline.Of(k.Snapshot)
-		return output.Print(f.Out, story, func(w io.Writer) error {
+		history := timeline.Of(loader.Snapshot)
+		return output.Print(f.Out, history, func(w io.Writer) error {
 			if f.IsColorEnabled() {
 				w = term.NewColorWriter(w)
 			}
 			// The facts themselves say what else could not be read.
-			if why := k.Snapshot.WhyUnread(snapshot.KindEvent); why != "" {
+			if why := loader.Snapshot.WhyUnread(snapshot.KindEvent); why != "" {
 				fmt.Fprintln(f.MessageWriter(), "Warning: Events are left out:", term.Sanitize(why))
 			}
-			return printTimeline(w, story, f.Width())
+			return printTimeline(w, history, f.Width())
 		})
 	}
 	return cmd
 }
 
-// sources are the kinds of objects as kubectl's users write them.
-var sources = map[string]string{
+// kindShortNames are the kinds of objects as kubectl's users write them.
+var kindShortNames = map[string]string{
 	v1alpha1.KindWorkItem: "wi", v1alpha1.KindNotificationOutbox: "nob", snapshot.KindLease: "lease", snapshot.KindEvent: "event",
 }
 
 // printTimeline prints one line for each fact. Where that is too long for the terminal, the detail
 // stands below the rest.
-func printTimeline(w io.Writer, story timeline.Timeline, width int) error {
+func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 	lines := [][]string{{"TIME", "WHAT", "NOTIFICATION", "SOURCE", "DETAIL"}}
-	for i := range story.Facts {
-		fact := &story.Facts[i]
+	for i := range history.Facts {
+		fact := &history.Facts[i]
 		detail := term.Sanitize(fact.Detail)
 		if by := term.Sanitize(snapshot.Replica(fact.By)); by != "" {
 			detail = strings.TrimPrefix(detail+"; by "+by, "; ")
 		}
-		lines = append(lines, []string{span(fact), term.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), sources[fact.Source.Kind], detail})
+		lines = append(lines, []string{formatTimeRange(fact), term.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), kindShortNames[fact.Source.Kind], detail})
 	}
 	widths, total := make([]int, len(lines[0])), -printers.ColumnGap
 	for column := range widths {
@@ -105,8 +105,8 @@ func printTimeline(w io.Writer, story timeline.Timeline, width int) error {
 	return err
 }
 
-// span is the time of a fact, or the range in which it lies.
-func span(fact *timeline.Fact) string {
+// formatTimeRange is the time of a fact, or the range in which it lies.
+func formatTimeRange(fact *timeline.Fact) string {
 	from := fact.Time.UTC()
 	if fact.Until == nil {
 		return from.Format(time.RFC3339)

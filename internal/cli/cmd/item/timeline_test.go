@@ -25,7 +25,7 @@ import (
 
 const replica = "manager-7d9f_1b2c3d4e-8f0e-4f3b-9a53-0d6f3a1c9e10"
 
-func TestTimeline_TellsALostAcknowledgementOnOneScreen(t *testing.T) {
+func TestTimeline_ShowsAmbiguousAttemptAndRetry(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Keyed(24 * time.Hour))
 	s.Call(replica, "hook", outcome.Unanswered(outcome.ReasonConnectionLost, "the connection ended\x1b[2J\nbefore an answer came"), 3*time.Second)
@@ -48,7 +48,7 @@ func TestTimeline_TellsALostAcknowledgementOnOneScreen(t *testing.T) {
 	}
 }
 
-func TestTimeline_TellsTheRestWhenSomethingMayNotBeRead(t *testing.T) {
+func TestTimeline_ToleratesForbiddenKinds(t *testing.T) {
 	t.Parallel()
 	forbidden := interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 		if _, ok := list.(*v1alpha1.NotificationOutboxList); ok {

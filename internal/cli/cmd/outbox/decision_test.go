@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestDecisions_AreCarriedOutByTheOperator(t *testing.T) {
+func TestDecisions_AreAppliedByOperator(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]struct {
 		out    string
@@ -46,7 +46,7 @@ func TestDecisions_AreCarriedOutByTheOperator(t *testing.T) {
 	}
 }
 
-func TestDecisions_ThatDoNotApplyAreExplained(t *testing.T) {
+func TestDecisions_ExplainRejection(t *testing.T) {
 	t.Parallel()
 	sentMeanwhile := func(ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxSent }
 	for name, tc := range map[string]struct {
@@ -74,7 +74,7 @@ func TestDecisions_ThatDoNotApplyAreExplained(t *testing.T) {
 	}
 }
 
-func TestDecisions_WaitOnlyAsLongAsTheyAreTold(t *testing.T) {
+func TestDecisions_RespectTimeout(t *testing.T) {
 	t.Parallel()
 	nobody := clitest.FakeOperator(nil)
 	nobody.Patch = nil // There is no operator.
@@ -93,7 +93,7 @@ func TestDecisions_WaitOnlyAsLongAsTheyAreTold(t *testing.T) {
 	}
 }
 
-func TestAReplaySaysWhatBecameOfIt(t *testing.T) {
+func TestReplay_ReportsDeliveryResult(t *testing.T) {
 	t.Parallel()
 	objects := clitest.SampleOutboxes()
 	fussy := clitest.MakeOutbox("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
@@ -110,7 +110,7 @@ func TestAReplaySaysWhatBecameOfIt(t *testing.T) {
 	}
 }
 
-func TestReplay_SelectsWhatAProviderDidNotGet(t *testing.T) {
+func TestFilters_SelectByProviderPhaseAndReason(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]struct {
 		out, errOut string

@@ -17,13 +17,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 )
 
-// selection says which notifications are meant, by what they have in common. What is empty selects
+// filter says which notifications are meant, by what they have in common. What is empty selects
 // nothing out.
-type selection struct{ providers, phases, reasons []string }
+type filter struct{ providers, phases, reasons []string }
 
 // AddFlags adds --provider, --phase, and a flag for the reason: commands that decide have
 // --reason for the person's own.
-func (s *selection) addFlags(cmd *cobra.Command, reason string) {
+func (s *filter) addFlags(cmd *cobra.Command, reason string) {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&s.providers, "provider", nil, "those to this `provider`; may be repeated")
 	flags.StringSliceVar(&s.phases, "phase", s.phases, "those in this `phase`: "+phaseList())
@@ -33,8 +33,8 @@ func (s *selection) addFlags(cmd *cobra.Command, reason string) {
 }
 
 func phaseNames() []string {
-	names := make([]string, 0, len(urgency))
-	for _, phase := range urgency {
+	names := make([]string, 0, len(phaseOrder))
+	for _, phase := range phaseOrder {
 		names = append(names, string(phase))
 	}
 	return names
@@ -43,35 +43,35 @@ func phaseNames() []string {
 func phaseList() string { return strings.Join(phaseNames(), ", ") }
 
 // validate refuses a phase that does not exist: it would select nothing, silently.
-func (s *selection) validate() error {
+func (s *filter) validate() error {
 	for _, phase := range s.phases {
-		if !has(phaseNames(), phase) {
+		if !containsFold(phaseNames(), phase) {
 			return cmdutil.UsageErrorf("there is no phase %q: write one of %s", phase, phaseList())
 		}
 	}
 	return nil
 }
 
-// has tells whether a list has a word, however it is capitalised.
-func has(list []string, word string) bool {
+// containsFold tells whether a list has a word, however it is capitalised.
+func containsFold(list []string, word string) bool {
 	return slices.ContainsFunc(list, func(one string) bool { return strings.EqualFold(one, word) })
 }
 
-// selects tells whether a notification is meant.
-func (s *selection) selects(obj client.Object) bool {
+// matches tells whether a notification is meant.
+func (s *filter) matches(obj client.Object) bool {
 	ob, ok := obj.(*v1alpha1.NotificationOutbox)
 	if !ok {
 		return false
 	}
-	reason, _ := delivered(ob)
+	reason, _ := deliveryStatus(ob)
 	return (len(s.providers) == 0 || slices.Contains(s.providers, ob.Spec.ProviderName)) &&
-		(len(s.phases) == 0 || has(s.phases, string(phaseOf(ob)))) &&
-		(len(s.reasons) == 0 || has(s.reasons, reason))
+		(len(s.phases) == 0 || containsFold(s.phases, string(phaseOf(ob)))) &&
+		(len(s.reasons) == 0 || containsFold(s.reasons, reason))
 }
 
-// names are the notifications that a command is about: the named ones, or all that are selected,
+// resolveNames are the notifications that a command is about: the named ones, or all that are selected,
 // the oldest first.
-func (s *selection) names(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
+func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
 	changed := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
 	if changed && len(args) > 0 {
 		return nil, false, cmdutil.UsageErrorf("name notifications, or select them with flags, not both")
@@ -92,7 +92,7 @@ func (s *selection) names(cmd *cobra.Command, f *cmdutil.Factory, args []string)
 	var found []v1alpha1.NotificationOutbox
 	err = resource.ForEachPage(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
-			if ob := &l.Items[i]; s.selects(ob) {
+			if ob := &l.Items[i]; s.matches(ob) {
 				ob.Spec.Payload = v1alpha1.Payload{} // Of no interest, and up to 20 kB each.
 				found = append(found, *ob)
 			}
@@ -106,13 +106,13 @@ func (s *selection) names(cmd *cobra.Command, f *cmdutil.Factory, args []string)
 		names = append(names, found[i].Name)
 	}
 	if len(names) == 0 {
-		fmt.Fprintf(f.MessageWriter(), "Nothing found in namespace %s: there is %s.\n", namespace, s.count(0))
+		fmt.Fprintf(f.MessageWriter(), "Nothing found in namespace %s: there is %s.\n", namespace, s.describeCount(0))
 	}
 	return names, true, nil
 }
 
-// count says how many are meant, and which: "3 notifications to ops-webhook that are DeadLettered".
-func (s *selection) count(n int) string {
+// describeCount says how many are meant, and which: "3 notifications to ops-webhook that are DeadLettered".
+func (s *filter) describeCount(n int) string {
 	text := fmt.Sprintf("%d notifications", n)
 	switch n {
 	case 0:
@@ -138,14 +138,14 @@ func (s *selection) count(n int) string {
 
 // CountPending counts the notifications that wait for a provider.
 func CountPending(ctx context.Context, c client.Client, provider *v1alpha1.NotificationProvider) (int, error) {
-	wanted := selection{providers: []string{provider.Name}, phases: []string{string(v1alpha1.OutboxPending)}}
-	waiting := 0
+	wanted := filter{providers: []string{provider.Name}, phases: []string{string(v1alpha1.OutboxPending)}}
+	pending := 0
 	err := resource.ForEachPage(ctx, c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
-			if wanted.selects(&l.Items[i]) {
-				waiting++
+			if wanted.matches(&l.Items[i]) {
+				pending++
 			}
 		}
 	}, client.InNamespace(provider.Namespace))
-	return waiting, err
+	return pending, err
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-func newOutboxListCommand(f *cmdutil.Factory) *cobra.Command {
+func newListCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list [WORKITEM]",
 		Aliases: []string{"ls"},
@@ -37,9 +37,9 @@ the rest.`,
 		},
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),
 	}
-	l, s := resource.NewListing(f, cmd, outboxTable(f)), &selection{}
+	l, s := resource.NewListing(f, cmd, outboxTable(f)), &filter{}
 	s.addFlags(cmd, "reason")
-	l.Filter = s.selects
+	l.Filter = s.matches
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := s.validate(); err != nil {
 			return err
@@ -64,11 +64,11 @@ func filterByItem(ctx context.Context, f *cmdutil.Factory, l *resource.Listing, 
 	if _, err := resource.Get(ctx, f, v1alpha1.KindWorkItem, args, item); err != nil {
 		return err
 	}
-	its := v1alpha1.LabelWorkItemUID + "=" + string(item.UID)
+	selector := v1alpha1.LabelWorkItemUID + "=" + string(item.UID)
 	if l.Selector != "" {
-		its += "," + l.Selector
+		selector += "," + l.Selector
 	}
-	l.Selector = its
+	l.Selector = selector
 	return nil
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestOutboxList_PutsFirstWhatWaitsForAPerson(t *testing.T) {
+func TestOutboxList_SortsHeldAndDeadLetteredFirst(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleOutboxes()...)
 	for command, want := range map[string]string{
@@ -35,7 +35,7 @@ func TestOutboxList_PutsFirstWhatWaitsForAPerson(t *testing.T) {
 	}
 }
 
-func TestOutboxList_SaysWhy(t *testing.T) {
+func TestOutboxList_ShowsReason(t *testing.T) {
 	t.Parallel()
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleOutboxes()...).Run("outbox list other")
 	want := `NAME     PHASE          REASON             PROVIDER   ATTEMPTS   NEXT     AGE
@@ -48,7 +48,7 @@ f-over   Superseded     Abandoned          hook       0          <none>   2m
 	}
 }
 
-func TestTable_ANarrowTerminalDoesWithoutTheLeastColumns(t *testing.T) {
+func TestOutboxList_DropsColumnsOnNarrowTerminal(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("one", "ops").Obj()
 	ob := clitest.MakeOutbox(strings.Repeat("n", 44), item, v1alpha1.OutboxDeadLettered, v1alpha1.ReasonAmbiguousOutcome, 2)

@@ -15,7 +15,7 @@ import (
 
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	return cmdutil.NewGroup("outbox", "See notifications, and decide about those that are stuck",
-		newOutboxListCommand(f), newReplayCommand(f), newResolveCommand(f))
+		newListCommand(f), newReplayCommand(f), newResolveCommand(f))
 }
 
 // phaseOf is the phase of an outbox; one without a phase is Pending.
@@ -23,15 +23,15 @@ func phaseOf(ob *v1alpha1.NotificationOutbox) v1alpha1.OutboxPhase {
 	return cmp.Or(ob.Status.Phase, v1alpha1.OutboxPending)
 }
 
-// urgency is the order in which phases ask for attention.
-var urgency = []v1alpha1.OutboxPhase{
+// phaseOrder is the order in which phases ask for attention.
+var phaseOrder = []v1alpha1.OutboxPhase{
 	v1alpha1.OutboxHeld, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxPending, v1alpha1.OutboxSuperseded, v1alpha1.OutboxSent,
 }
 
 // compareOutboxes puts first what needs a person, and of that what has waited longest.
 func compareOutboxes(a, b v1alpha1.NotificationOutbox) int {
 	return cmp.Or(
-		cmp.Compare(slices.Index(urgency, phaseOf(&a)), slices.Index(urgency, phaseOf(&b))),
+		cmp.Compare(slices.Index(phaseOrder, phaseOf(&a)), slices.Index(phaseOrder, phaseOf(&b))),
 		a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
 		cmp.Compare(a.Namespace, b.Namespace),
 		cmp.Compare(a.Name, b.Name),

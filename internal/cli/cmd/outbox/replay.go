@@ -12,8 +12,8 @@ import (
 )
 
 func newReplayCommand(f *cmdutil.Factory) *cobra.Command {
-	d := &decision{factory: f, action: v1alpha1.DecisionReplay, done: "replayed"}
-	s := &selection{phases: []string{string(v1alpha1.OutboxDeadLettered)}}
+	d := &decisionOptions{factory: f, action: v1alpha1.DecisionReplay, operation: "replayed"}
+	s := &filter{phases: []string{string(v1alpha1.OutboxDeadLettered)}}
 	cmd := &cobra.Command{
 		Use:   "replay (NAME... | --provider NAME)",
 		Short: "Send notifications again that are stuck",
@@ -32,15 +32,15 @@ The command says what became of each, and fails if one was given up again.`,
 	output := printers.AddObjectOutput(cmd, nil)
 	cmd.Flags().StringVar(&d.reason, "reason", "replayed with kubectl workitem", "why; it is recorded with your name")
 	s.addFlags(cmd, "cause")
-	addTimeout(cmd, d)
+	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		args, selected, err := s.names(cmd, f, args)
+		args, selected, err := s.resolveNames(cmd, f, args)
 		if err != nil || len(args) == 0 {
 			return err
 		}
 		if selected {
-			if err := cmdutil.Confirm(cmd.Context(), f, "Send again "+s.count(len(args))+"?", *yes); err != nil {
+			if err := cmdutil.Confirm(cmd.Context(), f, "Send again "+s.describeCount(len(args))+"?", *yes); err != nil {
 				return err
 			}
 		}

@@ -25,8 +25,8 @@ var resolutions = map[string]struct {
 }
 
 func newResolveCommand(f *cmdutil.Factory) *cobra.Command {
-	d, mark := &decision{factory: f}, ""
-	s := &selection{phases: []string{string(v1alpha1.OutboxHeld), string(v1alpha1.OutboxDeadLettered)}}
+	d, mark := &decisionOptions{factory: f}, ""
+	s := &filter{phases: []string{string(v1alpha1.OutboxHeld), string(v1alpha1.OutboxDeadLettered)}}
 	cmd := &cobra.Command{
 		Use:   "resolve NAME... --mark sent|abandoned --reason TEXT",
 		Short: "End notifications for good without sending them",
@@ -40,32 +40,32 @@ told any more. Your name and the reason are recorded.`,
 	cmd.Flags().StringVar(&mark, "mark", "", "the `end` to record: sent or abandoned")
 	cmd.Flags().StringVar(&d.reason, "reason", "", "why; it is recorded with your name")
 	s.addFlags(cmd, "cause")
-	addTimeout(cmd, d)
+	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
 	for _, name := range []string{"mark", "reason"} {
 		_ = cmd.MarkFlagRequired(name) // It fails only for a flag that does not exist.
 	}
 	_ = cmd.RegisterFlagCompletionFunc("mark", cobra.FixedCompletions([]string{"sent", "abandoned"}, cobra.ShellCompDirectiveNoFileComp))
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		end, ok := resolutions[mark]
+		result, ok := resolutions[mark]
 		if !ok {
 			return cmdutil.UsageErrorf("--mark is %q: write sent or abandoned", mark)
 		}
 		if strings.TrimSpace(d.reason) == "" {
 			return cmdutil.UsageErrorf("--reason is empty: say why, for those who look at this later")
 		}
-		args, selected, err := s.names(cmd, f, args)
+		args, selected, err := s.resolveNames(cmd, f, args)
 		if err != nil || len(args) == 0 {
 			return err
 		}
 		which := strings.Join(args, ", ")
 		if selected {
-			which = s.count(len(args))
+			which = s.describeCount(len(args))
 		}
 		if err := cmdutil.Confirm(cmd.Context(), f, fmt.Sprintf("Never send, and record as %s: %s?", mark, which), *yes); err != nil {
 			return err
 		}
-		d.action, d.done = end.action, end.done
+		d.action, d.operation = result.action, result.done
 		return d.run(cmd.Context(), args, output)
 	}
 	return cmd

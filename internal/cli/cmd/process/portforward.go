@@ -73,12 +73,12 @@ func newPodDialer(ctx context.Context, f *cmdutil.Factory, pod *corev1.Pod) (htt
 	if err != nil {
 		return nil, err
 	}
-	older := spdy.NewDialerForStreaming(upgrader, &http.Client{Transport: transport}, http.MethodPost, address)
-	newer, err := portforward.NewSPDYOverWebsocketDialerForStreamingWithLogger(klog.FromContext(ctx), address, config)
+	spdyDialer := spdy.NewDialerForStreaming(upgrader, &http.Client{Transport: transport}, http.MethodPost, address)
+	websocketDialer, err := portforward.NewSPDYOverWebsocketDialerForStreamingWithLogger(klog.FromContext(ctx), address, config)
 	if err != nil {
 		return nil, err
 	}
-	return portforward.NewFallbackDialerForStreaming(newer, older, func(err error) bool {
+	return portforward.NewFallbackDialerForStreaming(websocketDialer, spdyDialer, func(err error) bool {
 		return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
 	}), nil
 }
@@ -102,21 +102,21 @@ func findReadyPod(ctx context.Context, f *cmdutil.Factory, key types.NamespacedN
 	}
 	for i := range pods.Items {
 		pod := &pods.Items[i]
-		if port := portOf(pod, service.Spec.Ports[0].TargetPort); ready(pod) && port != 0 {
+		if port := resolvePort(pod, service.Spec.Ports[0].TargetPort); isPodReady(pod) && port != 0 {
 			return pod, port, nil
 		}
 	}
 	return nil, 0, fmt.Errorf("no pod behind the Service %s is ready", key)
 }
 
-func ready(pod *corev1.Pod) bool {
+func isPodReady(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})
 }
 
-// portOf is the number of a port of a pod; 0 if it has none of this name.
-func portOf(pod *corev1.Pod, port intstr.IntOrString) int32 {
+// resolvePort is the number of a port of a pod; 0 if it has none of this name.
+func resolvePort(pod *corev1.Pod, port intstr.IntOrString) int32 {
 	if port.Type == intstr.Int {
 		return port.IntVal
 	}

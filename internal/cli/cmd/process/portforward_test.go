@@ -24,8 +24,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// forwarding is an API server that forwards the port 9443 of the pod "ready" to an address, by SPDY.
-func forwarding(t *testing.T, to string) *httptest.Server {
+// startPortForwardServer is an API server that forwards the port 9443 of the pod "ready" to an address, by SPDY.
+func startPortForwardServer(t *testing.T, to string) *httptest.Server {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		if req.URL.Path != "/api/v1/namespaces/workitem-system/pods/ready/portforward" || req.Method != http.MethodPost {
@@ -64,7 +64,7 @@ func pipe(stream httpstream.Stream, to string) {
 	_, _ = io.Copy(stream, conn)
 }
 
-func installation(condition corev1.ConditionStatus) []client.Object {
+func operatorObjects(condition corev1.ConditionStatus) []client.Object {
 	labels := map[string]string{"app.kubernetes.io/name": "workitem-operator"}
 	pod := func(name string, status corev1.ConditionStatus) *corev1.Pod {
 		return &corev1.Pod{
@@ -86,22 +86,22 @@ func installation(condition corev1.ConditionStatus) []client.Object {
 
 func TestProcess_ReachesAReadyPodThroughTheAPIServer(t *testing.T) {
 	t.Parallel()
-	o := &operator{status: http.StatusOK, answer: trigger.Result{ProcessedCount: 1}}
+	o := &fakeTrigger{status: http.StatusOK, response: trigger.Result{ProcessedCount: 1}}
 	inside := httptest.NewTLSServer(o)
 	t.Cleanup(inside.Close)
-	api := forwarding(t, inside.Listener.Addr().String())
-	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, installation(corev1.ConditionTrue)...).Run("process --token secret --insecure-skip-tls-verify -s " + api.URL)
+	api := startPortForwardServer(t, inside.Listener.Addr().String())
+	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, operatorObjects(corev1.ConditionTrue)...).Run("process --token secret --insecure-skip-tls-verify -s " + api.URL)
 	if code != cmdutil.ExitOK || !strings.HasPrefix(out, "Work items processed: 1\n") {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
-	if len(o.asked) != 1 || o.asked[0].Header.Get("Authorization") != "Bearer secret" {
-		t.Errorf("the operator was asked %d times", len(o.asked))
+	if len(o.requests) != 1 || o.requests[0].Header.Get("Authorization") != "Bearer secret" {
+		t.Errorf("the operator was asked %d times", len(o.requests))
 	}
 }
 
-func TestProcess_SaysThatNoPodIsReady(t *testing.T) {
+func TestProcess_ReportsNoReadyPod(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, interceptor.Funcs{}, installation(corev1.ConditionFalse)...)
+	s := clitest.NewShell(t, interceptor.Funcs{}, operatorObjects(corev1.ConditionFalse)...)
 	if _, errOut, code := s.Run("process --token secret -s https://nowhere.invalid"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "ready") {
 		t.Errorf("exit code %d\n%s", code, errOut)
 	}

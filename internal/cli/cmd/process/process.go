@@ -17,13 +17,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// errUnsent says that the pass was made, but not everybody was told.
-var errUnsent = errors.New(`some notifications failed or are still on their way; "kubectl workitem outbox list" has them`)
+// errUndelivered says that the pass was made, but not everybody was told.
+var errUndelivered = errors.New(`some notifications failed or are still on their way; "kubectl workitem outbox list" has them`)
 
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	var all bool
 	var wait time.Duration
-	call := &triggerCall{factory: f}
+	triggerAPI := &triggerClient{factory: f}
 	cmd := &cobra.Command{
 		Use:   "process",
 		Short: "Have the operator look now at everything that is due",
@@ -40,7 +40,7 @@ ServiceAccount asks instead.`,
 	}
 	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "look at all namespaces that the operator looks after")
 	cmd.Flags().DurationVar(&wait, "wait", 0, "wait so long, at most 5m, for the notifications to end; exit with 1 if one fails")
-	call.addFlags(cmd)
+	triggerAPI.addFlags(cmd)
 	output := printers.AddValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if err := output.Validate(); err != nil {
@@ -57,24 +57,24 @@ ServiceAccount asks instead.`,
 		if !all {
 			query.Set("namespace", namespace)
 		}
-		alive := cmdutil.ShowProgress(cmd.Context(), f, "waiting for the operator")
-		result, err := call.do(cmd.Context(), query)
-		alive()
+		stopProgress := cmdutil.ShowProgress(cmd.Context(), f, "waiting for the operator")
+		result, err := triggerAPI.process(cmd.Context(), query)
+		stopProgress()
 		if err != nil {
 			return err
 		}
-		if err := output.Print(f.Out, result, func(io.Writer) error { return printPass(f.ResultWriter(), result) }); err != nil {
+		if err := output.Print(f.Out, result, func(io.Writer) error { return printResult(f.ResultWriter(), result) }); err != nil {
 			return err
 		}
 		if len(result.FailedNotificationWorkItemIDs) > 0 {
-			return errUnsent
+			return errUndelivered
 		}
 		return nil
 	}
 	return cmd
 }
 
-func printPass(w io.Writer, result *trigger.Result) error {
+func printResult(w io.Writer, result *trigger.Result) error {
 	fmt.Fprintf(w, "Work items processed: %d\nNotifications recorded: %d\n", result.ProcessedCount, result.NotificationCount)
 	for _, id := range result.FailedNotificationWorkItemIDs {
 		fmt.Fprintf(w, "Not everybody notified: %s\n", id)

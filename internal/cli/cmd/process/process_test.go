@@ -22,22 +22,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// operator answers as the trigger does, and keeps what it was asked.
-type operator struct {
-	status int
-	answer any
-	asked  []*http.Request
+// fakeTrigger answers as the trigger does, and keeps what it was asked.
+type fakeTrigger struct {
+	status   int
+	response any
+	requests []*http.Request
 }
 
 // ServeHTTP implements http.Handler.
-func (o *operator) ServeHTTP(w http.ResponseWriter, req *http.Request) {
-	o.asked = append(o.asked, req)
+func (o *fakeTrigger) ServeHTTP(w http.ResponseWriter, req *http.Request) {
+	o.requests = append(o.requests, req)
 	w.WriteHeader(o.status)
-	_ = json.NewEncoder(w).Encode(o.answer)
+	_ = json.NewEncoder(w).Encode(o.response)
 }
 
 // serve starts it and returns the flags that lead there, with a token.
-func (o *operator) serve(t *testing.T) string {
+func (o *fakeTrigger) serve(t *testing.T) string {
 	t.Helper()
 	server := httptest.NewTLSServer(o)
 	t.Cleanup(server.Close)
@@ -48,7 +48,7 @@ func (o *operator) serve(t *testing.T) string {
 	return " --token secret -s https://nowhere.invalid --url " + server.URL + " --url-ca " + ca
 }
 
-func TestProcess_AsksWithTheUsersTokenAndPrintsTheCounts(t *testing.T) {
+func TestProcess_SendsUserTokenAndPrintsCounts(t *testing.T) {
 	t.Parallel()
 	done := trigger.Result{ProcessedCount: 2, NotificationCount: 3, FailedNotificationWorkItemIDs: []string{}}
 	failed := trigger.Result{ProcessedCount: 1, NotificationCount: 1, FailedNotificationWorkItemIDs: []string{"ops/x"}}
@@ -68,22 +68,22 @@ func TestProcess_AsksWithTheUsersTokenAndPrintsTheCounts(t *testing.T) {
 			"failedNotificationWorkItemIds:\n- ops/x\nnotificationCount: 1\nprocessedCount: 1\n", cmdutil.ExitFailed,
 		},
 	} {
-		o := &operator{status: http.StatusOK, answer: c.answer}
+		o := &fakeTrigger{status: http.StatusOK, response: c.answer}
 		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run(command + o.serve(t))
 		if out != c.shown || code != c.code {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
-		if len(o.asked) != 1 {
-			t.Fatalf("%s: the operator was asked %d times", command, len(o.asked))
+		if len(o.requests) != 1 {
+			t.Fatalf("%s: the operator was asked %d times", command, len(o.requests))
 		}
-		req := o.asked[0]
+		req := o.requests[0]
 		if req.URL.RawQuery != c.query || req.Method != http.MethodPost || req.Header.Get("Authorization") != "Bearer secret" {
 			t.Errorf("%s: the operator was asked %s %s with %v", command, req.Method, req.URL, req.Header)
 		}
 	}
 }
 
-func TestProcess_ARefusalSaysWhatIsMissing(t *testing.T) {
+func TestProcess_ExplainsErrorResponses(t *testing.T) {
 	t.Parallel()
 	for status, want := range map[int]struct {
 		says string
@@ -93,26 +93,26 @@ func TestProcess_ARefusalSaysWhatIsMissing(t *testing.T) {
 		http.StatusUnauthorized:    {"does not accept your token", cmdutil.ExitDenied},
 		http.StatusTooManyRequests: {"do something else", cmdutil.ExitFailed},
 	} {
-		o := &operator{status: status, answer: map[string]string{"detail": "do something else"}}
+		o := &fakeTrigger{status: status, response: map[string]string{"detail": "do something else"}}
 		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t))
 		if code != want.code || !strings.Contains(errOut, want.says) || strings.Contains(errOut, "secret") {
 			t.Errorf("%d: exit code %d\n%s%s", status, code, out, errOut)
 		}
 	}
-	o := &operator{status: http.StatusFound}
+	o := &fakeTrigger{status: http.StatusFound}
 	if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t)); code != cmdutil.ExitFailed || !strings.Contains(errOut, "not the operator's trigger") {
 		t.Errorf("somebody else's answer: exit code %d\n%s", code, errOut)
 	}
 }
 
 // People save a certificate as their system does.
-func TestProcess_TheAuthorityMayBeSavedOnWindows(t *testing.T) {
+func TestProcess_AcceptsCAFileWithWindowsEncoding(t *testing.T) {
 	t.Parallel()
 	for name, save := range map[string]transform.Transformer{
 		"UTF-8 with a byte order mark": unicode.UTF8BOM.NewEncoder(),
 		"UTF-16":                       unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder(),
 	} {
-		o := &operator{status: http.StatusOK, answer: trigger.Result{}}
+		o := &fakeTrigger{status: http.StatusOK, response: trigger.Result{}}
 		flags := o.serve(t)
 		file := flags[strings.LastIndex(flags, " ")+1:]
 		text, err := os.ReadFile(file)

@@ -17,14 +17,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// tokenLifetime is how long a token of a ServiceAccount is good for, in seconds: the shortest
+// tokenLifetimeSeconds is how long a token of a ServiceAccount is good for, in seconds: the shortest
 // that the API server allows.
-const tokenLifetime = 600
+const tokenLifetimeSeconds = 600
 
 // token is what the operator knows the caller by.
-func (c *triggerCall) token(ctx context.Context) (string, error) {
-	if c.account != "" {
-		return c.accountToken(ctx)
+func (c *triggerClient) token(ctx context.Context) (string, error) {
+	if c.serviceAccount != "" {
+		return c.requestServiceAccountToken(ctx)
 	}
 	config, err := c.factory.RESTConfig()
 	if err != nil {
@@ -33,7 +33,7 @@ func (c *triggerCall) token(ctx context.Context) (string, error) {
 	if config.Impersonate.UserName != "" {
 		return "", cmdutil.UsageErrorf("the operator cannot be asked in the name of another user (--as): use --service-account")
 	}
-	token, err := bearer(config)
+	token, err := extractBearerToken(config)
 	if err != nil {
 		return "", fmt.Errorf("getting your token: %w", err)
 	}
@@ -43,34 +43,34 @@ func (c *triggerCall) token(ctx context.Context) (string, error) {
 	return token, nil
 }
 
-// accountToken asks the API server for a token of a ServiceAccount.
-func (c *triggerCall) accountToken(ctx context.Context) (string, error) {
+// requestServiceAccountToken asks the API server for a token of a ServiceAccount.
+func (c *triggerClient) requestServiceAccountToken(ctx context.Context) (string, error) {
 	api, namespace, err := c.factory.ClientAndNamespace()
 	if err != nil {
 		return "", err
 	}
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.account}}
-	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(tokenLifetime))}}
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.serviceAccount}}
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(tokenLifetimeSeconds))}}
 	if err := api.SubResource("token").Create(ctx, account, request); err != nil {
-		return "", fmt.Errorf("asking for a token of ServiceAccount %s: %w", c.account, err)
+		return "", fmt.Errorf("asking for a token of ServiceAccount %s: %w", c.serviceAccount, err)
 	}
 	return request.Status.Token, nil
 }
 
-// recorder is a way to an API server that leads nowhere.
-type recorder struct{ authorization string }
+// authRecorder is a way to an API server that leads nowhere.
+type authRecorder struct{ authorization string }
 
 // RoundTrip implements http.RoundTripper.
-func (r *recorder) RoundTrip(req *http.Request) (*http.Response, error) {
+func (r *authRecorder) RoundTrip(req *http.Request) (*http.Response, error) {
 	r.authorization = req.Header.Get("Authorization")
 	return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody, Request: req}, nil
 }
 
-// bearer is the token that a client with this configuration sends to the API server; empty if it
+// extractBearerToken is the token that a client with this configuration sends to the API server; empty if it
 // sends none. It may come from a plugin that asks an identity provider, so the client's own
 // code adds it to a request that is not sent.
-func bearer(config *rest.Config) (string, error) {
-	last := &recorder{}
+func extractBearerToken(config *rest.Config) (string, error) {
+	last := &authRecorder{}
 	client, err := rest.HTTPWrappersForConfig(config, last)
 	if err != nil {
 		return "", err
@@ -79,11 +79,11 @@ func bearer(config *rest.Config) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	answer, err := client.RoundTrip(req)
+	resp, err := client.RoundTrip(req)
 	if err != nil {
 		return "", err
 	}
-	_ = answer.Body.Close()
+	_ = resp.Body.Close()
 	if token, ok := strings.CutPrefix(last.authorization, "Bearer "); ok {
 		return token, nil
 	}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-func TestBearer_IsWhatAClientSends(t *testing.T) {
+func TestExtractBearerToken_MatchesClientBehavior(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	file, plugin := filepath.Join(dir, "token"), filepath.Join(dir, "plugin")
@@ -34,7 +34,7 @@ echo '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","s
 		"": {Username: "ann", Password: "secret"},
 	} {
 		config.Host = "https://nowhere.invalid"
-		if got, err := bearer(config); err != nil || got != want {
+		if got, err := extractBearerToken(config); err != nil || got != want {
 			t.Errorf("got %q and %v, want %q", got, err, want)
 		}
 	}

@@ -26,39 +26,39 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// maxAnswer is the longest answer, in bytes, that is read: a name for each of some ten thousand items.
-const maxAnswer = 8 << 20
+// maxResponseBytes is the longest answer, in bytes, that is read: a name for each of some ten thousand items.
+const maxResponseBytes = 8 << 20
 
-// triggerCall asks the operator for a pass.
-type triggerCall struct {
+// triggerClient asks the operator for a pass.
+type triggerClient struct {
 	factory *cmdutil.Factory
 	// service is the Service of the trigger, as namespace/name; url is the trigger's address if
 	// it is called directly, and ca the file with the authority of its certificate.
-	service, url, ca string
-	// account is the ServiceAccount that asks; empty is the user.
-	account string
+	service, url, caFile string
+	// serviceAccount is the ServiceAccount that asks; empty is the user.
+	serviceAccount string
 }
 
-func (c *triggerCall) addFlags(cmd *cobra.Command) {
+func (c *triggerClient) addFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&c.account, "service-account", "", "ask as this ServiceAccount of the namespace, with a token that ends after 10 minutes")
+	flags.StringVar(&c.serviceAccount, "service-account", "", "ask as this ServiceAccount of the namespace, with a token that ends after 10 minutes")
 	flags.StringVar(&c.service, "service", "workitem-system/workitem-operator-trigger", "the operator's Service, as `namespace/name`")
 	flags.StringVar(&c.url, "url", "",
 		"call the operator at this `address`, not through the API server, for example https://workitem-operator.example:9443")
-	flags.StringVar(&c.ca, "url-ca", "", "`file` with the authority that signed the certificate at --url, if this machine does not know it")
+	flags.StringVar(&c.caFile, "url-ca", "", "`file` with the authority that signed the certificate at --url, if this machine does not know it")
 	cmd.MarkFlagsMutuallyExclusive("service", "url")
 	cmd.MarkFlagsMutuallyExclusive("service", "url-ca")
 }
 
-// do asks, and returns the answer.
-func (c *triggerCall) do(ctx context.Context, query url.Values) (*trigger.Result, error) {
+// process asks, and returns the answer.
+func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger.Result, error) {
 	token, err := c.token(ctx)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop() // It ends the tunnel too.
-	base, config, err := c.route(ctx)
+	base, config, err := c.resolveEndpoint(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -74,26 +74,26 @@ func (c *triggerCall) do(ctx context.Context, query url.Values) (*trigger.Result
 		// A token goes where it was meant to go, and nowhere else.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
-	answer, err := client.Do(req)
+	resp, err := client.Do(req)
 	if err != nil {
 		return nil, fmt.Errorf("asking for a pass: %w", err)
 	}
-	defer func() { _ = answer.Body.Close() }()
-	result, err := read(answer, query.Get("namespace"))
-	if missing, ok := errors.AsType[*cmdutil.PermissionError](err); ok && c.account != "" {
+	defer func() { _ = resp.Body.Close() }()
+	result, err := parseResponse(resp, query.Get("namespace"))
+	if missing, ok := errors.AsType[*cmdutil.PermissionError](err); ok && c.serviceAccount != "" {
 		namespace, _ := c.factory.Namespace() // It could be read when the token was asked for.
-		missing.As = "system:serviceaccount:" + namespace + ":" + c.account
+		missing.As = "system:serviceaccount:" + namespace + ":" + c.serviceAccount
 	}
 	return result, err
 }
 
-// read turns an answer into a result, or into what the operator says against it.
-func read(answer *http.Response, namespace string) (*trigger.Result, error) {
-	body, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
+// parseResponse turns an answer into a result, or into what the operator says against it.
+func parseResponse(resp *http.Response, namespace string) (*trigger.Result, error) {
+	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	if err != nil {
 		return nil, fmt.Errorf("reading the operator's answer: %w", err)
 	}
-	if answer.StatusCode == http.StatusOK {
+	if resp.StatusCode == http.StatusOK {
 		result := &trigger.Result{}
 		if err := json.Unmarshal(body, result); err != nil {
 			return nil, fmt.Errorf("reading the operator's answer: %w", err)
@@ -102,9 +102,9 @@ func read(answer *http.Response, namespace string) (*trigger.Result, error) {
 	}
 	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) != nil || problem.Detail == "" {
-		return nil, fmt.Errorf("this is not the operator's trigger: it answers %s", answer.Status)
+		return nil, fmt.Errorf("this is not the operator's trigger: it answers %s", resp.Status)
 	}
-	switch answer.StatusCode {
+	switch resp.StatusCode {
 	case http.StatusForbidden:
 		return nil, &cmdutil.PermissionError{Verb: trigger.Verb, Resource: "workitems", Group: v1alpha1.GroupName, Namespace: namespace}
 	case http.StatusUnauthorized:
@@ -113,8 +113,8 @@ func read(answer *http.Response, namespace string) (*trigger.Result, error) {
 	return nil, fmt.Errorf("the operator answers: %s", problem.Detail)
 }
 
-// route finds the way to the operator, and how to know that it is the one.
-func (c *triggerCall) route(ctx context.Context) (*url.URL, *tls.Config, error) {
+// resolveEndpoint finds the way to the operator, and how to know that it is the one.
+func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if c.url == "" {
 		namespace, name, ok := strings.Cut(c.service, "/")
@@ -130,8 +130,8 @@ func (c *triggerCall) route(ctx context.Context) (*url.URL, *tls.Config, error) 
 	if err != nil || base.Scheme != "https" || base.Host == "" {
 		return nil, nil, cmdutil.UsageErrorf("--url is %q: write an address such as https://workitem-operator.example:9443", c.url)
 	}
-	if c.ca != "" {
-		pem, err := os.ReadFile(c.ca)
+	if c.caFile != "" {
+		pem, err := os.ReadFile(c.caFile)
 		if err != nil {
 			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
 		}
@@ -141,7 +141,7 @@ func (c *triggerCall) route(ctx context.Context) (*url.URL, *tls.Config, error) 
 		}
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, nil, cmdutil.UsageErrorf("--url-ca: %s has no certificate in PEM", c.ca)
+			return nil, nil, cmdutil.UsageErrorf("--url-ca: %s has no certificate in PEM", c.caFile)
 		}
 	}
 	return base, config, nil

@@ -20,47 +20,47 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// service is a type of provider as "provider create" makes it.
-type service struct {
+// providerType is a type of provider as "provider create" makes it.
+type providerType struct {
 	// use is the name of the command, reaches who is told, and example how it is used.
-	use, reaches, example string
-	// details are what has to be known besides the credential, in the order in which they are asked.
-	details []detail
-	// credential is what is asked without showing it; a text for a prompt, or nothing if none is
+	use, target, example string
+	// settings are what has to be known besides the credential, in the order in which they are asked.
+	settings []setting
+	// credentialPrompt is what is asked without showing it; a text for a prompt, or nothing if none is
 	// needed with these answers.
-	credential func(answers map[string]string) string
-	// takes are the kinds of credentials that fit these answers; nil for any.
-	takes func(answers map[string]string) []credentialKind
-	// key is the credential's key in the Secret.
-	key string
+	credentialPrompt func(answers map[string]string) string
+	// credentialKinds are the kinds of credentials that fit these answers; nil for any.
+	credentialKinds func(answers map[string]string) []credentialKind
+	// secretKey is the credential's key in the Secret.
+	secretKey string
 	// spec is the provider's. secret is where the credential is; nil if there is none.
 	spec func(answers map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec
 }
 
-// detail is something that is told by a flag, or else asked.
-type detail struct {
+// setting is something that is told by a flag, or else asked.
+type setting struct {
 	flag, usage string
 	// prompt is asked if the flag is missing; empty if it is never asked.
 	prompt string
 	// optional tells that no answer is one, too.
 	optional bool
-	// check says what is wrong with an answer; nil for nothing.
-	check func(answer string) error
+	// validate says what is wrong with an answer; nil for nothing.
+	validate func(answer string) error
 }
 
-func newCreateProviderCommand(f *cmdutil.Factory) *cobra.Command {
+func newCreateCommand(f *cmdutil.Factory) *cobra.Command {
 	var commands []*cobra.Command
-	for _, s := range services {
-		commands = append(commands, newServiceCommand(f, s))
+	for _, s := range providerTypes {
+		commands = append(commands, newCreateTypeCommand(f, s))
 	}
 	return cmdutil.NewGroup("create", "Make a notification provider, with the Secret that it needs", commands...)
 }
 
-func newServiceCommand(f *cmdutil.Factory, s service) *cobra.Command {
+func newCreateTypeCommand(f *cmdutil.Factory, s providerType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   s.use + " NAME",
-		Short: "For " + s.reaches,
-		Long: `Make a notification provider for ` + s.reaches + `, and a Secret of the same name with its credential, which is
+		Short: "For " + s.target,
+		Long: `Make a notification provider for ` + s.target + `, and a Secret of the same name with its credential, which is
 asked, or read from the standard input.`,
 		Example: s.example,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -70,11 +70,11 @@ asked, or read from the standard input.`,
 			return nil
 		},
 	}
-	w := &writing{output: printers.AddObjectOutput(cmd, nil), dry: cmdutil.AddDryRunFlag(cmd)}
+	w := &writeOptions{output: printers.AddObjectOutput(cmd, nil), dry: cmdutil.AddDryRunFlag(cmd)}
 	cmd.Flags().BoolVar(&w.replace, "replace", false, "replace a provider and a Secret that exist, for example for a new credential")
 	given := map[string]*string{}
-	for _, q := range s.details {
-		given[q.flag] = cmd.Flags().String(q.flag, "", q.usage)
+	for _, opt := range s.settings {
+		given[opt.flag] = cmd.Flags().String(opt.flag, "", opt.usage)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := w.dry.Validate(); err != nil {
@@ -90,7 +90,7 @@ asked, or read from the standard input.`,
 				return err
 			}
 		}
-		objects, err := s.objects(cmd.Context(), f, name, given)
+		objects, err := s.buildObjects(cmd.Context(), f, name, given)
 		if err != nil {
 			return err
 		}
@@ -116,32 +116,32 @@ func getSlackChannel(ctx context.Context, f *cmdutil.Factory, name string) (stri
 	return p.Spec.Slack.Channel, nil
 }
 
-// ask asks what is not given besides the credential.
-func (s service) ask(ctx context.Context, f *cmdutil.Factory, given map[string]*string) (answers map[string]string, err error) {
-	answers = map[string]string{}
-	for _, q := range s.details {
-		answers[q.flag] = *given[q.flag]
-		if answers[q.flag] == "" && q.prompt != "" && (!q.optional || f.IsInteractive()) {
-			if answers[q.flag], err = promptForSetting(ctx, f, q); err != nil {
+// collectSettings asks what is not given besides the credential.
+func (s providerType) collectSettings(ctx context.Context, f *cmdutil.Factory, given map[string]*string) (values map[string]string, err error) {
+	values = map[string]string{}
+	for _, opt := range s.settings {
+		values[opt.flag] = *given[opt.flag]
+		if values[opt.flag] == "" && opt.prompt != "" && (!opt.optional || f.IsInteractive()) {
+			if values[opt.flag], err = promptForSetting(ctx, f, opt); err != nil {
 				return nil, err
 			}
 		}
-		if q.check != nil {
-			if err := q.check(answers[q.flag]); err != nil {
+		if opt.validate != nil {
+			if err := opt.validate(values[opt.flag]); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return answers, nil
+	return values, nil
 }
 
-// objects asks what is not given, and returns what is to be made, in this order.
-func (s service) objects(ctx context.Context, f *cmdutil.Factory, name string, given map[string]*string) ([]client.Object, error) {
+// buildObjects asks what is not given, and returns what is to be made, in this order.
+func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name string, given map[string]*string) ([]client.Object, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
 		return nil, err
 	}
-	answers, err := s.ask(ctx, f, given)
+	values, err := s.collectSettings(ctx, f, given)
 	if err != nil {
 		return nil, err
 	}
@@ -149,29 +149,29 @@ func (s service) objects(ctx context.Context, f *cmdutil.Factory, name string, g
 	var objects []client.Object
 	var source *v1alpha1.SecretSource
 	var value string
-	if prompt := s.credential(answers); prompt != "" {
+	if prompt := s.credentialPrompt(values); prompt != "" {
 		if value, err = cmdutil.PromptSecret(ctx, f, prompt); err != nil {
 			return nil, err
 		}
-		if err := checkCredential(value, prompt, name, s.takes(answers)); err != nil {
+		if err := checkCredential(value, prompt, name, s.credentialKinds(values)); err != nil {
 			return nil, err
 		}
-		objects = append(objects, &corev1.Secret{ObjectMeta: meta, StringData: map[string]string{s.key: value}})
-		source = &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: s.key}}
+		objects = append(objects, &corev1.Secret{ObjectMeta: meta, StringData: map[string]string{s.secretKey: value}})
+		source = &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: s.secretKey}}
 	}
-	p := &v1alpha1.NotificationProvider{ObjectMeta: meta, Spec: s.spec(answers, source)}
-	return append(objects, p), tryOpening(p, value)
+	p := &v1alpha1.NotificationProvider{ObjectMeta: meta, Spec: s.spec(values, source)}
+	return append(objects, p), validateSender(p, value)
 }
 
-// writing says how objects are written, and shown.
-type writing struct {
+// writeOptions says how objects are written, and shown.
+type writeOptions struct {
 	output  *printers.ObjectOutput
 	dry     *cmdutil.DryRun
 	replace bool
 }
 
 // writeObjects makes or replaces a provider with its Secret, and shows them.
-func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writing, name string, objects []client.Object) error {
+func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name string, objects []client.Object) error {
 	operation, do := "created", func(ctx context.Context, c client.Client, objects []client.Object) error {
 		return createAll(ctx, f, c, objects)
 	}
@@ -211,10 +211,10 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 		if !kube.Refused(err) && !apierrors.IsAlreadyExists(err) {
 			return err // It may have been made, and then it needs the others.
 		}
-		for _, made := range objects[:i] {
-			uid := made.GetUID()
-			if undo := c.Delete(ctx, made, client.Preconditions{UID: &uid}); client.IgnoreNotFound(undo) != nil {
-				f.Notef("the Secret %s was made, and could not be deleted again: %v", made.GetName(), undo)
+		for _, existing := range objects[:i] {
+			uid := existing.GetUID()
+			if undo := c.Delete(ctx, existing, client.Preconditions{UID: &uid}); client.IgnoreNotFound(undo) != nil {
+				f.Notef("the Secret %s was made, and could not be deleted again: %v", existing.GetName(), undo)
 			}
 		}
 		if apierrors.IsAlreadyExists(err) {
@@ -226,9 +226,9 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 }
 
 // promptForSetting asks a question on the terminal. Where nobody can be asked, the flag is needed.
-func promptForSetting(ctx context.Context, f *cmdutil.Factory, q detail) (string, error) {
+func promptForSetting(ctx context.Context, f *cmdutil.Factory, opt setting) (string, error) {
 	if !f.IsInteractive() {
-		return "", cmdutil.UsageErrorf("--%s is needed: %s", q.flag, strings.ReplaceAll(q.usage, "`", ""))
+		return "", cmdutil.UsageErrorf("--%s is needed: %s", opt.flag, strings.ReplaceAll(opt.usage, "`", ""))
 	}
-	return cmdutil.PromptLine(ctx, f, q.prompt, q.optional)
+	return cmdutil.PromptLine(ctx, f, opt.prompt, opt.optional)
 }

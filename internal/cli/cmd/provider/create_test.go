@@ -25,7 +25,7 @@ const (
 	botToken   = "xoxb-0123456789-s3cret"
 )
 
-func TestProviderCreate_MakesTheProviderAndItsSecret(t *testing.T) {
+func TestProviderCreate_CreatesProviderAndSecret(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]string{
 		"slack chat":                 "Slack credential",
@@ -63,7 +63,7 @@ func TestProviderCreate_MakesTheProviderAndItsSecret(t *testing.T) {
 	}
 }
 
-func TestProviderCreate_NeedsWhatNobodyCanBeAsked(t *testing.T) {
+func TestProviderCreate_RequiresFlagsWhenNotInteractive(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]string{
 		"slack chat": "write it to the standard input: URL of the incoming webhook",
@@ -77,7 +77,7 @@ func TestProviderCreate_NeedsWhatNobodyCanBeAsked(t *testing.T) {
 	}
 }
 
-func TestProviderCreate_PrintsManifestsInsteadOfMakingThem(t *testing.T) {
+func TestProviderCreate_ClientDryRunPrintsManifests(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
 		return errors.New("something was made")
@@ -94,7 +94,7 @@ func TestProviderCreate_PrintsManifestsInsteadOfMakingThem(t *testing.T) {
 	}
 }
 
-func TestProviderCreate_HasTheClusterCheckADryRun(t *testing.T) {
+func TestProviderCreate_ServerDryRunPersistsNothing(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{})
 	s.Input = credential
@@ -110,7 +110,7 @@ func TestProviderCreate_HasTheClusterCheckADryRun(t *testing.T) {
 }
 
 // People copy the credential that is nearest. It would be noticed when the first item is overdue.
-func TestProviderCreate_RefusesACredentialOfAnotherKind(t *testing.T) {
+func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 	t.Parallel()
 	const (
 		webhook = "https://hooks.slack.com/services/T0/B0/s3cret"
@@ -143,7 +143,7 @@ func TestProviderCreate_RefusesACredentialOfAnotherKind(t *testing.T) {
 }
 
 // A Secret without its provider would be in the way of the next try.
-func TestProviderCreate_LeavesNothingHalfDone(t *testing.T) {
+func TestProviderCreate_RollsBackSecretOnRejection(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
 		if _, ok := obj.(*v1alpha1.NotificationProvider); ok {

@@ -19,35 +19,35 @@ type credentialKind string
 
 // The kinds, each as what "provider create" makes of it.
 const (
-	ofSlackBot     credentialKind = "slack NAME --channel CHANNEL"
-	ofSlackWebhook credentialKind = "slack NAME"
-	ofTeams        credentialKind = "teams NAME"
-	ofPagerDuty    credentialKind = "pagerduty NAME"
-	ofWebhook      credentialKind = "webhook NAME"
+	kindSlackBot     credentialKind = "slack NAME --channel CHANNEL"
+	kindSlackWebhook credentialKind = "slack NAME"
+	kindTeams        credentialKind = "teams NAME"
+	kindPagerDuty    credentialKind = "pagerduty NAME"
+	kindWebhook      credentialKind = "webhook NAME"
 )
 
-// credentialForms has the form of each kind, the particular ones first, and its name. The form of an
+// credentialPatterns has the form of each kind, the particular ones first, and its name. The form of an
 // integration key is that of many other credentials too.
-var credentialForms = []struct {
+var credentialPatterns = []struct {
 	kind credentialKind
 	form *regexp.Regexp
 	name string
 }{
-	{ofSlackBot, regexp.MustCompile(`^xox[a-z]`), "a token of Slack"},
-	{ofSlackWebhook, regexp.MustCompile(`(?i)^https://hooks\.slack(-gov)?\.com/services/`), "the URL of an incoming webhook in Slack"},
-	{ofTeams, regexp.MustCompile(`(?i)^https://([^/?#]+\.)?(logic\.azure\.com|powerplatform\.com|office\.com|office365\.com)[:/]`), "a URL of Microsoft Teams"},
-	{ofWebhook, regexp.MustCompile(`(?i)^https?://`), "a URL"},
-	{ofPagerDuty, regexp.MustCompile(`^[0-9A-Za-z]{32}$`), "an integration key of PagerDuty"},
+	{kindSlackBot, regexp.MustCompile(`^xox[a-z]`), "a token of Slack"},
+	{kindSlackWebhook, regexp.MustCompile(`(?i)^https://hooks\.slack(-gov)?\.com/services/`), "the URL of an incoming webhook in Slack"},
+	{kindTeams, regexp.MustCompile(`(?i)^https://([^/?#]+\.)?(logic\.azure\.com|powerplatform\.com|office\.com|office365\.com)[:/]`), "a URL of Microsoft Teams"},
+	{kindWebhook, regexp.MustCompile(`(?i)^https?://`), "a URL"},
+	{kindPagerDuty, regexp.MustCompile(`^[0-9A-Za-z]{32}$`), "an integration key of PagerDuty"},
 }
 
 // checkCredential refuses a credential for a provider if it is none of the kinds that its service takes. The error
 // does not show it.
-func checkCredential(value, prompt, name string, takes []credentialKind) error {
-	for _, known := range credentialForms {
+func checkCredential(value, prompt, name string, accepted []credentialKind) error {
+	for _, known := range credentialPatterns {
 		if !known.form.MatchString(value) {
 			continue
 		}
-		if takes == nil || slices.Contains(takes, known.kind) {
+		if accepted == nil || slices.Contains(accepted, known.kind) {
 			return nil
 		}
 		return cmdutil.UsageErrorf("the credential is %s, and needed here is: %s. For %s there is: kubectl workitem provider create %s",
@@ -56,9 +56,9 @@ func checkCredential(value, prompt, name string, takes []credentialKind) error {
 	return nil
 }
 
-// tryOpening opens a provider as the operator will, and calls nobody: what the operator cannot use need not be
+// validateSender opens a provider as the operator will, and calls nobody: what the operator cannot use need not be
 // written. The error does not show the credential.
-func tryOpening(p *v1alpha1.NotificationProvider, credential string) error {
+func validateSender(p *v1alpha1.NotificationProvider, credential string) error {
 	p = p.DeepCopy()
 	provider.ApplyDefaults(p)
 	t, err := provider.Of(p)

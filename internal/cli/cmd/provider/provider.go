@@ -10,5 +10,5 @@ import (
 )
 
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
-	return cmdutil.NewGroup("provider", "Make notification providers, and try whether notifications arrive", newCreateProviderCommand(f), newTestCommand(f))
+	return cmdutil.NewGroup("provider", "Make notification providers, and try whether notifications arrive", newCreateCommand(f), newTestCommand(f))
 }

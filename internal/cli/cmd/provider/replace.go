@@ -23,16 +23,16 @@ func replaceAll(ctx context.Context, c client.Client, objects []client.Object) e
 	for _, obj := range objects {
 		var err error
 		key := client.ObjectKeyFromObject(obj)
-		switch made := obj.(type) {
+		switch existing := obj.(type) {
 		case *corev1.Secret:
-			values := made.StringData
-			if err = c.Get(ctx, key, made); err == nil {
-				made.StringData = values
+			data := existing.StringData
+			if err = c.Get(ctx, key, existing); err == nil {
+				existing.StringData = data
 			}
 		case *v1alpha1.NotificationProvider:
-			spec := made.Spec
-			if err = c.Get(ctx, key, made); err == nil {
-				err = settle(&made.Spec, spec)
+			spec := existing.Spec
+			if err = c.Get(ctx, key, existing); err == nil {
+				err = mergeSpec(&existing.Spec, spec)
 			}
 		}
 		switch {
@@ -48,14 +48,14 @@ func replaceAll(ctx context.Context, c client.Client, objects []client.Object) e
 	return nil
 }
 
-// alternatives are the fields of a type of provider that one takes the place of.
-var alternatives = map[string][]string{
+// exclusiveFields are the fields of a type of provider that one takes the place of.
+var exclusiveFields = map[string][]string{
 	"url": {"urlFrom"}, "urlFrom": {"url"}, "webhookURLFrom": {"tokenFrom", "channel"}, "tokenFrom": {"webhookURLFrom"},
 }
 
-// settle writes what was asked for into the spec of a provider that exists. If it is of the same type, what
+// mergeSpec writes what was asked for into the spec of a provider that exists. If it is of the same type, what
 // nobody was asked for stays, such as its channel or its headers.
-func settle(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.NotificationProviderSpec) error {
+func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.NotificationProviderSpec) error {
 	old := *spec
 	spec.Type, spec.Webhook, spec.Slack = wanted.Type, wanted.Webhook, wanted.Slack
 	spec.MicrosoftTeams, spec.PagerDuty, spec.Email = wanted.MicrosoftTeams, wanted.PagerDuty, wanted.Email
@@ -71,19 +71,19 @@ func settle(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notificatio
 		*to = content
 	}
 	for member, fields := range after {
-		stays, isMember := before[member].(map[string]any)
-		given, also := fields.(map[string]any)
-		if !isMember || !also || !slices.Contains([]string{"webhook", "slack", "microsoftTeams", "pagerDuty", "email"}, member) {
+		current, isMember := before[member].(map[string]any)
+		given, isObject := fields.(map[string]any)
+		if !isMember || !isObject || !slices.Contains([]string{"webhook", "slack", "microsoftTeams", "pagerDuty", "email"}, member) {
 			continue
 		}
 		for field := range given {
-			for _, other := range alternatives[field] {
-				delete(stays, other)
+			for _, other := range exclusiveFields[field] {
+				delete(current, other)
 			}
 		}
-		maps.Copy(stays, given)
+		maps.Copy(current, given)
 		var merged v1alpha1.NotificationProviderSpec
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{member: stays}, &merged); err != nil {
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{member: current}, &merged); err != nil {
 			return fmt.Errorf("writing the provider: %w", err)
 		}
 		spec.Webhook, spec.Slack, spec.MicrosoftTeams = merged.Webhook, merged.Slack, merged.MicrosoftTeams

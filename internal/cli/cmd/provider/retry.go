@@ -25,12 +25,12 @@ func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.No
 	if err != nil {
 		return err
 	}
-	waiting, err := outbox.CountPending(ctx, c, provider)
+	pending, err := outbox.CountPending(ctx, c, provider)
 	f.Warn("pending notifications may not be retried immediately", err)
 	if all := provider.Status.Waiting; all != nil && provider.Spec.SharedWith != nil {
-		waiting = max(waiting, int(all.Notifications)) // Those of other namespaces wait, too.
+		pending = max(pending, int(all.Notifications)) // Those of other namespaces wait, too.
 	}
-	if provider.Spec.Suspend || (waiting == 0 && provider.Status.Pause == nil) {
+	if provider.Spec.Suspend || (pending == 0 && provider.Status.Pause == nil) {
 		return nil
 	}
 	at := f.Clock.Now().UTC().Format(time.RFC3339)
@@ -39,8 +39,8 @@ func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.No
 		return fmt.Errorf("asking the operator to try again: %w", err)
 	}
 	what := "what waits for " + provider.Name
-	if waiting > 0 {
-		what += fmt.Sprintf(" (%d)", waiting)
+	if pending > 0 {
+		what += fmt.Sprintf(" (%d)", pending)
 	}
 	err = c.Patch(ctx, provider.DeepCopy(), client.RawPatch(types.MergePatchType, patch))
 	switch {

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestAProviderThatPassesItsTestIsTriedAtOnce(t *testing.T) {
+func TestProviderTest_RequestsRetryOnSuccess(t *testing.T) {
 	t.Parallel()
 	forbid := interceptor.Funcs{Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
 		return apierrors.NewForbidden(schema.GroupResource{Group: "workitem.dev", Resource: "notificationproviders"}, "hook", errors.New("no"))

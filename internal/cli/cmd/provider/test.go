@@ -33,8 +33,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
-// trial is one call that a person makes to a provider.
-type trial struct {
+// testOptions is one call that a person makes to a provider.
+type testOptions struct {
 	factory *cmdutil.Factory
 	allowed []string
 	dryRun  bool
@@ -43,7 +43,7 @@ type trial struct {
 }
 
 func newTestCommand(f *cmdutil.Factory) *cobra.Command {
-	t := &trial{factory: f}
+	t := &testOptions{factory: f}
 	cmd := &cobra.Command{
 		Use:   "test NAME",
 		Short: "Send a test event to a notification provider",
@@ -74,45 +74,45 @@ Once the event is accepted, the operator is asked to send now what waits for the
 	return cmd
 }
 
-func (t *trial) run(ctx context.Context, args []string, output *printers.ValueOutput) error {
+func (t *testOptions) run(ctx context.Context, args []string, output *printers.ValueOutput) error {
 	f := t.factory
-	guard, err := t.guard(ctx)
+	guard, err := t.newGuard(ctx)
 	if err != nil {
 		return err
 	}
-	provider, ep, err := t.open(ctx, args, guard)
+	provider, ep, err := t.resolveEndpoint(ctx, args, guard)
 	if err != nil {
 		return err
 	}
-	to, err := recipientOf(provider, t.recipient)
+	to, err := findRecipient(provider, t.recipient)
 	if err != nil {
 		return err
 	}
 	now := f.Clock.Now()
 	key := "provider-test:" + uuid.NewString()
-	msg, failed, err := testMessage(provider, key, now)
+	msg, expressionError, err := newTestMessage(provider, key, now)
 	if err != nil {
 		return err
 	}
 	msg.Recipient = string(to)
-	if failed != "" {
-		f.Notef("%s. So this event is sent as the operator sends one then: in the type's own form.", failed)
+	if expressionError != "" {
+		f.Notef("%s. So this event is sent as the operator sends one then: in the type's own form.", expressionError)
 	}
 	if t.dryRun {
-		return preview(f.Out, ep.Sender, msg, output)
+		return printPreview(f.Out, ep.Sender, msg, output)
 	}
 	if provider.Spec.Suspend {
 		f.Notef("the provider is suspended: the operator sends it nothing.")
 	}
 	f.Notef("this call is made from your machine, not from the cluster.")
-	calling, stop := context.WithTimeout(ctx, ep.Timeout)
+	sendCtx, stop := context.WithTimeout(ctx, ep.Timeout)
 	defer stop()
-	alive := cmdutil.ShowProgress(ctx, f, "waiting for the answer")
-	result := ep.Sender.Send(calling, msg)
-	alive()
-	answer := answerOf(provider, key, result, f.Clock.Since(now))
-	answer.Recipient = msg.Recipient
-	if err := output.Print(f.Out, answer, func(io.Writer) error { return answer.write(f.ResultWriter()) }); err != nil {
+	stopProgress := cmdutil.ShowProgress(ctx, f, "waiting for the answer")
+	result := ep.Sender.Send(sendCtx, msg)
+	stopProgress()
+	report := newTestResult(provider, key, result, f.Clock.Since(now))
+	report.Recipient = msg.Recipient
+	if err := output.Print(f.Out, report, func(io.Writer) error { return report.write(f.ResultWriter()) }); err != nil {
 		return err
 	}
 	switch {
@@ -126,9 +126,9 @@ func (t *trial) run(ctx context.Context, args []string, output *printers.ValueOu
 	return requestRetry(ctx, f, provider)
 }
 
-// recipientOf is whom a provider has for an assignee; a recipient can also be named itself. Nobody else can be sent a
+// findRecipient is whom a provider has for an assignee; a recipient can also be named itself. Nobody else can be sent a
 // test event.
-func recipientOf(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recipient, error) {
+func findRecipient(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recipient, error) {
 	if who == "" {
 		return "", nil
 	}
@@ -147,16 +147,16 @@ func recipientOf(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recipie
 	return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has recipients only for %s; items of others go to the usual one", who, p.Name, strings.Join(known, ", "))
 }
 
-// testMessage is the test event as the provider is sent it. failed says why its expression does not
+// newTestMessage is the test event as the provider is sent it. failed says why its expression does not
 // work for that event, which has no assignee; it is empty if it does.
-func testMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (msg delivery.Message, failed string, err error) {
+func newTestMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (msg delivery.Message, expressionError string, err error) {
 	payload, err := provider.Payload(p, message.OfTest(p, key, now))
 	msg = delivery.Message{Key: key, Body: []byte(payload.Body), ContentType: payload.ContentType, Time: now}
 	return msg, payload.ExpressionError, err
 }
 
-// open reads a provider and its Secrets as the user, and makes its sender as the operator does.
-func (t *trial) open(ctx context.Context, args []string, guard *delivery.Guard) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
+// resolveEndpoint reads a provider and its Secrets as the user, and makes its sender as the operator does.
+func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard *delivery.Guard) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
 	p := &v1alpha1.NotificationProvider{}
 	c, err := resource.Get(ctx, t.factory, v1alpha1.KindNotificationProvider, args, p)
 	if err != nil {
@@ -167,8 +167,8 @@ func (t *trial) open(ctx context.Context, args []string, guard *delivery.Guard) 
 	resolver := endpoint.NewResolver(reader, t.factory.Clock, guard, "workitem-operator/"+version.Get().Version)
 	ep, err := resolver.Resolve(ctx, p, endpoint.Now)
 	switch {
-	case reader.refused != nil:
-		return nil, ep, reader.refused
+	case reader.denied != nil:
+		return nil, ep, reader.denied
 	case err != nil:
 		return nil, ep, fmt.Errorf("notification provider %s cannot be called: %w", p.Name, err)
 	}
@@ -179,21 +179,21 @@ func (t *trial) open(ctx context.Context, args []string, guard *delivery.Guard) 
 // operator's own would speak of the operator's rights.
 type secretReader struct {
 	client.Reader
-	refused error
+	denied error
 }
 
 // Get implements client.Reader.
 func (r *secretReader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	err := r.Reader.Get(ctx, key, obj, opts...)
 	if _, secret := obj.(*corev1.Secret); secret && apierrors.IsForbidden(err) {
-		r.refused = err
+		r.denied = err
 	}
 	return err
 }
 
-// guard closes the addresses that the operator closes: who writes a provider shall not have
+// newGuard closes the addresses that the operator closes: who writes a provider shall not have
 // others call what only their machines reach.
-func (t *trial) guard(ctx context.Context) (*delivery.Guard, error) {
+func (t *testOptions) newGuard(ctx context.Context) (*delivery.Guard, error) {
 	var allowed []netip.Prefix
 	for _, value := range t.allowed {
 		prefix, err := netip.ParsePrefix(value)
@@ -213,8 +213,8 @@ func (t *trial) guard(ctx context.Context) (*delivery.Guard, error) {
 	return delivery.NewGuard(allowed, servers), nil
 }
 
-// preview prints a request instead of sending it.
-func preview(out io.Writer, sender delivery.Sender, msg delivery.Message, output *printers.ValueOutput) error {
+// printPreview prints a request instead of sending it.
+func printPreview(out io.Writer, sender delivery.Sender, msg delivery.Message, output *printers.ValueOutput) error {
 	previewer, ok := sender.(delivery.Previewer)
 	if !ok {
 		return errors.New("this type of provider cannot show its requests")
@@ -229,8 +229,8 @@ func preview(out io.Writer, sender delivery.Sender, msg delivery.Message, output
 	})
 }
 
-// answer is what came of a test event.
-type answer struct {
+// testResult is what came of a test event.
+type testResult struct {
 	Provider string `json:"provider"`
 	// Recipient is who got it in place of the provider's usual recipient.
 	Recipient  string `json:"recipient,omitempty"`
@@ -243,23 +243,23 @@ type answer struct {
 	Milliseconds int64 `json:"milliseconds"`
 }
 
-func answerOf(provider *v1alpha1.NotificationProvider, key string, result outcome.Result, took time.Duration) answer {
-	return answer{
+func newTestResult(provider *v1alpha1.NotificationProvider, key string, result outcome.Result, took time.Duration) testResult {
+	return testResult{
 		Provider: provider.Name, Key: key, Outcome: string(result.Class), Reason: result.Reason,
 		HTTPStatus: result.HTTPStatus, Message: result.Message, Milliseconds: took.Milliseconds(),
 	}
 }
 
 // write prints an answer for people.
-func (a answer) write(w io.Writer) error {
-	took := time.Duration(a.Milliseconds) * time.Millisecond
+func (r testResult) write(w io.Writer) error {
+	took := time.Duration(r.Milliseconds) * time.Millisecond
 	to := ""
-	if outcome.IsPartial(a.Reason) {
+	if outcome.IsPartial(r.Reason) {
 		to = " for only some recipients"
 	}
-	if a.Recipient != "" {
-		to = " for " + a.Recipient
+	if r.Recipient != "" {
+		to = " for " + r.Recipient
 	}
-	_, err := fmt.Fprintf(w, "%s%s after %s (%s): %s\nkey %s\n", a.Outcome, to, took, a.Reason, a.Message, a.Key)
+	_, err := fmt.Fprintf(w, "%s%s after %s (%s): %s\nkey %s\n", r.Outcome, to, took, r.Reason, r.Message, r.Key)
 	return err
 }

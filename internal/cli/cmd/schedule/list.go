@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 )
 
-func newListSchedulesCommand(f *cmdutil.Factory) *cobra.Command {
+func newListCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls", "get"},
@@ -57,7 +57,7 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 			if !ok {
 				return nil
 			}
-			state, message := stateOf(s)
+			state, message := describeState(s)
 			return []any{
 				s.Name, s.Spec.Schedule, cmp.Or(s.Spec.TimeZone, "UTC"), printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()), fmt.Sprint(s.Status.OpenItems), state,
 				s.Spec.Template.Spec.Title, printers.OrNone(message),
@@ -66,8 +66,8 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 	}
 }
 
-// stateOf says in a word whether a schedule makes items, and why not. Missed due times are worth a message.
-func stateOf(s *v1alpha1.WorkItemSchedule) (state, message string) {
+// describeState says in a word whether a schedule makes items, and why not. Missed due times are worth a message.
+func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	if missed := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes); missed != nil {
 		message = missed.Message

@@ -47,9 +47,9 @@ early. They are due when they would have been, and the schedule does not make th
 		}
 		var errs []error
 		for _, entry := range recurrence.Entries(s) {
-			item, done, err := makeNow(cmd.Context(), c, recurrence.Item(s, entry, due))
+			item, operation, err := createIfMissing(cmd.Context(), c, recurrence.Item(s, entry, due))
 			if err == nil {
-				err = output.Print(f, done, item)
+				err = output.Print(f, operation, item)
 			}
 			if err != nil {
 				errs = append(errs, err)
@@ -63,8 +63,8 @@ early. They are due when they would have been, and the schedule does not make th
 	return cmd
 }
 
-// makeNow makes an item, unless it exists.
-func makeNow(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (made *v1alpha1.WorkItem, done string, err error) {
+// createIfMissing makes an item, unless it exists.
+func createIfMissing(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (created *v1alpha1.WorkItem, operation string, err error) {
 	err = c.Create(ctx, item)
 	if apierrors.IsAlreadyExists(err) {
 		return item, "unchanged", c.Get(ctx, client.ObjectKeyFromObject(item), item)

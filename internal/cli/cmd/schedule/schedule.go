@@ -11,7 +11,7 @@ import (
 
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	return cmdutil.NewGroup("schedule", "See, stop and hurry work that comes back",
-		newListSchedulesCommand(f), newRunNowCommand(f),
+		newListCommand(f), newRunNowCommand(f),
 		newSuspendCommand(f, &cobra.Command{
 			Use:   "suspend NAME...",
 			Short: "Stop schedules from making work items",

@@ -19,9 +19,9 @@ func newSuspendCommand(f *cmdutil.Factory, cmd *cobra.Command, suspend bool) *co
 	cmd.Args, cmd.ValidArgsFunction = cmdutil.RequireNames(v1alpha1.KindWorkItemSchedule), cmdutil.CompleteNames(f, v1alpha1.KindWorkItemSchedule, 0)
 	output := printers.AddObjectOutput(cmd, nil)
 	// A field that is absent is one that the next deployment of a manifest leaves alone.
-	patch, done := `{"spec":{"suspend":null}}`, "resumed"
+	patch, operation := `{"spec":{"suspend":null}}`, "resumed"
 	if suspend {
-		patch, done = `{"spec":{"suspend":true}}`, "suspended"
+		patch, operation = `{"spec":{"suspend":true}}`, "suspended"
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if _, err := output.Printer(f, ""); err != nil {
@@ -39,7 +39,7 @@ func newSuspendCommand(f *cmdutil.Factory, cmd *cobra.Command, suspend bool) *co
 			if s.Spec.Suspend == suspend {
 				return s, "unchanged", nil
 			}
-			return s, done, c.Patch(cmd.Context(), s, client.RawPatch(types.MergePatchType, []byte(patch)))
+			return s, operation, c.Patch(cmd.Context(), s, client.RawPatch(types.MergePatchType, []byte(patch)))
 		})
 	}
 	return cmd

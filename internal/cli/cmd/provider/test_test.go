@@ -28,7 +28,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestProviderTest_SendsAMarkedEventWithAKeyOfItsOwn(t *testing.T) {
+func TestProviderTest_SendsTestEventWithUniqueKey(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, nil)
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())
@@ -51,7 +51,7 @@ func TestProviderTest_SendsAMarkedEventWithAKeyOfItsOwn(t *testing.T) {
 }
 
 // A provider that another namespace shares has the name that items give it.
-func TestProviderTest_TriesASharedProvider(t *testing.T) {
+func TestProviderTest_SupportsSharedProvider(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, nil)
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("pager", "platform").URL(endpoint.URL()).Obj())
@@ -63,7 +63,7 @@ func TestProviderTest_TriesASharedProvider(t *testing.T) {
 	}
 }
 
-func TestProviderTest_TellsWhatTheOperatorWouldMakeOfTheAnswer(t *testing.T) {
+func TestProviderTest_ReportsOutcome(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, deliverytest.AlwaysStatus(401))
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())
@@ -83,7 +83,7 @@ func TestProviderTest_TellsWhatTheOperatorWouldMakeOfTheAnswer(t *testing.T) {
 	}
 }
 
-func TestAProviderTestShowsWhatWasAnsweredWithA200(t *testing.T) {
+func TestProviderTest_ShowsResponseBodyOnSuccess(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, deliverytest.Sequence(deliverytest.Answer{Body: "delivery failed, the channel answered 429"}))
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())
@@ -92,7 +92,7 @@ func TestAProviderTestShowsWhatWasAnsweredWithA200(t *testing.T) {
 	}
 }
 
-func TestProviderTest_DoesNotReachWhatOnlyThisMachineDoes(t *testing.T) {
+func TestProviderTest_BlocksLoopbackByDefault(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, nil)
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())
@@ -104,10 +104,10 @@ func TestProviderTest_DoesNotReachWhatOnlyThisMachineDoes(t *testing.T) {
 	}
 }
 
-// changing is what differs from one dry run to the next.
-var changing = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|v1,[A-Za-z0-9+/=]{44}|workitem-operator/\S+`)
+// volatilePattern is what differs from one dry run to the next.
+var volatilePattern = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|v1,[A-Za-z0-9+/=]{44}|workitem-operator/\S+`)
 
-func TestProviderTest_ADryRunShowsTheRequestWithoutSecrets(t *testing.T) {
+func TestProviderTest_DryRunRedactsSecrets(t *testing.T) {
 	t.Parallel()
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "hook"},
@@ -128,7 +128,7 @@ Webhook-Signature: …
 Webhook-Timestamp: 1796115600
 
 `
-	head, body, _ := strings.Cut(changing.ReplaceAllString(out, "…"), "{")
+	head, body, _ := strings.Cut(volatilePattern.ReplaceAllString(out, "…"), "{")
 	if diff := cmp.Diff(want, head); diff != "" || code != cmdutil.ExitOK || errOut != "" {
 		t.Errorf("exit code %d, %s (-want +got)\n%s", code, errOut, diff)
 	}
@@ -167,7 +167,7 @@ func TestProviderTest_ReachesTheRecipientOfAnAssignee(t *testing.T) {
 	}
 }
 
-func TestProviderTest_NamesTheRightThatIsMissing(t *testing.T) {
+func TestProviderTest_NamesMissingPermission(t *testing.T) {
 	t.Parallel()
 	refuse := interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 		if _, ok := obj.(*corev1.Secret); ok {
@@ -183,7 +183,7 @@ func TestProviderTest_NamesTheRightThatIsMissing(t *testing.T) {
 }
 
 // The test event has no assignee, so an expression may fail for it that works for items.
-func TestProviderTest_SaysThatAnExpressionFailed(t *testing.T) {
+func TestProviderTest_ReportsExpressionError(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, nil)
 	p := wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj()

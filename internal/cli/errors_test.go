@@ -41,7 +41,7 @@ func TestExitCode_MatchesErrorKind(t *testing.T) {
 		"snooze":                        cmdutil.ExitUsage,
 		"snooze fine":                   cmdutil.ExitUsage,
 		"snooze fine --for 0s":          cmdutil.ExitUsage,
-		"cancel fine":                   cmdutil.ExitUsage, // Nobody can be asked.
+		"cancel fine":                   cmdutil.ExitUsage, // No terminal to prompt on.
 		"list -l a=(":                   cmdutil.ExitUsage,
 		"list fine":                     cmdutil.ExitOK,
 		"list missing":                  cmdutil.ExitNotFound,

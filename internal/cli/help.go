@@ -14,10 +14,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// helpWidth is how long the lines of a help text are at most: terminals have at least 80 columns.
+// helpWidth is the maximum line length of help text. Terminals have at least 80 columns.
 const helpWidth = 80
 
-// wrapParagraphs folds each paragraph of a help text. Indented lines are tables, and stay.
+// wrapParagraphs wraps each paragraph of a help text. Indented paragraphs are tables and are left unchanged.
 func wrapParagraphs(text string) string {
 	paragraphs := strings.Split(text, "\n\n")
 	for i, p := range paragraphs {
@@ -28,7 +28,7 @@ func wrapParagraphs(text string) string {
 	return strings.Join(paragraphs, "\n\n")
 }
 
-// wrapHelp has the help of a command, and of all below it, fit into a terminal.
+// wrapHelp wraps the help of root and all its subcommands at helpWidth.
 func wrapHelp(root *cobra.Command) {
 	defaultUsage := root.UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {

@@ -19,31 +19,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
-// Run runs the plugin with the arguments that follow its name, and returns its exit code.
+// Run runs the plugin with the arguments that follow its name, and returns the exit code.
 func Run(ctx context.Context, args []string, streams genericiooptions.IOStreams) int {
 	return RunWithFactory(ctx, cmdutil.NewFactory(streams), args)
 }
 
-// New returns the command with everything below it, to describe it.
+// New returns the command tree, for generating documentation.
 func New(streams genericiooptions.IOStreams) *cobra.Command {
 	return newRoot(cmdutil.NewFactory(streams))
 }
 
-// RunWithFactory does the same with what the factory gives.
+// RunWithFactory is like Run, but takes its dependencies from f.
 func RunWithFactory(ctx context.Context, f *cmdutil.Factory, args []string) int {
-	root := newRoot(f) //nolint:contextcheck // The commands get the context when they run.
+	root := newRoot(f) //nolint:contextcheck // The commands receive the context when they run.
 	root.SetArgs(args)
 	cmd, err := root.ExecuteContextC(ctx)
 	if err == nil {
 		return cmdutil.ExitOK
 	}
-	if ctx.Err() != nil { // Only an interrupt ends it.
+	if ctx.Err() != nil { // ctx is cancelled only by an interrupt.
 		return cmdutil.ExitInterrupted
 	}
 	return cmdutil.ReportError(f, cmd, err)
 }
 
-// newRoot returns the command with everything below it.
 func newRoot(f *cmdutil.Factory) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "kubectl-workitem",
@@ -53,7 +52,7 @@ func newRoot(f *cmdutil.Factory) *cobra.Command {
 It uses your own credentials, and takes the connection flags of kubectl, which
 "kubectl options" lists.`,
 		Version:       version.Get().String(),
-		SilenceErrors: true, // Run reports them.
+		SilenceErrors: true, // Run prints them.
 		SilenceUsage:  true,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl workitem"},
 	}

@@ -24,7 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// findLongLines are the lines that a terminal of 80 columns would wrap.
+// findLongLines returns the lines that are longer than 80 characters.
 func findLongLines(text string) []string {
 	var long []string
 	for line := range strings.Lines(text) {
@@ -55,7 +55,7 @@ func TestHelp_FitsEightyColumns(t *testing.T) {
 	each(root)
 }
 
-// What people meet every day, and what goes wrong, on a terminal of 80 columns.
+// Covers the common commands and their errors.
 func TestMessages_FitEightyColumns(t *testing.T) {
 	t.Parallel()
 	const name = "renew-ingress-certificate"

@@ -24,9 +24,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// FakeOperator answers for a cluster in which the user is anna, and an operator carries out
-// decisions as soon as they are written. What is replayed to hook is accepted, and what is replayed
-// to another provider is refused. between happens before the operator reads a decision.
+// FakeOperator returns interceptors for a cluster in which the user is anna and manual decisions are applied as soon as
+// they are written. A replay to the provider hook is accepted; a replay to any other provider is rejected.
+// beforeDecision, if set, runs before a decision is read.
 func FakeOperator(beforeDecision func(ob *v1alpha1.NotificationOutbox)) interceptor.Funcs {
 	return interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
@@ -73,10 +73,11 @@ func FakeOperator(beforeDecision func(ob *v1alpha1.NotificationOutbox)) intercep
 	}
 }
 
+// WorkItemResource identifies WorkItems in API errors.
 var WorkItemResource = schema.GroupResource{Group: "workitem.dev", Resource: "workitems"}
 
-// StartAPIServer starts an API server that knows no address but its own, and returns the flag that leads
-// there: "provider test" asks for the addresses that are closed to providers.
+// StartAPIServer starts a stub API server that advertises no addresses and returns the --server flag for it. "provider
+// test" needs one to look up the addresses that are blocked for providers.
 func StartAPIServer(t *testing.T) string {
 	t.Helper()
 	mux := http.NewServeMux()
@@ -89,13 +90,13 @@ func StartAPIServer(t *testing.T) string {
 	return " --server " + server.URL
 }
 
-// LoopbackFlags also opens the addresses on which tests listen.
+// LoopbackFlags is like StartAPIServer, but also allows providers to reach the loopback addresses that tests listen on.
 func LoopbackFlags(t *testing.T) string {
 	t.Helper()
 	return StartAPIServer(t) + " --allow-provider-cidr 127.0.0.0/8"
 }
 
-// StartReceiver opens an endpoint.
+// StartReceiver starts a webhook receiver that responds according to script.
 func StartReceiver(t *testing.T, script deliverytest.Script) *deliverytest.Endpoint {
 	t.Helper()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{})
@@ -106,4 +107,5 @@ func StartReceiver(t *testing.T, script deliverytest.Script) *deliverytest.Endpo
 	return server.Endpoint("/hook", deliverytest.IETF, script)
 }
 
+// ErrStorage is an internal server error for tests to inject.
 var ErrStorage = apierrors.NewInternalError(errors.New("storage is unavailable"))

@@ -14,12 +14,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// MakeOverdueItem is an item that is overdue for the second time.
+// MakeOverdueItem returns a builder for an item in its second overdue occurrence.
 func MakeOverdueItem(name string) *wrappers.WorkItem {
 	return wrappers.MakeWorkItem(name, "ops").UID("uid-1").Due(Now.Add(-time.Hour)).Phase(v1alpha1.PhaseOverdue).Occurrence(2)
 }
 
-// MakeAcknowledgedItem is an item that somebody has.
+// MakeAcknowledgedItem returns an overdue item named x with an acknowledgement, which change may modify.
 func MakeAcknowledgedItem(by string, change func(*v1alpha1.Acknowledgement)) *v1alpha1.WorkItem {
 	item := MakeOverdueItem("x").Obj()
 	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
@@ -29,12 +29,13 @@ func MakeAcknowledgedItem(by string, change func(*v1alpha1.Acknowledgement)) *v1
 	return item
 }
 
-// NewOverdueStage is a stage on which an item has just become overdue.
+// NewOverdueStage returns a stage whose item has just become overdue.
 func NewOverdueStage(provider *wrappers.Provider) *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").UID("5d0c").Due(Now).Notify("hook").Obj()
 	return stage.New(Now.Add(-time.Hour), item, provider.Obj()).Pass().Wait(time.Hour).Pass()
 }
 
+// SampleItems returns items in several phases and with different due times. One is in another namespace.
 func SampleItems() []client.Object {
 	item := func(name string, phase v1alpha1.WorkItemPhase, due time.Duration) client.Object {
 		item := wrappers.MakeWorkItem(name, "ops").Due(Now.Add(due)).Obj()
@@ -51,9 +52,10 @@ func SampleItems() []client.Object {
 	}
 }
 
+// MetaTime converts t to the API time type.
 func MetaTime(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
 
-// MakeOutbox is an outbox of an item, made some minutes ago.
+// MakeOutbox returns an outbox of item that was created the given number of minutes ago.
 func MakeOutbox(name string, item *v1alpha1.WorkItem, phase v1alpha1.OutboxPhase, reason string, minutes int) *v1alpha1.NotificationOutbox {
 	ob := wrappers.MakeOutbox(name, item.Namespace).Spec(v1alpha1.NotificationOutboxSpec{
 		WorkItemRef: v1alpha1.WorkItemReference{Name: item.Name, UID: item.UID}, ProviderName: "hook",
@@ -70,6 +72,7 @@ func MakeOutbox(name string, item *v1alpha1.WorkItem, phase v1alpha1.OutboxPhase
 	return ob
 }
 
+// SampleOutboxes returns two items and their outboxes, which cover every phase.
 func SampleOutboxes() []client.Object {
 	one, other := wrappers.MakeWorkItem("one", "ops").Obj(), wrappers.MakeWorkItem("other", "ops").Obj()
 	return []client.Object{

@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 )
 
+// GetItem reads a WorkItem in the namespace ops.
 func (s *Shell) GetItem(name string) *v1alpha1.WorkItem {
 	s.t.Helper()
 	item := &v1alpha1.WorkItem{}
@@ -32,7 +33,7 @@ func (s *Shell) GetItem(name string) *v1alpha1.WorkItem {
 	return item
 }
 
-// NewShellFromStage returns a shell for the cluster of a stage, at its time.
+// NewShellFromStage returns a Shell with the objects and the current time of a stage.
 func NewShellFromStage(t *testing.T, s *stage.Stage, funcs interceptor.Funcs) *Shell {
 	t.Helper()
 	objects := []client.Object{s.Item}
@@ -55,22 +56,21 @@ func NewShellFromStage(t *testing.T, s *stage.Stage, funcs interceptor.Funcs) *S
 	return sh
 }
 
-// Now is the time on the clock of a shell.
+// Now is the initial time of a Shell's clock.
 var Now = time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
 
-// Shell runs commands against objects in memory, in the namespace ops.
+// Shell runs commands against a fake client in the namespace ops.
 type Shell struct {
 	t      *testing.T
 	Client client.WithWatch
 	Clock  *clocktesting.FakeClock
-	// Input is what somebody types.
+	// Input is the standard input of each command.
 	Input string
-	// Width is how many columns the terminal has; 0 is none.
+	// Width is the terminal width in columns; 0 means no terminal.
 	Width int
 }
 
-// NewShell returns a shell for a cluster with these objects. The functions, if any, answer
-// instead of the cluster.
+// NewShell returns a Shell whose client contains objects. funcs can intercept its requests.
 func NewShell(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *Shell {
 	t.Helper()
 	c := fake.NewClientBuilder().WithScheme(cmdutil.NewScheme()).WithObjects(objects...).WithStatusSubresource(
@@ -79,7 +79,7 @@ func NewShell(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *
 	return &Shell{t: t, Client: c, Clock: clocktesting.NewFakeClock(Now)}
 }
 
-// Run runs a command, such as "list -o name", and returns what it prints and its exit code.
+// Run runs a command line, such as "list -o name", and returns its output and exit code.
 func (s *Shell) Run(command string) (out, errOut string, code int) {
 	s.t.Helper()
 	var stdout, stderr bytes.Buffer

@@ -5,19 +5,19 @@ package cmdutil
 
 import "github.com/spf13/cobra"
 
-// NewGroup returns a command that only holds others.
+// NewGroup returns a parent command that only groups subcommands.
 func NewGroup(use, short string, commands ...*cobra.Command) *cobra.Command {
 	group := &cobra.Command{
 		Use: use, Short: short,
-		Args: cobra.NoArgs, // Without this an unknown command would print the help, and succeed.
+		Args: cobra.NoArgs, // Otherwise an unknown subcommand would print the help and succeed.
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	group.AddCommand(commands...)
 	return group
 }
 
-// MarkFailures marks what commands return while they run. Everything else that comes out
-// of cobra is a wrong usage.
+// MarkFailures wraps the errors from RunE of cmd and all its subcommands, so that ReportError can treat every other
+// error from cobra as a usage error.
 func MarkFailures(cmd *cobra.Command) {
 	if run := cmd.RunE; run != nil {
 		cmd.RunE = func(cmd *cobra.Command, args []string) error {

@@ -14,16 +14,16 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// errDeclined says that the user was asked, and said no.
+// errDeclined means that the user declined a confirmation prompt.
 var errDeclined = errors.New("nothing was changed")
 
-// AddYesFlag adds the flag --yes.
+// AddYesFlag adds the --yes flag.
 func AddYesFlag(cmd *cobra.Command) *bool {
 	return cmd.Flags().BoolP("yes", "y", false, "do not ask; needed where nobody can be asked, as in a script")
 }
 
-// Confirm asks a question, such as "Cancel 2 work items?", unless the answer was given by
-// --yes. Where nobody can be asked, that is an error: silence is no consent.
+// Confirm asks for confirmation, such as "Cancel 2 work items?", unless yes is set. It returns an error if the user
+// declines, or if there is no terminal to prompt on.
 func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 	if yes {
 		return nil
@@ -32,7 +32,7 @@ func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 		return UsageErrorf("nobody can be asked here, so this needs --yes")
 	}
 	confirmed := make(chan bool, 1)
-	go func() { confirmed <- askYesNo(f, question) }() // An interrupt does not end the reading.
+	go func() { confirmed <- askYesNo(f, question) }() // The read cannot be cancelled.
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
@@ -44,12 +44,12 @@ func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 	}
 }
 
-// askYesNo asks a question, and tells whether the answer is yes.
+// askYesNo prompts with question and reports whether the user entered yes.
 func askYesNo(f *Factory, question string) bool {
 	fmt.Fprint(f.MessageWriter(), question+" [y/N] ")
 	input, err := bufio.NewReader(f.In).ReadString('\n')
 	if err != nil {
-		fmt.Fprintln(f.MessageWriter()) // What comes next begins on a line of its own.
+		fmt.Fprintln(f.MessageWriter()) // End the prompt line.
 		return false
 	}
 	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(input)))

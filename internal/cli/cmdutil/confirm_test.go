@@ -15,7 +15,7 @@ func TestAskYesNo_AcceptsOnlyYes(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]bool{
 		"y\n": true, "Yes\n": true, " y \r\n": true,
-		"\n": false, "n\n": false, "yesterday\n": false, "": false, "y": false, // A line that was not finished.
+		"\n": false, "n\n": false, "yesterday\n": false, "": false, "y": false, // No newline before EOF.
 	} {
 		var shown bytes.Buffer
 		f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader(typed), Out: &shown, ErrOut: &shown})

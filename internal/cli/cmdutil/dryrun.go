@@ -8,24 +8,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// DryRun is the flag --dry-run as kubectl has it. Without a value it is client.
+// DryRun is the --dry-run flag, with the same values as in kubectl. Without a value it means client.
 type DryRun struct{ value string }
 
+// AddDryRunFlag adds the --dry-run flag.
 func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 	d := &DryRun{}
 	cmd.Flags().StringVar(&d.value, "dry-run", "none", "client makes nothing, and prints the manifest with -o yaml; server has the cluster check it")
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = "client"
-	// It fails only for a flag that does not exist.
+	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
 	return d
 }
 
-// Validate refuses what is no way to run. Call it before anything is done.
+// Validate rejects unknown values. Call it before any other method.
 func (d *DryRun) Validate() error {
 	switch d.value {
 	case "none", "client", "server":
 		return nil
-	// These are from before the flag had these values.
+	// true and false are accepted for backward compatibility.
 	case "true":
 		d.value = "client"
 		return nil
@@ -39,10 +40,10 @@ func (d *DryRun) Validate() error {
 // IsEnabled reports whether this is a client or server dry run.
 func (d *DryRun) IsEnabled() bool { return d.value != "none" }
 
-// IsClient tells whether the cluster is left out.
+// IsClient reports whether this is a client dry run, which writes nothing to the API server.
 func (d *DryRun) IsClient() bool { return d.value == "client" }
 
-// WrapClient returns a client whose writes the cluster only checks, if that was asked for.
+// WrapClient returns a dry-run client for a server dry run, and c otherwise.
 func (d *DryRun) WrapClient(c client.Client) client.Client {
 	if d.value == "server" {
 		return client.NewDryRunClient(c)
@@ -50,7 +51,7 @@ func (d *DryRun) WrapClient(c client.Client) client.Client {
 	return c
 }
 
-// FormatOperation says what happened to an object, as kubectl does: "created (dry run)".
+// FormatOperation appends the dry-run mode to an operation, as kubectl does: "created (dry run)".
 func (d *DryRun) FormatOperation(operation string) string {
 	switch d.value {
 	case "client":

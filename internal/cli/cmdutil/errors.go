@@ -17,42 +17,42 @@ import (
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 )
 
-// The exit codes. When several names fail for different reasons, it is ExitFailed.
+// Exit codes. If several names fail with different codes, the result is ExitFailed.
 const (
 	ExitOK          = 0
-	ExitFailed      = 1   // Something else went wrong.
-	ExitUsage       = 2   // The command cannot be understood; nothing was changed.
-	ExitDenied      = 3   // A permission is missing, or the credentials are not accepted.
+	ExitFailed      = 1   // Any other error.
+	ExitUsage       = 2   // Invalid usage; nothing was changed.
+	ExitDenied      = 3   // A permission is missing, or the credentials were rejected.
 	ExitNotFound    = 4   // The object does not exist.
-	ExitInterrupted = 130 // By Ctrl-C, as shells report it.
+	ExitInterrupted = 130 // Ctrl-C, following the shell convention.
 )
 
-// runError marks an error of a command that was understood.
+// runError marks an error returned by RunE, as opposed to one from cobra's argument parsing.
 type runError struct{ error }
 
 func (f *runError) Unwrap() error { return f.error }
 
-// usageError is a mistake in the command, found while it ran.
+// usageError is invalid input. It results in ExitUsage.
 type usageError struct{ error }
 
-// UsageErrorf says what is wrong with a command, without having asked the cluster.
+// UsageErrorf returns an error for invalid input that can be detected without contacting the cluster.
 func UsageErrorf(format string, args ...any) error {
 	return &usageError{fmt.Errorf(format, args...)}
 }
 
-// credentialsError says that somebody else than the API server does not accept the user.
+// credentialsError is an authentication failure that results in ExitDenied.
 type credentialsError struct{ error }
 
-// NewCredentialsError reports that a server other than the API server rejected the credentials of the user.
+// NewCredentialsError returns an error for credentials that were rejected by a server other than the API server.
 func NewCredentialsError(message string) error { return &credentialsError{errors.New(message)} }
 
-// PermissionError is a right that the user lacks, or that somebody lacks as whom the user asked.
+// PermissionError is a missing RBAC permission. As is set if the request was made as another identity.
 type PermissionError struct {
 	User, Verb, Resource, Group, Namespace string
 	As                                     string
 }
 
-// Error names the permission, and how to look whether it is there.
+// Error names the permission and the kubectl command that checks it.
 func (p *PermissionError) Error() string {
 	resource, subresource, _ := strings.Cut(p.Resource, "/")
 	if p.Group != "" {
@@ -81,15 +81,15 @@ func (p *PermissionError) Error() string {
 	return fmt.Sprintf("%s the permission to %s %s %s; check it with: %s", who, p.Verb, what, where, check)
 }
 
-// forbiddenPattern finds the permission in the words of the API server: only they name the verb. Other
-// refusals, such as those of an admission policy, do not match.
+// forbiddenPattern extracts the permission from the API server's message, which is the only place that names the verb.
+// Other denials, such as those of an admission policy, do not match.
 var forbiddenPattern = regexp.MustCompile(
 	`User "(.*?)" cannot (\S+) resource "([^"]+)" in API group "([^"]*)" (?:in the namespace "([^"]+)"|at the cluster scope)`)
 
-// APIServer is the one that a command asks. Messages about it as a whole name it: many users have several clusters.
+// APIServer identifies the cluster in connection and authentication errors, because many users have several.
 type APIServer struct{ Host, Context string }
 
-// APIServer is what the flags and the kubeconfig say, as far as they can be read.
+// APIServer returns the server selected by the flags and the kubeconfig. Fields that cannot be read are left empty.
 func (f *Factory) APIServer() APIServer {
 	var s APIServer
 	if config, err := f.ConfigFlags.ToRESTConfig(); err == nil {
@@ -104,7 +104,7 @@ func (f *Factory) APIServer() APIServer {
 	return s
 }
 
-// String names it in a sentence.
+// String describes the server for use in a sentence.
 func (s APIServer) String() string {
 	name := "the API server"
 	if s.Host != "" {
@@ -116,7 +116,7 @@ func (s APIServer) String() string {
 	return name
 }
 
-// connectionError is why an API server could not be asked; nil if something else is wrong.
+// connectionError returns the underlying error if err is a failure to reach this server, and nil otherwise.
 func (s APIServer) connectionError(err error) error {
 	urlErr, ok := errors.AsType[*url.Error](err)
 	if !ok || s.Host == "" || !strings.Contains(urlErr.URL, strings.TrimSuffix(s.Host, "/")) {
@@ -125,7 +125,7 @@ func (s APIServer) connectionError(err error) error {
 	return urlErr.Err
 }
 
-// ClassifyError turns an error into what to say of it, and its exit code.
+// ClassifyError returns the user-facing message and the exit code for err.
 func ClassifyError(err error, server APIServer) (message string, code int) {
 	if _, ok := errors.AsType[*usageError](err); ok {
 		return err.Error(), ExitUsage
@@ -136,7 +136,7 @@ func ClassifyError(err error, server APIServer) (message string, code int) {
 	if _, ok := errors.AsType[*credentialsError](err); ok {
 		return err.Error(), ExitDenied
 	}
-	// The type of the error is lost when a connection is upgraded, so only the words count.
+	// Match on the message, because the error type is lost when a connection is upgraded.
 	if m := forbiddenPattern.FindStringSubmatch(err.Error()); m != nil {
 		missing := &PermissionError{User: m[1], Verb: m[2], Resource: m[3], Group: m[4], Namespace: m[5]}
 		return missing.Error(), ExitDenied
@@ -154,8 +154,7 @@ func ClassifyError(err error, server APIServer) (message string, code int) {
 	return err.Error(), ExitFailed
 }
 
-// ReportError prints an error of a command, each of several on a line of its own, and returns the
-// exit code.
+// ReportError prints the error of a command and returns the exit code. Aggregated errors are printed one per line.
 func ReportError(f *Factory, cmd *cobra.Command, err error) int {
 	runErr, ok := errors.AsType[*runError](err)
 	if !ok {
@@ -177,7 +176,7 @@ func ReportError(f *Factory, cmd *cobra.Command, err error) int {
 		code = errCode
 	}
 	if cmd.Hidden {
-		cmd = cmd.Parent() // It stands for one that does not exist.
+		cmd = cmd.Parent() // A hidden command is only a hint and has no help.
 	}
 	if code == ExitUsage {
 		fmt.Fprintf(f.MessageWriter(), "See '%s --help'.\n", cmd.CommandPath())

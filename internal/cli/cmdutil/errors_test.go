@@ -53,7 +53,7 @@ func TestClassifyError_KeepsAdmissionDenialMessage(t *testing.T) {
 func TestClassifyError_NamesFailingCluster(t *testing.T) {
 	t.Parallel()
 	at := httptest.NewServer(http.NotFoundHandler())
-	at.Close() // From now on nobody listens there.
+	at.Close() // The port now refuses connections.
 	config := filepath.Join(t.TempDir(), "config")
 	text := strings.ReplaceAll(`{"current-context":"staging","contexts":[{"name":"staging","context":{"cluster":"a"}},{"name":"prod","context":{"cluster":"a"}}],
 "clusters":[{"name":"a","cluster":{"server":"URL"}}]}`, "URL", at.URL)

@@ -23,32 +23,34 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// fieldOwner is who writes, in metadata.managedFields. Flux takes over what a manager wrote
-// whose name begins with kubectl, and would undo it.
+// fieldOwner is the field manager name. It must not start with "kubectl": Flux takes over the fields of such managers
+// and would revert them.
 const fieldOwner = "workitem-cli"
 
-// ClientFunc makes a client for what the flags and the kubeconfig say.
+// ClientFunc creates a client from the flags and the kubeconfig.
 type ClientFunc func(f *Factory) (client.WithWatch, error)
 
-// Factory gives the commands what they work with.
+// Factory provides the dependencies of all commands: the streams, the clock and the cluster connection. Tests replace
+// Clock, NewClient and TerminalWidth.
 type Factory struct {
 	genericiooptions.IOStreams
 	Clock       clock.Clock
 	ConfigFlags *genericclioptions.ConfigFlags
 	NewClient   ClientFunc
-	// TerminalWidth is how many characters a line of a stream has room for; 0 is any number, as in a file.
+	// TerminalWidth returns the width of a stream in columns; 0 means unlimited, as for a file.
 	TerminalWidth func(stream io.Writer) int
 	warnings      warnings
 }
 
+// NewFactory returns a Factory that uses the real clock, terminal and kubeconfig.
 func NewFactory(streams genericiooptions.IOStreams) *Factory {
 	f := &Factory{IOStreams: streams, Clock: clock.RealClock{}, NewClient: newClient, TerminalWidth: term.Width}
-	// It would write in bright yellow on a terminal.
+	// The default warning printer uses bright yellow on a terminal.
 	f.ConfigFlags = genericclioptions.NewConfigFlags(true).WithWarningPrinter(genericiooptions.IOStreams{ErrOut: f.MessageWriter()})
 	return f
 }
 
-// AddFlags adds kubectl's connection flags. The help shows those that people use every day.
+// AddFlags adds kubectl's connection flags. Only the most common ones are shown in the help.
 func (f *Factory) AddFlags(root *cobra.Command) {
 	flags := root.PersistentFlags()
 	f.ConfigFlags.AddFlags(flags)
@@ -57,23 +59,23 @@ func (f *Factory) AddFlags(root *cobra.Command) {
 	})
 }
 
-// Client returns a client with the user's credentials. It can also watch.
+// Client returns a client with the user's credentials.
 func (f *Factory) Client() (client.WithWatch, error) { return f.NewClient(f) }
 
-// RESTConfig says how to reach the API server as the user.
+// RESTConfig returns the configuration for connecting to the API server as the user.
 func (f *Factory) RESTConfig() (*rest.Config, error) {
 	config, err := f.ConfigFlags.ToRESTConfig()
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig: %w", err)
 	}
 	config = rest.CopyConfig(config)
-	// A command is a short burst of requests. The API server has its own limits.
+	// A command sends a short burst of requests, and the API server has its own rate limits.
 	config.QPS, config.Burst = 50, 300
 	config.WarningHandler = rest.NewWarningWriter(f.MessageWriter(), rest.WarningWriterOptions{Deduplicate: true})
 	return config, nil
 }
 
-// Namespace is what -n says, else the kubeconfig, else "default".
+// Namespace returns the namespace from -n or the kubeconfig, or "default".
 func (f *Factory) Namespace() (string, error) {
 	namespace, _, err := f.ConfigFlags.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
@@ -82,7 +84,7 @@ func (f *Factory) Namespace() (string, error) {
 	return namespace, nil
 }
 
-// ClientAndNamespace is a client, and the namespace that the command is about.
+// ClientAndNamespace combines Client and Namespace.
 func (f *Factory) ClientAndNamespace() (client.WithWatch, string, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
@@ -92,7 +94,7 @@ func (f *Factory) ClientAndNamespace() (client.WithWatch, string, error) {
 	return c, namespace, err
 }
 
-// NewScheme has the kinds that commands read and write.
+// NewScheme returns a scheme with all kinds that the commands use.
 func NewScheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(s))
@@ -100,8 +102,7 @@ func NewScheme() *runtime.Scheme {
 	return s
 }
 
-// newClient makes a client for the API server. What it serves is remembered where kubectl
-// does it too.
+// newClient creates a client for the API server. It shares kubectl's discovery cache.
 func newClient(f *Factory) (client.WithWatch, error) {
 	config, err := f.RESTConfig()
 	if err != nil {

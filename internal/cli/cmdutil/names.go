@@ -18,10 +18,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// completionTimeout bounds how long a shell waits for names.
+// completionTimeout limits the list request for shell completion.
 const completionTimeout = 3 * time.Second
 
-// kindAliases has what people and kubectl call the kinds of this project, besides the kind itself.
+// kindAliases are the plural and short names of each kind.
 var kindAliases = map[string][]string{
 	v1alpha1.KindWorkItem:             {"workitems", "wi"},
 	v1alpha1.KindNotificationOutbox:   {"notificationoutboxes", "nob"},
@@ -29,7 +29,7 @@ var kindAliases = map[string][]string{
 	v1alpha1.KindWorkItemSchedule:     {"workitemschedules", "wis", "schedule", "schedules"},
 }
 
-// IsKind tells whether a word, such as workitems.workitem.dev, names a kind.
+// IsKind reports whether word, such as workitems.workitem.dev, refers to kind.
 func IsKind(word, kind string) bool {
 	word, group, qualified := strings.Cut(strings.ToLower(word), ".")
 	if qualified && group != v1alpha1.GroupName && group != v1alpha1.GroupVersion.Version+"."+v1alpha1.GroupName {
@@ -38,8 +38,8 @@ func IsKind(word, kind string) bool {
 	return word == strings.ToLower(kind) || slices.Contains(kindAliases[kind], word)
 }
 
-// TrimKind leaves out the kind where somebody writes it before the names, as kubectl has it:
-// "complete workitem x". An object that is called like a kind is named as in workitem/workitem.
+// TrimKind removes a leading kind argument, as in "complete workitem x". An object whose name is also a kind name can
+// be written as workitem/workitem.
 func TrimKind(kind string, args []string) []string {
 	if len(args) > 1 && IsKind(args[0], kind) {
 		return args[1:]
@@ -47,7 +47,7 @@ func TrimKind(kind string, args []string) []string {
 	return args
 }
 
-// kindDisplayNames are a kind as people say it.
+// kindDisplayNames are the names of the kinds in messages.
 var kindDisplayNames = map[string]string{
 	v1alpha1.KindWorkItem:             "work item",
 	v1alpha1.KindNotificationOutbox:   "notification",
@@ -55,7 +55,7 @@ var kindDisplayNames = map[string]string{
 	v1alpha1.KindWorkItemSchedule:     "schedule",
 }
 
-// listCommands has the commands that list the objects of a kind.
+// listCommands are the commands that list the objects of each kind.
 var listCommands = map[string]string{
 	v1alpha1.KindWorkItem:             "kubectl workitem list",
 	v1alpha1.KindNotificationOutbox:   "kubectl workitem outbox list",
@@ -63,7 +63,7 @@ var listCommands = map[string]string{
 	v1alpha1.KindWorkItemSchedule:     "kubectl workitem schedule list",
 }
 
-// RequireNames wants at least one name of a kind.
+// RequireNames returns a validator that requires at least one name.
 func RequireNames(kind string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -73,7 +73,7 @@ func RequireNames(kind string) cobra.PositionalArgs {
 	}
 }
 
-// RequireOneName wants exactly one name of a kind.
+// RequireOneName returns a validator that requires exactly one name.
 func RequireOneName(kind string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if n := len(TrimKind(kind, args)); n > 1 {
@@ -83,8 +83,7 @@ func RequireOneName(kind string) cobra.PositionalArgs {
 	}
 }
 
-// ParseName reads the name of an object of a kind, also as `-o name` prints it:
-// workitem.workitem.dev/x.
+// ParseName returns the object name in arg. It also accepts the output of `-o name`: workitem.workitem.dev/x.
 func ParseName(kind, arg string) (string, error) {
 	prefix, name, found := strings.Cut(arg, "/")
 	if !found {
@@ -96,7 +95,7 @@ func ParseName(kind, arg string) (string, error) {
 	return name, nil
 }
 
-// ParseSharedName reads the name of a provider as items of other namespaces write it: platform/pager.
+// ParseSharedName parses a cross-namespace provider reference such as platform/pager.
 func ParseSharedName(kind, arg string) (namespace, name string, shared bool) {
 	namespace, name, found := strings.Cut(arg, "/")
 	if kind != v1alpha1.KindNotificationProvider || !found || namespace == "" || name == "" || IsKind(namespace, kind) {
@@ -105,13 +104,13 @@ func ParseSharedName(kind, arg string) (namespace, name string, shared bool) {
 	return namespace, name, true
 }
 
-// ForEachName does something for each name. When one fails the others are done all the same.
+// ForEachName calls do once for each distinct name in args. It continues after a failure and aggregates the errors.
 func ForEachName(kind string, args []string, do func(name string) error) error {
 	names := make([]string, 0, len(args))
 	for _, arg := range TrimKind(kind, args) {
 		name, err := ParseName(kind, arg)
 		if err != nil {
-			return err // A mistake in the command: nothing is done.
+			return err // A usage error: do nothing.
 		}
 		if !slices.Contains(names, name) {
 			names = append(names, name)
@@ -126,8 +125,8 @@ func ForEachName(kind string, args []string, do func(name string) error) error {
 	return utilerrors.NewAggregate(errs)
 }
 
-// CompleteNames completes the names of objects of a kind of this project, for at most as
-// many arguments as limit; 0 is any number. After platform/ these are the providers of that namespace.
+// CompleteNames returns a shell completion function for the object names of a kind. It completes at most limit
+// arguments; 0 means unlimited. For providers, a prefix such as platform/ selects that namespace.
 func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) > 0 && IsKind(args[0], kind) {
@@ -156,7 +155,7 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 	}
 }
 
-// listNames lists the names of the objects of a kind in a namespace; empty for the user's own.
+// listNames lists the object names of a kind in the namespace owner, or in the current namespace if owner is empty.
 func listNames(f *Factory, cmd *cobra.Command, kind, owner string) ([]string, error) {
 	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {

@@ -11,11 +11,11 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 )
 
-// progressInterval is how often a command that takes long says that it still works.
+// progressInterval is the time between progress messages.
 const progressInterval = 5 * time.Second
 
-// ShowProgress gives a sign of life on a terminal until the returned function is called: "still waiting
-// for an answer (10s)".
+// ShowProgress periodically prints a message such as "still waiting for the operator (10s)" until done is called. It
+// prints nothing unless stderr is a terminal.
 func ShowProgress(ctx context.Context, f *Factory, activity string) (done func()) {
 	if !printers.IsTerminal(f.ErrOut) {
 		return func() {}

@@ -20,8 +20,7 @@ func PromptLine(ctx context.Context, f *Factory, prompt string, optional bool) (
 	return promptUntilEntered(ctx, f, prompt, optional, func() (string, error) { return readLine(f.In) })
 }
 
-// PromptSecret asks for a credential without showing it. Where nobody can be asked, it is the first
-// line of the standard input.
+// PromptSecret reads a credential without echoing it. If stdin is not a terminal, it reads the first line.
 func PromptSecret(ctx context.Context, f *Factory, prompt string) (string, error) {
 	if !printers.IsTerminal(f.In) {
 		value, err := readLine(f.In)
@@ -36,12 +35,13 @@ func PromptSecret(ctx context.Context, f *Factory, prompt string) (string, error
 			return "", errors.New("the standard input is no file")
 		}
 		value, err := term.ReadPassword(int(in.Fd()))
-		fmt.Fprintln(f.MessageWriter()) // The line break is not shown either.
+		fmt.Fprintln(f.MessageWriter()) // The newline is not echoed either.
 		return strings.TrimSpace(string(value)), err
 	})
 }
 
-// promptUntilEntered asks until there is an answer, or the command is interrupted. An optional one may be empty.
+// promptUntilEntered repeats a prompt until the input is not empty, reading fails, or ctx is done. If optional is set,
+// empty input is accepted.
 func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional bool, read func() (string, error)) (string, error) {
 	type line struct {
 		text string
@@ -50,7 +50,7 @@ func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional
 	for {
 		fmt.Fprint(f.MessageWriter(), prompt+": ")
 		got := make(chan line, 1)
-		go func() { // An interrupt does not end the reading.
+		go func() { // The read cannot be cancelled.
 			text, err := read()
 			got <- line{text, err}
 		}()
@@ -65,7 +65,7 @@ func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional
 	}
 }
 
-// readLine reads one line, and no further: the next one may be another answer.
+// readLine reads one line without buffering, so that later lines remain available to the next prompt.
 func readLine(in io.Reader) (string, error) {
 	var line strings.Builder
 	for one := make([]byte, 1); ; {

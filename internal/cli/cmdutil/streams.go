@@ -12,29 +12,28 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// Width is how many characters a line of the result has room for; 0 is any number.
+// Width returns the width of stdout in columns; 0 means unlimited.
 func (f *Factory) Width() int { return f.TerminalWidth(f.Out) }
 
-// IsInteractive tells whether somebody can be asked.
+// IsInteractive reports whether the user can be prompted.
 func (f *Factory) IsInteractive() bool {
 	return printers.IsTerminal(f.In) && printers.IsTerminal(f.ErrOut)
 }
 
-// IsColorEnabled tells whether the result may have colours: it goes to a terminal, and nobody
-// has set NO_COLOR.
+// IsColorEnabled reports whether stdout is a terminal that supports colors and NO_COLOR is not set.
 func (f *Factory) IsColorEnabled() bool { return printers.AllowsColorOutput(f.Out) }
 
-// ResultWriter takes a result that is told in sentences.
+// ResultWriter returns stdout with line wrapping, for results in prose.
 func (f *Factory) ResultWriter() io.Writer {
 	return term.NewWrapWriter(f.Out, func(stream io.Writer) int { return f.TerminalWidth(stream) })
 }
 
-// MessageWriter takes all that is said beside the result.
+// MessageWriter returns stderr with line wrapping, for notes, warnings, errors and prompts.
 func (f *Factory) MessageWriter() io.Writer {
 	return term.NewWrapWriter(f.ErrOut, func(stream io.Writer) int { return f.TerminalWidth(stream) })
 }
 
-// Notef says something beside the result.
+// Notef prints an informational note to stderr.
 func (f *Factory) Notef(format string, args ...any) {
 	fmt.Fprintf(f.MessageWriter(), "Note: "+format+"\n", args...)
 }

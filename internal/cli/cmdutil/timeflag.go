@@ -18,21 +18,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// TimeExamples are ways to write a time to come, for help and advice.
+// TimeExamples lists example formats of a future time, for help and error messages.
 const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 2027-03-01 or "2027-03-01 09:00"`
 
-// defaultTimeOfDay is the time of day that is meant where only the day is told.
+// defaultTimeOfDay is used when a date is given without a time.
 const defaultTimeOfDay = 9 * time.Hour
 
-// TimeFlags is a time to come, as the flags --for and --until say it.
+// TimeFlags is a future time given by --for or --until.
 type TimeFlags struct {
 	duration, until string
-	// Required tells that the command makes no sense without one. Then a word such as monday behind the
-	// names is a time; elsewhere it is a name.
+	// Required is set if the command needs a time. A trailing word such as monday is then parsed as a time instead of a
+	// name.
 	Required bool
 	flags    *pflag.FlagSet
 }
 
+// AddTimeFlags adds the mutually exclusive flags --for and --until.
 func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
 	cmd.Flags().StringVar(&m.duration, "for", "", "this `duration` from now: 90m, 2h, 3d, 1w")
@@ -41,9 +42,9 @@ func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	return m
 }
 
-// Resolve is the time that is meant; nil if none was given.
+// Resolve returns the time that the flags specify, or nil if there is none.
 func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
-	m.duration = strings.TrimSpace(m.duration) // Blanks come along when a time is copied.
+	m.duration = strings.TrimSpace(m.duration) // Pasted values often include whitespace.
 	if m.duration == "" {
 		if err := CheckNotEmpty(m.flags, "for", "until"); err != nil {
 			return nil, err
@@ -57,7 +58,7 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 	return TruncateToSeconds(now.Add(time.Duration(span))), nil
 }
 
-// CheckNotEmpty refuses flags without a value, as in --until "$END": there was to be one.
+// CheckNotEmpty rejects flags that were set to an empty value, as in --until "$END" with an unset variable.
 func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
 	for _, name := range names {
 		if flags != nil && flags.Changed(name) && strings.TrimSpace(flags.Lookup(name).Value.String()) == "" {
@@ -67,7 +68,7 @@ func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
 	return nil
 }
 
-// ParseTimeFlag reads the value of a flag that is a time to come; nil if there is none.
+// ParseTimeFlag parses a flag value that must be a future time. It returns nil if text is empty.
 func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	text = strings.TrimSpace(text)
 	if text == "" {
@@ -83,13 +84,13 @@ func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	return TruncateToSeconds(at), nil
 }
 
-// TruncateToSeconds is a time as the API keeps it.
+// TruncateToSeconds converts t to UTC with the precision that the API stores.
 func TruncateToSeconds(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
 }
 
-// ConsumeArgs takes a time that stands behind the names, as in "snooze x 2h", and returns the names.
-// A single argument is a name, whatever it looks like.
+// ConsumeArgs consumes a trailing time argument, as in "snooze x 2h", and returns the remaining names. A single
+// argument is always a name.
 func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
 	switch last := len(args) - 1; {
 	case m.duration != "" || last < 1:
@@ -113,8 +114,8 @@ func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
 	return args
 }
 
-// RejoinTimeArg gives the value of a flag back what the shell took from it, as in --until tomorrow 09:00. No
-// name has a colon.
+// RejoinTimeArg appends a trailing time of day to a flag value that the shell has split, as in --until tomorrow 09:00,
+// and returns the remaining arguments. This is safe because object names cannot contain a colon.
 func RejoinTimeArg(value *string, args []string) []string {
 	if last := len(args) - 1; last > 0 && strings.Contains(args[last], ":") {
 		*value += " " + args[last]
@@ -139,7 +140,7 @@ var (
 	positionalTimePattern = regexp.MustCompile(`(?i)^(\d{4}[-.]\d|\d\d? ?[ap]m|(mon|tue|wed|thu|fri|sat|sun|to)[a-z]*($| \d\d?(:| ?[ap]m))|\S*[^ a-z\d.-])`)
 )
 
-// suggestDuration says what to write instead of something that is no duration.
+// suggestDuration returns a hint for an invalid duration.
 func suggestDuration(text string, now time.Time) string {
 	switch _, err := parseTime(text, now); {
 	case numberPattern.MatchString(text) && strings.Trim(text, "0") != "":
@@ -152,7 +153,7 @@ func suggestDuration(text string, now time.Time) string {
 	return "write a duration such as 90m, 2h, 3d or 1w"
 }
 
-// suggestTime says what to write instead of something that is no time.
+// suggestTime returns a hint for an invalid time.
 func suggestTime(text string, err error) string {
 	switch {
 	case !errors.Is(err, datetime.ErrFormat):

@@ -52,7 +52,7 @@ func TestTimeFlags_ParsesSupportedFormats(t *testing.T) {
 		{until: "today 5:30PM"}:              "2026-12-31T16:30:00Z",
 		{until: "monday"}:                    "2027-01-04T08:00:00Z",
 		{until: "Mon 14:00"}:                 "2027-01-04T13:00:00Z",
-		{until: "thursday"}:                  "2027-01-07T08:00:00Z", // It is one, and 09:00 has passed.
+		{until: "thursday"}:                  "2027-01-07T08:00:00Z", // Today is a Thursday, and 09:00 has passed.
 		{until: "thursday 18:00"}:            "2026-12-31T17:00:00Z",
 		{}:                                   "<none>",
 	} {
@@ -74,7 +74,7 @@ func TestTimeFlags_HandlesDSTTransitions(t *testing.T) {
 		"2027-03-14 02:30": "03:30 EDT",
 		"02:30":            "03:30 EDT",
 		"2027-03-14 03:30": "03:30 EDT",
-		"2027-11-07 01:30": "01:30 EDT", // It comes twice: the first time is meant.
+		"2027-11-07 01:30": "01:30 EDT", // Occurs twice; the first is used.
 	} {
 		got, err := (&TimeFlags{until: until}).Resolve(time.Date(2027, 3, 13, 12, 0, 0, 0, newYork))
 		if err != nil {
@@ -148,7 +148,7 @@ func TestTimeFlags_ConsumesWeekdayOnlyIfRequired(t *testing.T) {
 	if names := m.ConsumeArgs([]string{"x", "monday"}, now); len(names) != 1 || m.until != "monday" {
 		t.Errorf("got %s until %s", names, m.until)
 	}
-	// The shell has cut --until tomorrow 09:00 into two.
+	// The shell splits --until tomorrow 09:00 into two arguments.
 	m = TimeFlags{until: "tomorrow"}
 	if names := m.ConsumeArgs([]string{"x", "09:00"}, now); len(names) != 1 || m.until != "tomorrow 09:00" {
 		t.Errorf("got %s until %s", names, m.until)

@@ -10,12 +10,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 )
 
-// LocalTime is a time as the clocks around the user show it, with their zone: what was understood.
+// LocalTime formats t as RFC 3339 in the time zone of now, so that users can check how their input was interpreted.
 func LocalTime(t *metav1.Time, now time.Time) string {
 	return t.In(now.Location()).Format(time.RFC3339)
 }
 
-// Age is how long ago a time is, as kubectl writes it.
+// Age formats the time since t like kubectl's AGE column.
 func Age(t metav1.Time, now time.Time) string {
 	if t.IsZero() {
 		return "<unknown>"
@@ -23,7 +23,7 @@ func Age(t metav1.Time, now time.Time) string {
 	return duration.HumanDuration(now.Sub(t.Time))
 }
 
-// RelativeTime is a time as people say it: "in 3h", "5m ago". None is "<none>".
+// RelativeTime formats t relative to now, as in "in 3h" or "5m ago". It returns None for a nil or zero time.
 func RelativeTime(t *metav1.Time, now time.Time) string {
 	if t.IsZero() {
 		return None
@@ -34,9 +34,10 @@ func RelativeTime(t *metav1.Time, now time.Time) string {
 	return duration.HumanDuration(now.Sub(t.Time)) + " ago"
 }
 
-// None stands in a cell that has nothing to say, as kubectl has it.
+// None is the placeholder for an empty cell, as in kubectl.
 const None = "<none>"
 
+// OrNone returns value, or None if it is empty.
 func OrNone[T ~string](value T) string {
 	if value == "" {
 		return None
@@ -44,7 +45,7 @@ func OrNone[T ~string](value T) string {
 	return string(value)
 }
 
-// Timestamp is a time in RFC 3339.
+// Timestamp formats t as RFC 3339 in UTC. It returns None for a nil or zero time.
 func Timestamp(t *metav1.Time) string {
 	if t.IsZero() {
 		return None

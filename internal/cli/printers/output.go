@@ -20,17 +20,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// ObjectOutput is the flag -o of commands that print objects of the API.
+// ObjectOutput is the -o flag of commands that print API objects.
 type ObjectOutput struct {
 	flags   *genericclioptions.PrintFlags
 	formats []string
-	// table is how objects are printed without -o, and with -o wide; nil is a line with the
-	// name of each and what happened to it.
+	// table is used without -o and with -o wide. If it is nil, each object is printed as its name and the operation.
 	table *Table
 }
 
-// AddObjectOutput adds the flags of kubectl's printers: -o, --template and the like. A command
-// that prints no table gives nil.
+// AddObjectOutput adds kubectl's print flags, such as -o and --template. t is nil if the command prints no table.
 func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 	o := &ObjectOutput{flags: genericclioptions.NewPrintFlags("").WithTypeSetter(cmdutil.NewScheme()), table: t}
 	o.flags.AddFlags(cmd)
@@ -48,8 +46,8 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 	return o
 }
 
-// Printer prints objects and lists, one after the other. The operation is what happened to
-// them, such as "completed", for the line that is printed without -o.
+// Printer returns a function that prints objects and lists, or a usage error if the format is invalid. operation, such
+// as "completed", appears in the line that is printed without -o.
 func (o *ObjectOutput) Printer(f *cmdutil.Factory, operation string) (func(runtime.Object) error, error) {
 	format := o.Format()
 	if o.table != nil && (format == "" || format == "wide") {
@@ -96,7 +94,7 @@ func (o *ObjectOutput) Print(f *cmdutil.Factory, operation string, objects ...cl
 // Format returns the value of -o.
 func (o *ObjectOutput) Format() string { return *o.flags.OutputFormat }
 
-// ForEach does something to each of the named objects, and prints it with what was done.
+// ForEach calls do for each name in args, and prints the returned object and operation.
 func (o *ObjectOutput) ForEach(f *cmdutil.Factory, kind string, args []string, do func(name string) (obj runtime.Object, operation string, err error)) error {
 	return cmdutil.ForEachName(kind, args, func(name string) error {
 		obj, operation, err := do(name)
@@ -111,10 +109,10 @@ func (o *ObjectOutput) ForEach(f *cmdutil.Factory, kind string, args []string, d
 	})
 }
 
-// ValueOutput is the flag -o of commands whose result is no object of the API.
+// ValueOutput is the -o flag of commands whose result is not an API object.
 type ValueOutput struct{ format string }
 
-// AddValueOutput adds the flag -o with the formats json and yaml.
+// AddValueOutput adds the -o flag with the formats json and yaml.
 func AddValueOutput(cmd *cobra.Command) *ValueOutput {
 	o, formats := &ValueOutput{}, []string{"json", "yaml"}
 	cmd.Flags().StringVarP(&o.format, "output", "o", "", "output `format`: one of "+strings.Join(formats, ", "))
@@ -122,7 +120,7 @@ func AddValueOutput(cmd *cobra.Command) *ValueOutput {
 	return o
 }
 
-// Validate refuses a format that is not known. Call it before anything is done.
+// Validate rejects unknown formats. Call it before the command has any effect.
 func (o *ValueOutput) Validate() error {
 	if !slices.Contains([]string{"", "json", "yaml"}, o.format) {
 		return cmdutil.UsageErrorf("there is no output format %q: write json or yaml", o.format)
@@ -130,7 +128,7 @@ func (o *ValueOutput) Validate() error {
 	return nil
 }
 
-// Print prints a value by its JSON names, or by text if no format was asked for.
+// Print prints value as JSON or YAML, or calls text if no format was requested.
 func (o *ValueOutput) Print(w io.Writer, value any, text func(io.Writer) error) error {
 	var raw []byte
 	var err error
@@ -151,6 +149,6 @@ func (o *ValueOutput) Print(w io.Writer, value any, text func(io.Writer) error) 
 }
 
 func registerFormatCompletion(cmd *cobra.Command, formats []string) {
-	// It fails only for a flag that does not exist.
+	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))
 }

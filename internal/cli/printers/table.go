@@ -17,20 +17,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// Table says how objects of a kind are printed for people.
+// Table defines the human-readable output for a kind.
 type Table struct {
-	// Columns are the heads; one with a Priority above 0 is printed with -o wide only.
+	// Columns are the column definitions. Those with a Priority above 0 are printed only with -o wide.
 	Columns []metav1.TableColumnDefinition
-	// Droppable are the columns that a narrow terminal does without: those that are empty, then the
-	// first one first.
+	// Droppable names the columns that may be omitted on a narrow terminal. Empty ones are dropped first, then the
+	// others in this order.
 	Droppable []string
-	// Cells returns what stands below them for one object.
+	// Cells returns the row for one object.
 	Cells func(obj runtime.Object) []any
-	// Options has WithNamespace and NoHeaders.
+	// Options sets WithNamespace and NoHeaders.
 	Options printers.PrintOptions
 }
 
-// newPrinter prints objects and lists as lines of one table: the columns keep their widths.
+// newPrinter returns a function that prints objects and lists as rows of one table. Column widths carry over between
+// calls.
 func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) error {
 	options := t.Options
 	options.Wide = wide
@@ -40,7 +41,7 @@ func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) e
 		out = term.NewColorWriter(out)
 	}
 	w := printers.GetNewTabWriter(out)
-	var visible []int // The columns that are printed, once it is known how wide they are.
+	var visible []int // Indexes of the printed columns, chosen on the first call.
 	return func(obj runtime.Object) error {
 		rows, err := t.buildRows(obj)
 		if err != nil {
@@ -56,11 +57,11 @@ func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) e
 	}
 }
 
-// ColumnGap is what stands between two columns.
+// ColumnGap is the number of spaces between columns.
 const ColumnGap = 3
 
-// selectColumns are the columns that fit into the width of a terminal; 0 is any width. Who asks for a wide
-// table gets all of it.
+// selectColumns returns the indexes of the columns that fit into width; 0 means unlimited. A wide table keeps all
+// columns.
 func (t *Table) selectColumns(rows []metav1.TableRow, wide bool, width int) []int {
 	var visible []int
 	widths := make([]int, len(t.Columns))
@@ -93,7 +94,7 @@ func (t *Table) selectColumns(rows []metav1.TableRow, wide bool, width int) []in
 	return visible
 }
 
-// emptyColumns are the spare columns that say nothing in these rows.
+// emptyColumns returns the droppable columns that are None in every row.
 func (t *Table) emptyColumns(rows []metav1.TableRow) []string {
 	return slices.DeleteFunc(slices.Clone(t.Droppable), func(name string) bool {
 		i := slices.IndexFunc(t.Columns, func(column metav1.TableColumnDefinition) bool { return column.Name == name })
@@ -111,7 +112,7 @@ func (*Table) namespaceWidth(rows []metav1.TableRow) int {
 	return width
 }
 
-// pickIndexes returns what has these places.
+// pickIndexes returns the elements at the given indexes.
 func pickIndexes[T any](all []T, indexes []int) []T {
 	some := make([]T, 0, len(indexes))
 	for _, i := range indexes {

@@ -18,27 +18,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 )
 
-// MaxWriteAttempts is how often a change is decided anew because the item's status was written
-// in between. The operator does that a few times in a row at most.
+// MaxWriteAttempts limits how often a write is attempted when it conflicts with a status update. The operator writes at
+// most a few times in a row.
 const MaxWriteAttempts = 8
 
-// ChangeResult is what was done to an item.
+// ChangeResult describes what a ChangeFunc did to an item.
 type ChangeResult struct {
-	// Operation says it in a word or two: "completed".
+	// Operation is printed after the item's name, for example "completed".
 	Operation string
-	// Note is what people may not expect of it, as "x <note>"; empty is nothing.
+	// Note reports a consequence that the user may not expect. It is printed as "NAME <note>" unless it is empty.
 	Note string
-	// SkipReason says in the same way why the item was left as it is, if that is not obvious.
+	// SkipReason is printed instead of Note if the item is unchanged. It is empty if the reason is obvious.
 	SkipReason string
 }
 
-// ChangeFunc changes the spec of an item as the user wants it. An error, which reads as "work item x
-// <error>", leaves the item as it is.
+// ChangeFunc modifies the spec of an item. If it returns an error, the item is not written and the error is reported as
+// "work item NAME <error>".
 type ChangeFunc func(item *v1alpha1.WorkItem) (ChangeResult, error)
 
-// ChangeItems changes each of the named items, and prints it.
+// ChangeItems applies change to each item named in args, and prints the item.
 func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, output *printers.ObjectOutput, change ChangeFunc) error {
-	// A format that does not exist is found before anything is changed.
+	// Validate the output format before changing anything.
 	if _, err := output.Printer(f, ""); err != nil {
 		return err
 	}
@@ -55,9 +55,9 @@ func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, output *
 	})
 }
 
-// changeItem reads an item, decides, and writes on top of what it has read. When only the
-// operator wrote in between, it decides again. When a person did, that person's wish and
-// this one meet: the user is to look, or hears why there is nothing left to do.
+// changeItem reads an item, applies change and patches it with optimistic locking. After a conflict with a status
+// update, it starts again. After a concurrent spec change, it writes nothing: it either reports why nothing is left to
+// do, or asks the user to review the item.
 func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, change ChangeFunc) (*v1alpha1.WorkItem, ChangeResult, error) {
 	var first *v1alpha1.WorkItem
 	for range MaxWriteAttempts {
@@ -79,7 +79,7 @@ func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, chan
 		if item.UID != first.UID || item.Generation != first.Generation {
 			return nil, ChangeResult{}, fmt.Errorf("work item %s was changed by somebody else at this moment: look at it, and try again", key.Name)
 		}
-		// A patch leaves alone what a newer API has and this plugin does not know.
+		// A patch preserves fields of a newer API version that this plugin does not know.
 		err = c.Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
 			return item, result, err

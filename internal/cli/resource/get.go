@@ -14,10 +14,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// pageSize is how many objects are read at once.
+// pageSize is the maximum number of objects per list request.
 const pageSize = 500
 
-// ForEachPage reads objects page by page.
+// ForEachPage lists objects with pagination and calls visit for each page.
 func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page L, visit func(L), options ...client.ListOption) error {
 	options = append(options, client.Limit(pageSize))
 	for {
@@ -33,7 +33,7 @@ func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page
 	}
 }
 
-// Get reads the object of a kind that the arguments name, and returns the client.
+// Get reads the object named in args into obj, and returns the client that it used.
 func Get(ctx context.Context, f *cmdutil.Factory, kind string, args []string, obj client.Object) (client.WithWatch, error) {
 	arg := cmdutil.TrimKind(kind, args)[0]
 	owner, name, shared := cmdutil.ParseSharedName(kind, arg)

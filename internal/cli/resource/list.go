@@ -19,22 +19,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 )
 
-// Listing is what every list has: -A, -l, --watch and -o.
+// Listing implements what all list commands share: -A, -l, --watch and -o.
 type Listing struct {
 	factory              *cmdutil.Factory
 	output               *printers.ObjectOutput
 	table                *printers.Table
 	Selector             string
 	AllNamespaces, watch bool
-	// ByName tells that the objects were asked for by name: somebody else complains of a missing one.
+	// ByName is set if objects were requested by name. It suppresses the message for an empty list, because the caller
+	// reports missing objects.
 	ByName bool
-	// Filter tells which objects are listed of those that were read; nil is all.
+	// Filter selects the objects to print; nil selects all.
 	Filter func(client.Object) bool
-	// Prefetch reads what else the table needs of objects that are about to be shown; nil is nothing.
+	// Prefetch, if set, loads additional data for the table before objects are printed.
 	Prefetch func(context.Context, client.WithWatch, []runtime.Object)
 }
 
-// NewListing adds the flags to a command that prints such a table.
+// NewListing adds the list flags to cmd and returns a Listing that prints with t.
 func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *Listing {
 	l := &Listing{factory: f, table: t}
 	cmd.Flags().BoolVarP(&l.AllNamespaces, "all-namespaces", "A", false, "list those of all namespaces")
@@ -44,7 +45,8 @@ func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *List
 	return l
 }
 
-// Print reads a list and prints it; arrange puts it in order, and may shorten it.
+// Print reads and prints list, then watches for changes if --watch is set. sortItems is called before printing and may
+// also remove items.
 func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems func()) error {
 	f := l.factory
 	selector, err := labels.Parse(l.Selector)
@@ -94,7 +96,7 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	})
 }
 
-// applyFilter leaves in a list what is wanted.
+// applyFilter removes the objects that Filter rejects.
 func (l *Listing) applyFilter(list client.ObjectList) error {
 	if l.Filter == nil {
 		return nil
@@ -109,7 +111,7 @@ func (l *Listing) applyFilter(list client.ObjectList) error {
 	}))
 }
 
-// withPrefetch reads what the table needs besides, before it shows something.
+// withPrefetch wraps show so that Prefetch runs first.
 func (l *Listing) withPrefetch(ctx context.Context, c client.WithWatch, show func(runtime.Object) error) func(runtime.Object) error {
 	if l.Prefetch == nil {
 		return show

@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Mirror has the objects of a list as the API server has them: one watch keeps it up to date, for however many
-// readers. Nobody may change the objects.
+// Mirror is an informer cache that tracks whether it is stale. One watch serves any number of readers, which must not
+// modify the objects.
 type Mirror struct {
 	*cache.ListWatch
 
@@ -30,12 +30,12 @@ type Mirror struct {
 	firstList chan error
 
 	mu sync.Mutex
-	// since is when the API server was first asked in vain; zero while it answers. cause is what it said last.
+	// since is the time of the first failed request, or zero if the last request succeeded. cause is the last error.
 	since time.Time
 	cause error
 }
 
-// NewMirror mirrors what a list has. lean leaves out of an object what nobody will ask for.
+// NewMirror returns a Mirror of the objects that c selects. transform removes unneeded fields before caching.
 func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, transform cache.TransformFunc) (*Mirror, error) {
 	m := &Mirror{clock: clk, firstList: make(chan error, 1)}
 	var once sync.Once
@@ -61,7 +61,7 @@ func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, tr
 		},
 	}
 	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
-	// It would write to the log, which a command does not have.
+	// The default handler logs the error, but commands have no log.
 	if err := m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {}); err != nil {
 		return nil, err
 	}
@@ -83,10 +83,10 @@ func (m *Mirror) Start(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// IsWatchListSemanticsUnSupported has the objects listed page by page, and then watched.
+// IsWatchListSemanticsUnSupported disables streaming lists: the informer does a paginated list and then watches.
 func (*Mirror) IsWatchListSemanticsUnSupported() bool { return true }
 
-// recordResult notes whether the API server answers.
+// recordResult records whether a request to the API server succeeded.
 func (m *Mirror) recordResult(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -98,7 +98,7 @@ func (m *Mirror) recordResult(err error) {
 	}
 }
 
-// StaleSince says since when the mirror is not up to date, and why; the time is zero if it is.
+// StaleSince returns since when and why the mirror is out of date. The time is zero if it is current.
 func (m *Mirror) StaleSince() (since time.Time, cause error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -108,7 +108,7 @@ func (m *Mirror) StaleSince() (since time.Time, cause error) {
 // Objects returns all cached objects.
 func (m *Mirror) Objects() []any { return m.informer.GetStore().List() }
 
-// Lookup is an object of the mirror; nil if it has none.
+// Lookup returns a cached object, or nil if there is none.
 func Lookup[T client.Object](m *Mirror, key client.ObjectKey) (obj T) {
 	if found, ok, err := m.informer.GetStore().GetByKey(key.String()); ok && err == nil {
 		obj, _ = found.(T)

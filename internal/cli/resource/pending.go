@@ -16,27 +16,26 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// UnfinishedOutboxes selects outboxes that are not known to be of no more interest. Most are, and each may be 20 kB long.
+// UnfinishedOutboxes excludes Sent and Superseded outboxes. They are the majority, and each can be 20 kB.
 var UnfinishedOutboxes = fields.ParseSelectorOrDie("status.phase!=Sent,status.phase!=Superseded")
 
 // IncompleteStatusWarning is the consequence of unreadable outboxes: a failing notification looks pending.
 const IncompleteStatusWarning = "delivery status may be incomplete"
 
-// PendingOutboxes are the outboxes of notifications that have not ended as far as their items
-// know. Only they say whether one is tried again, or suspended.
+// PendingOutboxes caches the outboxes of notifications that are pending according to their items' status. Only the
+// outbox shows whether a notification is being retried or is suspended.
 type PendingOutboxes struct {
 	byName map[types.NamespacedName]*v1alpha1.NotificationOutbox
 }
 
-// ForItem finds the outboxes of an item.
+// ForItem returns a function that looks up an item's outboxes by name.
 func (w *PendingOutboxes) ForItem(item *v1alpha1.WorkItem) func(name string) *v1alpha1.NotificationOutbox {
 	return func(name string) *v1alpha1.NotificationOutbox {
 		return w.byName[types.NamespacedName{Namespace: item.Namespace, Name: name}]
 	}
 }
 
-// Load reads them for items that are about to be shown. A list that nothing
-// waits in costs no request.
+// Load replaces the cache with the outboxes of the given items. It sends no request if none has a pending notification.
 func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects []runtime.Object) error {
 	w.byName = map[types.NamespacedName]*v1alpha1.NotificationOutbox{}
 	var pendingItems []*v1alpha1.WorkItem

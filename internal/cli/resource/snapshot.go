@@ -21,15 +21,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// SnapshotLoader reads what there is about one item. What the user may not read is noted, and the
-// rest is read all the same: only the item itself has to be readable.
+// SnapshotLoader loads the objects related to one item. Only the item itself must be readable: other read errors are
+// recorded in the snapshot, and loading continues.
 type SnapshotLoader struct {
 	client   client.Client
 	Snapshot *snapshot.Dossier
 	warn     func(consequence string, err error)
 }
 
-// LoadNamedSnapshot reads all that the user may read about the item that the arguments of a command name.
+// LoadNamedSnapshot is like LoadSnapshot for the item named in args.
 func LoadNamedSnapshot(f *cmdutil.Factory, cmd *cobra.Command, args []string) (*SnapshotLoader, error) {
 	item := &v1alpha1.WorkItem{}
 	c, err := Get(cmd.Context(), f, v1alpha1.KindWorkItem, args, item)
@@ -39,7 +39,7 @@ func LoadNamedSnapshot(f *cmdutil.Factory, cmd *cobra.Command, args []string) (*
 	return LoadSnapshot(cmd.Context(), f, c, item)
 }
 
-// LoadSnapshot reads all that the user may read about an item.
+// LoadSnapshot loads all objects related to item that the user may read.
 func LoadSnapshot(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) (*SnapshotLoader, error) {
 	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Dossier{Item: item}, warn: f.Warn}
 	if err := loader.load(ctx); err != nil {
@@ -67,10 +67,10 @@ func (loader *SnapshotLoader) load(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// recordError notes why objects of a kind could not be read.
+// recordError records why objects of a kind could not be read. It ignores a nil error.
 func (loader *SnapshotLoader) recordError(kind string, err error) {
 	if err != nil {
-		cause, _ := cmdutil.ClassifyError(err, cmdutil.APIServer{}) // It has answered: the item was read.
+		cause, _ := cmdutil.ClassifyError(err, cmdutil.APIServer{}) // The server is reachable: the item was read.
 		loader.Snapshot.Unread = append(loader.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
 	}
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.
@@ -79,8 +79,8 @@ func (loader *SnapshotLoader) recordError(kind string, err error) {
 	}
 }
 
-// loadOutboxes reads those that carry the item's label, and what else has the name of one that
-// the item waits for.
+// loadOutboxes loads the outboxes with the item's label, and any other outbox that has the name of one of the item's
+// pending notifications.
 func (loader *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
 	d := loader.Snapshot
 	if err := listInNamespace(ctx, loader, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
@@ -103,7 +103,7 @@ func (loader *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem clie
 	return nil
 }
 
-// loadEvents reads the Events on the item and on its outboxes.
+// loadEvents loads the Events of the item and its outboxes.
 func (loader *SnapshotLoader) loadEvents(ctx context.Context) error {
 	d := loader.Snapshot
 	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
@@ -121,12 +121,12 @@ func (loader *SnapshotLoader) loadEvents(ctx context.Context) error {
 	return nil
 }
 
-// loadOtherOutboxes reads the outboxes of other items: they say how busy and how well a provider is.
+// loadOtherOutboxes loads the outboxes of other items, which indicate a provider's load and health.
 func (loader *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 	err := listInNamespace(ctx, loader, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
 			if l.Items[i].Spec.WorkItemRef.UID != loader.Snapshot.Item.UID {
-				l.Items[i].Spec.Payload = v1alpha1.Payload{} // Of no interest, and up to 20 kB each.
+				l.Items[i].Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
 				loader.Snapshot.Others = append(loader.Snapshot.Others, l.Items[i])
 			}
 		}
@@ -135,12 +135,12 @@ func (loader *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 	return err
 }
 
-// listInNamespace reads objects of the item's namespace.
+// listInNamespace lists objects in the item's namespace.
 func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotLoader, page L, visit func(L), options ...client.ListOption) error {
 	return ForEachPage(ctx, loader.client, page, visit, append(options, client.InNamespace(loader.Snapshot.Item.Namespace))...)
 }
 
-// Explain explains what the dossier has. What other items say of a provider is read only if it matters.
+// Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.
 func (loader *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
 	found := explain.Of(loader.Snapshot)
 	if found.NeedsOthers() && loader.loadOtherOutboxes(ctx) == nil {

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// ListWatcher watches what a list has.
+// ListWatcher specifies the objects to list and watch.
 type ListWatcher struct {
 	Client  client.WithWatch
 	List    client.ObjectList
@@ -34,8 +34,8 @@ func (c *ListWatcher) WatchWithContext(ctx context.Context, raw metav1.ListOptio
 	return c.Client.Watch(ctx, c.List, &options)
 }
 
-// watchChanges shows every change since the list was read. It goes on when the API server closes
-// the watch, as it does every few minutes.
+// watchChanges calls show for every change since the list was read. It reconnects when the API server closes the watch,
+// which happens every few minutes.
 func watchChanges(ctx context.Context, f *cmdutil.Factory, c *ListWatcher, show func(runtime.Object) error) error {
 	quiet := klog.NewContext(ctx, logr.Discard())
 	watcher, err := watchtools.NewRetryWatcherWithContext(quiet, c.List.GetResourceVersion(), reportWatchErrors(f, c))

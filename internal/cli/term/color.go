@@ -9,7 +9,7 @@ import (
 	"regexp"
 )
 
-// The colours, as terminals know them: those that can be read on black and on white.
+// ANSI escape sequences. These colors are readable on both black and white backgrounds.
 const (
 	red     = "\x1b[31m"
 	magenta = "\x1b[35m"
@@ -17,18 +17,18 @@ const (
 	reset   = "\x1b[0m"
 )
 
-// phaseColors has the phases that people look for.
+// phaseColors are the colors of the highlighted phases.
 var phaseColors = map[string]string{
 	"Overdue": red, "DeadLettered": red,
 	"Held": magenta, "Pending": magenta, "Quiet": magenta, "Recorded": magenta, "Retrying": magenta, "Suspended": magenta, "Waiting": magenta,
 	"Sent": green, "Completed": green,
 }
 
-// cellPattern finds the cells of a printed table: at least two spaces are between them.
+// cellPattern matches one cell of a printed table. Cells are separated by at least two spaces.
 var cellPattern = regexp.MustCompile(`\S+(?: \S+)*`)
 
-// colorWriter colours the phases in a table. It does so after the columns have their widths:
-// those would count the colours too.
+// colorWriter colors the phases in a table. It runs after the columns are aligned, because the escape sequences would
+// otherwise count towards their width.
 type colorWriter struct {
 	out  io.Writer
 	line []byte
@@ -37,7 +37,7 @@ type colorWriter struct {
 // NewColorWriter returns a writer that colors the phases in an aligned table.
 func NewColorWriter(out io.Writer) io.Writer { return &colorWriter{out: out} }
 
-// Write passes whole lines on; the table ends with one.
+// Write buffers its input and writes complete lines. A table always ends with a newline.
 func (p *colorWriter) Write(b []byte) (int, error) {
 	p.line = append(p.line, b...)
 	end := bytes.LastIndexByte(p.line, '\n') + 1
@@ -49,7 +49,7 @@ func (p *colorWriter) Write(b []byte) (int, error) {
 	return len(b), err
 }
 
-// colorize colours a phase.
+// colorize returns phase with its color, if it has one.
 func colorize(phase string) string {
 	color, ok := phaseColors[phase]
 	if !ok {

@@ -20,7 +20,7 @@ last     Open        Overdue
 	want := strings.NewReplacer("Overdue  ", red+"Overdue"+reset+"  ", "Completed", green+"Completed"+reset, "Overdue\n", red+"Overdue"+reset+"\n").Replace(table)
 	var out bytes.Buffer
 	p := &colorWriter{out: &out}
-	for piece := range strings.SplitAfterSeq(table, " ") { // As a tabwriter writes it.
+	for piece := range strings.SplitAfterSeq(table, " ") { // A tabwriter writes in small pieces.
 		if n, err := p.Write([]byte(piece)); n != len(piece) || err != nil {
 			t.Fatalf("wrote %d of %d: %v", n, len(piece), err)
 		}
@@ -30,7 +30,7 @@ last     Open        Overdue
 	}
 }
 
-// Yellow, white and bright colours cannot be read on white, and blue cannot on black.
+// Yellow, white and bright colors are unreadable on white, and blue is unreadable on black.
 func TestPhaseColors_AreReadableOnBlackAndWhite(t *testing.T) {
 	t.Parallel()
 	for phase, colour := range phaseColors {

@@ -13,7 +13,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 )
 
-// Width is how wide the terminal is that a stream leads to; 0 if it leads elsewhere.
+// Width returns the width of the terminal behind stream, or 0 if it is not a terminal.
 func Width(stream io.Writer) int {
 	if out, ok := stream.(*os.File); ok && printers.IsTerminal(out) {
 		if width, _, err := term.GetSize(int(out.Fd())); err == nil {
@@ -23,7 +23,8 @@ func Width(stream io.Writer) int {
 	return 0
 }
 
-// Sanitize is a text that others wrote, on one line and without what a terminal would obey.
+// Sanitize makes untrusted text safe to print on one line: it replaces whitespace with spaces and removes non-printable
+// characters, which a terminal could interpret.
 func Sanitize(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) {

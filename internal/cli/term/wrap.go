@@ -11,16 +11,16 @@ import (
 )
 
 var (
-	// wordPattern finds what stays on one line: a word, or a command in quotes, so that it can be copied.
+	// wordPattern matches text that is never split: a word, or a quoted kubectl command that users may want to copy.
 	wordPattern = regexp.MustCompile(`\S*"kubectl [^"]*"\S*|\S+`)
-	// shellWordPattern finds the words of a command, to which the spaces in quotes belong.
+	// shellWordPattern matches one shell word, including quoted spaces.
 	shellWordPattern = regexp.MustCompile(`(?:[^\s"']|"[^"]*"|'[^']*'|["'])+`)
-	// trailingCommandPattern finds the command with which a line ends.
+	// trailingCommandPattern matches a line that ends with a kubectl command.
 	trailingCommandPattern = regexp.MustCompile(`^(.*: | *)(kubectl .+)$`)
 )
 
-// Wrap breaks a text into lines of at most width characters; 0 is any number. Every line but the
-// first begins with the indent. A word that is longer, such as a name, stays whole.
+// Wrap breaks text into lines of at most width characters; 0 means unlimited. Continuation lines start with indent.
+// Words that are too long, such as object names, are not split.
 func Wrap(text string, width int, indent string) string {
 	if width == 0 {
 		return text
@@ -28,7 +28,7 @@ func Wrap(text string, width int, indent string) string {
 	return joinWrapped(wordPattern.FindAllString(text, -1), width, indent, "")
 }
 
-// WrapCommand does the same with a command, which a shell still takes as one.
+// WrapCommand is like Wrap for a shell command. It ends continued lines with a backslash.
 func WrapCommand(command string, width int, indent string) string {
 	if width == 0 || utf8.RuneCountInString(indent+command) <= width {
 		return command
@@ -36,7 +36,7 @@ func WrapCommand(command string, width int, indent string) string {
 	return joinWrapped(shellWordPattern.FindAllString(command, -1), width, indent+"  ", ` \`)
 }
 
-// joinWrapped puts words on lines; each line but the last ends with end.
+// joinWrapped joins words into lines, and appends end to every line but the last.
 func joinWrapped(words []string, width int, indent, end string) string {
 	var out strings.Builder
 	used := utf8.RuneCountInString(indent)
@@ -57,8 +57,7 @@ func joinWrapped(words []string, width int, indent, end string) string {
 	return out.String()
 }
 
-// wrapMessage folds the lines of a message that are too long. A command at the end of one begins on a line of
-// its own.
+// wrapMessage wraps the lines of text that are too long. A command at the end of such a line starts on its own line.
 func wrapMessage(text string, width int) string {
 	if width == 0 {
 		return text
@@ -89,12 +88,12 @@ func wrapLine(line string, width int) string {
 	margin := line[:len(line)-len(strings.TrimLeft(line, " "))]
 	rest := ""
 	if strings.HasSuffix(line, " ") {
-		rest = " " // A question ends with it.
+		rest = " " // Keep the trailing space of a prompt.
 	}
 	return margin + Wrap(line, width, margin+indent) + rest
 }
 
-// wrapWriter is a stream whose lines fit into a terminal. Every write is a message, or several.
+// wrapWriter wraps its output at the terminal width.
 type wrapWriter struct {
 	out     io.Writer
 	columns func(stream io.Writer) int

@@ -25,6 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 )
 
+// NewCommand returns the "board" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	var all bool
 	var selector string
@@ -58,7 +59,8 @@ Only this machine can open the page, and only with the whole address: other user
 		}
 		b := &server{Factory: f, client: c, scope: "Namespace " + namespace, token: rand.Text(), itemPages: map[client.ObjectKey]*itemPage{}}
 		if !all {
-			// Without this, nothing would be overdue where a name is misspelt. Who may not read namespaces knows theirs.
+			// A misspelled namespace would otherwise look like one with nothing overdue. Users who cannot read
+			// namespaces are assumed to know the name of theirs.
 			if err := c.Get(cmd.Context(), client.ObjectKey{Name: namespace}, &corev1.Namespace{}); apierrors.IsNotFound(err) {
 				return err
 			} else if !apierrors.IsForbidden(err) {
@@ -68,7 +70,7 @@ Only this machine can open the page, and only with the whole address: other user
 			b.allNamespaces, b.scope, namespace = true, "All namespaces", metav1.NamespaceAll
 		}
 		if context := f.APIServer().Context; context != "" {
-			b.scope += ", context " + context // Somebody may have the boards of several clusters open.
+			b.scope += ", context " + context // Distinguishes the boards of several clusters.
 		}
 		if selector != "" {
 			b.scope += ", " + selector
@@ -81,7 +83,8 @@ Only this machine can open the page, and only with the whole address: other user
 	return cmd
 }
 
-// startMirrors begins to read what the board shows. What the user may not read at all ends the command.
+// startMirrors starts caching the items and their unfinished outboxes. Failing to list the items is an error; failing
+// to list the outboxes is only a warning.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
 	var err error
 	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
@@ -113,7 +116,7 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	return ctx.Err()
 }
 
-// serve serves the board until ctx ends.
+// serve serves the board on the loopback interface until ctx is done.
 func (b *server) serve(ctx context.Context, port uint16) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp4", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
 	if err != nil {

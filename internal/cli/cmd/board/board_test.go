@@ -27,7 +27,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// newBoard opens a board of the namespace ops.
+// newBoard returns a board for the namespace ops.
 func newBoard(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *board.Server {
 	t.Helper()
 	s := clitest.NewShell(t, funcs, objects...)
@@ -40,7 +40,6 @@ func newBoard(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *
 	return b
 }
 
-// fetchPage loads a page of a board.
 func fetchPage(t *testing.T, b *board.Server, method, address string) (status int, text string) {
 	t.Helper()
 	w := httptest.NewRecorder()
@@ -50,7 +49,7 @@ func fetchPage(t *testing.T, b *board.Server, method, address string) (status in
 
 const address = "http://127.0.0.1:8001/TOKEN/"
 
-// assertContainsInOrder checks that a page has some texts, in this order.
+// assertContainsInOrder checks that the page body contains texts in the given order.
 func assertContainsInOrder(t *testing.T, page string, texts ...string) {
 	t.Helper()
 	_, rest, _ := strings.Cut(page, "<body>")
@@ -83,7 +82,7 @@ func TestBoard_RequiresTokenAndLoopbackHost(t *testing.T) {
 		method, address string
 		want            int
 	}{
-		{http.MethodGet, "http://localhost:9000/TOKEN/", http.StatusOK}, // As through ssh -L.
+		{http.MethodGet, "http://localhost:9000/TOKEN/", http.StatusOK}, // For example through ssh -L.
 		{http.MethodHead, address, http.StatusOK},
 		{http.MethodGet, address + "items/ops/c-late", http.StatusOK},
 		{http.MethodGet, address + "items/ops/none", http.StatusNotFound},
@@ -113,7 +112,7 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 			t.Fatal("no item")
 		}
 		item.Name, item.Status.Occurrence, item.Status.OverdueTime = fmt.Sprintf("late-%d", i), 1, item.Spec.DueTime
-		if i < 9_999 { // The last one is the one that needs somebody.
+		if i < 9_999 { // Only the last item is unacknowledged.
 			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 		}
 		many = append(many, item)
@@ -125,7 +124,7 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 	assertContainsInOrder(t, page, "10000 are overdue, and nobody has 1 of them", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
 }
 
-// However many people look, the API server is asked once.
+// The item is read once, regardless of the number of page loads.
 func TestBoard_CachesItemPage(t *testing.T) {
 	t.Parallel()
 	var asked atomic.Int32
@@ -161,7 +160,7 @@ func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 			if _, ok := list.(*v1alpha1.WorkItemList); !ok || !dead.Load() {
 				return c.List(ctx, list, opts...)
 			}
-			once.Do(func() { close(noted) }) // That the watch failed was noted before.
+			once.Do(func() { close(noted) }) // The watch failure is already recorded.
 			return errors.New("the line is dead")
 		},
 	}, clitest.SampleItems()...)

@@ -23,10 +23,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxRows is how many items of a part are listed.
+// maxRows is the maximum number of items shown per section.
 const maxRows = 100
 
-// overview is the page of all items.
+// overview returns the overview page, which is rebuilt at most once per minRefreshInterval.
 func (b *server) overview() ui.Board {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -36,7 +36,7 @@ func (b *server) overview() ui.Board {
 	return b.overviewPage
 }
 
-// buildOverview finds out how all items stand.
+// buildOverview groups and counts the cached items.
 func (b *server) buildOverview() ui.Board {
 	var overdue, upcoming []*v1alpha1.WorkItem
 	unacknowledged, undated, finished := 0, 0, 0
@@ -94,7 +94,7 @@ func (b *server) buildOverview() ui.Board {
 }
 
 func (b *server) buildSection(name, emptyText string, items []*v1alpha1.WorkItem) ui.Part {
-	acknowledged := map[*v1alpha1.WorkItem]int{} // What nobody has comes first, or it could be left out.
+	acknowledged := map[*v1alpha1.WorkItem]int{} // Unacknowledged items sort first, so maxRows drops them last.
 	for _, item := range items {
 		if itemcmd.AcknowledgedBy(item, b.Clock.Now()) != printers.None {
 			acknowledged[item] = 1
@@ -113,7 +113,7 @@ func (b *server) buildSection(name, emptyText string, items []*v1alpha1.WorkItem
 	return out
 }
 
-// problemNotices are those of which a person has to know.
+// problemNotices are the delivery states that are highlighted as problems.
 var problemNotices = []diagnosis.Notice{
 	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
 }
@@ -151,7 +151,7 @@ func (b *server) buildRow(item *v1alpha1.WorkItem) ui.Row {
 	return out
 }
 
-// buildFacts are what the page of an item says in a few words.
+// buildFacts returns the summary fields of an item page, omitting empty ones.
 func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	var out []ui.Fact
 	add := func(name, value string) {
@@ -165,7 +165,7 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	return out
 }
 
-// describeStaleness says since when a page is as it is.
+// describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
 func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
@@ -179,7 +179,7 @@ func capitalize(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// pluralize is a number with what it counts.
+// pluralize returns n followed by the singular or plural phrase.
 func pluralize(n int, one, several string) string {
 	if n == 1 {
 		return "1 " + one

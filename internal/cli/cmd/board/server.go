@@ -28,49 +28,49 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// server serves the pages.
+// server is the HTTP handler of the board.
 type server struct {
 	*cmdutil.Factory
 
 	client client.WithWatch
-	// scope says which items are shown; all tells that they are those of all namespaces.
+	// scope describes which items are shown, for the page heading.
 	scope         string
 	allNamespaces bool
-	// token is in every address: without it, other users of this machine could read the pages.
+	// token is part of every URL. It prevents other users of this machine from reading the pages.
 	token           string
 	items, outboxes *resource.Mirror
 
 	mu        sync.Mutex
 	itemPages map[client.ObjectKey]*itemPage
-	// overviewPage is the page of all items, as it was at a time.
+	// overviewPage is the cached overview, built at overviewTime.
 	overviewPage ui.Board
 	overviewTime time.Time
 }
 
-// itemPage is what the page of one item shows.
+// itemPage is the cached page of one item.
 type itemPage struct {
 	mu sync.Mutex
-	// readTime is when it was read. It was tried later if there is an err.
+	// readTime is the time of the last successful read. attemptTime is the time of the last attempt, and err its error.
 	readTime, attemptTime time.Time
 	err                   error
-	// resourceVersion is that of the item when it was read.
+	// resourceVersion is the version of the item at readTime.
 	resourceVersion string
 	page            ui.Delivery
-	// hasPending tells that a notification has not ended.
+	// hasPending is true if the item has a pending notification.
 	hasPending bool
 }
 
 const (
-	// minRefreshInterval is how long a page stays as it is, however many people load it.
+	// minRefreshInterval is the minimum time for which a page is cached.
 	minRefreshInterval = time.Second
-	// pendingRefreshInterval is how often a notification is looked at that is on its way, and seldom how often anything else is,
-	// unless the item changes.
+	// An unchanged item is re-read every pendingRefreshInterval while it has a pending notification, and every
+	// idleRefreshInterval otherwise.
 	pendingRefreshInterval, idleRefreshInterval = 3 * time.Second, 30 * time.Second
-	// readTimeout is how long the API server may take to tell of one item.
+	// readTimeout limits the time for loading one item and its related objects.
 	readTimeout = 10 * time.Second
 )
 
-// overviewLink leads from an item to the page of all.
+// overviewLink is the relative link from an item page to the overview.
 const overviewLink = "../../"
 
 // ServeHTTP implements http.Handler.
@@ -79,7 +79,7 @@ func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header.Set("Content-Type", "text/html; charset=utf-8")
 	header.Set("Content-Security-Policy", ui.LivePolicy)
 	header.Set("Cross-Origin-Resource-Policy", "same-origin")
-	header.Set("Referrer-Policy", "no-referrer") // The address is a secret.
+	header.Set("Referrer-Policy", "no-referrer") // The URL contains the token.
 	header.Set("Cache-Control", "no-store")
 	header.Set("X-Content-Type-Options", "nosniff")
 	status, content := b.route(req)
@@ -89,10 +89,10 @@ func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	w.WriteHeader(status)
-	_, _ = w.Write(body.Bytes()) // Whoever went away needs no page.
+	_, _ = w.Write(body.Bytes()) // An error means that the client has disconnected.
 }
 
-// page is a page.
+// page is a renderable HTML page.
 type page interface{ Write(w io.Writer) error }
 
 func (b *server) route(req *http.Request) (int, page) {
@@ -118,8 +118,8 @@ func (b *server) route(req *http.Request) (int, page) {
 	return http.StatusNotFound, ui.Notice{Title: "There is no page here", Says: ui.Sentence{Before: "The board has no such page."}}
 }
 
-// isLoopbackHost tells whether a request was made to this machine by a name that nobody else can give it. A page of another
-// site could otherwise have its own name lead here, and read the board.
+// isLoopbackHost reports whether a Host header is 127.0.0.1 or localhost. Rejecting other names prevents DNS rebinding,
+// by which another site could read the board.
 func isLoopbackHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
@@ -127,12 +127,13 @@ func isLoopbackHost(host string) bool {
 	return host == "127.0.0.1" || strings.EqualFold(host, "localhost")
 }
 
-// serveItem is the page of one item.
+// serveItem returns the page of one item and refreshes it if it is stale. It also evicts cached pages that were not
+// refreshed in the last minute.
 func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page) {
 	b.mu.Lock()
 	now := b.Clock.Now()
 	for other, entry := range b.itemPages {
-		if entry.mu.TryLock() { // Else somebody looks at it.
+		if entry.mu.TryLock() { // A locked entry is in use.
 			if now.Sub(entry.attemptTime) > time.Minute {
 				delete(b.itemPages, other)
 			}
@@ -149,7 +150,7 @@ func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page
 	entry.mu.Lock()
 	defer entry.mu.Unlock()
 	if b.isStale(entry, key) {
-		// It is read for everybody who looks at it, and not only for the first.
+		// The result is shared with other requests, so the read must not be cancelled with this one.
 		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 		defer stop()
 		entry.err = b.refreshItem(ctx, entry, key)
@@ -158,7 +159,7 @@ func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page
 	return b.cachedResponse(entry, key)
 }
 
-// cachedResponse is the page of an item as it was read last.
+// cachedResponse returns the last page that was read for an item, or an error page.
 func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, page) {
 	switch {
 	case entry.err == nil:
@@ -174,7 +175,7 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, pag
 	return http.StatusOK, old
 }
 
-// isStale tells whether an item has to be read again.
+// isStale reports whether an item must be read again.
 func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	if entry.err != nil {
 		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
@@ -185,7 +186,7 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	return age >= idleRefreshInterval || entry.hasPending && age >= pendingRefreshInterval || changed && age >= minRefreshInterval
 }
 
-// refreshItem reads an item, and draws its page.
+// refreshItem reads an item and rebuilds its page.
 func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.ObjectKey) error {
 	item := &v1alpha1.WorkItem{}
 	if err := b.client.Get(ctx, key, item); err != nil {

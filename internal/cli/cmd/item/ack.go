@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
+// NewAckCommand returns the "ack" command.
 func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
 	var note string
 	var takeOver bool
@@ -50,7 +51,7 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 		if err != nil {
 			return err
 		}
-		// Who may answer may do so without being known by name.
+		// The user name is optional: failing to look it up does not block the acknowledgement.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("your user name is not recorded", err)
 		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]observedState{}}
@@ -59,24 +60,24 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 	return cmd
 }
 
-// ackOptions is what somebody says about items that they have.
+// ackOptions holds the parameters of one "ack" command.
 type ackOptions struct {
 	*cmdutil.Factory
 
 	by, note string
 	until    *metav1.Time
 	takeOver bool
-	// seen is what the items were when the command began.
+	// seen is the state of each item when it was first read, to detect a phase change between retries.
 	seen map[types.UID]observedState
 }
 
-// observedState is what an acknowledgement is about: an occurrence, or the time before it.
+// observedState identifies what an acknowledgement applies to: an overdue occurrence, or the open period before it.
 type observedState struct {
 	phase      v1alpha1.WorkItemPhase
 	occurrence int32
 }
 
-// observeState is what somebody sees who looks at an active item.
+// observeState returns the observed state of an active item.
 func observeState(item *v1alpha1.WorkItem) observedState {
 	if item.Status.Phase == v1alpha1.PhaseOverdue {
 		return observedState{v1alpha1.PhaseOverdue, item.Status.Occurrence}
@@ -108,7 +109,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	end, result := a.until, resource.ChangeResult{Operation: "acknowledged"}
 	switch due := item.Spec.DueAt(); {
 	case observed.phase == v1alpha1.PhaseOverdue || due == nil:
-	case !due.After(a.Clock.Now()): // The operator decides when it is overdue, not the clock of this machine.
+	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
 		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + ", and becomes overdue when the operator looks: acknowledge it again then"
 	case end == nil || end.After(due.Time):
 		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+": if it is not completed by then, people are told all the same"
@@ -119,7 +120,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	return result, nil
 }
 
-// inactiveError says who was faster.
+// inactiveError explains that the item is already completed or cancelled.
 func (a *ackOptions) inactiveError(item *v1alpha1.WorkItem) error {
 	if done := item.Spec.Completion; done != nil && item.Spec.State == v1alpha1.StateCompleted {
 		return fmt.Errorf("%s: nothing is left to do", describeCompletion(done, a.Clock.Now()))

@@ -83,7 +83,7 @@ func TestAck_ReportsConcurrentChange(t *testing.T) {
 	for says, write := range map[string]func(c client.Client, item *v1alpha1.WorkItem) error{
 		"was acknowledged by ada": func(c client.Client, item *v1alpha1.WorkItem) error {
 			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 2}
-			item.Generation++ // The API server does this.
+			item.Generation++ // The fake client does not increment it.
 			return c.Update(t.Context(), item)
 		},
 		"was completed by ada": func(c client.Client, item *v1alpha1.WorkItem) error {

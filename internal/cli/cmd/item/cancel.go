@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
+// NewCancelCommand returns the "cancel" command.
 func NewCancelCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "cancel NAME...",

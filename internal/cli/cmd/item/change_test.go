@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// writeBeforeFirstPatch has somebody else write an item just before the first patch arrives.
+// writeBeforeFirstPatch simulates a concurrent write to an item just before the first patch.
 func writeBeforeFirstPatch(t *testing.T, write func(c client.Client, item *v1alpha1.WorkItem) error) interceptor.Funcs {
 	t.Helper()
 	done := false
@@ -56,7 +56,7 @@ func TestChange_KeepsConcurrentSpecChange(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, writeBeforeFirstPatch(t, func(c client.Client, item *v1alpha1.WorkItem) error {
 		item.Spec.DueTime = clitest.MetaTime(clitest.Now.Add(time.Hour))
-		item.Generation++ // The API server does this.
+		item.Generation++ // The fake client does not increment it.
 		return c.Update(t.Context(), item)
 	}), wrappers.MakeWorkItem("x", "ops").Obj())
 	_, errOut, code := s.Run("snooze x --for 3d")
@@ -73,7 +73,7 @@ func TestCommands_UpdateStateAndSnooze(t *testing.T) {
 	for command, want := range map[string]struct {
 		says  string
 		state v1alpha1.WorkItemState
-		// until is how long the item is snoozed; 0 is not at all.
+		// until is the expected snooze duration; 0 means not snoozed.
 		until time.Duration
 	}{
 		"complete open":            {"completed", v1alpha1.StateCompleted, 0},

@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
+// NewCompleteCommand returns the "complete" command.
 func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
 	var note string
 	var takeOver bool
@@ -41,7 +42,7 @@ task. "reopen" takes the answer back.`,
 		if err != nil {
 			return err
 		}
-		// Who may complete an item may do so without being known by name.
+		// The user name is optional: failing to look it up does not block the completion.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("your user name is not recorded", err)
 		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver, now: cmdutil.TruncateToSeconds(f.Clock.Now())}
@@ -50,7 +51,7 @@ task. "reopen" takes the answer back.`,
 	return cmd
 }
 
-// completeOptions is what somebody says about items that are done.
+// completeOptions holds the parameters of one "complete" command.
 type completeOptions struct {
 	*cmdutil.Factory
 
@@ -59,8 +60,8 @@ type completeOptions struct {
 	now      *metav1.Time
 }
 
-// complete completes an item. If it is done already, what was said first stands, unless its author corrects
-// the note.
+// complete marks an item as completed. An existing completion is kept, unless its author changes the note or
+// --take-over is set.
 func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 	first, isCompleted := item.Spec.Completion, !lifecycle.IsActive(item) && item.Spec.State == v1alpha1.StateCompleted
 	hasCompletion := isCompleted && first != nil

@@ -33,7 +33,7 @@ func TestComplete_RecordsUserTimeAndNote(t *testing.T) {
 	}
 }
 
-// Whoever completed an item first is the one who did. Others hear of it, and lose no words unnoticed.
+// The first completion is kept. Later users are informed of it, and their note is never dropped silently.
 func TestComplete_KeepsFirstCompletion(t *testing.T) {
 	t.Parallel()
 	const serial = "was completed by ada 5m ago (serial)"

@@ -27,12 +27,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-// createOptions is a work item as the flags of "create" say it.
+// createOptions holds the flags of "create".
 type createOptions struct {
 	title, description, assignee, priority, due, repeat string
 	notify, remind, escalate, links                     []string
 }
 
+// NewCreateCommand returns the "create" command.
 func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
 	d := &createOptions{}
 	cmd := &cobra.Command{
@@ -62,7 +63,7 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
 	flags.StringSliceVar(&d.escalate, "escalate", nil, "who is told if it stays undone, and how long after the due time: `steps` such as 1h=boss")
 	flags.StringVar(&d.repeat, "repeat", "", "tell people again each `period`, as long as it is overdue: 1d, 4h")
 	dry := cmdutil.AddDryRunFlag(cmd)
-	// These fail only for a flag that does not exist.
+	// These fail only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("notify", cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 0))
 	output := printers.AddObjectOutput(cmd, nil)
@@ -93,7 +94,7 @@ var priorities = []string{
 	string(v1alpha1.PriorityLow), string(v1alpha1.PriorityNormal), string(v1alpha1.PriorityHigh), string(v1alpha1.PriorityCritical),
 }
 
-// createItem makes an item, or shows what would be made.
+// createItem creates an item, or prints it in a dry run.
 func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun, output *printers.ObjectOutput) error {
 	if err := dry.Validate(); err != nil {
 		return err
@@ -103,13 +104,13 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 		operation += ", due " + printers.LocalTime(item.Spec.DueTime, f.Clock.Now())
 	}
 	if dry.IsClient() {
-		// A manifest is for any namespace, unless one was asked for.
+		// The manifest has a namespace only if -n was given.
 		if f.ConfigFlags.Namespace != nil {
 			item.Namespace = *f.ConfigFlags.Namespace
 		}
 		return output.Print(f, operation, item)
 	}
-	// A format that does not exist is found before anything is made.
+	// Validate the output format before creating anything.
 	if _, err := output.Printer(f, ""); err != nil {
 		return err
 	}
@@ -130,7 +131,7 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	return nil
 }
 
-// fillSpec writes what the flags say into a spec.
+// fillSpec validates the flags and copies them into spec.
 func (d *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now time.Time) error {
 	var err error
 	if spec.DueTime, err = cmdutil.ParseTimeFlag("due", d.due, now); err != nil {
@@ -173,13 +174,13 @@ func (d *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now t
 	return err
 }
 
-// titleFromName makes a title of a name: "Renew ingress certificate".
+// titleFromName derives a title from an object name, for example "Renew ingress certificate".
 func titleFromName(name string) string {
 	first, size := utf8.DecodeRuneInString(name)
 	return string(unicode.ToUpper(first)) + strings.ReplaceAll(name[size:], "-", " ")
 }
 
-// addTarget adds a provider to a list that has each once.
+// addTarget appends a provider to targets unless it is already present.
 func addTarget(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.NotifyTarget {
 	target := v1alpha1.NotifyTarget{ProviderName: strings.TrimSpace(provider)}
 	if slices.Contains(targets, target) {
@@ -188,7 +189,8 @@ func addTarget(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.Noti
 	return append(targets, target)
 }
 
-// parseReminders reads 30d,7d,1d=pager. The same length twice is one reminder to both.
+// parseReminders parses values such as 30d,7d,1d=pager. Entries with the same period that each name a provider are
+// merged into one reminder.
 func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	var all []v1alpha1.Reminder
 	lengths := map[time.Duration]int{}
@@ -214,7 +216,7 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	return all, nil
 }
 
-// parseEscalations reads 1h=boss,1d=ceo. The same length twice is one step that tells both.
+// parseEscalations parses values such as 1h=boss,1d=ceo. Entries with the same delay are merged into one step.
 func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	var all []v1alpha1.EscalationStep
 	for _, text := range texts {
@@ -234,7 +236,8 @@ func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	return all, nil
 }
 
-// warnAboutProviders says which providers do not exist: nobody would hear of the item, and nobody would notice.
+// warnAboutProviders prints a note if the item has no providers or refers to one that does not exist. Otherwise the
+// missing notifications could go unnoticed.
 func warnAboutProviders(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) {
 	targets := slices.Clone(item.Spec.Notify)
 	for _, r := range item.Spec.Reminders {

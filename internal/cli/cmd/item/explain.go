@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
+// NewExplainCommand returns the "explain" command.
 func NewExplainCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "explain NAME",

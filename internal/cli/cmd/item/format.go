@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// formatTimeAndNote says when somebody answered, and what they noted.
+// formatTimeAndNote formats the time and note of an acknowledgement or completion as a sentence suffix.
 func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
 	text := ""
 	if at != nil {
@@ -32,7 +32,7 @@ func displayName(name string) string {
 	return term.Sanitize(name)
 }
 
-// describeCompletion says who completed an item, and when.
+// describeCompletion describes who completed an item, and when.
 func describeCompletion(by *v1alpha1.Completion, now time.Time) string {
 	return "was completed by " + displayName(by.By) + formatTimeAndNote(by.Time, by.Note, now)
 }

@@ -10,7 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// NewHintCommands returns commands that do not exist here, and say what does what they promise.
+// NewHintCommands returns hidden stubs for verbs that the plugin does not implement, such as delete. Each fails with
+// the kubectl command to use instead.
 func NewHintCommands() []*cobra.Command {
 	hint := func(use string, aliases []string, explain func(name string) error) *cobra.Command {
 		return &cobra.Command{

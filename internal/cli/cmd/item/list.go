@@ -28,6 +28,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
+// NewListCommand returns the "list" command.
 func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list [NAME...]",
@@ -66,7 +67,7 @@ each.
 	return cmd
 }
 
-// describeNotices explains the words below NOTIFIED.
+// describeNotices returns the help text for the values of the NOTIFIED column.
 func describeNotices() string {
 	var text strings.Builder
 	for _, n := range diagnosis.Notices {
@@ -75,7 +76,8 @@ func describeNotices() string {
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// filterByName narrows a list of work items to the named ones. missing complains of those that were not found.
+// filterByName restricts l to the items named in args. After the list is printed, missing returns a NotFound error for
+// each name that did not match.
 func filterByName(l *resource.Listing, args []string) (missing func() error, err error) {
 	if len(args) == 1 && cmdutil.IsKind(args[0], v1alpha1.KindWorkItem) {
 		args = nil
@@ -108,7 +110,7 @@ func filterByName(l *resource.Listing, args []string) (missing func() error, err
 	}, nil
 }
 
-// itemTable is how work items are listed: the columns of kubectl get, with the due time as people say it.
+// itemTable returns the table for work items: the columns of kubectl get, with a relative due time.
 func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
@@ -141,7 +143,8 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes) *printers.
 	}
 }
 
-// FormatDue is the due time as people say it, or the end of a snooze; an item that has ended is not due any more.
+// FormatDue returns the due time, or the end of a snooze, relative to now. It returns printers.None for a completed or
+// cancelled item.
 func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
 	if !lifecycle.IsActive(item) {
 		return printers.None
@@ -153,31 +156,31 @@ func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
 	return printers.RelativeTime(at, now)
 }
 
-// transitionLabels are the transitions of which people are notified, in the words of the list.
+// transitionLabels are the labels of transitions in the NEXT column.
 var transitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder: "reminder", v1alpha1.TransitionEscalated: "step", v1alpha1.TransitionRepeated: "repeat",
 }
 
-// formatNext is of what people hear next if nobody does anything, and in how long.
+// formatNext returns the NEXT cell: the next notification and the time remaining.
 func formatNext(item *v1alpha1.WorkItem, now time.Time) string {
 	switch what, at := NextNotification(item, now); {
 	case at.IsZero():
 		return printers.None
 	case what == "":
-		return "due" // The time stands beside it.
+		return "due" // The DUE column already shows the time.
 	default:
 		return what + " " + strings.TrimPrefix(printers.RelativeTime(at, now), "in ")
 	}
 }
 
-// NextNotification is of what people hear next if nobody does anything, and when; the time is zero if that is nothing. That an item is due
-// has no word of its own.
+// NextNotification returns the label and time of the next notification, assuming that no user acts on the item. The
+// time is zero if there is none. The label is empty if the next event is the item becoming due.
 func NextNotification(item *v1alpha1.WorkItem, now time.Time) (what string, at *metav1.Time) {
 	next, when := lifecycle.Outlook(item, now)
 	return transitionLabels[next.Transition], &metav1.Time{Time: when}
 }
 
-// AcknowledgedBy is who has acknowledged an item.
+// AcknowledgedBy returns the user who acknowledged the item, or printers.None if no acknowledgement is in effect.
 func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
 	if !lifecycle.Evaluate(item, now).IsAcknowledged {
 		return printers.None
@@ -185,7 +188,7 @@ func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
 	return displayName(item.Spec.Acknowledgement.By)
 }
 
-// Compare puts first what needs somebody soonest.
+// Compare orders items by urgency: by PhaseRank, then by due time, namespace and name.
 func Compare(a, b v1alpha1.WorkItem) int {
 	return cmp.Or(
 		cmp.Compare(PhaseRank(a.Status.Phase), PhaseRank(b.Status.Phase)),
@@ -195,6 +198,7 @@ func Compare(a, b v1alpha1.WorkItem) int {
 	)
 }
 
+// PhaseRank returns the sort order of a phase: overdue, then open, then completed or cancelled.
 func PhaseRank(phase v1alpha1.WorkItemPhase) int {
 	switch phase {
 	case v1alpha1.PhaseOverdue:
@@ -206,7 +210,7 @@ func PhaseRank(phase v1alpha1.WorkItemPhase) int {
 	return 1
 }
 
-// sortableDueTime is the due time; an item without one comes after all others.
+// sortableDueTime returns the due time, or a time in the far future so that undated items sort last.
 func sortableDueTime(item v1alpha1.WorkItem) time.Time {
 	due := item.Spec.DueAt()
 	if due.IsZero() {

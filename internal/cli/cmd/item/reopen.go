@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
+// NewReopenCommand returns the "reopen" command.
 func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "reopen NAME...",
@@ -44,7 +45,7 @@ passed. To avoid that, snooze it with --for or --until.`,
 			now := f.Clock.Now()
 			item.Spec.Acknowledgement = nil
 			if over := item.Spec.SnoozedUntil; until == nil && item.Spec.State == v1alpha1.StateActive && (over.IsZero() || !over.After(now)) {
-				return resource.ChangeResult{Operation: "reopened"}, nil // A snooze that is over stays: steps count from its end.
+				return resource.ChangeResult{Operation: "reopened"}, nil // Keep an expired snooze: escalations count from its end.
 			}
 			item.Spec.State, item.Spec.Completion, item.Spec.SnoozedUntil = v1alpha1.StateActive, nil, nil
 			if until != nil {
@@ -65,11 +66,11 @@ passed. To avoid that, snooze it with --for or --until.`,
 	return cmd
 }
 
-// describeEscalation says who is told at once of a late item that is opened again, and who is told next. The steps
-// of its escalations count from the due time, so those whose time has come follow at once.
+// describeEscalation describes which providers are notified immediately when an overdue item is reopened, and which are
+// next. Escalation steps count from the due time, so steps whose time has passed fire immediately.
 func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	fresh := item.DeepCopy()
-	fresh.Status = v1alpha1.WorkItemStatus{} // Of a new occurrence nobody has heard.
+	fresh.Status = v1alpha1.WorkItemStatus{} // A new occurrence has no notifications yet.
 	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
 	d := lifecycle.Evaluate(fresh, now)
 	var names []string

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The steps of an item whose snooze is over count from its end.
+// Escalation steps count from the end of an expired snooze, so it must be kept.
 func TestReopen_KeepsExpiredSnooze(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Obj()
@@ -30,7 +30,7 @@ func TestReopen_KeepsExpiredSnooze(t *testing.T) {
 	}
 }
 
-// A late item that is said again each day has a time ahead, and no step that belongs to it.
+// A repeating overdue item has a next check time that belongs to no escalation step.
 func TestReopen_HandlesRepeatingItem(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Notify("hook").State(v1alpha1.StateCompleted).Obj()

@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
+// NewSnoozeCommand returns the "snooze" command.
 func NewSnoozeCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "snooze (NAME... | --overdue) (--for DURATION | --until TIME)",
@@ -68,13 +69,14 @@ The due time stays, and an item that is due later than that is left as it is. "r
 	return cmd
 }
 
-// overdueSelector are all items that are overdue, if they are meant, or those of them with some labels.
+// overdueSelector holds the flags --overdue and -l, which select items instead of naming them.
 type overdueSelector struct {
 	all      bool
 	selector string
 }
 
-// consumeArgs takes a time that stands behind the names, or behind the flags that stand for them.
+// consumeArgs moves a trailing time argument into m and returns the remaining names. It checks that items are either
+// named or selected with --overdue.
 func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now time.Time) ([]string, error) {
 	if !l.all {
 		if args = m.ConsumeArgs(args, now); l.selector != "" {
@@ -91,7 +93,7 @@ func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now t
 	return nil, nil
 }
 
-// listNames are their names in the namespace.
+// listNames returns the names of the overdue items in the namespace that match the selector.
 func (l *overdueSelector) listNames(ctx context.Context, f *cmdutil.Factory) ([]string, error) {
 	selector, err := labels.Parse(l.selector)
 	if err != nil {
@@ -115,8 +117,8 @@ func (l *overdueSelector) listNames(ctx context.Context, f *cmdutil.Factory) ([]
 	return names, err
 }
 
-// snooze snoozes an item. The due time is left to whoever wrote it, often a manifest that is
-// deployed again and again; only an item that has none gets one.
+// snooze sets spec.snoozedUntil. It does not change the due time, which is often owned by a manifest that is applied
+// repeatedly. Only an item without a due time is given one.
 func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
 	switch due := item.Spec.DueTime; {
 	case due.IsZero():

@@ -15,7 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// A variable of a script may be empty: "reopen" would tell everybody, and "create" nobody ever.
+// An empty shell variable must not be ignored: "reopen" would notify immediately, and "create" would make an item that
+// is never due.
 func TestTimeFlags_RejectEmptyValue(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").State(v1alpha1.StateCompleted).Obj())

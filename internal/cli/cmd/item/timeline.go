@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
 )
 
+// NewTimelineCommand returns the "timeline" command.
 func NewTimelineCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "timeline NAME",
@@ -51,7 +52,7 @@ was opened again, is gone after an hour, in most clusters.`,
 			if f.IsColorEnabled() {
 				w = term.NewColorWriter(w)
 			}
-			// The facts themselves say what else could not be read.
+			// Other unreadable kinds are reported in the timeline entries themselves.
 			if why := loader.Snapshot.WhyUnread(snapshot.KindEvent); why != "" {
 				fmt.Fprintln(f.MessageWriter(), "Warning: Events are left out:", term.Sanitize(why))
 			}
@@ -61,13 +62,13 @@ was opened again, is gone after an hour, in most clusters.`,
 	return cmd
 }
 
-// kindShortNames are the kinds of objects as kubectl's users write them.
+// kindShortNames are the abbreviations used in the SOURCE column.
 var kindShortNames = map[string]string{
 	v1alpha1.KindWorkItem: "wi", v1alpha1.KindNotificationOutbox: "nob", snapshot.KindLease: "lease", snapshot.KindEvent: "event",
 }
 
-// printTimeline prints one line for each fact. Where that is too long for the terminal, the detail
-// stands below the rest.
+// printTimeline prints one line per fact. If the table is wider than the terminal, the detail is printed below each
+// line.
 func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 	lines := [][]string{{"TIME", "WHAT", "NOTIFICATION", "SOURCE", "DETAIL"}}
 	for i := range history.Facts {
@@ -105,7 +106,7 @@ func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 	return err
 }
 
-// formatTimeRange is the time of a fact, or the range in which it lies.
+// formatTimeRange formats the time of a fact, or its range if the exact time is unknown.
 func formatTimeRange(fact *timeline.Fact) string {
 	from := fact.Time.UTC()
 	if fact.Until == nil {

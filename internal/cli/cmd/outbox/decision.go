@@ -24,29 +24,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// pollInterval is how often the outboxes are looked at for the operator's answer.
+// pollInterval is how often outboxes are polled for the result of a decision.
 const pollInterval = 200 * time.Millisecond
 
-// decisionOptions is what a person decides about outboxes. The operator carries it out.
+// decisionOptions describes a manual decision about outboxes. The command records it in annotations, and the operator
+// applies it.
 type decisionOptions struct {
 	factory *cmdutil.Factory
 	client  client.Client
 	action  v1alpha1.DecisionAction
 	reason  string
-	// operation says what happens to an outbox by it: "replayed".
+	// operation is the past participle for the output, such as "replayed".
 	operation string
-	// by is the user's own name, which the admission policy asks for.
+	// by is the current user's name, which the admission policy requires.
 	by string
-	// timeout is how long to wait for what becomes of it; 0 is not at all.
+	// timeout is how long to wait for the result; 0 means do not wait.
 	timeout time.Duration
 }
 
-// pendingDecision is a decision about one outbox that the operator has not answered yet.
+// pendingDecision is a decision about one outbox whose result is not yet known.
 type pendingDecision struct {
 	key       client.ObjectKey
 	before    *v1alpha1.NotificationOutbox
 	requested outbox.ManualDecision
-	// latest is the outbox as it was read last.
+	// latest is the most recently read version of the outbox.
 	latest *v1alpha1.NotificationOutbox
 }
 
@@ -54,9 +55,9 @@ func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
 	cmd.Flags().DurationVar(&d.timeout, "timeout", 30*time.Second, "how long to wait for what becomes of it; 0 does not wait")
 }
 
-// run decides about all of the named outboxes, and prints each with what became of it.
+// run submits the decision for each named outbox and prints the results.
 func (d *decisionOptions) run(ctx context.Context, args []string, output *printers.ObjectOutput) error {
-	// A format that does not exist is found before anything is decided.
+	// Validate the output format before writing anything.
 	if _, err := output.Printer(d.factory, ""); err != nil {
 		return err
 	}
@@ -92,7 +93,7 @@ func (d *decisionOptions) run(ctx context.Context, args []string, output *printe
 	return utilerrors.NewAggregate([]error{err, d.waitForResults(ctx, pending, show)})
 }
 
-// waitForResults waits for what becomes of decisions, and shows it.
+// waitForResults polls until each decision has a final result or the timeout expires, and prints the results.
 func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pendingDecision, show func(*v1alpha1.NotificationOutbox, string) error) error {
 	if len(pending) == 0 {
 		return nil
@@ -138,7 +139,7 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 	return utilerrors.NewAggregate(errs)
 }
 
-// describeResult says what became of a decision; settled is false while that is open.
+// describeResult describes the result of a decision. final is false while the result may still change.
 func (d *decisionOptions) describeResult(p *pendingDecision) (result string, final bool, err error) {
 	st := &p.latest.Status
 	if outbox.ReadDecision(p.latest).Action != "" {
@@ -159,7 +160,7 @@ func (d *decisionOptions) describeResult(p *pendingDecision) (result string, fin
 		case reason == "" || reason == v1alpha1.ReasonReplayed || reason == v1alpha1.ReasonAttemptRunning:
 			return d.operation + ", and on its way", false, nil
 		case st.LastAttempt != nil && reason == st.LastAttempt.Reason:
-			// It is tried again, perhaps soon enough.
+			// The attempt will be retried, possibly before the timeout.
 			return d.operation + ", and not accepted yet: " + message, false, nil
 		}
 		return d.operation + ", and waits: " + message, true, nil
@@ -168,15 +169,14 @@ func (d *decisionOptions) describeResult(p *pendingDecision) (result string, fin
 	return "", true, fmt.Errorf("notification %s was %s, and is %s again (%s): %s", p.key.Name, d.operation, st.Phase, reason, message)
 }
 
-// deliveryStatus is what an outbox says of its delivery.
+// deliveryStatus returns the reason and message of the Delivered condition.
 func deliveryStatus(ob *v1alpha1.NotificationOutbox) (reason, message string) {
 	c := apiutil.DeliveredCondition(&ob.Status)
 	return c.Reason, cmp.Or(c.Message, c.Reason, "it is on its way")
 }
 
-// submit writes a decision on an outbox, on top of what it has read. What the operator would
-// refuse is not even written. Nothing is asked if it was carried out before, and what the
-// same person has asked already is not asked again.
+// submit writes the decision annotations with optimistic locking. It writes nothing if the operator would reject the
+// decision, if the decision was already applied, or if the same user has already requested it.
 func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pendingDecision, error) {
 	var err error
 	for range resource.MaxWriteAttempts {
@@ -218,7 +218,7 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 	return nil, err
 }
 
-// rejectionError says why a decision does not apply, by the operator's own rule.
+// rejectionError explains why a decision is rejected, using the operator's own validation.
 func rejectionError(ob *v1alpha1.NotificationOutbox, requested outbox.ManualDecision) error {
 	if _, why := outbox.ValidateDecision(ob, requested); why != "" {
 		return fmt.Errorf("notification %s: %s", ob.Name, why)

@@ -77,7 +77,7 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 func TestDecisions_RespectTimeout(t *testing.T) {
 	t.Parallel()
 	nobody := clitest.FakeOperator(nil)
-	nobody.Patch = nil // There is no operator.
+	nobody.Patch = nil // No operator is running.
 	s := clitest.NewShell(t, nobody, clitest.SampleOutboxes()...)
 	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
 		t.Errorf("got %d %q %q", code, out, errOut)
@@ -99,7 +99,7 @@ func TestReplay_ReportsDeliveryResult(t *testing.T) {
 	fussy := clitest.MakeOutbox("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
 	fussy.Spec.ProviderName = "fussy"
 	s := clitest.NewShell(t, clitest.FakeOperator(nil), append(objects, fussy)...)
-	for range 2 { // The second one comes within the same second.
+	for range 2 { // The second replay happens within the same second.
 		if out, errOut, code := s.Run("outbox replay e-held"); code != cmdutil.ExitOK || errOut != "" || !strings.HasPrefix(out, "notificationoutbox.workitem.dev/e-held ") {
 			t.Errorf("got %d %q %q", code, out, errOut)
 		}

@@ -17,18 +17,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 )
 
-// filter says which notifications are meant, by what they have in common. What is empty selects
-// nothing out.
+// filter selects outboxes by provider, phase and reason. An empty field matches everything.
 type filter struct{ providers, phases, reasons []string }
 
-// AddFlags adds --provider, --phase, and a flag for the reason: commands that decide have
-// --reason for the person's own.
+// addFlags adds --provider, --phase and a reason filter with the given flag name. The name varies because replay and
+// resolve use --reason for the user's justification.
 func (s *filter) addFlags(cmd *cobra.Command, reason string) {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&s.providers, "provider", nil, "those to this `provider`; may be repeated")
 	flags.StringSliceVar(&s.phases, "phase", s.phases, "those in this `phase`: "+phaseList())
 	flags.StringSliceVar(&s.reasons, reason, nil, "those with this `word` below REASON in \"outbox list\"")
-	// It fails only for a flag that does not exist.
+	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("phase", cobra.FixedCompletions(phaseNames(), cobra.ShellCompDirectiveNoFileComp))
 }
 
@@ -42,7 +41,7 @@ func phaseNames() []string {
 
 func phaseList() string { return strings.Join(phaseNames(), ", ") }
 
-// validate refuses a phase that does not exist: it would select nothing, silently.
+// validate rejects unknown phases, which would silently match nothing.
 func (s *filter) validate() error {
 	for _, phase := range s.phases {
 		if !containsFold(phaseNames(), phase) {
@@ -52,12 +51,12 @@ func (s *filter) validate() error {
 	return nil
 }
 
-// containsFold tells whether a list has a word, however it is capitalised.
+// containsFold reports whether list contains word, ignoring case.
 func containsFold(list []string, word string) bool {
 	return slices.ContainsFunc(list, func(one string) bool { return strings.EqualFold(one, word) })
 }
 
-// matches tells whether a notification is meant.
+// matches reports whether obj is an outbox that passes the filter.
 func (s *filter) matches(obj client.Object) bool {
 	ob, ok := obj.(*v1alpha1.NotificationOutbox)
 	if !ok {
@@ -69,8 +68,8 @@ func (s *filter) matches(obj client.Object) bool {
 		(len(s.reasons) == 0 || containsFold(s.reasons, reason))
 }
 
-// resolveNames are the notifications that a command is about: the named ones, or all that are selected,
-// the oldest first.
+// resolveNames returns the outboxes that a command applies to: those in args, or all that match the filter flags,
+// ordered by compareOutboxes. selected is true in the latter case.
 func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
 	changed := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
 	if changed && len(args) > 0 {
@@ -93,7 +92,7 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 	err = resource.ForEachPage(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
 			if ob := &l.Items[i]; s.matches(ob) {
-				ob.Spec.Payload = v1alpha1.Payload{} // Of no interest, and up to 20 kB each.
+				ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
 				found = append(found, *ob)
 			}
 		}
@@ -111,7 +110,7 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 	return names, true, nil
 }
 
-// describeCount says how many are meant, and which: "3 notifications to ops-webhook that are DeadLettered".
+// describeCount describes n matching outboxes, for example "3 notifications to ops-webhook that are DeadLettered".
 func (s *filter) describeCount(n int) string {
 	text := fmt.Sprintf("%d notifications", n)
 	switch n {
@@ -136,7 +135,7 @@ func (s *filter) describeCount(n int) string {
 	return text
 }
 
-// CountPending counts the notifications that wait for a provider.
+// CountPending counts the Pending outboxes of a provider in its own namespace.
 func CountPending(ctx context.Context, c client.Client, provider *v1alpha1.NotificationProvider) (int, error) {
 	wanted := filter{providers: []string{provider.Name}, phases: []string{string(v1alpha1.OutboxPending)}}
 	pending := 0

@@ -55,7 +55,7 @@ the rest.`,
 	return cmd
 }
 
-// filterByItem narrows a list of outboxes to those of one work item.
+// filterByItem restricts l to the outboxes of the work item named in args.
 func filterByItem(ctx context.Context, f *cmdutil.Factory, l *resource.Listing, args []string) error {
 	if l.AllNamespaces {
 		return cmdutil.UsageErrorf("a work item is in one namespace: name it with -n, or leave out -A")
@@ -72,7 +72,6 @@ func filterByItem(ctx context.Context, f *cmdutil.Factory, l *resource.Listing, 
 	return nil
 }
 
-// outboxTable is how notifications are listed.
 func outboxTable(f *cmdutil.Factory) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{

@@ -13,22 +13,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
+// NewCommand returns the "outbox" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	return cmdutil.NewGroup("outbox", "See notifications, and decide about those that are stuck",
 		newListCommand(f), newReplayCommand(f), newResolveCommand(f))
 }
 
-// phaseOf is the phase of an outbox; one without a phase is Pending.
+// phaseOf returns the phase of an outbox, which defaults to Pending.
 func phaseOf(ob *v1alpha1.NotificationOutbox) v1alpha1.OutboxPhase {
 	return cmp.Or(ob.Status.Phase, v1alpha1.OutboxPending)
 }
 
-// phaseOrder is the order in which phases ask for attention.
+// phaseOrder lists the phases from most to least in need of attention.
 var phaseOrder = []v1alpha1.OutboxPhase{
 	v1alpha1.OutboxHeld, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxPending, v1alpha1.OutboxSuperseded, v1alpha1.OutboxSent,
 }
 
-// compareOutboxes puts first what needs a person, and of that what has waited longest.
+// compareOutboxes orders outboxes by phaseOrder, then oldest first.
 func compareOutboxes(a, b v1alpha1.NotificationOutbox) int {
 	return cmp.Or(
 		cmp.Compare(slices.Index(phaseOrder, phaseOf(&a)), slices.Index(phaseOrder, phaseOf(&b))),

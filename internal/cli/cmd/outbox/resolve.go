@@ -14,8 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 )
 
-// resolutions are the ends that a person can give a notification, and what they are called
-// when it is done.
+// resolutions maps each value of --mark to its action and the text for the output.
 var resolutions = map[string]struct {
 	action v1alpha1.DecisionAction
 	done   string
@@ -43,7 +42,7 @@ told any more. Your name and the reason are recorded.`,
 	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
 	for _, name := range []string{"mark", "reason"} {
-		_ = cmd.MarkFlagRequired(name) // It fails only for a flag that does not exist.
+		_ = cmd.MarkFlagRequired(name) // This fails only if the flag does not exist.
 	}
 	_ = cmd.RegisterFlagCompletionFunc("mark", cobra.FixedCompletions([]string{"sent", "abandoned"}, cobra.ShellCompDirectiveNoFileComp))
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

@@ -25,10 +25,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// forwardPort opens a port of this machine that leads to a pod behind a Service, through the API
-// server, and returns its address. It is closed when ctx ends.
+// forwardPort forwards a local port through the API server to a pod of the Service, and returns the local address.
+// Forwarding stops when ctx is done.
 //
-// The API server's proxy for Services would need no port, but takes the caller's token out of the request.
+// The API server's Service proxy would not need a local port, but it strips the caller's token from the request.
 func forwardPort(ctx context.Context, f *cmdutil.Factory, service types.NamespacedName) (string, error) {
 	pod, port, err := findReadyPod(ctx, f, service)
 	if err != nil {
@@ -58,7 +58,7 @@ func forwardPort(ctx context.Context, f *cmdutil.Factory, service types.Namespac
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(int(ports[0].Local))), nil
 }
 
-// newPodDialer connects to a pod as kubectl does: by a WebSocket, or by SPDY where that fails.
+// newPodDialer returns a dialer that, like kubectl, uses WebSockets and falls back to SPDY.
 func newPodDialer(ctx context.Context, f *cmdutil.Factory, pod *corev1.Pod) (httpstream.Dialer, error) {
 	config, err := f.RESTConfig()
 	if err != nil {
@@ -83,7 +83,7 @@ func newPodDialer(ctx context.Context, f *cmdutil.Factory, pod *corev1.Pod) (htt
 	}), nil
 }
 
-// findReadyPod finds a pod that a Service leads to, and the port there.
+// findReadyPod returns a ready pod of the Service and the target port on that pod.
 func findReadyPod(ctx context.Context, f *cmdutil.Factory, key types.NamespacedName) (*corev1.Pod, int32, error) {
 	c, err := f.Client()
 	if err != nil {
@@ -115,7 +115,7 @@ func isPodReady(pod *corev1.Pod) bool {
 	})
 }
 
-// resolvePort is the number of a port of a pod; 0 if it has none of this name.
+// resolvePort returns the number of a target port, or 0 if the pod has no port with that name.
 func resolvePort(pod *corev1.Pod, port intstr.IntOrString) int32 {
 	if port.Type == intstr.Int {
 		return port.IntVal

@@ -24,7 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// startPortForwardServer is an API server that forwards the port 9443 of the pod "ready" to an address, by SPDY.
+// startPortForwardServer starts a stub API server that forwards port 9443 of the pod "ready" to an address over SPDY.
 func startPortForwardServer(t *testing.T, to string) *httptest.Server {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
@@ -49,7 +49,7 @@ func startPortForwardServer(t *testing.T, to string) *httptest.Server {
 	return server
 }
 
-// pipe joins a stream and a connection to an address, until the other side ends it.
+// pipe copies data between a stream and a TCP address until one side closes.
 func pipe(stream httpstream.Stream, to string) {
 	defer func() { _ = stream.Close() }()
 	conn, err := net.Dial("tcp", to)

@@ -17,9 +17,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// errUndelivered says that the pass was made, but not everybody was told.
+// errUndelivered means that the items were processed, but some notifications were not delivered.
 var errUndelivered = errors.New(`some notifications failed or are still on their way; "kubectl workitem outbox list" has them`)
 
+// NewCommand returns the "process" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	var all bool
 	var wait time.Duration

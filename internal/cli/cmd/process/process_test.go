@@ -22,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// fakeTrigger answers as the trigger does, and keeps what it was asked.
+// fakeTrigger is a trigger API with a fixed response. It records the requests.
 type fakeTrigger struct {
 	status   int
 	response any
@@ -36,7 +36,7 @@ func (o *fakeTrigger) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	_ = json.NewEncoder(w).Encode(o.response)
 }
 
-// serve starts it and returns the flags that lead there, with a token.
+// serve starts the server and returns the flags for connecting to it with a token.
 func (o *fakeTrigger) serve(t *testing.T) string {
 	t.Helper()
 	server := httptest.NewTLSServer(o)
@@ -105,7 +105,6 @@ func TestProcess_ExplainsErrorResponses(t *testing.T) {
 	}
 }
 
-// People save a certificate as their system does.
 func TestProcess_AcceptsCAFileWithWindowsEncoding(t *testing.T) {
 	t.Parallel()
 	for name, save := range map[string]transform.Transformer{

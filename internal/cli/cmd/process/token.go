@@ -17,11 +17,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// tokenLifetimeSeconds is how long a token of a ServiceAccount is good for, in seconds: the shortest
-// that the API server allows.
+// tokenLifetimeSeconds is the lifetime of a requested ServiceAccount token. It is the minimum that the API server
+// allows.
 const tokenLifetimeSeconds = 600
 
-// token is what the operator knows the caller by.
+// token returns the bearer token that authenticates the caller to the operator.
 func (c *triggerClient) token(ctx context.Context) (string, error) {
 	if c.serviceAccount != "" {
 		return c.requestServiceAccountToken(ctx)
@@ -43,7 +43,7 @@ func (c *triggerClient) token(ctx context.Context) (string, error) {
 	return token, nil
 }
 
-// requestServiceAccountToken asks the API server for a token of a ServiceAccount.
+// requestServiceAccountToken requests a token through the TokenRequest API.
 func (c *triggerClient) requestServiceAccountToken(ctx context.Context) (string, error) {
 	api, namespace, err := c.factory.ClientAndNamespace()
 	if err != nil {
@@ -57,7 +57,7 @@ func (c *triggerClient) requestServiceAccountToken(ctx context.Context) (string,
 	return request.Status.Token, nil
 }
 
-// authRecorder is a way to an API server that leads nowhere.
+// authRecorder is a transport that records the Authorization header and sends nothing.
 type authRecorder struct{ authorization string }
 
 // RoundTrip implements http.RoundTripper.
@@ -66,16 +66,15 @@ func (r *authRecorder) RoundTrip(req *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody, Request: req}, nil
 }
 
-// extractBearerToken is the token that a client with this configuration sends to the API server; empty if it
-// sends none. It may come from a plugin that asks an identity provider, so the client's own
-// code adds it to a request that is not sent.
+// extractBearerToken returns the token that a client with this configuration would send, or "" if there is none. The
+// token may come from an exec plugin, so client-go's own wrappers add it to a request that is never sent.
 func extractBearerToken(config *rest.Config) (string, error) {
 	last := &authRecorder{}
 	client, err := rest.HTTPWrappersForConfig(config, last)
 	if err != nil {
 		return "", err
 	}
-	req, err := http.NewRequest(http.MethodGet, "https://nowhere.invalid/", http.NoBody) //nolint:noctx // It is not sent.
+	req, err := http.NewRequest(http.MethodGet, "https://nowhere.invalid/", http.NoBody) //nolint:noctx // The request is never sent.
 	if err != nil {
 		return "", err
 	}

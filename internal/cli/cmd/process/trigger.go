@@ -26,16 +26,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// maxResponseBytes is the longest answer, in bytes, that is read: a name for each of some ten thousand items.
+// maxResponseBytes limits the response size. It leaves room for the names of tens of thousands of items.
 const maxResponseBytes = 8 << 20
 
-// triggerClient asks the operator for a pass.
+// triggerClient calls the operator's trigger API.
 type triggerClient struct {
 	factory *cmdutil.Factory
-	// service is the Service of the trigger, as namespace/name; url is the trigger's address if
-	// it is called directly, and ca the file with the authority of its certificate.
+	// service is the trigger's Service as namespace/name. If url is set, it is called directly instead, and caFile
+	// optionally contains the CA for its certificate.
 	service, url, caFile string
-	// serviceAccount is the ServiceAccount that asks; empty is the user.
+	// serviceAccount is the ServiceAccount to authenticate as; empty means the current user.
 	serviceAccount string
 }
 
@@ -50,14 +50,14 @@ func (c *triggerClient) addFlags(cmd *cobra.Command) {
 	cmd.MarkFlagsMutuallyExclusive("service", "url-ca")
 }
 
-// process asks, and returns the answer.
+// process asks the operator to reconcile due items and returns the result.
 func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger.Result, error) {
 	token, err := c.token(ctx)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(ctx)
-	defer stop() // It ends the tunnel too.
+	defer stop() // Also stops port forwarding.
 	base, config, err := c.resolveEndpoint(ctx)
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger
 	req.Header.Set("Authorization", "Bearer "+token)
 	client := &http.Client{
 		Transport: &http.Transport{TLSClientConfig: config, Proxy: http.ProxyFromEnvironment},
-		// A token goes where it was meant to go, and nowhere else.
+		// Do not follow redirects, so that the token is sent only to the intended address.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	resp, err := client.Do(req)
@@ -81,13 +81,13 @@ func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger
 	defer func() { _ = resp.Body.Close() }()
 	result, err := parseResponse(resp, query.Get("namespace"))
 	if missing, ok := errors.AsType[*cmdutil.PermissionError](err); ok && c.serviceAccount != "" {
-		namespace, _ := c.factory.Namespace() // It could be read when the token was asked for.
+		namespace, _ := c.factory.Namespace() // Already read successfully for the token request.
 		missing.As = "system:serviceaccount:" + namespace + ":" + c.serviceAccount
 	}
 	return result, err
 }
 
-// parseResponse turns an answer into a result, or into what the operator says against it.
+// parseResponse converts a response into a result or an error.
 func parseResponse(resp *http.Response, namespace string) (*trigger.Result, error) {
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	if err != nil {
@@ -113,7 +113,8 @@ func parseResponse(resp *http.Response, namespace string) (*trigger.Result, erro
 	return nil, fmt.Errorf("the operator answers: %s", problem.Detail)
 }
 
-// resolveEndpoint finds the way to the operator, and how to know that it is the one.
+// resolveEndpoint returns the base URL and TLS configuration of the trigger API. Without --url, it starts port
+// forwarding.
 func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if c.url == "" {
@@ -122,7 +123,7 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 			return nil, nil, cmdutil.UsageErrorf("--service is %q: write namespace/name", c.service)
 		}
 		address, err := forwardPort(ctx, c.factory, types.NamespacedName{Namespace: namespace, Name: name})
-		// The API server says which pod is at the other end. Its certificate may be signed by nobody.
+		// The API server guarantees which pod is at the other end, and the pod's certificate may be self-signed.
 		config.InsecureSkipVerify = true
 		return &url.URL{Scheme: "https", Host: address}, config, err
 	}
@@ -135,7 +136,7 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 		if err != nil {
 			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
 		}
-		// Windows saves the output of a command as UTF-16, and other texts with a byte order mark.
+		// Windows saves command output as UTF-16, and other text with a byte order mark.
 		if pem, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), pem); err != nil {
 			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
 		}

@@ -20,31 +20,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// providerType is a type of provider as "provider create" makes it.
+// providerType describes a subcommand of "provider create".
 type providerType struct {
-	// use is the name of the command, reaches who is told, and example how it is used.
+	// use is the subcommand name. target describes where notifications go, and example is shown in the help.
 	use, target, example string
-	// settings are what has to be known besides the credential, in the order in which they are asked.
+	// settings are the values needed besides the credential, in prompt order.
 	settings []setting
-	// credentialPrompt is what is asked without showing it; a text for a prompt, or nothing if none is
-	// needed with these answers.
+	// credentialPrompt returns the prompt for the credential, or "" if these settings need none.
 	credentialPrompt func(answers map[string]string) string
-	// credentialKinds are the kinds of credentials that fit these answers; nil for any.
+	// credentialKinds returns the credential kinds that are valid for these settings; nil accepts any.
 	credentialKinds func(answers map[string]string) []credentialKind
 	// secretKey is the credential's key in the Secret.
 	secretKey string
-	// spec is the provider's. secret is where the credential is; nil if there is none.
+	// spec builds the provider's spec. secret refers to the credential, and is nil if there is none.
 	spec func(answers map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec
 }
 
-// setting is something that is told by a flag, or else asked.
+// setting is a value that comes from a flag or a prompt.
 type setting struct {
 	flag, usage string
-	// prompt is asked if the flag is missing; empty if it is never asked.
+	// prompt is shown if the flag is not set; empty means never prompt.
 	prompt string
-	// optional tells that no answer is one, too.
+	// optional allows an empty value.
 	optional bool
-	// validate says what is wrong with an answer; nil for nothing.
+	// validate checks the value; it may be nil.
 	validate func(answer string) error
 }
 
@@ -85,7 +84,7 @@ asked, or read from the standard input.`,
 			return err
 		}
 		if channel := given["channel"]; w.replace && channel != nil && *channel == "" {
-			// Without a channel, Slack's credential would be taken for the URL of an incoming webhook.
+			// Keep the existing channel. Without one, a bot token would be treated as an incoming webhook URL.
 			if *channel, err = getSlackChannel(cmd.Context(), f, name); err != nil {
 				return err
 			}
@@ -99,7 +98,7 @@ asked, or read from the standard input.`,
 	return cmd
 }
 
-// getSlackChannel is the channel of a provider; empty if it has none, or does not exist.
+// getSlackChannel returns the Slack channel of a provider, or "" if it has none or does not exist.
 func getSlackChannel(ctx context.Context, f *cmdutil.Factory, name string) (string, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
@@ -116,7 +115,7 @@ func getSlackChannel(ctx context.Context, f *cmdutil.Factory, name string) (stri
 	return p.Spec.Slack.Channel, nil
 }
 
-// collectSettings asks what is not given besides the credential.
+// collectSettings returns the validated settings, prompting for those that were not given as flags.
 func (s providerType) collectSettings(ctx context.Context, f *cmdutil.Factory, given map[string]*string) (values map[string]string, err error) {
 	values = map[string]string{}
 	for _, opt := range s.settings {
@@ -135,7 +134,7 @@ func (s providerType) collectSettings(ctx context.Context, f *cmdutil.Factory, g
 	return values, nil
 }
 
-// buildObjects asks what is not given, and returns what is to be made, in this order.
+// buildObjects collects the settings and the credential, and returns the objects in creation order.
 func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name string, given map[string]*string) ([]client.Object, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
@@ -163,14 +162,14 @@ func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name
 	return append(objects, p), validateSender(p, value)
 }
 
-// writeOptions says how objects are written, and shown.
+// writeOptions controls how objects are written and printed.
 type writeOptions struct {
 	output  *printers.ObjectOutput
 	dry     *cmdutil.DryRun
 	replace bool
 }
 
-// writeObjects makes or replaces a provider with its Secret, and shows them.
+// writeObjects creates or replaces a provider and its Secret, and prints them.
 func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name string, objects []client.Object) error {
 	operation, do := "created", func(ctx context.Context, c client.Client, objects []client.Object) error {
 		return createAll(ctx, f, c, objects)
@@ -179,7 +178,7 @@ func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name
 		operation, do = "replaced", replaceAll
 	}
 	if !w.dry.IsClient() {
-		// A format that does not exist is found before anything is made.
+		// Validate the output format before creating anything.
 		if _, err := w.output.Printer(f, ""); err != nil {
 			return err
 		}
@@ -200,8 +199,8 @@ func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name
 	return nil
 }
 
-// createAll makes objects one after the other. If one is refused, those before it are taken back: a
-// command that is corrected and repeated must not find them.
+// createAll creates objects in order. If one is rejected, it deletes the earlier ones, so that the corrected command
+// can be run again.
 func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects []client.Object) error {
 	for i, obj := range objects {
 		err := c.Create(ctx, obj)
@@ -209,7 +208,7 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 			continue
 		}
 		if !kube.Refused(err) && !apierrors.IsAlreadyExists(err) {
-			return err // It may have been made, and then it needs the others.
+			return err // The object may have been created, in which case it needs the earlier ones.
 		}
 		for _, existing := range objects[:i] {
 			uid := existing.GetUID()
@@ -225,7 +224,7 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 	return nil
 }
 
-// promptForSetting asks a question on the terminal. Where nobody can be asked, the flag is needed.
+// promptForSetting prompts for a setting. Without a terminal, it returns an error that names the required flag.
 func promptForSetting(ctx context.Context, f *cmdutil.Factory, opt setting) (string, error) {
 	if !f.IsInteractive() {
 		return "", cmdutil.UsageErrorf("--%s is needed: %s", opt.flag, strings.ReplaceAll(opt.usage, "`", ""))

@@ -109,7 +109,7 @@ func TestProviderCreate_ServerDryRunPersistsNothing(t *testing.T) {
 	}
 }
 
-// People copy the credential that is nearest. It would be noticed when the first item is overdue.
+// A credential of the wrong kind would otherwise go unnoticed until the first item is overdue.
 func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 	t.Parallel()
 	const (
@@ -142,7 +142,7 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 	}
 }
 
-// A Secret without its provider would be in the way of the next try.
+// A leftover Secret would make the next attempt fail.
 func TestProviderCreate_RollsBackSecretOnRejection(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
@@ -188,7 +188,7 @@ func TestProviderCreate_ReplacesACredentialAndKeepsTheRest(t *testing.T) {
 	}
 }
 
-// A new credential changes nothing that nobody was asked for, but takes the place of one of another kind.
+// --replace keeps settings that were not specified, except those that conflict with the new ones.
 func TestProviderCreate_ReplaceKeepsTheSettingsOfItsType(t *testing.T) {
 	t.Parallel()
 	key := &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "x", Key: "old"}}

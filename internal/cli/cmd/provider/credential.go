@@ -14,10 +14,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 )
 
-// credentialKind is what a credential is, as far as its form tells.
+// credentialKind is the type of a credential, as inferred from its format.
 type credentialKind string
 
-// The kinds, each as what "provider create" makes of it.
+// The value of each kind is the "provider create" usage that accepts it.
 const (
 	kindSlackBot     credentialKind = "slack NAME --channel CHANNEL"
 	kindSlackWebhook credentialKind = "slack NAME"
@@ -26,8 +26,8 @@ const (
 	kindWebhook      credentialKind = "webhook NAME"
 )
 
-// credentialPatterns has the form of each kind, the particular ones first, and its name. The form of an
-// integration key is that of many other credentials too.
+// credentialPatterns lists the format and display name of each kind, most specific first. Many other credentials have
+// the same format as a PagerDuty integration key.
 var credentialPatterns = []struct {
 	kind credentialKind
 	form *regexp.Regexp
@@ -40,8 +40,8 @@ var credentialPatterns = []struct {
 	{kindPagerDuty, regexp.MustCompile(`^[0-9A-Za-z]{32}$`), "an integration key of PagerDuty"},
 }
 
-// checkCredential refuses a credential for a provider if it is none of the kinds that its service takes. The error
-// does not show it.
+// checkCredential rejects a credential that is recognized as a kind the provider type does not accept. The error never
+// contains the credential.
 func checkCredential(value, prompt, name string, accepted []credentialKind) error {
 	for _, known := range credentialPatterns {
 		if !known.form.MatchString(value) {
@@ -56,8 +56,8 @@ func checkCredential(value, prompt, name string, accepted []credentialKind) erro
 	return nil
 }
 
-// validateSender opens a provider as the operator will, and calls nobody: what the operator cannot use need not be
-// written. The error does not show the credential.
+// validateSender builds the provider's sender as the operator would, without sending anything, so that an unusable
+// provider is not created. The error never contains the credential.
 func validateSender(p *v1alpha1.NotificationProvider, credential string) error {
 	p = p.DeepCopy()
 	provider.ApplyDefaults(p)

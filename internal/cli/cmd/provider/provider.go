@@ -9,6 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
+// NewCommand returns the "provider" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	return cmdutil.NewGroup("provider", "Make notification providers, and try whether notifications arrive", newCreateCommand(f), newTestCommand(f))
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// replaceAll puts a provider and its Secret in the place of those of the same names, or makes them. What
-// else is set in them stays.
+// replaceAll updates a provider and its Secret, or creates them if they do not exist. Other fields of existing objects
+// are preserved.
 func replaceAll(ctx context.Context, c client.Client, objects []client.Object) error {
 	for _, obj := range objects {
 		var err error
@@ -48,13 +48,13 @@ func replaceAll(ctx context.Context, c client.Client, objects []client.Object) e
 	return nil
 }
 
-// exclusiveFields are the fields of a type of provider that one takes the place of.
+// exclusiveFields maps a provider field to the fields that must be removed when it is set.
 var exclusiveFields = map[string][]string{
 	"url": {"urlFrom"}, "urlFrom": {"url"}, "webhookURLFrom": {"tokenFrom", "channel"}, "tokenFrom": {"webhookURLFrom"},
 }
 
-// mergeSpec writes what was asked for into the spec of a provider that exists. If it is of the same type, what
-// nobody was asked for stays, such as its channel or its headers.
+// mergeSpec applies the requested settings to an existing spec. If the provider type is unchanged, settings that were
+// not requested, such as the channel or headers, are preserved.
 func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.NotificationProviderSpec) error {
 	old := *spec
 	spec.Type, spec.Webhook, spec.Slack = wanted.Type, wanted.Webhook, wanted.Slack

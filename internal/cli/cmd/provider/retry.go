@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// requestRetry has the operator send now what waits for a provider that is known to be well: it
-// would find that out by itself only with the next attempt, perhaps minutes later.
+// requestRetry asks the operator to retry pending notifications now, after a successful test. Otherwise the operator
+// would detect the recovery only at the next attempt, possibly minutes later.
 func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.NotificationProvider) error {
 	c, err := f.Client()
 	if err != nil {
@@ -28,7 +28,7 @@ func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.No
 	pending, err := outbox.CountPending(ctx, c, provider)
 	f.Warn("pending notifications may not be retried immediately", err)
 	if all := provider.Status.Waiting; all != nil && provider.Spec.SharedWith != nil {
-		pending = max(pending, int(all.Notifications)) // Those of other namespaces wait, too.
+		pending = max(pending, int(all.Notifications)) // Includes other namespaces.
 	}
 	if provider.Spec.Suspend || (pending == 0 && provider.Status.Pause == nil) {
 		return nil

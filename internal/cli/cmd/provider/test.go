@@ -33,12 +33,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
-// testOptions is one call that a person makes to a provider.
+// testOptions holds the flags of "provider test".
 type testOptions struct {
 	factory *cmdutil.Factory
 	allowed []string
 	dryRun  bool
-	// recipient is whose recipient gets the event; empty for the usual one.
+	// recipient is the assignee whose recipient gets the event; empty means the default recipient.
 	recipient string
 }
 
@@ -126,8 +126,8 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	return requestRetry(ctx, f, provider)
 }
 
-// findRecipient is whom a provider has for an assignee; a recipient can also be named itself. Nobody else can be sent a
-// test event.
+// findRecipient returns the provider's recipient for an assignee. who may also be a configured recipient itself. Test
+// events cannot be sent to any other address.
 func findRecipient(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recipient, error) {
 	if who == "" {
 		return "", nil
@@ -147,15 +147,16 @@ func findRecipient(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recip
 	return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has recipients only for %s; items of others go to the usual one", who, p.Name, strings.Join(known, ", "))
 }
 
-// newTestMessage is the test event as the provider is sent it. failed says why its expression does not
-// work for that event, which has no assignee; it is empty if it does.
+// newTestMessage renders the test event for a provider. expressionError is set if the provider's expression fails for
+// this event, which has no assignee.
 func newTestMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (msg delivery.Message, expressionError string, err error) {
 	payload, err := provider.Payload(p, message.OfTest(p, key, now))
 	msg = delivery.Message{Key: key, Body: []byte(payload.Body), ContentType: payload.ContentType, Time: now}
 	return msg, payload.ExpressionError, err
 }
 
-// resolveEndpoint reads a provider and its Secrets as the user, and makes its sender as the operator does.
+// resolveEndpoint reads a provider and its Secrets with the user's credentials, and builds the sender as the operator
+// does.
 func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard *delivery.Guard) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
 	p := &v1alpha1.NotificationProvider{}
 	c, err := resource.Get(ctx, t.factory, v1alpha1.KindNotificationProvider, args, p)
@@ -175,8 +176,8 @@ func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard 
 	return p, ep, nil
 }
 
-// secretReader keeps the API server's words when the user may not read a Secret: the
-// operator's own would speak of the operator's rights.
+// secretReader records the API server's error when the user may not read a Secret. The resolver's own error would refer
+// to the operator's permissions instead.
 type secretReader struct {
 	client.Reader
 	denied error
@@ -191,8 +192,8 @@ func (r *secretReader) Get(ctx context.Context, key client.ObjectKey, obj client
 	return err
 }
 
-// newGuard closes the addresses that the operator closes: who writes a provider shall not have
-// others call what only their machines reach.
+// newGuard blocks the same addresses as the operator (SSRF protection), so that the author of a provider cannot make
+// other users send requests to addresses that only their machines can reach.
 func (t *testOptions) newGuard(ctx context.Context) (*delivery.Guard, error) {
 	var allowed []netip.Prefix
 	for _, value := range t.allowed {
@@ -229,17 +230,17 @@ func printPreview(out io.Writer, sender delivery.Sender, msg delivery.Message, o
 	})
 }
 
-// testResult is what came of a test event.
+// testResult is the outcome of a test event.
 type testResult struct {
 	Provider string `json:"provider"`
-	// Recipient is who got it in place of the provider's usual recipient.
+	// Recipient is set if the event did not go to the default recipient.
 	Recipient  string `json:"recipient,omitempty"`
 	Key        string `json:"key"`
 	Outcome    string `json:"outcome"`
 	Reason     string `json:"reason"`
 	HTTPStatus int    `json:"httpStatus,omitempty"`
 	Message    string `json:"message,omitempty"`
-	// Milliseconds is how long the call took.
+	// Milliseconds is the duration of the request.
 	Milliseconds int64 `json:"milliseconds"`
 }
 
@@ -250,7 +251,7 @@ func newTestResult(provider *v1alpha1.NotificationProvider, key string, result o
 	}
 }
 
-// write prints an answer for people.
+// write prints the result in human-readable form.
 func (r testResult) write(w io.Writer) error {
 	took := time.Duration(r.Milliseconds) * time.Millisecond
 	to := ""

@@ -50,7 +50,7 @@ func TestProviderTest_SendsTestEventWithUniqueKey(t *testing.T) {
 	}
 }
 
-// A provider that another namespace shares has the name that items give it.
+// A shared provider is addressed as namespace/name, as in a WorkItem.
 func TestProviderTest_SupportsSharedProvider(t *testing.T) {
 	t.Parallel()
 	endpoint := clitest.StartReceiver(t, nil)
@@ -104,7 +104,7 @@ func TestProviderTest_BlocksLoopbackByDefault(t *testing.T) {
 	}
 }
 
-// volatilePattern is what differs from one dry run to the next.
+// volatilePattern matches the parts of a dry run's output that change between runs.
 var volatilePattern = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|v1,[A-Za-z0-9+/=]{44}|workitem-operator/\S+`)
 
 func TestProviderTest_DryRunRedactsSecrets(t *testing.T) {

@@ -11,17 +11,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
-// constantPrompt is the prompt for a credential that is needed whatever the answers are.
+// constantPrompt returns a credentialPrompt function that ignores the settings.
 func constantPrompt(prompt string) func(map[string]string) string {
 	return func(map[string]string) string { return prompt }
 }
 
-// constantKinds are the kinds of credentials that fit whatever the answers are; none stands for any.
+// constantKinds returns a credentialKinds function that ignores the settings. Without arguments, any kind is accepted.
 func constantKinds(kinds ...credentialKind) func(map[string]string) []credentialKind {
 	return func(map[string]string) []credentialKind { return kinds }
 }
 
-// checkMailHost refuses what is no name of a server, such as an e-mail address.
+// checkMailHost rejects values that are clearly not a host name, such as an e-mail address.
 func checkMailHost(host string) error {
 	if strings.ContainsAny(host, "@/ ") {
 		return cmdutil.UsageErrorf("--host is %q: write the name of the mail server, such as smtp.example.com", host)
@@ -29,7 +29,7 @@ func checkMailHost(host string) error {
 	return nil
 }
 
-// providerTypes are the types of providers that "provider create" makes.
+// providerTypes are the types that "provider create" supports.
 var providerTypes = []providerType{
 	{
 		use: "slack", target: "a channel in Slack",

@@ -38,7 +38,6 @@ STATE is Active, Suspended, or the reason why no items are made; -o wide has the
 	return cmd
 }
 
-// scheduleTable is how schedules are listed.
 func scheduleTable(f *cmdutil.Factory) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
@@ -66,7 +65,8 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 	}
 }
 
-// describeState says in a word whether a schedule makes items, and why not. Missed due times are worth a message.
+// describeState returns the STATE and MESSAGE cells of a schedule. The message gives the reason why no items are
+// created, or reports missed due times.
 func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	if missed := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes); missed != nil {

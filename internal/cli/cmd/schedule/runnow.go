@@ -63,7 +63,7 @@ early. They are due when they would have been, and the schedule does not make th
 	return cmd
 }
 
-// createIfMissing makes an item, unless it exists.
+// createIfMissing creates an item, or returns the existing one.
 func createIfMissing(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (created *v1alpha1.WorkItem, operation string, err error) {
 	err = c.Create(ctx, item)
 	if apierrors.IsAlreadyExists(err) {

@@ -9,6 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
+// NewCommand returns the "schedule" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	return cmdutil.NewGroup("schedule", "See, stop and hurry work that comes back",
 		newListCommand(f), newRunNowCommand(f),

@@ -14,11 +14,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 )
 
-// newSuspendCommand completes a command that sets or removes spec.suspend.
+// newSuspendCommand configures cmd to set or remove spec.suspend.
 func newSuspendCommand(f *cmdutil.Factory, cmd *cobra.Command, suspend bool) *cobra.Command {
 	cmd.Args, cmd.ValidArgsFunction = cmdutil.RequireNames(v1alpha1.KindWorkItemSchedule), cmdutil.CompleteNames(f, v1alpha1.KindWorkItemSchedule, 0)
 	output := printers.AddObjectOutput(cmd, nil)
-	// A field that is absent is one that the next deployment of a manifest leaves alone.
+	// Resuming removes the field instead of setting it to false, so that the next apply of a manifest leaves it alone.
 	patch, operation := `{"spec":{"suspend":null}}`, "resumed"
 	if suspend {
 		patch, operation = `{"spec":{"suspend":true}}`, "suspended"

@@ -21,8 +21,8 @@ func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 	object := &unstructured.Unstructured{}
 	object.SetName("shop")
 	for name, tc := range map[string]struct {
-		work *sourceState
-		want int
+		state *sourceState
+		want  int
 	}{
 		"it is gone":       {nil, 0},
 		"it is suspended":  {&sourceState{source: &v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{Suspend: true}}}, 0},
@@ -34,7 +34,7 @@ func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 			queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[ctrl.Request]())
 			defer queue.ShutDown()
 			r := &Reconciler{queue: queue, states: map[string]*sourceState{}}
-			r.replaceState("reviews", tc.work)
+			r.replaceState("reviews", tc.state)
 			r.enqueueAffectedObjects("reviews", secrets, object)
 			if got := queue.Len(); got != tc.want {
 				t.Errorf("%d objects are looked at, want %d", got, tc.want)

@@ -18,21 +18,21 @@ import (
 
 // What happens in one second happens in this order. Most times are kept in whole seconds.
 const (
-	held = iota
-	called
-	over
+	stageClaimed = iota
+	stageAttempted
+	stageFinished
 )
 
 // point is something that has a place of its own.
 type point struct {
 	second int64
-	what   int
+	stage  int
 }
 
-func pointOf(at time.Time, what int) point { return point{at.Unix(), what} }
+func newPoint(at time.Time, stage int) point { return point{at.Unix(), stage} }
 
 func (p point) compare(other point) int {
-	return cmp.Or(cmp.Compare(p.second, other.second), cmp.Compare(p.what, other.what))
+	return cmp.Or(cmp.Compare(p.second, other.second), cmp.Compare(p.stage, other.stage))
 }
 
 // scale has the place of each point, in percent of the width. A longer time takes more room, but much less than in
@@ -40,30 +40,30 @@ func (p point) compare(other point) int {
 type scale map[point]float64
 
 const (
-	// left and right are where a drawing begins and ends: a mark has to fit in there.
-	left, right = 3.0, 97.0
-	// roomForGap is how far two calls are apart if the time between them can be written there.
-	roomForGap = 12.0
-	// least is the length of the shortest scale: one call that was answered at once does not fill the width.
-	least = 8.0
+	// leftEdge and right are where a drawing begins and ends: a mark has to fit in there.
+	leftEdge, rightEdge = 3.0, 97.0
+	// minGapWidth is how far two calls are apart if the time between them can be written there.
+	minGapWidth = 12.0
+	// minScaleLength is the length of the shortest scale: one call that was answered at once does not fill the width.
+	minScaleLength = 8.0
 )
 
-func (m *draftsman) scale(strips []*strip) scale {
+func (m *builder) buildScale(strips []*strip) scale {
 	var points []point
 	for _, s := range strips {
 		for _, h := range s.holds {
-			points = append(points, pointOf(h.from, held))
+			points = append(points, newPoint(h.from, stageClaimed))
 		}
-		for _, f := range s.calls {
-			points = append(points, pointOf(f.Time.Time, called))
+		for _, f := range s.attempts {
+			points = append(points, newPoint(f.Time.Time, stageAttempted))
 		}
 		if len(s.holds) == 0 {
 			continue // Nobody was called.
 		}
-		if len(s.calls) == 0 || s.calls[len(s.calls)-1].Attempt.Outcome == "" {
-			s.ended = m.Now // It is still held.
+		if len(s.attempts) == 0 || s.attempts[len(s.attempts)-1].Attempt.Outcome == "" {
+			s.end = m.Now // It is still held.
 		}
-		points = append(points, pointOf(s.ended, over))
+		points = append(points, newPoint(s.end, stageFinished))
 	}
 	slices.SortFunc(points, point.compare)
 	points = slices.Compact(points)
@@ -74,20 +74,20 @@ func (m *draftsman) scale(strips []*strip) scale {
 	}
 	out := scale{}
 	for i, p := range points {
-		out[p] = left + (right-left)*sums[i]/max(total, least)
+		out[p] = leftEdge + (rightEdge-leftEdge)*sums[i]/max(total, minScaleLength)
 	}
 	return out
 }
 
-func (s scale) at(t time.Time, what int) float64 { return s[pointOf(t, what)] }
+func (s scale) position(t time.Time, stage int) float64 { return s[newPoint(t, stage)] }
 
-// gap is the time between two calls, if it has room.
-func (s scale) gap(before, after *timeline.Fact) []ui.Gap {
-	from, to := s.at(before.Time.Time, called), s.at(after.Time.Time, called)
-	if to-from < roomForGap {
+// buildGap is the time between two calls, if it has room.
+func (s scale) buildGap(before, after *timeline.Fact) []ui.Gap {
+	from, to := s.position(before.Time.Time, stageAttempted), s.position(after.Time.Time, stageAttempted)
+	if to-from < minGapWidth {
 		return nil
 	}
-	return []ui.Gap{{X: percent((from + to) / 2), Length: duration.HumanDuration(after.Time.Sub(before.Time.Time))}}
+	return []ui.Gap{{X: formatPercent((from + to) / 2), Length: duration.HumanDuration(after.Time.Sub(before.Time.Time))}}
 }
 
-func percent(x float64) string { return strconv.FormatFloat(x, 'f', 2, 64) + "%" }
+func formatPercent(x float64) string { return strconv.FormatFloat(x, 'f', 2, 64) + "%" }

@@ -6,32 +6,32 @@ package snapshot
 // Similar finds the name that was probably meant by one that does not exist; empty if none is
 // close. Of two that are as close it is the first.
 func Similar(name string, names []string) string {
-	meant, closest := "", len(name)/4+1
+	best, closest := "", len(name)/4+1
 	for _, other := range names {
-		if d := distance(name, other); d > 0 && (d < closest || (d == closest && meant == "")) {
-			meant, closest = other, d
+		if d := editDistance(name, other); d > 0 && (d < closest || (d == closest && best == "")) {
+			best, closest = other, d
 		}
 	}
-	return meant
+	return best
 }
 
-// distance is how many letters have to be added, left out or changed to make one word of the
+// editDistance is how many letters have to be added, left out or changed to make one word of the
 // other.
-func distance(a, b string) int {
+func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j
 	}
 	for i := range len(a) {
-		before := row[0] // What stood left of and above the present place.
+		diagonal := row[0] // What stood left of and above the present place.
 		row[0] = i + 1
 		for j := range len(b) {
-			change := before
+			substitution := diagonal
 			if a[i] != b[j] {
-				change++
+				substitution++
 			}
-			before = row[j+1]
-			row[j+1] = min(change, before+1, row[j]+1)
+			diagonal = row[j+1]
+			row[j+1] = min(substitution, diagonal+1, row[j]+1)
 		}
 	}
 	return row[len(b)]

@@ -14,24 +14,24 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 )
 
-// claims tells who held the claim, one after the other. The Lease knows the last holder
+// addClaims tells who held the claim, one after the other. The Lease knows the last holder
 // and when it came; the others are known from their attempts.
-func (t *teller) claims(ob *v1alpha1.NotificationOutbox, about string) {
+func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	lease := t.Claim(ob)
 	source := Source{Kind: snapshot.KindLease, Name: ob.Name, Field: "spec.holderIdentity"}
 	if lease == nil {
 		if why := t.WhyUnread(snapshot.KindLease); why != "" {
-			t.tell(Fact{
-				Time: ob.CreationTimestamp, Until: latest(ob.CreationTimestamp.Time, written(ob)), What: Claimed, Notification: about,
+			t.addFact(Fact{
+				Time: ob.CreationTimestamp, Until: rangeEnd(ob.CreationTimestamp.Time, lastStatusWriteTime(ob)), What: Claimed, Notification: label,
 				Source: source, Detail: "by whom is not told: " + why,
 			})
 		}
 		return
 	}
-	first := Fact{Time: lease.CreationTimestamp, What: Claimed, Notification: about, Source: source, By: claim.Holder(lease)}
+	first := Fact{Time: lease.CreationTimestamp, What: Claimed, Notification: label, Source: source, By: claim.Holder(lease)}
 	first.Source.Field = "metadata.creationTimestamp"
-	all := tries(ob)
-	switch takeovers := transitions(lease); {
+	all := listAttempts(ob)
+	switch takeovers := leaseTransitions(lease); {
 	case takeovers > 0 && len(all) > 0 && all[0].Number == 1:
 		first.By = all[0].Holder
 	case takeovers > 0:
@@ -39,57 +39,57 @@ func (t *teller) claims(ob *v1alpha1.NotificationOutbox, about string) {
 	case len(all) == 0 && !apiutil.IsFinished(&ob.Status):
 		first.Detail = "an attempt may be in flight: the first one is recorded when it has ended"
 	}
-	t.tell(first)
-	t.takeovers(ob, about, lease, first.By)
+	t.addFact(first)
+	t.addTakeovers(ob, label, lease, first.By)
 }
 
-// takeovers tells of each change of the claim's holder. The Lease has the time of the last
+// addTakeovers tells of each change of the claim's holder. The Lease has the time of the last
 // one; of the others it is only known that they lie between two attempts.
-func (t *teller) takeovers(ob *v1alpha1.NotificationOutbox, about string, lease *coordinationv1.Lease, holder string) {
-	now, since := claim.Holder(lease), lease.CreationTimestamp.Time
+func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, lease *coordinationv1.Lease, holder string) {
+	current, since := claim.Holder(lease), lease.CreationTimestamp.Time
 	acquired := since
 	if lease.Spec.AcquireTime != nil {
 		acquired = lease.Spec.AcquireTime.Time
 	}
-	tell := func(next string, at time.Time) {
+	add := func(next string, at time.Time) {
 		f := Fact{
-			Time: moment(since), Until: latest(since, at), What: TakenOver, Notification: about, By: next,
-			Source: ofOutbox(ob, "status.history"), Detail: "from " + orUnknown(snapshot.Replica(holder)),
+			Time: toFactTime(since), Until: rangeEnd(since, at), What: TakenOver, Notification: label, By: next,
+			Source: outboxSource(ob, "status.history"), Detail: "from " + holderOrUnknown(snapshot.Replica(holder)),
 		}
-		if next == now && !acquired.Before(since) && acquired.Before(at.Add(time.Second)) {
-			f.Time, f.Until = moment(acquired), nil
+		if next == current && !acquired.Before(since) && acquired.Before(at.Add(time.Second)) {
+			f.Time, f.Until = toFactTime(acquired), nil
 			f.Source = Source{Kind: snapshot.KindLease, Name: lease.Name, Field: "spec.acquireTime"}
 		}
-		t.tell(f)
+		t.addFact(f)
 	}
-	for _, a := range tries(ob) {
-		begun := firstOf(a.StartTime, a.FinishTime).Time
+	for _, a := range listAttempts(ob) {
+		started := firstKnownTime(a.StartTime, a.FinishTime).Time
 		if a.Holder != holder && a.Holder != "" && holder != "" {
-			tell(a.Holder, begun)
+			add(a.Holder, started)
 		}
-		holder, since = a.Holder, begun
+		holder, since = a.Holder, started
 		if a.FinishTime != nil {
 			since = a.FinishTime.Time
 		}
 	}
-	if transitions(lease) > 0 && now != holder {
+	if leaseTransitions(lease) > 0 && current != holder {
 		renewed := acquired
 		if lease.Spec.RenewTime != nil {
 			renewed = lease.Spec.RenewTime.Time
 		}
-		tell(now, renewed)
+		add(current, renewed)
 	}
 }
 
-func orUnknown(who string) string {
-	if who == "" {
+func holderOrUnknown(holder string) string {
+	if holder == "" {
 		return "a process that is not recorded"
 	}
-	return who
+	return holder
 }
 
-// transitions is how often a claim changed its holder.
-func transitions(lease *coordinationv1.Lease) int32 {
+// leaseTransitions is how often a claim changed its holder.
+func leaseTransitions(lease *coordinationv1.Lease) int32 {
 	if n := lease.Spec.LeaseTransitions; n != nil {
 		return *n
 	}

@@ -13,36 +13,36 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
-// nearby is how far the time of an Event may be from that of the write that it tells of:
+// eventTimeTolerance is how far the time of an Event may be from that of the write that it tells of:
 // it is recorded afterwards, and most other times are in whole seconds.
-const nearby = 5 * time.Second
+const eventTimeTolerance = 5 * time.Second
 
-func near(a, b metav1.Time) bool { return a.Sub(b.Time).Abs() <= nearby }
+func isNear(a, b metav1.Time) bool { return a.Sub(b.Time).Abs() <= eventTimeTolerance }
 
-// events tells of what only an Event still knows: former phases, what a replay has undone,
+// addEvents tells of what only an Event still knows: former phases, what a replay has undone,
 // outcomes that came too late, decisions that were refused.
-func (t *teller) events() {
+func (t *builder) addEvents() {
 	for i := range t.Events {
 		ev := &t.Events[i]
-		about := ""
+		label := ""
 		if ob := t.Outbox(ev.InvolvedObject.Name); ob != nil && ob.UID == ev.InvolvedObject.UID {
-			about = snapshot.Label(ob.Spec.IdempotencyKey)
+			label = snapshot.Label(ob.Spec.IdempotencyKey)
 		}
-		if t.known(ev, about) {
+		if t.hasFactForEvent(ev, label) {
 			continue
 		}
-		t.tell(Fact{
-			Time: snapshot.TimeOf(ev), What: What(ev.Reason), Notification: about, Detail: shorten(ev.Message),
+		t.addFact(Fact{
+			Time: snapshot.TimeOf(ev), What: What(ev.Reason), Notification: label, Detail: truncateMessage(ev.Message),
 			By:     strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-"),
 			Source: Source{Kind: snapshot.KindEvent, Name: ev.Name},
 		})
 	}
 }
 
-// known tells whether an object has told already what an Event says.
-func (t *teller) known(ev *corev1.Event, about string) bool {
+// hasFactForEvent tells whether an object has told already what an Event says.
+func (t *builder) hasFactForEvent(ev *corev1.Event, label string) bool {
 	for _, f := range t.facts {
-		if f.What == What(ev.Reason) && f.Notification == about && near(f.Time, snapshot.TimeOf(ev)) {
+		if f.What == What(ev.Reason) && f.Notification == label && isNear(f.Time, snapshot.TimeOf(ev)) {
 			return true
 		}
 	}

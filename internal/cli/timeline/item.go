@@ -17,71 +17,71 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// sentence joins what there is to say.
-func sentence(parts ...string) string {
-	var said []string
+// joinDetails joins what there is to say.
+func joinDetails(parts ...string) string {
+	var nonEmpty []string
 	for _, p := range parts {
 		if p != "" {
-			said = append(said, p)
+			nonEmpty = append(nonEmpty, p)
 		}
 	}
-	return strings.Join(said, "; ")
+	return strings.Join(nonEmpty, "; ")
 }
 
-// clock is a time within a sentence.
-func clock(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+// formatTime is a time within a sentence.
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-func (t *teller) ofItem(field string) Source {
+func (t *builder) itemSource(field string) Source {
 	return Source{Kind: v1alpha1.KindWorkItem, Name: t.Item.Name, Field: field}
 }
 
-// life tells what users did with the item.
-func (t *teller) life() {
+// addItemLifecycle tells what users did with the item.
+func (t *builder) addItemLifecycle() {
 	item := t.Item
-	created := Fact{Time: item.CreationTimestamp, What: Created, Source: t.ofItem("metadata.creationTimestamp")}
+	created := Fact{Time: item.CreationTimestamp, What: Created, Source: t.itemSource("metadata.creationTimestamp")}
 	// Whoever wrote the title later, too, is not known to have created the item.
 	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.At.Equal(item.CreationTimestamp.Time) {
 		created.By = w.By
 	}
-	t.tell(created)
+	t.addFact(created)
 	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.Spec.DueTime) {
-		f := Fact{Time: *missed, What: Due, Source: t.ofItem("status.overdueTime"), Detail: "an earlier due time, or the end of an earlier snooze"}
+		f := Fact{Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"), Detail: "an earlier due time, or the end of an earlier snooze"}
 		if missed.Equal(item.Spec.SnoozedUntil) {
-			f.Source, f.Detail = t.ofItem("spec.snoozedUntil"), "the snooze ended"
+			f.Source, f.Detail = t.itemSource("spec.snoozedUntil"), "the snooze ended"
 		}
-		t.tell(f)
+		t.addFact(f)
 	}
-	t.dueTime()
-	t.answers()
-	t.phase()
+	t.addDueTime()
+	t.addUserActions()
+	t.addPhase()
 }
 
-// dueTime tells when the item is due, or was. While it is snoozed beyond a later due time, nothing happens then.
-func (t *teller) dueTime() {
+// addDueTime tells when the item is due, or was. While it is snoozed beyond a later due time, nothing happens then.
+func (t *builder) addDueTime() {
 	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
-	if putOff := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); putOff {
-		f := Fact{Time: *end, What: Due, Source: t.ofItem("spec.snoozedUntil"), Detail: "still to come: the snooze ends"}
-		if _, known := t.snoozed(); !known {
-			f.Detail = sentence(f.Detail, t.asked("snoozedUntil"))
+	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
+		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "still to come: the snooze ends"}
+		if _, known := t.findSnoozeWrite(); !known {
+			f.Detail = joinDetails(f.Detail, t.describeSpecChange("snoozedUntil"))
 		}
-		t.tell(f)
+		t.addFact(f)
 		if due.After(t.Now) {
 			return
 		}
 	}
-	if due != nil && !t.endedBefore(due.Time) {
-		f := Fact{Time: *due, What: Due, Source: t.ofItem("spec.dueTime"), Detail: "the due time passed"}
+	if due != nil && !t.wasFinishedBefore(due.Time) {
+		f := Fact{Time: *due, What: Due, Source: t.itemSource("spec.dueTime"), Detail: "the due time passed"}
 		if due.After(t.Now) {
 			f.Detail = "still to come"
 		}
-		f.Detail = sentence(f.Detail, t.asked("dueTime"))
-		t.tell(f)
+		f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
+		t.addFact(f)
 	}
 }
 
-// endedBefore tells whether the item had ended before a time, which means nothing then. That was no later
+// wasFinishedBefore tells whether the item had ended before a time, which means nothing then. That was no later
 // than the last write of the spec, nor than the operator committed it.
-func (t *teller) endedBefore(at time.Time) bool {
+func (t *builder) wasFinishedBefore(at time.Time) bool {
 	if lifecycle.IsActive(t.Item) {
 		return false
 	}
@@ -90,29 +90,29 @@ func (t *teller) endedBefore(at time.Time) bool {
 	return at.After(snapshot.SpecWritten(t.Item)) || committed && at.After(since.Time)
 }
 
-// answers tells what people said about the item: that it is put off, or done.
-func (t *teller) answers() {
+// addUserActions tells what people said about the item: that it is put off, or done.
+func (t *builder) addUserActions() {
 	spec := &t.Item.Spec
-	if w, ok := t.snoozed(); ok {
-		t.tell(Fact{
-			Time: moment(w.At), What: Snoozed, Source: t.ofItem("spec.snoozedUntil"), By: w.By, Detail: "until " + clock(spec.SnoozedUntil.Time),
+	if w, ok := t.findSnoozeWrite(); ok {
+		t.addFact(Fact{
+			Time: toFactTime(w.At), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.By, Detail: "until " + formatTime(spec.SnoozedUntil.Time),
 		})
 	}
 	if done := spec.Completion; done != nil && done.Time != nil {
-		t.tell(Fact{Time: *done.Time, What: Done, Source: t.ofItem("spec.completion"), By: done.By, Detail: done.Note})
+		t.addFact(Fact{Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By, Detail: done.Note})
 	}
 }
 
-// snoozed says who put the item off, and when; ok is false if the time is not known. A client has one
+// findSnoozeWrite says who put the item off, and when; ok is false if the time is not known. A client has one
 // time for all of its fields, and for those that it has removed. Only the state does not hide that of a snooze:
 // what makes an item active again ends a snooze, or begins one in the same write. A snooze that opened an
 // overdue item was written just before that, and none after its own end.
-func (t *teller) snoozed() (w snapshot.Write, ok bool) {
+func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 	if t.Item.Spec.SnoozedUntil == nil {
 		return w, false
 	}
 	w, ok = snapshot.LastWrite(t.Item, "spec", "snoozedUntil")
-	if ok && t.opened() && near(moment(w.At), *t.Item.Status.TransitionTime) {
+	if ok && t.wasReopenedBySnooze() && isNear(toFactTime(w.At), *t.Item.Status.TransitionTime) {
 		return w, true
 	}
 	return w, ok && !w.At.After(t.Item.Spec.SnoozedUntil.Time) && !slices.ContainsFunc(w.Besides, func(field string) bool {
@@ -120,62 +120,62 @@ func (t *teller) snoozed() (w snapshot.Write, ok bool) {
 	})
 }
 
-// opened tells whether a snooze opened the item again: its due time had passed.
-func (t *teller) opened() bool {
+// wasReopenedBySnooze tells whether a snooze opened the item again: its due time had passed.
+func (t *builder) wasReopenedBySnooze() bool {
 	st, due := &t.Item.Status, t.Item.Spec.DueTime
 	return st.Phase == v1alpha1.PhaseOpen && st.Occurrence > 0 && st.TransitionTime != nil && due != nil && !due.After(st.TransitionTime.Time)
 }
 
-// asked says who changed a field of the spec after the item was created. Whoever owns the title, too, may have
+// describeSpecChange says who changed a field of the spec after the item was created. Whoever owns the title, too, may have
 // written both when they created it.
-func (t *teller) asked(field string) string {
+func (t *builder) describeSpecChange(field string) string {
 	w, ok := snapshot.LastWrite(t.Item, "spec", field)
 	if !ok || !w.At.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.Besides, "title") {
 		return ""
 	}
-	return "set with " + w.By + ", not later than " + clock(w.At)
+	return "set with " + w.By + ", not later than " + formatTime(w.At)
 }
 
-// phase tells of the phases that are no transition of which people are told.
-func (t *teller) phase() {
+// addPhase tells of the phases that are no transition of which people are told.
+func (t *builder) addPhase() {
 	st := &t.Item.Status
 	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
-		t.tell(Fact{
-			Time: moment(snapshot.SpecWritten(t.Item)), What: What(t.Item.Spec.State), Source: t.ofItem("spec.state"),
+		t.addFact(Fact{
+			Time: toFactTime(snapshot.SpecWritten(t.Item)), What: What(t.Item.Spec.State), Source: t.itemSource("spec.state"),
 			Detail: "asked for, and not committed by the operator yet",
 		})
 	}
 	if st.TransitionTime == nil || st.Phase == v1alpha1.PhaseOverdue {
 		return
 	}
-	f := Fact{Time: *st.TransitionTime, What: What(st.Phase), Source: t.ofItem("status.phase")}
-	f.By = t.writer("phase", string(st.Phase), f.Time)
+	f := Fact{Time: *st.TransitionTime, What: What(st.Phase), Source: t.itemSource("status.phase")}
+	f.By = t.findStatusWriter("phase", string(st.Phase), f.Time)
 	switch {
 	case st.Phase != v1alpha1.PhaseOpen:
 		f.Detail = "nobody is told any more that it is late"
 		if done := t.Item.Spec.Completion; done == nil || done.Time == nil { // Otherwise that says who, and when.
-			f.Detail = sentence(f.Detail, t.asked("state"))
+			f.Detail = joinDetails(f.Detail, t.describeSpecChange("state"))
 		}
-	case t.opened():
+	case t.wasReopenedBySnooze():
 		f.Detail = "opened again, and snoozed"
 	case st.Occurrence > 0:
 		f.Detail = "opened again"
 	default:
 		f.Detail = "seen by the operator"
 	}
-	t.tell(f)
+	t.addFact(f)
 }
 
-// writer is who committed a field of the status, and where it ran if an Event still says
+// findStatusWriter is who committed a field of the status, and where it ran if an Event still says
 // so: managedFields name the program only. Without a field, only an Event tells it.
-func (t *teller) writer(field, reason string, at metav1.Time) string {
+func (t *builder) findStatusWriter(field, reason string, at metav1.Time) string {
 	var w snapshot.Write
 	if field != "" {
 		w, _ = snapshot.LastWrite(t.Item, "status", field)
 	}
 	for i := range t.Events {
 		ev := &t.Events[i]
-		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !near(snapshot.TimeOf(ev), at) {
+		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !isNear(snapshot.TimeOf(ev), at) {
 			continue
 		}
 		host := strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-")
@@ -190,46 +190,46 @@ func (t *teller) writer(field, reason string, at metav1.Time) string {
 // step is one transition of which people are told.
 type step struct{ occurrence, level int32 }
 
-// begins tells whether a transition begins an occurrence or a step of it. The others have notifications,
+// isOverdueOrEscalated tells whether a transition begins an occurrence or a step of it. The others have notifications,
 // and otherwise change nothing.
-func begins(t v1alpha1.Transition) bool {
+func isOverdueOrEscalated(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionOverdue || t == v1alpha1.TransitionEscalated
 }
 
-// transitions tells when the item became overdue and escalated. Its own status knows the
+// addTransitions tells when the item became overdue and escalated. Its own status knows the
 // times of the present occurrence; those of former ones stand in the outboxes.
-func (t *teller) transitions() {
+func (t *builder) addTransitions() {
 	st := &t.Item.Status
-	told := map[step]bool{}
-	tell := func(s step, at *metav1.Time, source Source) {
-		if at != nil && !told[s] {
-			told[s] = true
-			t.tell(t.transition(s, *at, source))
+	seen := map[step]bool{}
+	add := func(s step, at *metav1.Time, source Source) {
+		if at != nil && !seen[s] {
+			seen[s] = true
+			t.addFact(t.newTransitionFact(s, *at, source))
 		}
 	}
 	if st.Occurrence > 0 {
-		tell(step{occurrence: st.Occurrence}, st.OccurrenceTime, t.ofItem("status.occurrenceTime"))
+		add(step{occurrence: st.Occurrence}, st.OccurrenceTime, t.itemSource("status.occurrenceTime"))
 	}
 	for i := range st.Notifications {
 		in := &st.Notifications[i]
-		if !begins(in.Transition) {
+		if !isOverdueOrEscalated(in.Transition) {
 			continue
 		}
-		tell(step{in.Occurrence, in.EscalationLevel}, in.TransitionTime, t.ofItem("status.notifications"))
+		add(step{in.Occurrence, in.EscalationLevel}, in.TransitionTime, t.itemSource("status.notifications"))
 	}
 	for i := range t.Outboxes {
 		ob := &t.Outboxes[i]
-		if at, ok := outbox.TransitionTime(ob); ok && ob.Spec.WorkItemRef.UID == t.Item.UID && begins(ob.Spec.Transition) {
-			m, field := moment(at), "spec.transitionTime"
+		if at, ok := outbox.TransitionTime(ob); ok && ob.Spec.WorkItemRef.UID == t.Item.UID && isOverdueOrEscalated(ob.Spec.Transition) {
+			m, field := toFactTime(at), "spec.transitionTime"
 			if ob.Spec.TransitionTime == nil {
 				field = "spec.payload"
 			}
-			tell(step{ob.Spec.Occurrence, ob.Spec.EscalationLevel}, &m, ofOutbox(ob, field))
+			add(step{ob.Spec.Occurrence, ob.Spec.EscalationLevel}, &m, outboxSource(ob, field))
 		}
 	}
 }
 
-func (t *teller) transition(s step, at metav1.Time, source Source) Fact {
+func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact {
 	st := &t.Item.Status
 	f := Fact{Time: at, What: What(v1alpha1.TransitionOverdue), Source: source, Detail: "occurrence " + strconv.Itoa(int(s.occurrence))}
 	field := "occurrenceTime"
@@ -240,7 +240,7 @@ func (t *teller) transition(s step, at metav1.Time, source Source) Fact {
 	if s.occurrence != st.Occurrence || (s.level > 0 && s.level != st.EscalationLevel) {
 		field = "" // Somebody has written it since.
 	}
-	f.By = t.writer(field, string(f.What), at)
+	f.By = t.findStatusWriter(field, string(f.What), at)
 	if s.level == 0 && s.occurrence == st.Occurrence && st.OverdueTime != nil {
 		if late := at.Sub(st.OverdueTime.Time); late >= time.Second {
 			f.Detail += ", committed " + late.String() + " after the due time"

@@ -19,19 +19,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-func ofOutbox(ob *v1alpha1.NotificationOutbox, field string) Source {
+func outboxSource(ob *v1alpha1.NotificationOutbox, field string) Source {
 	return Source{Kind: v1alpha1.KindNotificationOutbox, Name: ob.Name, Field: field}
 }
 
-// intent tells that a notification was decided on. If its outbox is gone, the item alone
+// addIntent tells that a notification was decided on. If its outbox is gone, the item alone
 // knows how it ended.
-func (t *teller) intent(in *v1alpha1.Intent) {
+func (t *builder) addIntent(in *v1alpha1.Intent) {
 	at := t.Item.CreationTimestamp
 	if in.TransitionTime != nil {
 		at = *in.TransitionTime
 	}
 	f := Fact{
-		Time: at, What: Intent, Notification: snapshot.Label(in.IdempotencyKey), Source: t.ofItem("status.notifications"),
+		Time: at, What: Intent, Notification: snapshot.Label(in.IdempotencyKey), Source: t.itemSource("status.notifications"),
 		Detail: "committed with the transition; key " + in.IdempotencyKey,
 	}
 	if intent.IsFollowUp(in.Transition) {
@@ -48,7 +48,7 @@ func (t *teller) intent(in *v1alpha1.Intent) {
 	case ob != nil && !outbox.MatchesIntent(ob, t.Item, in):
 		f.Detail += "; another object has the name of its outbox, " + ob.Name
 	}
-	t.tell(f)
+	t.addFact(f)
 	if ob != nil || lifecycle.IsPending(in.Phase) {
 		return
 	}
@@ -57,40 +57,40 @@ func (t *teller) intent(in *v1alpha1.Intent) {
 		how = "its outbox is not told: " + why
 	}
 	reported, _ := snapshot.LastWrite(t.Item, "status")
-	t.tell(Fact{
-		Time: at, Until: latest(at.Time, reported.At), What: What(in.Phase), Notification: f.Notification, Source: f.Source,
-		Detail: sentence(in.Reason, how),
+	t.addFact(Fact{
+		Time: at, Until: rangeEnd(at.Time, reported.At), What: What(in.Phase), Notification: f.Notification, Source: f.Source,
+		Detail: joinDetails(in.Reason, how),
 	})
 }
 
-// notification tells the story of one outbox.
-func (t *teller) notification(ob *v1alpha1.NotificationOutbox) {
-	about := snapshot.Label(ob.Spec.IdempotencyKey)
-	made := Fact{
-		Time: ob.CreationTimestamp, What: Outbox, Notification: about, Source: ofOutbox(ob, "metadata.creationTimestamp"),
+// addOutbox tells the story of one outbox.
+func (t *builder) addOutbox(ob *v1alpha1.NotificationOutbox) {
+	label := snapshot.Label(ob.Spec.IdempotencyKey)
+	created := Fact{
+		Time: ob.CreationTimestamp, What: Outbox, Notification: label, Source: outboxSource(ob, "metadata.creationTimestamp"),
 		Detail: ob.Name + " holds key and body for every attempt",
 	}
 	if w, ok := snapshot.LastWrite(ob, "spec"); ok {
-		made.By = w.By
+		created.By = w.By
 	}
-	t.tell(made)
-	t.claims(ob, about)
-	t.attempts(ob, about)
-	t.decision(ob, about)
-	t.end(ob, about)
-	t.guarantee(ob, about)
+	t.addFact(created)
+	t.addClaims(ob, label)
+	t.addAttempts(ob, label)
+	t.addDecisions(ob, label)
+	t.addResult(ob, label)
+	t.addGuarantee(ob, label)
 }
 
-// decision tells of the last decision of a person.
-func (t *teller) decision(ob *v1alpha1.NotificationOutbox, about string) {
-	if asked := outbox.ReadDecision(ob); asked.Action != "" {
+// addDecisions tells of the last decision of a person.
+func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
+	if requested := outbox.ReadDecision(ob); requested.Action != "" {
 		at, ok := snapshot.LastWrite(ob, "metadata", "annotations", v1alpha1.AnnotationDecision)
 		if !ok {
 			at.At = ob.CreationTimestamp.Time
 		}
-		t.tell(Fact{
-			Time: moment(at.At), What: What(asked.Action), Notification: about, By: asked.By,
-			Detail: sentence("asked for, and not carried out yet", asked.Reason), Source: ofOutbox(ob, "metadata.annotations"),
+		t.addFact(Fact{
+			Time: toFactTime(at.At), What: What(requested.Action), Notification: label, By: requested.By,
+			Detail: joinDetails("asked for, and not carried out yet", requested.Reason), Source: outboxSource(ob, "metadata.annotations"),
 		})
 	}
 	if d := ob.Status.Decision; d != nil {
@@ -98,14 +98,14 @@ func (t *teller) decision(ob *v1alpha1.NotificationOutbox, about string) {
 		if d.Time != nil {
 			at = *d.Time
 		}
-		t.tell(Fact{Time: at, What: What(d.Action), Notification: about, By: d.By, Detail: d.Reason, Source: ofOutbox(ob, "status.decision")})
+		t.addFact(Fact{Time: at, What: What(d.Action), Notification: label, By: d.By, Detail: d.Reason, Source: outboxSource(ob, "status.decision")})
 	}
 }
 
-// end tells how a notification ended, or what holds it up.
-func (t *teller) end(ob *v1alpha1.NotificationOutbox, about string) {
+// addResult tells how a notification ended, or what holds it up.
+func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 	st := &ob.Status
-	f := Fact{Notification: about, Source: ofOutbox(ob, "status.phase")}
+	f := Fact{Notification: label, Source: outboxSource(ob, "status.phase")}
 	c := apiutil.DeliveredCondition(st)
 	if outbox.IsRateLimited(st) {
 		c = *meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReconciling)
@@ -117,21 +117,21 @@ func (t *teller) end(ob *v1alpha1.NotificationOutbox, about string) {
 			return // The last attempt or a person's decision says it.
 		}
 		// The time is that of the first reason since the outbox was pending, not of this one.
-		f.Time, f.Until = c.LastTransitionTime, latest(c.LastTransitionTime.Time, written(ob))
+		f.Time, f.Until = c.LastTransitionTime, rangeEnd(c.LastTransitionTime.Time, lastStatusWriteTime(ob))
 		f.What, f.Detail, f.Source.Field = What(c.Reason), c.Message, "status.conditions"
 	case st.FinishedTime == nil:
 		return
 	default:
 		f.Time, f.What = *st.FinishedTime, What(st.Phase)
-		f.Detail = calls(st.Attempts)
+		f.Detail = describeAttemptCount(st.Attempts)
 		if c.Reason != "" && c.Reason != v1alpha1.ReasonSent {
 			f.Detail += ", " + c.Reason + ": " + c.Message
 		}
 	}
-	t.tell(f)
+	t.addFact(f)
 }
 
-func calls(attempts int32) string {
+func describeAttemptCount(attempts int32) string {
 	switch attempts {
 	case 0:
 		return "without an attempt"
@@ -141,66 +141,66 @@ func calls(attempts int32) string {
 	return "after " + strconv.Itoa(int(attempts)) + " attempts"
 }
 
-// written is when the operator last wrote the status of an outbox, as far as is known.
-func written(ob *v1alpha1.NotificationOutbox) time.Time {
+// lastStatusWriteTime is when the operator last wrote the status of an outbox, as far as is known.
+func lastStatusWriteTime(ob *v1alpha1.NotificationOutbox) time.Time {
 	if w, ok := snapshot.LastWrite(ob, "status"); ok {
 		return w.At
 	}
 	return ob.CreationTimestamp.Time
 }
 
-// guarantee tells what can be said of how often a notification takes effect, and why: as of its
+// addGuarantee tells what can be said of how often a notification takes effect, and why: as of its
 // end, or of the last attempt.
-func (t *teller) guarantee(ob *v1alpha1.NotificationOutbox, about string) {
+func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 	st := &ob.Status
 	if st.Attempts == 0 && (apiutil.IsFinished(st) || t.Claim(ob) == nil) {
 		return // Nobody was ever called.
 	}
-	at := firstOf(st.FinishedTime, &ob.CreationTimestamp).Time
+	at := firstKnownTime(st.FinishedTime, &ob.CreationTimestamp).Time
 	if last := st.LastAttempt; last != nil && !apiutil.IsFinished(st) {
-		at = firstOf(last.FinishTime, last.StartTime, &ob.CreationTimestamp).Time
+		at = firstKnownTime(last.FinishTime, last.StartTime, &ob.CreationTimestamp).Time
 	}
 	provider := t.Provider(ob.Spec.ProviderName)
-	now := st.Guarantee
-	if now == "" {
+	guarantee := st.Guarantee
+	if guarantee == "" {
 		if provider == nil {
 			return // Nothing was promised yet, and nobody is there to promise.
 		}
-		now = outbox.GuaranteeNow(st, provider, at)
+		guarantee = outbox.GuaranteeNow(st, provider, at)
 	}
-	t.tell(Fact{
-		Time: moment(at), What: Guarantee, Notification: about, Source: ofOutbox(ob, "status.guarantee"),
-		Detail: string(now) + ": " + t.promise(ob, provider, now, at),
+	t.addFact(Fact{
+		Time: toFactTime(at), What: Guarantee, Notification: label, Source: outboxSource(ob, "status.guarantee"),
+		Detail: string(guarantee) + ": " + t.explainGuarantee(ob, provider, guarantee, at),
 	})
 }
 
-// promise says why a guarantee is what it is.
-func (t *teller) promise(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now v1alpha1.Guarantee, at time.Time) string {
+// explainGuarantee says why a guarantee is what it is.
+func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, guarantee v1alpha1.Guarantee, at time.Time) string {
 	name := ob.Spec.ProviderName
 	switch why := t.WhyUnread(v1alpha1.KindNotificationProvider); {
 	case provider == nil && why != "":
 		return "as the outbox records it; the provider is not told: " + why
 	case provider == nil:
 		return "as the outbox records it; " + name + " does not exist any more"
-	case now != outbox.GuaranteeNow(&ob.Status, provider, at):
+	case guarantee != outbox.GuaranteeNow(&ob.Status, provider, at):
 		return "as the outbox records it; " + name + " was changed since"
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed && provider.Spec.Type != v1alpha1.ProviderWebhook:
 		return name + " knows no idempotency keys, so every call may take effect"
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed:
 		return name + " is not said to keep idempotency keys, so every call may take effect"
 	}
-	end, called := outbox.WindowEnd(&ob.Status, provider)
+	end, wasAttempted := outbox.WindowEnd(&ob.Status, provider)
 	switch {
-	case !called:
+	case !wasAttempted:
 		return name + " keeps keys for " + duration.HumanDuration(provider.Spec.Idempotency.Window.Duration) + " from the first attempt"
-	case now == v1alpha1.GuaranteeEffectivelyOnce:
-		return name + " keeps the key until " + clock(end) + ", so a repeated call has no further effect"
+	case guarantee == v1alpha1.GuaranteeEffectivelyOnce:
+		return name + " keeps the key until " + formatTime(end) + ", so a repeated call has no further effect"
 	}
-	return name + " kept the key until " + clock(end) + ", so a repeated call may take effect again"
+	return name + " kept the key until " + formatTime(end) + ", so a repeated call may take effect again"
 }
 
-// firstOf is the first time that is known.
-func firstOf(times ...*metav1.Time) metav1.Time {
+// firstKnownTime is the first time that is known.
+func firstKnownTime(times ...*metav1.Time) metav1.Time {
 	for _, at := range times {
 		if at != nil && !at.IsZero() {
 			return *at

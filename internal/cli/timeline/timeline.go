@@ -40,9 +40,9 @@ const (
 	Guarantee What = "Guarantee"
 )
 
-// order is how facts of one second follow each other: most times are kept in whole
+// tieBreakOrder is how facts of one second follow each other: most times are kept in whole
 // seconds. Whatever is not in it comes after the attempts, as their ends do.
-var order = []What{
+var tieBreakOrder = []What{
 	Created, Due, Snoozed, Done, What(v1alpha1.TransitionReminder),
 	What(v1alpha1.PhaseOpen), What(v1alpha1.TransitionOverdue), What(v1alpha1.TransitionEscalated), What(v1alpha1.TransitionRepeated), What(v1alpha1.TransitionAcknowledged),
 	What(v1alpha1.PhaseCompleted), What(v1alpha1.PhaseCancelled),
@@ -77,8 +77,8 @@ type Fact struct {
 	// Source is where it stands.
 	Source Source `json:"source"`
 
-	// place is where it belongs in the story: at its time, and not before its causes.
-	place time.Time
+	// sortTime is where it belongs in the story: at its time, and not before its causes.
+	sortTime time.Time
 }
 
 // Timeline is the story of one item.
@@ -92,86 +92,86 @@ type Timeline struct {
 	Unread []snapshot.Unread `json:"unread,omitempty"`
 }
 
-// teller collects facts.
-type teller struct {
+// builder collects facts.
+type builder struct {
 	*snapshot.Dossier
 	facts []Fact
 }
 
 // Of tells the story of an item.
 func Of(d *snapshot.Dossier) Timeline {
-	t := &teller{Dossier: d}
-	t.life()
-	t.taken()
-	t.transitions()
-	t.reminders()
+	t := &builder{Dossier: d}
+	t.addItemLifecycle()
+	t.addAcknowledgement()
+	t.addTransitions()
+	t.addRemindersAndRepeats()
 	for i := range d.Item.Status.Notifications {
-		t.intent(&d.Item.Status.Notifications[i])
+		t.addIntent(&d.Item.Status.Notifications[i])
 	}
 	for i := range d.Outboxes {
 		if ob := &d.Outboxes[i]; ob.Spec.WorkItemRef.UID == d.Item.UID {
-			t.notification(ob)
+			t.addOutbox(ob)
 		}
 	}
-	t.events()
-	t.arrange()
-	slices.SortStableFunc(t.facts, earlier)
+	t.addEvents()
+	t.applyCausalOrder()
+	slices.SortStableFunc(t.facts, compareFacts)
 	return Timeline{Namespace: d.Item.Namespace, Name: d.Item.Name, Facts: t.facts, Unread: d.Unread}
 }
 
-func (t *teller) tell(f Fact) { t.facts = append(t.facts, f) }
+func (t *builder) addFact(f Fact) { t.facts = append(t.facts, f) }
 
-// arrange puts what happens to a notification behind what must have come first, whatever
+// applyCausalOrder puts what happens to a notification behind what must have come first, whatever
 // the clocks of the API server and the replicas say.
-func (t *teller) arrange() {
+func (t *builder) applyCausalOrder() {
 	causes := []What{Intent, Outbox, Claimed}
 	floor := map[string]time.Time{}
 	for i := range t.facts {
-		t.facts[i].place = t.facts[i].Time.Truncate(time.Second)
+		t.facts[i].sortTime = t.facts[i].Time.Truncate(time.Second)
 	}
-	put := func(wanted func(*Fact) bool) {
+	raiseToFloor := func(matches func(*Fact) bool) {
 		for i := range t.facts {
-			if f := &t.facts[i]; f.Notification != "" && wanted(f) && f.place.Before(floor[f.Notification]) {
-				f.place = floor[f.Notification]
+			if f := &t.facts[i]; f.Notification != "" && matches(f) && f.sortTime.Before(floor[f.Notification]) {
+				f.sortTime = floor[f.Notification]
 			}
 		}
 	}
 	for _, cause := range causes {
-		put(func(f *Fact) bool { return f.What == cause })
+		raiseToFloor(func(f *Fact) bool { return f.What == cause })
 		for _, f := range t.facts {
-			if f.What == cause && f.place.After(floor[f.Notification]) {
-				floor[f.Notification] = f.place
+			if f.What == cause && f.sortTime.After(floor[f.Notification]) {
+				floor[f.Notification] = f.sortTime
 			}
 		}
 	}
-	put(func(f *Fact) bool { return !slices.Contains(causes, f.What) })
+	raiseToFloor(func(f *Fact) bool { return !slices.Contains(causes, f.What) })
 }
 
-func earlier(a, b Fact) int {
-	if c := a.place.Compare(b.place); c != 0 {
+func compareFacts(a, b Fact) int {
+	if c := a.sortTime.Compare(b.sortTime); c != 0 {
 		return c
 	}
-	return cmp.Compare(rank(a.What), rank(b.What))
+	return cmp.Compare(tieBreakRank(a.What), tieBreakRank(b.What))
 }
 
-func rank(w What) int {
-	switch i := slices.Index(order, w); {
+func tieBreakRank(w What) int {
+	switch i := slices.Index(tieBreakOrder, w); {
 	case i >= 0:
 		return i
 	case w == Guarantee:
-		return len(order) + 1
+		return len(tieBreakOrder) + 1
 	}
-	return len(order)
+	return len(tieBreakOrder)
 }
 
-// moment is a time as facts have it.
-func moment(at time.Time) metav1.Time { return metav1.Time{Time: at.UTC()} }
+// toFactTime is a time as facts have it.
+func toFactTime(at time.Time) metav1.Time { return metav1.Time{Time: at.UTC()} }
 
-// latest is the end of a range that begins at from; nil if it is none.
-func latest(from, until time.Time) *metav1.Time {
+// rangeEnd is the end of a range that begins at from; nil if it is none.
+func rangeEnd(from, until time.Time) *metav1.Time {
 	if !until.After(from) {
 		return nil
 	}
-	m := moment(until)
+	m := toFactTime(until)
 	return &m
 }

@@ -30,16 +30,18 @@ const (
 	there = "there_33333333-4444"
 )
 
-func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops").Keyed(24 * time.Hour) }
+func newWebhookProvider() *wrappers.Provider {
+	return wrappers.MakeProvider("hook", "ops").Keyed(24 * time.Hour)
+}
 
-// late is a stage on which the item has just become overdue.
-func late(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
+// newOverdueStage is a stage on which the item has just become overdue.
+func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()
 	return stage.New(noon.Add(-time.Hour), item, providers...).Pass().Wait(time.Hour).Pass()
 }
 
-// lines are the facts, one line each, without the key and the names that follow from it.
-func lines(t *testing.T, s *stage.Stage) []string {
+// formatFacts are the facts, one line each, without the key and the names that follow from it.
+func formatFacts(t *testing.T, s *stage.Stage) []string {
 	t.Helper()
 	var out []string
 	for _, f := range timeline.Of(&s.Dossier).Facts {
@@ -56,18 +58,18 @@ func lines(t *testing.T, s *stage.Stage) []string {
 	return out
 }
 
-func want(t *testing.T, s *stage.Stage, story string) {
+func expectTimeline(t *testing.T, s *stage.Stage, expected string) {
 	t.Helper()
-	if diff := cmp.Diff(strings.Split(strings.TrimSpace(story), "\n"), lines(t, s)); diff != "" {
+	if diff := cmp.Diff(strings.Split(strings.TrimSpace(expected), "\n"), formatFacts(t, s)); diff != "" {
 		t.Errorf("the story is another one (-want +got):\n%s", diff)
 	}
 }
 
-func TestTheStoryOfRemindersAndAnAnswer(t *testing.T) {
+func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook", "mail").Obj()
 	item.Spec.Reminders, item.Spec.RepeatEvery = []v1alpha1.Reminder{{Before: "30m"}}, "1h"
-	s := stage.New(noon.Add(-time.Hour), item, hook().Obj()).Pass()
+	s := stage.New(noon.Add(-time.Hour), item, newWebhookProvider().Obj()).Pass()
 	for _, later := range []time.Duration{30 * time.Minute, 30 * time.Minute, time.Hour, time.Hour} {
 		s.Wait(later).Pass().Call(here, "hook", httpcall.FromStatus(200), 0)
 	}
@@ -76,7 +78,7 @@ func TestTheStoryOfRemindersAndAnAnswer(t *testing.T) {
 			By: "ada", Time: &metav1.Time{Time: s.Now}, Until: &metav1.Time{Time: s.Now.Add(time.Hour)}, Note: "waiting", UID: item.UID, Occurrence: 1,
 		}
 	}).Pass()
-	story := slices.DeleteFunc(lines(t, s), func(line string) bool { return strings.Contains(line, "/") })
+	story := slices.DeleteFunc(formatFacts(t, s), func(line string) bool { return strings.Contains(line, "/") })
 	want := []string{
 		"11:00:00 Created  [kubectl-create]  (WorkItem)",
 		"11:30:00 Reminder  [] 30m before the due time 2026-12-01T12:00:00Z (WorkItem)",
@@ -91,12 +93,12 @@ func TestTheStoryOfRemindersAndAnAnswer(t *testing.T) {
 	}
 }
 
-func TestTheStoryOfALostAcknowledgement(t *testing.T) {
+func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj())
+	s := newOverdueStage(newWebhookProvider().Obj())
 	s.Call(here, "hook", outcome.Unanswered(outcome.ReasonConnectionLost, "the connection ended before an answer came"), 3*time.Second)
 	s.Wait(time.Minute).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -110,12 +112,12 @@ func TestTheStoryOfALostAcknowledgement(t *testing.T) {
 `)
 }
 
-func TestTheStoryOfATakeoverAfterACrash(t *testing.T) {
+func TestTimelineShowsTakeoverAfterCrash(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj())
+	s := newOverdueStage(newWebhookProvider().Obj())
 	s.Begin(here, "hook")
 	s.Wait(70*time.Second).Call(there, "hook", httpcall.FromStatus(200), 0).Pass()
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -130,10 +132,10 @@ func TestTheStoryOfATakeoverAfterACrash(t *testing.T) {
 `)
 }
 
-func TestWhatIsCollectedIsToldFromTheItem(t *testing.T) {
+func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Second).Pass().Wait(time.Hour).Collect()
-	want(t, s, `
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Second).Pass().Wait(time.Hour).Collect()
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -142,9 +144,9 @@ func TestWhatIsCollectedIsToldFromTheItem(t *testing.T) {
 `)
 }
 
-func TestAPersonsDecisionIsTold(t *testing.T) {
+func TestManualDecisionIsShown(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0).Wait(time.Hour).Decide("hook", v1alpha1.DecisionReplay, "mended", "anna")
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0).Wait(time.Hour).Decide("hook", v1alpha1.DecisionReplay, "mended", "anna")
 	s.Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
 	s.Events = []corev1.Event{{
 		ObjectMeta:     metav1.ObjectMeta{Name: "end"},
@@ -152,7 +154,7 @@ func TestAPersonsDecisionIsTold(t *testing.T) {
 		EventTime:      metav1.MicroTime{Time: noon}, Reason: "DeadLettered", Message: "DeadLettered to provider hook after 1 attempts (Refused)",
 		ReportingController: "workitem-dispatcher", ReportingInstance: "workitem-dispatcher-here",
 	}}
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -168,12 +170,12 @@ func TestAPersonsDecisionIsTold(t *testing.T) {
 `)
 }
 
-func TestWhatCannotBeReadIsSaid(t *testing.T) {
+func TestUnreadableKindsAreReported(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
 	s.Leases, s.Providers = nil, nil
 	s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "no lists"}, {Kind: v1alpha1.KindNotificationProvider, Cause: "no providers"}}
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -186,14 +188,14 @@ func TestWhatCannotBeReadIsSaid(t *testing.T) {
 `)
 }
 
-func TestCompletionIsToldWithWhoAskedForIt(t *testing.T) {
+func TestCompletionShowsItsAuthor(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Suspend().Obj()).Dispatch("hook").Wait(time.Hour)
+	s := newOverdueStage(newWebhookProvider().Suspend().Obj()).Dispatch("hook").Wait(time.Hour)
 	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	s.Item.ManagedFields[0].FieldsV1 = metav1.NewFieldsV1(`{"f:spec":{"f:title":{},"f:dueTime":{}}}`)
 	s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:state":{}}}`)
 	s.Wait(time.Second).Dispatch("hook").Pass()
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -204,13 +206,13 @@ func TestCompletionIsToldWithWhoAskedForIt(t *testing.T) {
 `)
 }
 
-func TestACompletionThatAProviderHearsOfIsTold(t *testing.T) {
+func TestCompletionNotificationIsShown(t *testing.T) {
 	t.Parallel()
-	s := late(hook().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }).Obj())
+	s := newOverdueStage(newWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }).Obj())
 	s.Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(time.Hour)
 	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	s.Pass().Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
-	story := lines(t, s)
+	story := formatFacts(t, s)
 	want := []string{
 		"13:00:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)",
 		"13:00:00 Intent hook/cleared-1-1 [] committed with the transition; key work-item:UID:status:Cleared-1:1:hook; about hook/overdue-1 (WorkItem)",
@@ -225,12 +227,12 @@ func TestACompletionThatAProviderHearsOfIsTold(t *testing.T) {
 	}
 }
 
-func TestFormerOccurrencesAreToldFromTheirOutboxes(t *testing.T) {
+func TestEarlierOccurrencesAreReadFromOutboxes(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(time.Minute)
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(time.Minute)
 	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
 	s.Pass().Wait(time.Hour).Pass().Begin(there, "hook")
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Overdue  [] occurrence 1 (NotificationOutbox)
 12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
@@ -249,11 +251,11 @@ func TestFormerOccurrencesAreToldFromTheirOutboxes(t *testing.T) {
 
 func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj())
+	s := newOverdueStage(newWebhookProvider().Obj())
 	for range 12 {
 		s.Call(here, "hook", httpcall.FromStatus(425), 2*time.Second).Wait(time.Minute)
 	}
-	got := lines(t, s)
+	got := formatFacts(t, s)
 	if says := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts, of which nothing more is kept (NotificationOutbox)"; got[6] != says {
 		t.Errorf("the story says %q, want %q", got[6], says)
 	}
@@ -262,9 +264,9 @@ func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 	}
 }
 
-func TestClocksThatDifferDoNotTurnCauseAndEffectAround(t *testing.T) {
+func TestClockSkewKeepsCausalOrder(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
 	s.To("hook").CreationTimestamp = metav1.Time{Time: noon.Add(5 * time.Second)}
 	s.Leases[0].CreationTimestamp = metav1.Time{Time: noon.Add(6 * time.Second)}
 	var got []timeline.What
@@ -279,82 +281,82 @@ func TestClocksThatDifferDoNotTurnCauseAndEffectAround(t *testing.T) {
 func TestOnlyFactsWithTheirOwnTimes(t *testing.T) {
 	t.Parallel()
 	for name, s := range map[string]*stage.Stage{
-		"held":      late(hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
-		"pending":   late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(503), 0).Pass(),
-		"suspended": late(hook().Suspend().Obj()).Dispatch("hook"),
+		"held":      newOverdueStage(newWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
+		"pending":   newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(503), 0).Pass(),
+		"suspended": newOverdueStage(newWebhookProvider().Suspend().Obj()).Dispatch("hook"),
 		"claimed": func() *stage.Stage {
-			s := late(hook().Obj())
+			s := newOverdueStage(newWebhookProvider().Obj())
 			s.Begin(here, "hook")
 			return s
 		}(),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			first := lines(t, s)
-			if diff := cmp.Diff(first, lines(t, s.Wait(time.Hour))); diff != "" {
+			first := formatFacts(t, s)
+			if diff := cmp.Diff(first, formatFacts(t, s.Wait(time.Hour))); diff != "" {
 				t.Errorf("an hour later the story is another one (-first +then):\n%s", diff)
 			}
 		})
 	}
-	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj(), hook().Obj()).Pass().Wait(time.Minute)
+	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj(), newWebhookProvider().Obj()).Pass().Wait(time.Minute)
 	early.Change(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateCompleted
 		item.Spec.Completion = &v1alpha1.Completion{By: "anna", Note: "serial 4711", Time: &metav1.Time{Time: early.Now}}
 	}).Pass()
-	want(t, early, `
+	expectTimeline(t, early, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 11:01:00 Done  [anna] serial 4711 (WorkItem)
 11:01:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
 `)
 }
 
-func TestWhatAReceiverSaidIsToldOfAnAcceptanceToo(t *testing.T) {
+func TestResponseIsShownForAcceptedAttempts(t *testing.T) {
 	t.Parallel()
 	failed := httpcall.FromStatus(200)
 	failed.Message += ": delivery failed, the channel answered 429"
-	story := strings.Join(lines(t, late(hook().Obj()).Call(here, "hook", failed, 0)), "\n")
-	if told := "number 1 ended Accepted (HTTP 200): delivery failed, the channel answered 429 ("; !strings.Contains(story, told) {
-		t.Errorf("nobody is told %q:\n%s", told, story)
+	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", failed, 0)), "\n")
+	if seen := "number 1 ended Accepted (HTTP 200): delivery failed, the channel answered 429 ("; !strings.Contains(story, seen) {
+		t.Errorf("nobody is told %q:\n%s", seen, story)
 	}
 }
 
-func TestWhoWasToldIsTold(t *testing.T) {
+func TestRecipientIsShown(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0)
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0)
 	s.To("hook").Status.History[0].Recipient = "U0ADA"
-	if story := strings.Join(lines(t, s), "\n"); !strings.Contains(story, "number 1 to U0ADA ended Accepted") {
+	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to U0ADA ended Accepted") {
 		t.Errorf("nobody is told who got it:\n%s", story)
 	}
-	shared := hook().Obj()
+	shared := newWebhookProvider().Obj()
 	shared.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "U0ADA"}
-	s = late(shared).Call(here, "hook", httpcall.FromStatus(200), 0)
-	if story := strings.Join(lines(t, s), "\n"); !strings.Contains(story, "number 1 to the usual recipient ended Accepted") {
+	s = newOverdueStage(shared).Call(here, "hook", httpcall.FromStatus(200), 0)
+	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to the usual recipient ended Accepted") {
 		t.Errorf("nobody is told who got it:\n%s", story)
 	}
 	s.To("hook").Status.History[0].Recipient, s.Item.Spec.Assignee = "U0ADA", "ada"
-	if story := strings.Join(lines(t, s), "\n"); !strings.Contains(story, "number 1 to ada (U0ADA) ended Accepted") {
+	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to ada (U0ADA) ended Accepted") {
 		t.Errorf("nobody is told who got it:\n%s", story)
 	}
 }
 
-func TestAnAcceptanceWithoutAStatusIsTold(t *testing.T) {
+func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 	t.Parallel()
 	mail := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "250 queued"}
-	story := strings.Join(lines(t, late(hook().Obj()).Call(here, "hook", mail, 0)), "\n")
-	if told := "number 1 ended Accepted: 250 queued ("; !strings.Contains(story, told) {
-		t.Errorf("nobody is told %q:\n%s", told, story)
+	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", mail, 0)), "\n")
+	if seen := "number 1 ended Accepted: 250 queued ("; !strings.Contains(story, seen) {
+		t.Errorf("nobody is told %q:\n%s", seen, story)
 	}
 }
 
-// snoozed is a stage on which the item was put off while it was overdue, and is overdue again.
-func snoozed() *stage.Stage {
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(5 * time.Minute)
+// newSnoozedStage is a stage on which the item was put off while it was overdue, and is overdue again.
+func newSnoozedStage() *stage.Stage {
+	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(5 * time.Minute)
 	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
 	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
 	return s.Pass().Wait(55 * time.Minute).Pass().Collect()
 }
 
-func TestASnoozeThatLastsIsTold(t *testing.T) {
+func TestActiveSnoozeIsShown(t *testing.T) {
 	t.Parallel()
 	putOff := func(s *stage.Stage) *stage.Stage {
 		s.Change(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
@@ -363,7 +365,7 @@ func TestASnoozeThatLastsIsTold(t *testing.T) {
 		s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{},"f:snoozedUntil":{},"f:title":{}}}`)
 		return s.Pass()
 	}
-	want(t, putOff(late().Wait(5*time.Minute)), `
+	expectTimeline(t, putOff(newOverdueStage().Wait(5*time.Minute)), `
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -374,7 +376,7 @@ func TestASnoozeThatLastsIsTold(t *testing.T) {
 13:00:00 Due  [] still to come: the snooze ends (WorkItem)
 `)
 	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()).Pass().Wait(5 * time.Minute)
-	want(t, putOff(early), `
+	expectTimeline(t, putOff(early), `
 11:00:00 Created  []  (WorkItem)
 11:00:00 Open  [workitem-operator] seen by the operator (WorkItem)
 13:00:00 Due  [] still to come: the snooze ends (WorkItem)
@@ -383,8 +385,8 @@ func TestASnoozeThatLastsIsTold(t *testing.T) {
 
 func TestASnoozeHasItsOwnTimes(t *testing.T) {
 	t.Parallel()
-	s := snoozed()
-	want(t, s, `
+	s := newSnoozedStage()
+	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:05:00 Snoozed  [workitem-cli] until 2026-12-01T13:00:00Z (WorkItem)
@@ -400,13 +402,13 @@ func TestASnoozeHasItsOwnTimes(t *testing.T) {
 		item.ManagedFields = item.ManagedFields[:1]
 	})
 	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:completion":{},"f:snoozedUntil":{},"f:state":{}}}`)
-	if story := strings.Join(lines(t, s.Pass()), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "14:00:00 Done  [anna]") {
+	if story := strings.Join(formatFacts(t, s.Pass()), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "14:00:00 Done  [anna]") {
 		t.Errorf("the snooze has a time that is not its own:\n%s", story)
 	}
 }
 
 // A client has one time for all that it owns, that of its last write. It dates nothing that it wrote before.
-func TestALaterWriteDatesNothingElse(t *testing.T) {
+func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	t.Parallel()
 	item := func() *v1alpha1.WorkItem { return wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj() }
 	// wrote has the plugin write the item that it has created.
@@ -427,14 +429,14 @@ func TestALaterWriteDatesNothingElse(t *testing.T) {
 	early := noon.Add(-time.Minute)
 	s := wrote(stage.New(noon.Add(-time.Hour), item()).Pass().Wait(59*time.Minute), done, complete("serial", early)).Pass()
 	s = wrote(s.Wait(time.Hour), done, complete("serial 4711", early)).Pass()
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 11:59:00 Done  [anna] serial 4711 (WorkItem)
 11:59:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
 `)
 
 	s = wrote(stage.New(noon.Add(-time.Hour), item()).Pass().Wait(time.Hour).Pass().Wait(time.Minute), done, complete("", noon.Add(time.Minute))).Pass()
-	want(t, s, `
+	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -443,10 +445,10 @@ func TestALaterWriteDatesNothingElse(t *testing.T) {
 `)
 
 	// "reopen" takes an acknowledgement back, and leaves a snooze that is over.
-	s = snoozed().Wait(time.Hour)
+	s = newSnoozedStage().Wait(time.Hour)
 	s.Item.ManagedFields = s.Item.ManagedFields[:1]
 	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
-	if story := strings.Join(lines(t, s), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "13:00:00 Due  [] the snooze ended") {
+	if story := strings.Join(formatFacts(t, s), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "13:00:00 Due  [] the snooze ended") {
 		t.Errorf("the snooze begins after its end:\n%s", story)
 	}
 }

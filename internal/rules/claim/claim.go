@@ -111,7 +111,7 @@ func Seconds(d time.Duration) int32 {
 // New is the Lease that claims an outbox for the first time.
 func New(outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) *coordinationv1.Lease {
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: outbox.Name, Namespace: outbox.Namespace}}
-	hold(lease, outbox, self, d, now)
+	setHolder(lease, outbox, self, d, now)
 	lease.Spec.AcquireTime = &metav1.MicroTime{Time: now}
 	var none int32
 	lease.Spec.LeaseTransitions = &none
@@ -149,13 +149,13 @@ func TakenOver(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox,
 	if Holder(lease) != self {
 		transitions++
 	}
-	hold(out, outbox, self, d, now)
+	setHolder(out, outbox, self, d, now)
 	out.Spec.AcquireTime = &metav1.MicroTime{Time: now}
 	out.Spec.LeaseTransitions = &transitions
 	return out
 }
 
-func hold(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) {
+func setHolder(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) {
 	if lease.Labels == nil {
 		lease.Labels = map[string]string{}
 	}
@@ -173,14 +173,14 @@ func hold(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self
 	lease.Spec.RenewTime = &metav1.MicroTime{Time: now}
 }
 
-// longest is the longest claim that admission lets a provider ask for. A Lease that
+// maxDuration is the longest claim that admission lets a provider ask for. A Lease that
 // says more was not written by this operator.
-const longest = time.Hour
+const maxDuration = time.Hour
 
 // DurationOf is how long a claim holds: what its holder wrote, or fallback if that is
 // missing or out of range.
 func DurationOf(lease *coordinationv1.Lease, fallback time.Duration) time.Duration {
-	if s := lease.Spec.LeaseDurationSeconds; s != nil && *s > 0 && *s <= int32(longest/time.Second) {
+	if s := lease.Spec.LeaseDurationSeconds; s != nil && *s > 0 && *s <= int32(maxDuration/time.Second) {
 		return time.Duration(*s) * time.Second
 	}
 	return fallback

@@ -21,15 +21,15 @@ var (
 	other = wrappers.UID("an outbox of an earlier life")
 )
 
-// me is this process; its host has had another life, and other processes.
+// selfID is this process; its host has had another life, and other processes.
 const (
-	me       = "node-1_5d0c_aaaa"
-	formerMe = "node-1_5d0c_bbbb"
-	somebody = "node-2_77aa_cccc"
-	promised = 30 * time.Second
+	selfID         = "node-1_5d0c_aaaa"
+	previousSelfID = "node-1_5d0c_bbbb"
+	otherID        = "node-2_77aa_cccc"
+	leaseDuration  = 30 * time.Second
 )
 
-func held(by string) *wrappers.Lease {
+func leaseHeldBy(by string) *wrappers.Lease {
 	return wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(by).Seconds(30).Renewed(noon).Acquired(noon)
 }
 
@@ -46,36 +46,36 @@ func TestDecide(t *testing.T) {
 	}{
 		"without a Lease it is created":                    {want: create},
 		"also after a rejection":                           {settled: true, want: create},
-		"somebody's claim is waited for":                   {lease: held(somebody), want: wait(promised)},
-		"for as long as it was not watched":                {lease: held(somebody), watched: 29 * time.Second, want: wait(time.Second)},
-		"unchanged for its duration, it is over":           {lease: held(somebody), watched: promised, want: takeOver},
-		"and long after that":                              {lease: held(somebody), watched: 10000 * time.Hour, want: takeOver},
-		"settled says nothing about somebody else's":       {lease: held(somebody), settled: true, want: wait(promised)},
-		"I12: our own is waited for, unless it is settled": {lease: held(me), want: wait(promised)},
-		"our own is renewed after a definite rejection":    {lease: held(me), settled: true, want: renew},
-		"our own is renewed also when it has run out":      {lease: held(me), settled: true, watched: time.Hour, want: renew},
-		"the same host, another start":                     {lease: held(formerMe), settled: true, want: wait(promised)},
-		"an empty holder is nobody":                        {lease: held(""), settled: true, self: "-", want: wait(promised)},
+		"somebody's claim is waited for":                   {lease: leaseHeldBy(otherID), want: wait(leaseDuration)},
+		"for as long as it was not watched":                {lease: leaseHeldBy(otherID), watched: 29 * time.Second, want: wait(time.Second)},
+		"unchanged for its duration, it is over":           {lease: leaseHeldBy(otherID), watched: leaseDuration, want: takeOver},
+		"and long after that":                              {lease: leaseHeldBy(otherID), watched: 10000 * time.Hour, want: takeOver},
+		"settled says nothing about somebody else's":       {lease: leaseHeldBy(otherID), settled: true, want: wait(leaseDuration)},
+		"I12: our own is waited for, unless it is settled": {lease: leaseHeldBy(selfID), want: wait(leaseDuration)},
+		"our own is renewed after a definite rejection":    {lease: leaseHeldBy(selfID), settled: true, want: renew},
+		"our own is renewed also when it has run out":      {lease: leaseHeldBy(selfID), settled: true, watched: time.Hour, want: renew},
+		"the same host, another start":                     {lease: leaseHeldBy(previousSelfID), settled: true, want: wait(leaseDuration)},
+		"an empty holder is nobody":                        {lease: leaseHeldBy(""), settled: true, self: "-", want: wait(leaseDuration)},
 		"no holder is nobody": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), settled: true, self: "-", want: wait(promised),
+			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), settled: true, self: "-", want: wait(leaseDuration),
 		},
-		"a released Lease is waited out all the same": {lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), watched: promised, want: takeOver},
+		"a released Lease is waited out all the same": {lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), watched: leaseDuration, want: takeOver},
 		"a Lease of another outbox of the same name is no claim of ours": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(me).Seconds(30), settled: true, want: wait(promised),
+			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID).Seconds(30), settled: true, want: wait(leaseDuration),
 		},
 		"and is waited out": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(me).Seconds(30), watched: promised, want: takeOver,
+			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID).Seconds(30), watched: leaseDuration, want: takeOver,
 		},
 		"an owner of another kind with our UID is no claim": {
-			lease: wrappers.MakeLease("o", "ops").OwnerKind("Pod", ours).Holder(me).Seconds(30), settled: true, want: wait(promised),
+			lease: wrappers.MakeLease("o", "ops").OwnerKind("Pod", ours).Holder(selfID).Seconds(30), settled: true, want: wait(leaseDuration),
 		},
 		"a Lease without a duration holds for the provider's": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(somebody), watched: 59 * time.Second, want: wait(time.Second),
+			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(otherID), watched: 59 * time.Second, want: wait(time.Second),
 		},
-		"so does one of zero seconds":       {lease: held(somebody).Seconds(0), watched: 59 * time.Second, want: wait(time.Second)},
-		"and one of less than nothing":      {lease: held(somebody).Seconds(-5), watched: 59 * time.Second, want: wait(time.Second)},
-		"the longest that admission allows": {lease: held(somebody).Seconds(3600), watched: 59 * time.Minute, want: wait(time.Minute)},
-		"and one beyond that":               {lease: held(somebody).Seconds(2147483647), watched: 59 * time.Second, want: wait(time.Second)},
+		"so does one of zero seconds":       {lease: leaseHeldBy(otherID).Seconds(0), watched: 59 * time.Second, want: wait(time.Second)},
+		"and one of less than nothing":      {lease: leaseHeldBy(otherID).Seconds(-5), watched: 59 * time.Second, want: wait(time.Second)},
+		"the longest that admission allows": {lease: leaseHeldBy(otherID).Seconds(3600), watched: 59 * time.Minute, want: wait(time.Minute)},
+		"and one beyond that":               {lease: leaseHeldBy(otherID).Seconds(2147483647), watched: 59 * time.Second, want: wait(time.Second)},
 	}
 	for name, tc := range cases {
 		// I7: what the holder's clock says makes no difference whatever.
@@ -84,13 +84,13 @@ func TestDecide(t *testing.T) {
 		} {
 			t.Run(name+"/"+skew, func(t *testing.T) {
 				t.Parallel()
-				f := claim.Facts{Self: me, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(tc.watched), MayGoOn: tc.settled}
+				f := claim.Facts{Self: selfID, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(tc.watched), MayGoOn: tc.settled}
 				if tc.self == "-" {
 					f.Self = ""
 				}
 				if tc.lease != nil {
 					f.Lease = tc.lease.Obj()
-					f.Lease.Spec.RenewTime, f.Lease.Spec.AcquireTime = micro(renewed), micro(renewed)
+					f.Lease.Spec.RenewTime, f.Lease.Spec.AcquireTime = toMicroTime(renewed), toMicroTime(renewed)
 				}
 				before := f.Lease.DeepCopy()
 				if diff := cmp.Diff(tc.want, claim.Decide(f)); diff != "" {
@@ -104,7 +104,7 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-func micro(t *time.Time) *metav1.MicroTime {
+func toMicroTime(t *time.Time) *metav1.MicroTime {
 	if t == nil {
 		return nil
 	}
@@ -120,15 +120,15 @@ func TestHeldBy(t *testing.T) {
 		self  string
 		want  bool
 	}{
-		"ours":                        {held(me), me, true},
-		"somebody's":                  {held(somebody), me, false},
-		"our host's, another start":   {held(formerMe), me, false},
-		"our name is a prefix of it":  {held(me + "x"), me, false},
-		"empty and empty":             {held(""), "", false},
+		"ours":                        {leaseHeldBy(selfID), selfID, true},
+		"somebody's":                  {leaseHeldBy(otherID), selfID, false},
+		"our host's, another start":   {leaseHeldBy(previousSelfID), selfID, false},
+		"our name is a prefix of it":  {leaseHeldBy(selfID + "x"), selfID, false},
+		"empty and empty":             {leaseHeldBy(""), "", false},
 		"missing and empty":           {wrappers.MakeLease("o", "ops").Owner("o", ours), "", false},
-		"of an outbox of another UID": {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(me), me, false},
-		"of nobody":                   {wrappers.MakeLease("o", "ops").Holder(me), me, false},
-		"one of two owners":           {wrappers.MakeLease("o", "ops").OwnerKind("Pod", other).Owner("o", ours).Holder(me), me, true},
+		"of an outbox of another UID": {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID), selfID, false},
+		"of nobody":                   {wrappers.MakeLease("o", "ops").Holder(selfID), selfID, false},
+		"one of two owners":           {wrappers.MakeLease("o", "ops").OwnerKind("Pod", other).Owner("o", ours).Holder(selfID), selfID, true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -140,23 +140,23 @@ func TestHeldBy(t *testing.T) {
 	}
 }
 
-func box() *v1alpha1.NotificationOutbox {
+func newOutbox() *v1alpha1.NotificationOutbox {
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
 	ob.UID = ours
 	return ob
 }
 
-func TestLeases(t *testing.T) {
+func TestLeaseConstructors(t *testing.T) {
 	t.Parallel()
 	later := noon.Add(time.Hour)
-	created := claim.New(box(), me, 1500*time.Millisecond, noon)
-	want := wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(me).Seconds(2).Renewed(noon).Acquired(noon).Transitions(0).Obj()
+	created := claim.New(newOutbox(), selfID, 1500*time.Millisecond, noon)
+	want := wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(selfID).Seconds(2).Renewed(noon).Acquired(noon).Transitions(0).Obj()
 	want.UID = ""
 	want.Labels[v1alpha1.LabelNoBackup] = v1alpha1.LabelNoBackupValue
 	if diff := cmp.Diff(want, created); diff != "" {
 		t.Errorf("created (-want +got):\n%s", diff)
 	}
-	if created.GenerateName != "" || !claim.HeldBy(created, me, ours) {
+	if created.GenerateName != "" || !claim.HeldBy(created, selfID, ours) {
 		t.Error("a created Lease is not its creator's")
 	}
 	renewed := claim.Renewed(created, time.Minute, later)
@@ -170,12 +170,12 @@ func TestLeases(t *testing.T) {
 		from *wrappers.Lease
 		want int32
 	}{
-		"from somebody":        {held(somebody).Transitions(4), 5},
-		"from ourselves":       {held(me).Transitions(4), 4},
-		"from nobody":          {held("").Transitions(0), 1},
-		"without a count":      {held(somebody), 1},
-		"of an earlier outbox": {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(somebody), 1},
-		"without a label":      {held(somebody), 1},
+		"from somebody":        {leaseHeldBy(otherID).Transitions(4), 5},
+		"from ourselves":       {leaseHeldBy(selfID).Transitions(4), 4},
+		"from nobody":          {leaseHeldBy("").Transitions(0), 1},
+		"without a count":      {leaseHeldBy(otherID), 1},
+		"of an earlier outbox": {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(otherID), 1},
+		"without a label":      {leaseHeldBy(otherID), 1},
 	} {
 		from := tc.from.Obj()
 		from.ResourceVersion = "7"
@@ -183,8 +183,8 @@ func TestLeases(t *testing.T) {
 			from.Labels = nil
 		}
 		before := from.DeepCopy()
-		got := claim.TakenOver(from, box(), me, time.Minute, later)
-		if *got.Spec.LeaseTransitions != tc.want || !claim.HeldBy(got, me, ours) || !got.Spec.AcquireTime.Time.Equal(later) || got.Labels[v1alpha1.LabelClaim] != v1alpha1.LabelClaimValue {
+		got := claim.TakenOver(from, newOutbox(), selfID, time.Minute, later)
+		if *got.Spec.LeaseTransitions != tc.want || !claim.HeldBy(got, selfID, ours) || !got.Spec.AcquireTime.Time.Equal(later) || got.Labels[v1alpha1.LabelClaim] != v1alpha1.LabelClaimValue {
 			t.Errorf("%s: %+v", name, got)
 		}
 		if got.ResourceVersion != "7" {
@@ -237,7 +237,7 @@ func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 	for _, slow := range []time.Duration{0, time.Second, 20 * time.Second, time.Hour} {
 		sent := noon
 		answered := sent.Add(slow)
-		term := claim.NewTerm(sent, promised)
+		term := claim.NewTerm(sent, leaseDuration)
 		if want := sent.Add(24 * time.Second); !term.TrustedUntil().Equal(want) {
 			t.Errorf("an answer after %s is trusted until %s, want %s", slow, term.TrustedUntil(), want)
 		}
@@ -245,7 +245,7 @@ func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 			t.Errorf("a claim whose request took %s is trusted", slow)
 		}
 		// The earliest that anybody can see the write is when it was sent.
-		d := claim.Decide(claim.Facts{Lease: held(me).Obj(), Self: somebody, OutboxUID: ours, Duration: promised, ObservedAt: sent, Now: term.TrustedUntil()})
+		d := claim.Decide(claim.Facts{Lease: leaseHeldBy(selfID).Obj(), Self: otherID, OutboxUID: ours, Duration: leaseDuration, ObservedAt: sent, Now: term.TrustedUntil()})
 		if d.Action != claim.Wait || d.After != term.Margin() {
 			t.Errorf("when the trust ends another decides %+v, want to wait for the margin", d)
 		}
@@ -253,9 +253,9 @@ func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 }
 
 func FuzzDecide(f *testing.F) {
-	f.Add(me, me, int32(30), int64(0), int64(60), true, true)
+	f.Add(selfID, selfID, int32(30), int64(0), int64(60), true, true)
 	f.Add("", "", int32(0), int64(31), int64(-1), true, false)
-	f.Add(somebody, me, int32(-2147483648), int64(1<<40), int64(1<<40), false, true)
+	f.Add(otherID, selfID, int32(-2147483648), int64(1<<40), int64(1<<40), false, true)
 	f.Fuzz(func(t *testing.T, holder, self string, seconds int32, watchedSeconds, renewedSeconds int64, settled, owned bool) {
 		watched := time.Duration(watchedSeconds%(1<<31)) * time.Second
 		b := wrappers.MakeLease("o", "ops").Holder(holder).Seconds(seconds).Renewed(noon.Add(time.Duration(renewedSeconds%(1<<31)) * time.Second))

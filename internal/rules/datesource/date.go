@@ -12,17 +12,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// timeOfDay is the form of spec.dueAt.
-const timeOfDay = "15:04"
+// dueAtLayout is the form of spec.dueAt.
+const dueAtLayout = "15:04"
 
 // Date is the date of an object: a point in time, or a day.
 type Date struct {
-	at  time.Time
-	day bool
+	at    time.Time
+	isDay bool
 }
 
-// dateAt is a point in time. Items have whole seconds.
-func dateAt(t time.Time) Date { return Date{at: t.UTC().Truncate(time.Second)} }
+// newInstantDate is a point in time. Items have whole seconds.
+func newInstantDate(t time.Time) Date { return Date{at: t.UTC().Truncate(time.Second)} }
 
 // parseDate parses the text of a date. A time without an offset is in zone.
 func parseDate(text string, zone *time.Location) (Date, error) {
@@ -37,34 +37,34 @@ func parseDate(text string, zone *time.Location) (Date, error) {
 	if err != nil {
 		return Date{}, fmt.Errorf("cannot parse %.64q as a date: %w", text, err)
 	}
-	return Date{at: at.UTC(), day: isDay}, nil
+	return Date{at: at.UTC(), isDay: isDay}, nil
 }
 
 // String is the date as its item remembers it.
 func (d Date) String() string {
-	if d.day {
+	if d.isDay {
 		return d.at.Format(time.DateOnly)
 	}
 	return d.at.Format(time.RFC3339)
 }
 
-// due is when the item is due: the last such time of day before the date, or that of the day for a day.
+// dueTime is when the item is due: the last such time of day before the date, or that of the day for a day.
 // Without a time of day, it is the date itself.
-func (d Date) due(at string, zone *time.Location) time.Time {
-	clock, err := time.Parse(timeOfDay, at)
-	given := err == nil
-	if !given && !d.day {
+func (d Date) dueTime(dueAt string, zone *time.Location) time.Time {
+	clock, err := time.Parse(dueAtLayout, dueAt)
+	hasTimeOfDay := err == nil
+	if !hasTimeOfDay && !d.isDay {
 		return d.at
 	}
 	local := d.at
-	if !d.day {
+	if !d.isDay {
 		local = d.at.In(zone)
 	}
-	on := func(shift int) time.Time {
-		return time.Date(local.Year(), local.Month(), local.Day()+shift, clock.Hour(), clock.Minute(), 0, 0, zone)
+	onDay := func(offsetDays int) time.Time {
+		return time.Date(local.Year(), local.Month(), local.Day()+offsetDays, clock.Hour(), clock.Minute(), 0, 0, zone)
 	}
-	if due := on(0); d.day || due.Before(d.at) {
+	if due := onDay(0); d.isDay || due.Before(d.at) {
 		return due.UTC()
 	}
-	return on(-1).UTC()
+	return onDay(-1).UTC()
 }

@@ -30,7 +30,7 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 		if o == nil || !s.Selects(o) {
 			continue
 		}
-		switch _, err := s.date.dateOf(o, s.zone); {
+		switch _, err := s.date.evaluateDate(o, s.zone); {
 		case err == nil:
 			return nil
 		case errors.Is(err, ErrMissingField):

@@ -16,12 +16,12 @@ import (
 	celrules "github.com/workitem-operator/workitem-operator/internal/rules/expression"
 )
 
-// result is what an expression has to give.
-type result int
+// resultType is what an expression has to give.
+type resultType int
 
 const (
-	aDate result = iota + 1
-	aText
+	resultDate resultType = iota + 1
+	resultText
 )
 
 // expression is a compiled one over object and namespace.
@@ -34,34 +34,34 @@ type expression struct {
 // the places in error messages are right.
 const namespaceVariable = "nameSpace"
 
-// words finds the words of an expression, and in front of them what only looks like one: texts, comments
+// tokenPattern finds the words of an expression, and in front of them what only looks like one: texts, comments
 // and fields.
-var words = regexp.MustCompile(`(?s)[rR]""".*?"""|[rR]'''.*?'''|[rR]"[^"]*"|[rR]'[^']*'|"""(?:\\.|[^\\])*?"""|'''(?:\\.|[^\\])*?'''|` +
+var tokenPattern = regexp.MustCompile(`(?s)[rR]""".*?"""|[rR]'''.*?'''|[rR]"[^"]*"|[rR]'[^']*'|"""(?:\\.|[^\\])*?"""|'''(?:\\.|[^\\])*?'''|` +
 	`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|//[^\n]*|\.\s*\??\s*\w+|\w+`)
 
-func withNamespace(source string) string {
-	return words.ReplaceAllStringFunc(source, func(word string) string {
-		if word == "namespace" {
+func rewriteNamespaceVariable(source string) string {
+	return tokenPattern.ReplaceAllStringFunc(source, func(token string) string {
+		if token == "namespace" {
 			return namespaceVariable
 		}
-		return word
+		return token
 	})
 }
 
-var advice = []celrules.Advice{
+var compileHints = []celrules.Advice{
 	{Says: "undeclared reference", Write: "the variables are object and namespace, and a text stands in quotes, as in 'Renew ' + object.metadata.name"},
 	{Says: "token recognition error", Write: "a text stands in quotes, and ends on the same line"},
 	{Says: "Syntax error", Write: "a text stands in quotes, as in 'Renew ' + object.metadata.name"},
 }
 
-func compile(source string, gives result) (*expression, error) {
+func compileExpression(source string, want resultType) (*expression, error) {
 	env, err := environment()
 	if err != nil {
 		return nil, fmt.Errorf("preparing CEL: %w", err)
 	}
-	ast, issues := env.Compile(withNamespace(source))
+	ast, issues := env.Compile(rewriteNamespaceVariable(source))
 	if issues.Err() != nil {
-		return nil, celrules.Mistake(issues.Errors()[0], advice...)
+		return nil, celrules.Mistake(issues.Errors()[0], compileHints...)
 	}
 	t := ast.OutputType()
 	if t.TypeName() == types.OptionalType.TypeName() {
@@ -70,17 +70,17 @@ func compile(source string, gives result) (*expression, error) {
 	switch t.Kind() { //nolint:exhaustive // The other kinds are for neither.
 	case types.DynKind, types.StringKind, types.NullTypeKind:
 	case types.TimestampKind:
-		if gives == aDate {
+		if want == resultDate {
 			break
 		}
-		return nil, refusal(gives, cel.FormatCELType(t))
+		return nil, newTypeError(want, cel.FormatCELType(t))
 	default:
-		return nil, refusal(gives, cel.FormatCELType(t))
+		return nil, newTypeError(want, cel.FormatCELType(t))
 	}
 	// The checked AST is only good for validation. The checker gives an index into a dyn value a free type
 	// variable, which then binds to the first overload of the enclosing call: timestamp(object.data['t']) would
 	// accept only a timestamp. An unchecked AST selects overloads by the values at run time.
-	ast, _ = env.Parse(withNamespace(source))
+	ast, _ = env.Parse(rewriteNamespaceVariable(source))
 	program, err := env.Program(ast, celrules.Bounds(maxValueBytes)...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
@@ -88,11 +88,11 @@ func compile(source string, gives result) (*expression, error) {
 	return &expression{program: program, ast: ast}, nil
 }
 
-func refusal(gives result, given string) error {
-	if gives == aDate {
-		return fmt.Errorf("it gives %s and must give a time, a text such as 2027-03-01T09:00:00Z or 2027-03-01, or null", given)
+func newTypeError(want resultType, actual string) error {
+	if want == resultDate {
+		return fmt.Errorf("it gives %s and must give a time, a text such as 2027-03-01T09:00:00Z or 2027-03-01, or null", actual)
 	}
-	return fmt.Errorf("it gives %s and must give a string: put string(…) around it", given)
+	return fmt.Errorf("it gives %s and must give a string: put string(…) around it", actual)
 }
 
 // evaluate gives the value for an object, or ErrMissingField.
@@ -113,8 +113,8 @@ func (e *expression) evaluate(o *Object) (ref.Val, error) {
 	return out, nil
 }
 
-// dateOf gives the date of an object, or ErrNoDate.
-func (e *expression) dateOf(o *Object, zone *time.Location) (Date, error) {
+// evaluateDate gives the date of an object, or ErrNoDate.
+func (e *expression) evaluateDate(o *Object, zone *time.Location) (Date, error) {
 	out, err := e.evaluate(o)
 	if err != nil {
 		return Date{}, err
@@ -123,15 +123,15 @@ func (e *expression) dateOf(o *Object, zone *time.Location) (Date, error) {
 	case types.Null:
 		return Date{}, ErrNoDate
 	case types.Timestamp:
-		return dateAt(value.Time), nil
+		return newInstantDate(value.Time), nil
 	case types.String:
 		return parseDate(string(value), zone)
 	}
-	return Date{}, refusal(aDate, out.Type().TypeName())
+	return Date{}, newTypeError(resultDate, out.Type().TypeName())
 }
 
-// textOf gives a text about an object. It is empty if the object has none.
-func (e *expression) textOf(o *Object) (string, error) {
+// evaluateText gives a text about an object. It is empty if the object has none.
+func (e *expression) evaluateText(o *Object) (string, error) {
 	out, err := e.evaluate(o)
 	if err != nil {
 		return "", err
@@ -142,5 +142,5 @@ func (e *expression) textOf(o *Object) (string, error) {
 	case types.String:
 		return string(value), nil
 	}
-	return "", refusal(aText, out.Type().TypeName())
+	return "", newTypeError(resultText, out.Type().TypeName())
 }

@@ -77,7 +77,7 @@ func TestExpressionsMatchKubernetes(t *testing.T) {
 			t.Errorf("%s in Kubernetes: %v", expression, err)
 			continue
 		}
-		s, err := datesource.Compile(source("'2027-03-01'", func(spec *v1alpha1.WorkItemSourceSpec) { spec.TitleExpression = text }))
+		s, err := datesource.Compile(newSource("'2027-03-01'", func(spec *v1alpha1.WorkItemSourceSpec) { spec.TitleExpression = text }))
 		if err != nil {
 			t.Errorf("%s: %v", expression, err)
 			continue
@@ -95,13 +95,13 @@ func TestOptionalResultsAreUnwrapped(t *testing.T) {
 		"object.data[?'t'].optMap(t, timestamp(t))",
 		"timestamp(object.metadata.?annotations[?'t'].value())",
 	} {
-		task, err := compiled(t, source(expression)).TaskOf(annotatedObject())
+		task, err := mustCompile(t, newSource(expression)).TaskOf(annotatedObject())
 		if err != nil || task.Due.Format(time.RFC3339) != "2027-03-01T12:00:00Z" {
 			t.Errorf("%s: got %v, %v", expression, task, err)
 		}
 	}
 	for _, expression := range []string{"object.?status.notAfter", "object.?status.notAfter.orValue(null)", "optional.none()"} {
-		if task, err := compiled(t, source(expression)).TaskOf(annotatedObject()); !errors.Is(err, datesource.ErrNoDate) {
+		if task, err := mustCompile(t, newSource(expression)).TaskOf(annotatedObject()); !errors.Is(err, datesource.ErrNoDate) {
 			t.Errorf("%s: got %v, %v", expression, task, err)
 		}
 	}

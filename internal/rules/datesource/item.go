@@ -20,11 +20,11 @@ import (
 //
 // It has no owner reference to the object: the garbage collector would delete it together with the object,
 // before those who were notified of it hear that it is over.
-func (s *Source) Item(o *Object, t *Task, namespace string, taken func(name string) bool) *v1alpha1.WorkItem {
+func (s *Source) Item(o *Object, t *Task, namespace string, isTaken func(name string) bool) *v1alpha1.WorkItem {
 	item := s.renderTemplate(t)
 	item.Namespace = namespace
-	for n := 0; item.Name == "" || taken(item.Name); n++ {
-		item.Name = nameOf(s.name, o.Name, t.Date, n)
+	for n := 0; item.Name == "" || isTaken(item.Name); n++ {
+		item.Name = generateItemName(s.name, o.Name, t.Date, n)
 	}
 	item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelObjectUID] = s.name, o.UID
 	item.Annotations[v1alpha1.AnnotationObject], item.Annotations[v1alpha1.AnnotationObjectDate] = o.Name, t.Date.String()
@@ -49,17 +49,17 @@ func (s *Source) renderTemplate(t *Task) *v1alpha1.WorkItem {
 	return item
 }
 
-// maxStem is how much of an object's name the name of its item has. With it, the name is a DNS label.
-const maxStem = 40
+// maxNamePrefix is how much of an object's name the name of its item has. With it, the name is a DNS label.
+const maxNamePrefix = 40
 
-var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+var invalidNameChars = regexp.MustCompile(`[^a-z0-9]+`)
 
-// nameOf is the name of an object's item for a date. Whoever makes the item gives it the same name. Another
+// generateItemName is the name of an object's item for a date. Whoever makes the item gives it the same name. Another
 // number gives another name: an item keeps its name when its date moves, so the date may come back
 // to a name that is in use.
-func nameOf(source, object string, date Date, number int) string {
-	stem := notInName.ReplaceAllString(strings.ToLower(object), "-")
-	stem = strings.Trim(stem[:min(len(stem), maxStem)], "-")
+func generateItemName(source, object string, date Date, number int) string {
+	prefix := invalidNameChars.ReplaceAllString(strings.ToLower(object), "-")
+	prefix = strings.Trim(prefix[:min(len(prefix), maxNamePrefix)], "-")
 	sum := sha256.Sum256([]byte(strings.Join([]string{source, object, date.String(), strconv.Itoa(number)}, "\x00")))
-	return strings.TrimPrefix(stem+"-"+date.at.Format("2006-01-02")+"-"+hex.EncodeToString(sum[:4]), "-")
+	return strings.TrimPrefix(prefix+"-"+date.at.Format("2006-01-02")+"-"+hex.EncodeToString(sum[:4]), "-")
 }

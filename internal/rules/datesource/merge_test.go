@@ -25,7 +25,7 @@ func reconcileItem(t *testing.T, s *datesource.Source, date string, item *v1alph
 	if date != "" {
 		task = taskFor(t, s, date)
 	}
-	steps := s.Next(certificate(), task, []*v1alpha1.WorkItem{item}, time.Now())
+	steps := s.Next(newCertificate(), task, []*v1alpha1.WorkItem{item}, time.Now())
 	if steps.Create {
 		t.Fatal("a second item is created")
 	}
@@ -48,15 +48,15 @@ func fullTemplate(spec *v1alpha1.WorkItemSourceSpec) {
 
 func TestAMovedItemEqualsANewOne(t *testing.T) {
 	t.Parallel()
-	src := source("object.status.notAfter", fullTemplate)
+	src := newSource("object.status.notAfter", fullTemplate)
 	for field, value := range reflect.ValueOf(src.Spec.Template.Spec).Fields() {
 		if value.IsZero() {
 			t.Errorf("add %s to fullTemplate", field.Name)
 		}
 	}
-	empty, full := compiled(t, source("object.status.notAfter")), compiled(t, src)
+	empty, full := mustCompile(t, newSource("object.status.notAfter")), mustCompile(t, src)
 	for before, after := range map[*datesource.Source]*datesource.Source{empty: full, full: empty} {
-		got, want := reconcileItem(t, after, june, made(t, before, march)), made(t, after, june)
+		got, want := reconcileItem(t, after, june, newItem(t, before, march)), newItem(t, after, june)
 		want.Name, want.Annotations[v1alpha1.AnnotationPreviousDate] = got.Name, march
 		if diff := cmp.Diff(want, got); diff != "" || got.Labels[v1alpha1.LabelSource] != src.Name {
 			t.Errorf("labels %v, diff %s", got.Labels, diff)
@@ -66,8 +66,8 @@ func TestAMovedItemEqualsANewOne(t *testing.T) {
 
 func TestFieldsThatAUserRemovedStayRemoved(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter", fullTemplate))
-	item := made(t, s, march)
+	s := mustCompile(t, newSource("object.status.notAfter", fullTemplate))
+	item := newItem(t, s, march)
 	item.Spec.Reminders = nil
 	delete(item.Annotations, "note")
 	if item = reconcileItem(t, s, june, item); item.Spec.Reminders != nil || item.Annotations["note"] != "" {
@@ -77,11 +77,11 @@ func TestFieldsThatAUserRemovedStayRemoved(t *testing.T) {
 
 func TestAFailingExpressionKeepsTheLastValue(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = "object.spec.dnsNames[0]" }))
-	object := certificate()
+	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = "object.spec.dnsNames[0]" }))
+	object := newCertificate()
 	object.Content["spec"] = map[string]any{"dnsNames": []any{}}
 	task, err := s.TaskOf(object)
-	item := s.Next(object, task, []*v1alpha1.WorkItem{made(t, s, june)}, time.Now()).Change[0].To
+	item := s.Next(object, task, []*v1alpha1.WorkItem{newItem(t, s, june)}, time.Now()).Change[0].To
 	if err == nil || item.Spec.Assignee != "a.example.com" || !item.Spec.DueTime.Time.Equal(task.Due) {
 		t.Errorf("got %+v and %v", item.Spec, err)
 	}
@@ -89,8 +89,8 @@ func TestAFailingExpressionKeepsTheLastValue(t *testing.T) {
 
 func TestAWithdrawnItemRemembersItsDate(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter"))
-	original := made(t, s, march)
+	s := mustCompile(t, newSource("object.status.notAfter"))
+	original := newItem(t, s, march)
 	item := reconcileItem(t, s, "", original)
 	if diff := cmp.Diff(original, reconcileItem(t, s, march, item)); diff != "" {
 		t.Error("the same date returned:", diff)
@@ -106,7 +106,7 @@ func TestAWithdrawnItemRemembersItsDate(t *testing.T) {
 
 func TestAnAcknowledgementCarriesOverOnlyToTheSameDeadline(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter"))
+	s := mustCompile(t, newSource("object.status.notAfter"))
 	for name, tc := range map[string]struct {
 		date         string
 		phase        v1alpha1.WorkItemPhase
@@ -119,7 +119,7 @@ func TestAnAcknowledgementCarriesOverOnlyToTheSameDeadline(t *testing.T) {
 		"an earlier occurrence":            {march, v1alpha1.PhaseCancelled, 1, ""},
 		"an occurrence that has not ended": {march, v1alpha1.PhaseOverdue, 2, ""},
 	} {
-		item := reconcileItem(t, s, "", made(t, s, march))
+		item := reconcileItem(t, s, "", newItem(t, s, march))
 		item.UID, item.Spec.Acknowledgement = "uid", &v1alpha1.Acknowledgement{Occurrence: tc.acknowledged}
 		item.Status = v1alpha1.WorkItemStatus{Phase: tc.phase, Occurrence: 2, OccurrenceTime: item.Spec.DueTime}
 		if got := reconcileItem(t, s, tc.date, item).Annotations[v1alpha1.AnnotationResumedOccurrences]; got != tc.want {
@@ -130,20 +130,20 @@ func TestAnAcknowledgementCarriesOverOnlyToTheSameDeadline(t *testing.T) {
 
 func TestAWithdrawnItemIsKeptForADay(t *testing.T) {
 	t.Parallel()
-	s, start := compiled(t, source("object.status.notAfter")), metav1.Now()
-	items := []*v1alpha1.WorkItem{made(t, s, march, withdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &start}))}
-	if steps := s.Next(certificate(), nil, items, start.Add(23*time.Hour)); len(steps.Delete) > 0 || steps.RequeueAfter != time.Hour {
+	s, start := mustCompile(t, newSource("object.status.notAfter")), metav1.Now()
+	items := []*v1alpha1.WorkItem{newItem(t, s, march, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &start}))}
+	if steps := s.Next(newCertificate(), nil, items, start.Add(23*time.Hour)); len(steps.Delete) > 0 || steps.RequeueAfter != time.Hour {
 		t.Errorf("after 23 hours: %+v", steps)
 	}
-	if steps := s.Next(certificate(), nil, items, start.Add(24*time.Hour)); len(steps.Delete) != 1 {
+	if steps := s.Next(newCertificate(), nil, items, start.Add(24*time.Hour)); len(steps.Delete) != 1 {
 		t.Errorf("after 24 hours: %+v", steps)
 	}
 }
 
 func TestACarriedAcknowledgementEndsWhenTheDateMoves(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter"))
-	item := made(t, s, march)
+	s := mustCompile(t, newSource("object.status.notAfter"))
+	item := newItem(t, s, march)
 	// The item is restored, and the WorkItem controller has not begun the next occurrence yet.
 	item.UID, item.Annotations[v1alpha1.AnnotationResumedOccurrences] = "uid", "1-2/uid"
 	item.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, Occurrence: 1, OccurrenceTime: item.Spec.DueTime}
@@ -157,16 +157,16 @@ func TestACarriedAcknowledgementEndsWhenTheDateMoves(t *testing.T) {
 func TestATypoInATextExpressionKeepsTheValue(t *testing.T) {
 	t.Parallel()
 	withAssignee := func(expression string) *datesource.Source {
-		return compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = expression }))
+		return mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = expression }))
 	}
 	correct, typo := withAssignee("namespace.metadata.labels.owner"), withAssignee("namespace.metadata.label.owner")
-	item := reconcileItem(t, typo, march, made(t, correct, march))
-	steps := typo.Next(certificate(), taskFor(t, typo, march), []*v1alpha1.WorkItem{item}, time.Now())
+	item := reconcileItem(t, typo, march, newItem(t, correct, march))
+	steps := typo.Next(newCertificate(), taskFor(t, typo, march), []*v1alpha1.WorkItem{item}, time.Now())
 	if item.Spec.Assignee != "ada@example.com" || len(steps.Change) > 0 || !steps.IsOutdated {
 		t.Errorf("the assignee is %q, and the next steps are %+v", item.Spec.Assignee, steps)
 	}
 
-	unowned := certificate()
+	unowned := newCertificate()
 	unowned.Namespace = map[string]any{}
 	task, _ := correct.TaskOf(unowned)
 	steps = correct.Next(unowned, task, []*v1alpha1.WorkItem{reconcileItem(t, correct, march, item)}, time.Now())
@@ -177,8 +177,8 @@ func TestATypoInATextExpressionKeepsTheValue(t *testing.T) {
 
 func TestAnUpgradeIsNotMistakenForATypo(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter"))
-	item := made(t, s, march)
+	s := mustCompile(t, newSource("object.status.notAfter"))
+	item := newItem(t, s, march)
 	delete(item.Annotations, v1alpha1.AnnotationLastApplied)
 	undated := func(*v1alpha1.WorkItem) *datesource.Object { return &datesource.Object{Content: map[string]any{}} }
 	if err := s.CheckEdit([]*v1alpha1.WorkItem{item}, undated); err != nil {
@@ -188,8 +188,8 @@ func TestAnUpgradeIsNotMistakenForATypo(t *testing.T) {
 
 func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter"))
-	item := reconcileItem(t, s, "", made(t, s, march))
+	s := mustCompile(t, newSource("object.status.notAfter"))
+	item := reconcileItem(t, s, "", newItem(t, s, march))
 	item.Spec.State = v1alpha1.StateActive
 	if item = reconcileItem(t, s, "", reconcileItem(t, s, "", item)); !lifecycle.IsActive(item) {
 		t.Fatal("the reopened item is withdrawn again")
@@ -202,9 +202,9 @@ func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 
 func TestAWrongResourceDoesNotDeleteItemsAtOnce(t *testing.T) {
 	t.Parallel()
-	correct, now := compiled(t, source("object.status.notAfter")), metav1.Now()
-	wrong := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.Resource.Resource = "pods" }))
-	items := []*v1alpha1.WorkItem{made(t, correct, march, withdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &now}))}
+	correct, now := mustCompile(t, newSource("object.status.notAfter")), metav1.Now()
+	wrong := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.Resource.Resource = "pods" }))
+	items := []*v1alpha1.WorkItem{newItem(t, correct, march, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &now}))}
 	for s, want := range map[*datesource.Source]int{correct: 1, wrong: 0} {
 		if got := len(s.Next(&datesource.Object{Name: "web"}, nil, items, now.Time).Delete); got != want {
 			t.Errorf("%d items are deleted, want %d", got, want)

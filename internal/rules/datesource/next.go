@@ -41,9 +41,9 @@ type Steps struct {
 //
 // Finished items are kept as a record, so a new date after that gets a new item.
 func (s *Source) Next(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
-	if i := slices.IndexFunc(items, answersPrevious); i >= 0 {
+	if i := slices.IndexFunc(items, isCompletedForPreviousDate); i >= 0 {
 		// The next reconcile sees that the new date has no item.
-		return Steps{Change: []Change{{From: items[i], To: withPrevious(items[i])}}}
+		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}
 	}
 	var steps Steps
 	var current *v1alpha1.WorkItem
@@ -83,7 +83,7 @@ func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, 
 
 // findCurrentItem returns the item for a task's date, or else the one that moves to that date; nil if there is none.
 func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	hasSameDate := func(item *v1alpha1.WorkItem) bool { return dateOf(item) == task.Date.String() }
+	hasSameDate := func(item *v1alpha1.WorkItem) bool { return getItemDate(item) == task.Date.String() }
 	isExact := func(item *v1alpha1.WorkItem) bool { return hasSameDate(item) && !isWithdrawn(item) }
 	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.IsActive, hasSameDate, isWithdrawn} {
 		var latest *v1alpha1.WorkItem
@@ -107,9 +107,9 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	if !lifecycle.IsActive(item) && !isWithdrawn(item) {
 		return to, false
 	}
-	hasMoved := dateOf(item) != dateOf(to)
-	if hasMoved && dateOf(item) != "" {
-		to.Annotations[v1alpha1.AnnotationPreviousDate] = dateOf(item)
+	hasMoved := getItemDate(item) != getItemDate(to)
+	if hasMoved && getItemDate(item) != "" {
+		to.Annotations[v1alpha1.AnnotationPreviousDate] = getItemDate(item)
 	}
 	to.Spec.DueTime = &metav1.Time{Time: t.Due}
 	if isWithdrawn(item) {
@@ -121,10 +121,10 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	return to, s.mergeFields(to, t, hasMoved || isRequested)
 }
 
-// answersPrevious tells whether an item was completed for the date that it had before. People renew a
+// isCompletedForPreviousDate tells whether an item was completed for the date that it had before. People renew a
 // certificate, and then complete its item, which has moved to the next date meanwhile. They mean the date
 // of which they were told. If they answered for the next one, too, it would pass in silence.
-func answersPrevious(item *v1alpha1.WorkItem) bool {
+func isCompletedForPreviousDate(item *v1alpha1.WorkItem) bool {
 	if item.Spec.Wanted() != v1alpha1.StateCompleted || item.Annotations[v1alpha1.AnnotationPreviousDate] == "" || item.Spec.DueTime == nil {
 		return false
 	}
@@ -137,15 +137,15 @@ func answersPrevious(item *v1alpha1.WorkItem) bool {
 	})
 }
 
-func withPrevious(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+func restorePreviousDate(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	to := item.DeepCopy()
 	setDate(to, to.Annotations[v1alpha1.AnnotationPreviousDate])
 	delete(to.Annotations, v1alpha1.AnnotationPreviousDate)
 	return to
 }
 
-// dateOf returns the date that an item has, or had before it was withdrawn.
-func dateOf(item *v1alpha1.WorkItem) string {
+// evaluateDate returns the date that an item has, or had before it was withdrawn.
+func getItemDate(item *v1alpha1.WorkItem) string {
 	return cmp.Or(item.Annotations[v1alpha1.AnnotationObjectDate], item.Annotations[v1alpha1.AnnotationWithdrawnDate])
 }
 

@@ -56,17 +56,17 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	for _, field := range []struct {
 		name, source string
 		to           **expression
-		gives        result
+		want         resultType
 	}{
-		{"dueTimeExpression", spec.DueTimeExpression, &s.date, aDate},
-		{"titleExpression", spec.TitleExpression, &s.title, aText},
-		{"descriptionExpression", spec.DescriptionExpression, &s.description, aText},
-		{"assigneeExpression", spec.AssigneeExpression, &s.assignee, aText},
+		{"dueTimeExpression", spec.DueTimeExpression, &s.date, resultDate},
+		{"titleExpression", spec.TitleExpression, &s.title, resultText},
+		{"descriptionExpression", spec.DescriptionExpression, &s.description, resultText},
+		{"assigneeExpression", spec.AssigneeExpression, &s.assignee, resultText},
 	} {
 		if field.source == "" {
 			continue
 		}
-		if *field.to, err = compile(field.source, field.gives); err != nil {
+		if *field.to, err = compileExpression(field.source, field.want); err != nil {
 			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
 		}
 	}
@@ -116,33 +116,33 @@ var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 // dueTimeExpression failed. With a task, the error says why another expression failed, in whose place
 // the template counts.
 func (s *Source) TaskOf(o *Object) (*Task, error) {
-	date, err := s.date.dateOf(o, s.zone)
+	date, err := s.date.evaluateDate(o, s.zone)
 	if err != nil {
 		return nil, fieldError("dueTimeExpression", err)
 	}
-	due := date.due(s.spec.DueAt, s.zone)
+	due := date.dueTime(s.spec.DueAt, s.zone)
 	if due.Year() < 1970 || due.Year() > 9999 {
 		return nil, fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", date)
 	}
 	template := &s.spec.Template.Spec
 	t := &Task{Date: date, Due: due, texts: map[string]error{}}
 	var failed []error
-	text := func(field string, from *expression, otherwise string, limit int, lines bool) string {
+	evaluateField := func(field string, from *expression, fallback string, limit int, isMultiline bool) string {
 		if from == nil {
-			return otherwise
+			return fallback
 		}
-		found, err := from.textOf(o)
+		found, err := from.evaluateText(o)
 		if t.texts[field] = err; isFailure(err) {
 			failed = append(failed, fieldError(strings.TrimPrefix(field, "spec/")+"Expression", err))
 		}
-		return cmp.Or(clip(found, limit, lines), otherwise)
+		return cmp.Or(sanitizeText(found, limit, isMultiline), fallback)
 	}
-	t.Title = text(fieldTitle, s.title, template.Title, maxTitle, true)
-	t.Description = text(fieldDescription, s.description, template.Description, maxDescription, true)
-	t.Assignee = text(fieldAssignee, s.assignee, template.Assignee, maxAssignee, false)
+	t.Title = evaluateField(fieldTitle, s.title, template.Title, maxTitle, true)
+	t.Description = evaluateField(fieldDescription, s.description, template.Description, maxDescription, true)
+	t.Assignee = evaluateField(fieldAssignee, s.assignee, template.Assignee, maxAssignee, false)
 	if strings.TrimSpace(t.Title) == "" {
 		kind, _ := o.Content["kind"].(string)
-		t.Title = clip(strings.TrimSpace(kind+" "+o.Name), maxTitle, true)
+		t.Title = sanitizeText(strings.TrimSpace(kind+" "+o.Name), maxTitle, true)
 	}
 	return t, errors.Join(failed...)
 }

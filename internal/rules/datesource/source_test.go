@@ -19,8 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// source is one with an expression for the due time.
-func source(dueTime string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
+// newSource is one with an expression for the due time.
+func newSource(dueTime string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
 	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "certificates"}}
 	src.Spec.DueTimeExpression = dueTime
 	for _, change := range changes {
@@ -29,7 +29,7 @@ func source(dueTime string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1al
 	return src
 }
 
-func compiled(t *testing.T, src *v1alpha1.WorkItemSource) *datesource.Source {
+func mustCompile(t *testing.T, src *v1alpha1.WorkItemSource) *datesource.Source {
 	t.Helper()
 	s, err := datesource.Compile(src)
 	if err != nil {
@@ -38,8 +38,8 @@ func compiled(t *testing.T, src *v1alpha1.WorkItemSource) *datesource.Source {
 	return s
 }
 
-// certificate is an object with all that expressions may read.
-func certificate() *datesource.Object {
+// newCertificate is an object with all that expressions may read.
+func newCertificate() *datesource.Object {
 	return &datesource.Object{
 		Name: "web", UID: "5d0c", Labels: map[string]string{"app": "web"}, NamespaceLabels: map[string]string{"tier": "product"},
 		Content: map[string]any{
@@ -51,7 +51,7 @@ func certificate() *datesource.Object {
 	}
 }
 
-func TestWhenItIsDue(t *testing.T) {
+func TestDueTimeIsDerivedFromDate(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct{ date, at, zone, want string }{
 		"a text":                      {"object.status.notAfter", "", "", "2027-03-01T12:00:00Z"},
@@ -79,8 +79,8 @@ func TestWhenItIsDue(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := compiled(t, source(tc.date, func(spec *v1alpha1.WorkItemSourceSpec) { spec.DueAt, spec.TimeZone = tc.at, tc.zone }))
-			task, err := s.TaskOf(certificate())
+			s := mustCompile(t, newSource(tc.date, func(spec *v1alpha1.WorkItemSourceSpec) { spec.DueAt, spec.TimeZone = tc.at, tc.zone }))
+			task, err := s.TaskOf(newCertificate())
 			if tc.want == "" {
 				if !errors.Is(err, datesource.ErrNoDate) || task != nil {
 					t.Errorf("got %v, %v", task, err)
@@ -97,7 +97,7 @@ func TestWhenItIsDue(t *testing.T) {
 	}
 }
 
-func TestMistakes(t *testing.T) {
+func TestCompileRejectsInvalidSpec(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(*v1alpha1.WorkItemSourceSpec){
 		"spec.dueTimeExpression: it gives int and must give a time": func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "1" },
@@ -111,14 +111,14 @@ func TestMistakes(t *testing.T) {
 			s.Selector = &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: "a", Operator: "Is"}}}
 		},
 	} {
-		if _, err := datesource.Compile(source("object.status.notAfter", change)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := datesource.Compile(newSource("object.status.notAfter", change)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}
 }
 
 // An expression that fails for one object says why. Only without a date is there no task.
-func TestFailures(t *testing.T) {
+func TestEvaluationErrorsAreReported(t *testing.T) {
 	t.Parallel()
 	for expression, want := range map[string]string{
 		"object.status.odd":       `dueTimeExpression: cannot parse "1 March" as a date: unknown format; use 2027-03-01 or 2027-03-01T09:00:00Z`,
@@ -127,23 +127,23 @@ func TestFailures(t *testing.T) {
 		"object.spec.dnsNames[1]": "dueTimeExpression: line 1, column 21: index out of bounds",
 		"'1969-12-31'":            "is not between 1970 and 9999",
 	} {
-		task, err := compiled(t, source(expression)).TaskOf(certificate())
+		task, err := mustCompile(t, newSource(expression)).TaskOf(newCertificate())
 		if task != nil || err == nil || errors.Is(err, datesource.ErrNoDate) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, %v", expression, task, err)
 		}
 	}
-	s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
 		spec.TitleExpression, spec.Template.Spec.Title = "object.spec.dnsNames[1]", "Renew it"
 		spec.AssigneeExpression = "namespace.metadata.labels.owner"
 	}))
-	task, err := s.TaskOf(certificate())
+	task, err := s.TaskOf(newCertificate())
 	if task == nil || task.Title != "Renew it" || task.Assignee != "ada@example.com" || err == nil || !strings.Contains(err.Error(), "titleExpression: ") {
 		t.Errorf("got %+v, %v", task, err)
 	}
 }
 
 // CEL reserves the word namespace. It is a variable all the same, and nothing else is taken for it.
-func TestTheVariableNamespace(t *testing.T) {
+func TestNamespaceVariableIsAvailable(t *testing.T) {
 	t.Parallel()
 	for expression, want := range map[string]string{
 		"namespace.metadata.name":                                 "shop",
@@ -153,10 +153,10 @@ func TestTheVariableNamespace(t *testing.T) {
 		"'''a 'namespace' ''' // namespace":                       "a 'namespace'",
 		"object.kind + object.metadata.namespace":                 "Renew it",
 	} {
-		s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+		s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
 			spec.TitleExpression, spec.Template.Spec.Title = expression, "Renew it"
 		}))
-		if task, err := s.TaskOf(certificate()); err != nil || task.Title != want {
+		if task, err := s.TaskOf(newCertificate()); err != nil || task.Title != want {
 			t.Errorf("%s: got %+v, %v", expression, task, err)
 		}
 	}
@@ -165,12 +165,12 @@ func TestTheVariableNamespace(t *testing.T) {
 // Whatever an expression gives, the API server accepts it.
 func TestTextsAreWithinTheLimits(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
 		spec.TitleExpression = "object.metadata.long"
 		spec.DescriptionExpression = "object.metadata.long + object.metadata.long"
 		spec.AssigneeExpression = "object.metadata.long"
 	}))
-	object := certificate()
+	object := newCertificate()
 	object.Content["metadata"] = map[string]any{"long": "\x00 é\u0085\n\uFFFD" + strings.Repeat("é", 4000)}
 	task, err := s.TaskOf(object)
 	if err != nil {
@@ -190,7 +190,7 @@ func TestTextsAreWithinTheLimits(t *testing.T) {
 	}
 }
 
-func TestWhatIsSelected(t *testing.T) {
+func TestSelectorsFilterObjects(t *testing.T) {
 	t.Parallel()
 	selector := func(key, value string) *v1alpha1.Selector {
 		return &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{key: v1alpha1.LabelValue(value)}}
@@ -204,19 +204,19 @@ func TestWhatIsSelected(t *testing.T) {
 		{selector("app", "mail"), nil, false},
 		{nil, selector("tier", "test"), false},
 	} {
-		s := compiled(t, source("null", func(spec *v1alpha1.WorkItemSourceSpec) {
+		s := mustCompile(t, newSource("null", func(spec *v1alpha1.WorkItemSourceSpec) {
 			spec.Selector, spec.NamespaceSelector = tc.objects, tc.namespaces
 		}))
-		if got := s.Selects(certificate()); got != tc.want {
+		if got := s.Selects(newCertificate()); got != tc.want {
 			t.Errorf("%v, %v: got %t", tc.objects, tc.namespaces, got)
 		}
 	}
 }
 
-// made is the item of a source for a date of the certificate, with changes.
-func made(t *testing.T, s *datesource.Source, date string, changes ...func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
+// newItem is the item of a source for a date of the certificate, with changes.
+func newItem(t *testing.T, s *datesource.Source, date string, changes ...func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
 	t.Helper()
-	item := s.Item(certificate(), taskFor(t, s, date), "shop", func(string) bool { return false })
+	item := s.Item(newCertificate(), taskFor(t, s, date), "shop", func(string) bool { return false })
 	item.Spec.State = v1alpha1.StateActive
 	for _, change := range changes {
 		change(item)
@@ -226,7 +226,7 @@ func made(t *testing.T, s *datesource.Source, date string, changes ...func(*v1al
 
 func taskFor(t *testing.T, s *datesource.Source, date string) *datesource.Task {
 	t.Helper()
-	object := certificate()
+	object := newCertificate()
 	object.Content["status"] = map[string]any{"notAfter": date}
 	task, err := s.TaskOf(object)
 	if err != nil {
@@ -235,12 +235,12 @@ func taskFor(t *testing.T, s *datesource.Source, date string) *datesource.Task {
 	return task
 }
 
-func in(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItem) {
+func withState(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItem) {
 	return func(item *v1alpha1.WorkItem) { item.Spec.State = state }
 }
 
-// withdrawn is an item that its source has cancelled. status tells whether everybody has heard that.
-func withdrawn(status v1alpha1.WorkItemStatus) func(*v1alpha1.WorkItem) {
+// asWithdrawn is an item that its source has cancelled. status tells whether everybody has heard that.
+func asWithdrawn(status v1alpha1.WorkItemStatus) func(*v1alpha1.WorkItem) {
 	return func(item *v1alpha1.WorkItem) {
 		item.Spec.State, item.Status = v1alpha1.StateCancelled, status
 		delete(item.Annotations, v1alpha1.AnnotationObjectDate)
@@ -250,7 +250,7 @@ func withdrawn(status v1alpha1.WorkItemStatus) func(*v1alpha1.WorkItem) {
 func TestNext(t *testing.T) {
 	t.Parallel()
 	const first, second, third = "2027-03-01T12:00:00Z", "2027-06-01T12:00:00Z", "2027-09-01T12:00:00Z"
-	s := compiled(t, source("object.status.notAfter"))
+	s := mustCompile(t, newSource("object.status.notAfter"))
 	heard := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled}
 	waiting := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, Notifications: []v1alpha1.Intent{{Phase: v1alpha1.NotificationRecorded}}}
 	cleared := func(phase v1alpha1.NotificationPhase) v1alpha1.WorkItemStatus {
@@ -277,32 +277,32 @@ func TestNext(t *testing.T) {
 		want []string
 	}{
 		"a new date":                                {first, nil, []string{"new"}},
-		"a date that has its item":                  {first, []*v1alpha1.WorkItem{made(t, s, first)}, []string{"-"}},
-		"a date that is done":                       {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted))}, []string{"-"}},
-		"a date that a person has cancelled":        {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCancelled))}, []string{"-"}},
-		"a date that moves":                         {second, []*v1alpha1.WorkItem{made(t, s, first)}, []string{"Active " + second}},
-		"a date that moves after it was done":       {second, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted))}, []string{"-", "new"}},
-		"an answer for an earlier date":             {second, []*v1alpha1.WorkItem{made(t, s, first, reopened)}, []string{"Completed " + second}},
-		"the latest open item moves":                {third, []*v1alpha1.WorkItem{made(t, s, first), made(t, s, second)}, []string{"-", "Active " + third}},
-		"back to a date that is done":               {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted)), made(t, s, second)}, []string{"-", "Cancelled "}},
-		"an earlier item that was reopened":         {second, []*v1alpha1.WorkItem{made(t, s, first), made(t, s, second)}, []string{"-", "-"}},
-		"an object that is gone":                    {"", []*v1alpha1.WorkItem{made(t, s, first), made(t, s, second, in(v1alpha1.StateCompleted))}, []string{"Cancelled ", "-"}},
-		"not everybody has heard that it is gone":   {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(waiting))}, []string{"-"}},
-		"the operator has not seen that it is gone": {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue}))}, []string{"-"}},
-		"everybody has heard that it is gone":       {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(heard))}, []string{"deleted"}},
-		"an incident whose end is refused":          {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationDeadLettered)))}, []string{"-"}},
-		"an incident whose end a person decides on": {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationHeld)))}, []string{"-"}},
-		"an incident that has ended":                {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationSent)))}, []string{"deleted"}},
-		"an incident that a person has let go":      {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(cleared(v1alpha1.NotificationSuperseded)))}, []string{"deleted"}},
-		"it comes back before that":                 {second, []*v1alpha1.WorkItem{made(t, s, first, withdrawn(waiting))}, []string{"Active " + second}},
-		"a person opens it again after it was gone": {"", []*v1alpha1.WorkItem{made(t, s, first, withdrawn(heard), in(v1alpha1.StateActive))}, []string{"-"}},
-		"completed after the date moved":            {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCompleted), moved)}, []string{"Completed " + first}},
-		"cancelled after the date moved":            {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCancelled), moved)}, []string{"-"}},
-		"completed after a reminder of it":          {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCompleted), moved, reminded)}, []string{"-"}},
-		"completed after it was overdue":            {second, []*v1alpha1.WorkItem{made(t, s, second, in(v1alpha1.StateCompleted), moved, late)}, []string{"-"}},
-		"a restored object, which has another UID":  {first, []*v1alpha1.WorkItem{made(t, s, first, func(i *v1alpha1.WorkItem) { i.Labels[v1alpha1.LabelObjectUID] = "old" })}, []string{"Active " + first}},
-		"another due time for a date, as for dueAt": {first, []*v1alpha1.WorkItem{made(t, s, first, func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"Active " + first}},
-		"the same for an item that is done":         {first, []*v1alpha1.WorkItem{made(t, s, first, in(v1alpha1.StateCompleted), func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"-"}},
+		"a date that has its item":                  {first, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"-"}},
+		"a date that is done":                       {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-"}},
+		"a date that a person has cancelled":        {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCancelled))}, []string{"-"}},
+		"a date that moves":                         {second, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"Active " + second}},
+		"a date that moves after it was done":       {second, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-", "new"}},
+		"an answer for an earlier date":             {second, []*v1alpha1.WorkItem{newItem(t, s, first, reopened)}, []string{"Completed " + second}},
+		"the latest open item moves":                {third, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "Active " + third}},
+		"back to a date that is done":               {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted)), newItem(t, s, second)}, []string{"-", "Cancelled "}},
+		"an earlier item that was reopened":         {second, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "-"}},
+		"an object that is gone":                    {"", []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second, withState(v1alpha1.StateCompleted))}, []string{"Cancelled ", "-"}},
+		"not everybody has heard that it is gone":   {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(waiting))}, []string{"-"}},
+		"the operator has not seen that it is gone": {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue}))}, []string{"-"}},
+		"everybody has heard that it is gone":       {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(heard))}, []string{"deleted"}},
+		"an incident whose end is refused":          {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationDeadLettered)))}, []string{"-"}},
+		"an incident whose end a person decides on": {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationHeld)))}, []string{"-"}},
+		"an incident that has ended":                {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationSent)))}, []string{"deleted"}},
+		"an incident that a person has let go":      {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationSuperseded)))}, []string{"deleted"}},
+		"it comes back before that":                 {second, []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(waiting))}, []string{"Active " + second}},
+		"a person opens it again after it was gone": {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(heard), withState(v1alpha1.StateActive))}, []string{"-"}},
+		"completed after the date moved":            {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved)}, []string{"Completed " + first}},
+		"cancelled after the date moved":            {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCancelled), moved)}, []string{"-"}},
+		"completed after a reminder of it":          {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved, reminded)}, []string{"-"}},
+		"completed after it was overdue":            {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved, late)}, []string{"-"}},
+		"a restored object, which has another UID":  {first, []*v1alpha1.WorkItem{newItem(t, s, first, func(i *v1alpha1.WorkItem) { i.Labels[v1alpha1.LabelObjectUID] = "old" })}, []string{"Active " + first}},
+		"another due time for a date, as for dueAt": {first, []*v1alpha1.WorkItem{newItem(t, s, first, func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"Active " + first}},
+		"the same for an item that is done":         {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted), func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"-"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -310,7 +310,7 @@ func TestNext(t *testing.T) {
 			if tc.date != "" {
 				task = taskFor(t, s, tc.date)
 			}
-			steps := s.Next(certificate(), task, tc.items, time.Now())
+			steps := s.Next(newCertificate(), task, tc.items, time.Now())
 			var got []string
 			for _, item := range tc.items {
 				became := "-"
@@ -335,15 +335,15 @@ func TestNext(t *testing.T) {
 }
 
 // Whoever makes an item gives it the same name, and the name can be a label.
-func TestNames(t *testing.T) {
+func TestItemNamesAreDeterministicAndValid(t *testing.T) {
 	t.Parallel()
-	s := compiled(t, source("object.status.notAfter"))
+	s := mustCompile(t, newSource("object.status.notAfter"))
 	names := map[string]bool{}
 	for object, want := range map[string]string{
 		"web": "web-2027-03-01-", "system:node.x": "system-node-x-2027-03-01-", "::": "2027-03-01-",
 		strings.Repeat("a", 39) + ".b": strings.Repeat("a", 39) + "-2027-03-01-",
 	} {
-		o := certificate()
+		o := newCertificate()
 		o.Name = object
 		item := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
 		again := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })

@@ -19,7 +19,7 @@ const withdrawnRetention = 24 * time.Hour
 func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	to := item.DeepCopy()
 	to.Spec.State = v1alpha1.StateCancelled
-	to.Annotations[v1alpha1.AnnotationWithdrawnDate] = dateOf(item)
+	to.Annotations[v1alpha1.AnnotationWithdrawnDate] = getItemDate(item)
 	delete(to.Annotations, v1alpha1.AnnotationObjectDate)
 	return to
 }
@@ -39,7 +39,7 @@ func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 // cancellation counts as the user's.
 func handOverToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	to := item.DeepCopy()
-	if date := dateOf(item); date != "" {
+	if date := getItemDate(item); date != "" {
 		to.Annotations[v1alpha1.AnnotationObjectDate] = date
 	}
 	return to

@@ -5,49 +5,49 @@ package expression
 
 import "sync"
 
-// maxKept is how many expressions are kept compiled. Providers have one each, so that is rarely
+// maxCacheEntries is how many expressions are kept compiled. Providers have one each, so that is rarely
 // reached; with more of them, some are compiled again.
-const maxKept = 256
+const maxCacheEntries = 256
 
-// compiled has what became of the last expressions. A provider renders thousands of events with
+// programCache has what became of the last expressions. A provider renders thousands of events with
 // the same one.
-var compiled cache
+var programCache cache
 
 type cache struct {
-	mu   sync.Mutex
-	kept map[question]verdict
+	mu      sync.Mutex
+	entries map[cacheKey]cacheEntry
 }
 
-type question struct {
+type cacheKey struct {
 	source string
-	gives  Result
+	want   Result
 }
 
-type verdict struct {
+type cacheEntry struct {
 	program *Program
 	err     error
 }
 
-func (c *cache) get(source string, gives Result) (*Program, error) {
-	asked := question{source, gives}
+func (c *cache) get(source string, want Result) (*Program, error) {
+	key := cacheKey{source, want}
 	c.mu.Lock()
-	known, ok := c.kept[asked]
+	entry, ok := c.entries[key]
 	c.mu.Unlock()
 	if ok {
-		return known.program, known.err
+		return entry.program, entry.err
 	}
-	known.program, known.err = compile(source, gives)
+	entry.program, entry.err = compileProgram(source, want)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for other := range c.kept {
-		if len(c.kept) < maxKept {
+	for other := range c.entries {
+		if len(c.entries) < maxCacheEntries {
 			break
 		}
-		delete(c.kept, other)
+		delete(c.entries, other)
 	}
-	if c.kept == nil {
-		c.kept = map[question]verdict{}
+	if c.entries == nil {
+		c.entries = map[cacheKey]cacheEntry{}
 	}
-	c.kept[asked] = known
-	return known.program, known.err
+	c.entries[key] = entry
+	return entry.program, entry.err
 }

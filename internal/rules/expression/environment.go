@@ -20,8 +20,8 @@ import (
 const (
 	// variable is the name of the only variable.
 	variable = "event"
-	// maxSource is how many characters an expression has at most.
-	maxSource = 4096
+	// maxSourceLength is how many characters an expression has at most.
+	maxSourceLength = 4096
 	// maxCost bounds the work of an evaluation, in CEL's units: about one for each step, and one
 	// for every ten characters that a function reads.
 	maxCost = 300_000
@@ -42,7 +42,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 // long does not compile.
 func Functions() []cel.EnvOption {
 	return []cel.EnvOption{
-		cel.ParserExpressionSizeLimit(maxSource),
+		cel.ParserExpressionSizeLimit(maxSourceLength),
 		cel.OptionalTypes(),
 		cel.CrossTypeNumericComparisons(true),
 		ext.Strings(),
@@ -50,13 +50,13 @@ func Functions() []cel.EnvOption {
 		// step, from values that are within the bounds, so they look first.
 		cel.Function("replace",
 			cel.MemberOverload("string_replace_string_string",
-				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType}, cel.StringType, cel.FunctionBinding(replace)),
+				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType}, cel.StringType, cel.FunctionBinding(boundedReplace)),
 			cel.MemberOverload("string_replace_string_string_int",
-				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType, cel.IntType}, cel.StringType, cel.FunctionBinding(replace))),
+				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType, cel.IntType}, cel.StringType, cel.FunctionBinding(boundedReplace))),
 		cel.Function("join",
-			cel.MemberOverload("list_join", []*cel.Type{cel.ListType(cel.StringType)}, cel.StringType, cel.FunctionBinding(join)),
+			cel.MemberOverload("list_join", []*cel.Type{cel.ListType(cel.StringType)}, cel.StringType, cel.FunctionBinding(boundedJoin)),
 			cel.MemberOverload("list_join_string",
-				[]*cel.Type{cel.ListType(cel.StringType), cel.StringType}, cel.StringType, cel.FunctionBinding(join))),
+				[]*cel.Type{cel.ListType(cel.StringType), cel.StringType}, cel.StringType, cel.FunctionBinding(boundedJoin))),
 	}
 }
 
@@ -70,33 +70,33 @@ func Bounds(maxBytes uint32) []cel.ProgramOption {
 	}
 }
 
-// replace is text.replace(old, by) and text.replace(old, by, count).
-func replace(args ...ref.Val) ref.Val {
-	text, old, by, count := textOf(args[0]), textOf(args[1]), textOf(args[2]), -1
+// boundedReplace is text.replace(old, by) and text.replace(old, by, count).
+func boundedReplace(args ...ref.Val) ref.Val {
+	text, old, replacement, count := toString(args[0]), toString(args[1]), toString(args[2]), -1
 	if len(args) > 3 {
 		if limit, ok := args[3].(types.Int); ok {
 			count = int(limit)
 		}
 	}
-	found := strings.Count(text, old)
+	issue := strings.Count(text, old)
 	if count >= 0 {
-		found = min(found, count)
+		issue = min(issue, count)
 	}
-	if len(text)+found*(len(by)-len(old)) > maxSize {
-		return tooLong()
+	if len(text)+issue*(len(replacement)-len(old)) > maxSize {
+		return newSizeLimitError()
 	}
-	return types.String(strings.Replace(text, old, by, count))
+	return types.String(strings.Replace(text, old, replacement, count))
 }
 
-// join is texts.join() and texts.join(separator).
-func join(args ...ref.Val) ref.Val {
+// boundedJoin is texts.join() and texts.join(separator).
+func boundedJoin(args ...ref.Val) ref.Val {
 	list, ok := args[0].(traits.Lister)
 	if !ok {
 		return types.MaybeNoSuchOverloadErr(args[0])
 	}
 	separator := ""
 	if len(args) > 1 {
-		separator = textOf(args[1])
+		separator = toString(args[1])
 	}
 	var parts []string
 	size := 0
@@ -106,17 +106,17 @@ func join(args ...ref.Val) ref.Val {
 			return types.NewErr("join takes strings only; put string(…) around the others")
 		}
 		if size += len(part) + len(separator); size > maxSize+len(separator) {
-			return tooLong()
+			return newSizeLimitError()
 		}
 		parts = append(parts, string(part))
 	}
 	return types.String(strings.Join(parts, separator))
 }
 
-// tooLong is a new error each time: CEL notes in it where it happened.
-func tooLong() ref.Val { return types.NewErr("text size limit exceeded") }
+// newSizeLimitError is a new error each time: CEL notes in it where it happened.
+func newSizeLimitError() ref.Val { return types.NewErr("text size limit exceeded") }
 
-func textOf(value ref.Val) string {
+func toString(value ref.Val) string {
 	text, _ := value.(types.String) // CEL has checked the type.
 	return string(text)
 }

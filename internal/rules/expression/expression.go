@@ -37,37 +37,37 @@ const (
 type Program struct {
 	program cel.Program
 	ast     *cel.Ast
-	gives   Result
+	want    Result
 }
 
 // Compile compiles an expression, or returns what it made of it before. The error says where the
 // expression is wrong, and what to write instead.
-func Compile(source string, gives Result) (*Program, error) {
-	return compiled.get(source, gives)
+func Compile(source string, want Result) (*Program, error) {
+	return programCache.get(source, want)
 }
 
-func compile(source string, gives Result) (*Program, error) {
+func compileProgram(source string, want Result) (*Program, error) {
 	env, err := environment()
 	if err != nil {
 		return nil, fmt.Errorf("preparing CEL: %w", err)
 	}
 	ast, issues := env.Compile(source)
 	if issues.Err() != nil {
-		return nil, mistake(source, issues.Errors()[0])
+		return nil, newEventCompileError(source, issues.Errors()[0])
 	}
-	if !gives.admits(ast.OutputType()) {
-		return nil, gives.refusal(cel.FormatCELType(ast.OutputType()))
+	if !want.allowsType(ast.OutputType()) {
+		return nil, want.newTypeError(cel.FormatCELType(ast.OutputType()))
 	}
 	program, err := env.Program(ast, Bounds(maxSize)...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}
-	return &Program{program: program, ast: ast, gives: gives}, nil
+	return &Program{program: program, ast: ast, want: want}, nil
 }
 
-// admits tells whether an expression of a type may give the result. For some, that shows only
+// allowsType tells whether an expression of a type may give the result. For some, that shows only
 // when they are evaluated.
-func (r Result) admits(t *cel.Type) bool {
+func (r Result) allowsType(t *cel.Type) bool {
 	switch t.Kind() { //nolint:exhaustive // The other kinds are for neither.
 	case types.StringKind, types.DynKind:
 		return true
@@ -77,11 +77,11 @@ func (r Result) admits(t *cel.Type) bool {
 	return false
 }
 
-func (r Result) refusal(given string) error {
+func (r Result) newTypeError(actual string) error {
 	if r == Text {
-		return fmt.Errorf("it gives %s and must give a string: put string(…) around a number, and take one field of a map", given)
+		return fmt.Errorf("it gives %s and must give a string: put string(…) around a number, and take one field of a map", actual)
 	}
-	return fmt.Errorf("it gives %s and must give a map, a list or a string: put string(…) around a number", given)
+	return fmt.Errorf("it gives %s and must give a map, a list or a string: put string(…) around a number", actual)
 }
 
 // Evaluate gives the value of the expression for an event: a string that is not blank, or what
@@ -97,8 +97,8 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 		}
 		return string(text), nil
 	}
-	if p.gives == Text {
-		return nil, p.gives.refusal(out.Type().TypeName())
+	if p.want == Text {
+		return nil, p.want.newTypeError(out.Type().TypeName())
 	}
 	value, err := out.ConvertToNative(reflect.TypeFor[*structpb.Value]())
 	if err != nil {
@@ -110,5 +110,5 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 			return plain, nil
 		}
 	}
-	return nil, p.gives.refusal(out.Type().TypeName())
+	return nil, p.want.newTypeError(out.Type().TypeName())
 }

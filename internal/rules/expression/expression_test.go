@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-func event() message.Event {
+func newEvent() message.Event {
 	return message.Event{
 		ID: "work-item:1:status:Overdue:1:ops", Type: message.TypeOverdue, Subject: "renew",
 		Data: message.Data{
@@ -26,7 +26,7 @@ func event() message.Event {
 	}
 }
 
-func TestValues(t *testing.T) {
+func TestEvaluateReturnsValues(t *testing.T) {
 	t.Parallel()
 	for source, want := range map[string]any{
 		"event.data.title + ' is due'":                             `Renew "it" & <b> is due`,
@@ -47,7 +47,7 @@ func TestValues(t *testing.T) {
 			t.Errorf("%s: %v", source, err)
 			continue
 		}
-		got, err := program.Evaluate(event())
+		got, err := program.Evaluate(newEvent())
 		if err != nil {
 			t.Errorf("%s: %v", source, err)
 		}
@@ -58,13 +58,13 @@ func TestValues(t *testing.T) {
 }
 
 // A whole event can be a part of the value, with the fields of its JSON.
-func TestTheEventItself(t *testing.T) {
+func TestResultCanEmbedTheEvent(t *testing.T) {
 	t.Parallel()
 	program, err := expression.Compile("{'event': event}", expression.Document)
 	if err != nil {
 		t.Fatal(err)
 	}
-	ev := event()
+	ev := newEvent()
 	ev.Text = "not a part of it"
 	got, err := program.Evaluate(ev)
 	if err != nil {
@@ -79,11 +79,11 @@ func TestTheEventItself(t *testing.T) {
 }
 
 // Whoever made a mistake reads where it is, and what to write instead.
-func TestMistakes(t *testing.T) {
+func TestCompileErrorsHaveLocationAndHint(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		source string
-		gives  expression.Result
+		result expression.Result
 		want   []string
 	}{
 		"a field that is not there":    {"'Due: ' +\n  event.data.titel", expression.Text, []string{"line 2, column 13: undefined field 'titel'", "event.data has namespace, name, uid, title"}},
@@ -105,7 +105,7 @@ func TestMistakes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, err := expression.Compile(tc.source, tc.gives)
+			_, err := expression.Compile(tc.source, tc.result)
 			if err == nil {
 				t.Fatal("it compiles")
 			}
@@ -121,7 +121,7 @@ func TestMistakes(t *testing.T) {
 	}
 }
 
-func TestFailures(t *testing.T) {
+func TestEvaluationErrorsAreReported(t *testing.T) {
 	t.Parallel()
 	for source, want := range map[string]string{
 		"'To ' + event.data.assignee.split('@')[1]": "line 1, column 39: index out of bounds: 1; ask for size() first",
@@ -136,16 +136,16 @@ func TestFailures(t *testing.T) {
 			t.Errorf("%s: %v", source, err)
 			continue
 		}
-		if got, err := program.Evaluate(event()); err == nil || !strings.Contains(err.Error(), want) {
+		if got, err := program.Evaluate(newEvent()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, %v, want %q", source, got, err, want)
 		}
 	}
 }
 
 // All namespaces share the process: nobody's expression may hold it up, or fill its memory.
-func TestWhateverIsWrittenEndsSoon(t *testing.T) {
+func TestEvaluationIsBounded(t *testing.T) {
 	t.Parallel()
-	ev := event()
+	ev := newEvent()
 	ev.Data.Description = strings.Repeat("😀", 4096)
 	double := "event.data.description"
 	for range 12 {
@@ -181,7 +181,7 @@ func TestWhateverIsWrittenEndsSoon(t *testing.T) {
 }
 
 // Many providers, and many events at once.
-func TestExpressionsAreKept(t *testing.T) {
+func TestProgramsAreCached(t *testing.T) {
 	t.Parallel()
 	first, err := expression.Compile("event.subject", expression.Text)
 	if err != nil {
@@ -199,7 +199,7 @@ func TestExpressionsAreKept(t *testing.T) {
 					t.Error(err)
 					return
 				}
-				if got, err := program.Evaluate(event()); err != nil || got != "renew"+strconv.Itoa(100*i+j) {
+				if got, err := program.Evaluate(newEvent()); err != nil || got != "renew"+strconv.Itoa(100*i+j) {
 					t.Errorf("got %v, %v", got, err)
 				}
 			}

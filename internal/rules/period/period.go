@@ -16,10 +16,10 @@ import (
 
 // The bounds of a period.
 const (
-	// Shortest is the shortest period.
-	Shortest = time.Minute
-	// Longest is the longest period: 520 weeks, almost ten years.
-	Longest = 520 * week
+	// Min is the shortest period.
+	Min = time.Minute
+	// Max is the longest period: 520 weeks, almost ten years.
+	Max = 520 * week
 )
 
 const (
@@ -27,18 +27,18 @@ const (
 	week = 7 * day
 )
 
-// form has the units from the longest to the shortest. The API server knows the same form.
+// periodPattern has the units from the longest to the shortest. The API server knows the same form.
 var (
-	form  = regexp.MustCompile(`^(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m)?$`)
-	units = [...]time.Duration{week, day, time.Hour, time.Minute}
+	periodPattern = regexp.MustCompile(`^(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m)?$`)
+	units         = [...]time.Duration{week, day, time.Hour, time.Minute}
 )
 
 // Of is the length of a period. A day has 24 hours. An error says what is wrong with the text and
 // what to write instead; the text itself is not part of it.
 func Of(text string) (time.Duration, error) {
-	parts := form.FindStringSubmatch(text)
+	parts := periodPattern.FindStringSubmatch(text)
 	if text == "" || parts == nil {
-		return 0, errors.New(advice(text))
+		return 0, errors.New(explainSyntaxError(text))
 	}
 	var length time.Duration
 	for i, unit := range units {
@@ -51,10 +51,10 @@ func Of(text string) (time.Duration, error) {
 		}
 		length += time.Duration(count) * unit
 	}
-	if length < Shortest {
+	if length < Min {
 		return 0, errors.New("the shortest period is 1m")
 	}
-	if length > Longest {
+	if length > Max {
 		return 0, errors.New("the longest period is 520w")
 	}
 	return length, nil
@@ -62,29 +62,29 @@ func Of(text string) (time.Duration, error) {
 
 // The mistakes that people make.
 var (
-	number  = regexp.MustCompile(`^[0-9]+$`)
-	decimal = regexp.MustCompile(`[0-9][.,][0-9]`)
-	counts  = regexp.MustCompile(`^([0-9]+[wdhm])+$`)
-	digits  = regexp.MustCompile(`[0-9]{4,}w|[0-9]{5,}d|[0-9]{6,}h|[0-9]{8,}m`)
-	seconds = regexp.MustCompile(`[0-9]m?s`)
+	unitlessPattern  = regexp.MustCompile(`^[0-9]+$`)
+	decimalPattern   = regexp.MustCompile(`[0-9][.,][0-9]`)
+	unorderedPattern = regexp.MustCompile(`^([0-9]+[wdhm])+$`)
+	overflowPattern  = regexp.MustCompile(`[0-9]{4,}w|[0-9]{5,}d|[0-9]{6,}h|[0-9]{8,}m`)
+	secondsPattern   = regexp.MustCompile(`[0-9]m?s`)
 )
 
-// advice says why a text has not the form of a period.
-func advice(text string) string {
+// explainSyntaxError says why a text has not the form of a period.
+func explainSyntaxError(text string) string {
 	switch {
 	case text == "":
 		return "it is empty: write a period such as 30d, 2w, 36h or 1d12h"
 	case strings.HasPrefix(text, "-"):
 		return "a period has no sign: write it without the minus"
-	case number.MatchString(text):
+	case unitlessPattern.MatchString(text):
 		return fmt.Sprintf("the unit is missing: write %[1]sm, %[1]sh, %[1]sd or %[1]sw", text)
-	case decimal.MatchString(text):
+	case decimalPattern.MatchString(text):
 		return "write whole numbers, such as 1d12h for one and a half days"
-	case digits.MatchString(text):
+	case overflowPattern.MatchString(text):
 		return "the longest period is 520w"
-	case counts.MatchString(text):
+	case unorderedPattern.MatchString(text):
 		return "write each unit once, and the longest first: weeks (w), days (d), hours (h), minutes (m), as in 1d12h"
-	case seconds.MatchString(text):
+	case secondsPattern.MatchString(text):
 		return "a period has no seconds: the shortest is 1m"
 	}
 	return "write a period such as 30d, 2w, 36h or 1d12h: weeks (w), days (d), hours (h) and minutes (m), without blanks"

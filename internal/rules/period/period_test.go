@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-func TestOf_ReadsPeriods(t *testing.T) {
+func TestParse_AcceptsValidPeriods(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	for text, want := range map[string]time.Duration{
@@ -36,7 +36,7 @@ func TestOf_ReadsPeriods(t *testing.T) {
 	}
 }
 
-func TestOf_SaysWhatIsWrong(t *testing.T) {
+func TestParse_ExplainsInvalidPeriods(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"":             "it is empty",

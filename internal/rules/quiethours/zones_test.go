@@ -36,7 +36,7 @@ func TestAt_MatchesBruteForceAtYearEndsAndOffsetChanges(t *testing.T) {
 			var end time.Time
 			for at := boundary.Add(-48 * time.Hour); at.Before(boundary.Add(48 * time.Hour)); at = at.Add(step) {
 				if end.Before(at) {
-					for end = at; onTheWall(&q, end.In(zone)); {
+					for end = at; isQuietByBruteForce(&q, end.In(zone)); {
 						end = end.Add(step)
 					}
 				}

@@ -53,36 +53,36 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	if err != nil {
 		return idle, err
 	}
-	lead, err := Lead(&s.Spec.Template.Spec)
+	lead, err := LeadTime(&s.Spec.Template.Spec)
 	if err != nil {
 		return idle, err
 	}
 	if s.Spec.Suspend {
 		return idle, nil
 	}
-	if crowded(rule, now, now.Add(lead)) {
+	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
 		idle.Wake = now.Add(time.Hour) // At another time of the year there may be fewer.
 		return idle, fmt.Errorf("more than %d due times lie between now and the longest reminder: shorten the reminders, or let schedule come less often", maxAhead)
 	}
-	return begin(s, idle, now).plan(rule, lead, now), nil
+	return newDecisionBuilder(s, idle, now).build(rule, lead, now), nil
 }
 
 // Reached is what Last becomes if only the first of Due have got their items. It is not ok if one of those
 // that are left belongs to the rule that was followed before: then the status must not forget that rule.
-func (d Decision) Reached(first int) (last time.Time, ok bool) {
+func (d Decision) Reached(count int) (last time.Time, ok bool) {
 	switch {
-	case first == len(d.Due):
+	case count == len(d.Due):
 		return d.Last, true
-	case !d.Due[first].After(d.Start):
+	case !d.Due[count].After(d.Start):
 		return time.Time{}, false
-	case first == 0:
+	case count == 0:
 		return d.base, true
 	}
-	return d.Due[first-1], true
+	return d.Due[count-1], true
 }
 
-// Lead is how long before its due time an item is made: at its first reminder.
-func Lead(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
+// LeadTime is how long before its due time an item is made: at its first reminder.
+func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	var lead time.Duration
 	for _, reminder := range template.Reminders {
 		before, err := period.Of(reminder.Before)
@@ -94,7 +94,7 @@ func Lead(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	return lead, nil
 }
 
-func crowded(rule Rule, from, until time.Time) bool {
+func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
 	at := from
 	for range maxAhead + 1 {
 		if at = rule.Next(at); at.IsZero() || at.After(until) {
@@ -104,31 +104,31 @@ func crowded(rule Rule, from, until time.Time) bool {
 	return true
 }
 
-// draft is a decision on the way.
-type draft struct {
+// decisionBuilder is a decision on the way.
+type decisionBuilder struct {
 	Decision
-	// earlier is the rule that was followed before; zero if it is the same.
-	earlier Rule
+	// previous is the rule that was followed before; zero if it is the same.
+	previous Rule
 }
 
-// begin finds out since when the rule counts. If it is another one than before, or if the schedule was
+// newDecisionBuilder finds out since when the rule counts. If it is another one than before, or if the schedule was
 // suspended, that is now: nobody wants items for what would have been due. What the earlier rule still
 // owes comes first.
-func begin(s *v1alpha1.WorkItemSchedule, was Decision, now time.Time) *draft {
-	d := &draft{Decision: was}
-	d.Followed = followed(s.Spec.Schedule, s.Spec.TimeZone)
+func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, base Decision, now time.Time) *decisionBuilder {
+	d := &decisionBuilder{Decision: base}
+	d.Followed = formatObservedSchedule(s.Spec.Schedule, s.Spec.TimeZone)
 	if s.Status.ObservedGeneration <= 0 { // Nobody has seen the schedule yet.
 		d.Start = s.CreationTimestamp.Time
 		return d
 	}
-	if was.Followed != "" && (was.Followed != d.Followed || s.Status.StartTime == nil) {
-		d.earlier, _ = followedRule(was.Followed) // Without it, an item may come back that somebody has deleted.
+	if base.Followed != "" && (base.Followed != d.Followed || s.Status.StartTime == nil) {
+		d.previous, _ = parseObservedSchedule(base.Followed) // Without it, an item may come back that somebody has deleted.
 	}
 	switch {
 	case s.Status.StartTime == nil:
 		d.Start = now
-	case was.Followed != d.Followed:
-		d.settle(d.earlier, datetime.Later(s.Status.StartTime.Time, d.Last), now)
+	case base.Followed != d.Followed:
+		d.catchUp(d.previous, datetime.Later(s.Status.StartTime.Time, d.Last), now)
 		d.Start = now
 	default:
 		d.Start = s.Status.StartTime.Time
@@ -136,9 +136,9 @@ func begin(s *v1alpha1.WorkItemSchedule, was Decision, now time.Time) *draft {
 	return d
 }
 
-// settle decides about the due times that have passed since a time: only the last of them gets its items.
-func (d *draft) settle(rule Rule, since, now time.Time) {
-	if rule.wall == nil {
+// catchUp decides about the due times that have passed since a time: only the last of them gets its items.
+func (d *decisionBuilder) catchUp(rule Rule, since, now time.Time) {
+	if rule.spec == nil {
 		return
 	}
 	latest := rule.Latest(since, now)
@@ -156,20 +156,20 @@ func (d *draft) settle(rule Rule, since, now time.Time) {
 	d.Last = latest
 }
 
-// plan decides about the due times that have passed and about those that are near.
-func (d *draft) plan(rule Rule, lead time.Duration, now time.Time) Decision {
+// build decides about the due times that have passed and about those that are near.
+func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) Decision {
 	since := datetime.Later(d.Start, d.Last)
-	if d.earlier.wall != nil {
+	if d.previous.spec != nil {
 		since = d.Start
 	}
-	d.settle(rule, since, now)
+	d.catchUp(rule, since, now)
 	at := rule.Next(datetime.Later(since, now))
-	made := d.Last
-	if made.After(now) && d.earlier.wall != nil {
+	lastCreated := d.Last
+	if lastCreated.After(now) && d.previous.spec != nil {
 		d.Last, d.base = time.Time{}, time.Time{} // It is not one of this rule, and must not hide an earlier one.
 	}
 	for ; !at.IsZero() && !at.Add(-lead).After(now); at = rule.Next(at) {
-		if at.After(made) || !d.earlier.has(at) {
+		if at.After(lastCreated) || !d.previous.isDueTime(at) {
 			d.Due = append(d.Due, at)
 		}
 		d.Last = at
@@ -180,15 +180,15 @@ func (d *draft) plan(rule Rule, lead time.Duration, now time.Time) Decision {
 	return d.Decision
 }
 
-// followed is what observedSchedule has: the time zone stands last.
-func followed(schedule, timeZone string) string {
+// formatObservedSchedule is what observedSchedule has: the time zone stands last.
+func formatObservedSchedule(schedule, timeZone string) string {
 	if timeZone == "" {
 		timeZone = "UTC"
 	}
 	return strings.Join(strings.Fields(schedule), " ") + " " + timeZone
 }
 
-func followedRule(text string) (Rule, error) {
+func parseObservedSchedule(text string) (Rule, error) {
 	i := strings.LastIndex(text, " ")
 	if i < 0 {
 		return Rule{}, errors.New("observedSchedule has no time zone")

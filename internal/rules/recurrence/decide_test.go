@@ -15,48 +15,48 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// followed is a schedule with somebody who does what Decide says.
-type followed struct {
+// simulation is a schedule with somebody who does what Decide says.
+type simulation struct {
 	*testing.T
 	*v1alpha1.WorkItemSchedule
-	made   []string
-	missed []string
+	created []string
+	missed  []string
 }
 
-// follow creates a schedule at a time.
-func follow(t *testing.T, created, schedule string, reminders ...string) *followed {
+// newSimulation creates a schedule at a time.
+func newSimulation(t *testing.T, created, schedule string, reminders ...string) *simulation {
 	t.Helper()
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{
-		Name: "review", Namespace: "ops", Generation: 1, CreationTimestamp: metav1.Time{Time: at(t, created)},
+		Name: "review", Namespace: "ops", Generation: 1, CreationTimestamp: metav1.Time{Time: mustParseTime(t, created)},
 	}}
 	s.Spec.Schedule, s.Spec.TimeZone = schedule, "Europe/Berlin"
 	for _, before := range reminders {
 		s.Spec.Template.Spec.Reminders = append(s.Spec.Template.Spec.Reminders, v1alpha1.Reminder{Before: before})
 	}
 	s.Status.ObservedGeneration = -1
-	return &followed{T: t, WorkItemSchedule: s}
+	return &simulation{T: t, WorkItemSchedule: s}
 }
 
 // pass makes a pass at a time, and returns when the next one is.
-func (f *followed) pass(now time.Time) time.Time {
+func (f *simulation) reconcile(now time.Time) time.Time {
 	f.Helper()
 	d, err := recurrence.Decide(f.WorkItemSchedule, now)
 	if err != nil {
 		f.Log(err)
 	}
 	for _, due := range d.Due {
-		f.made = append(f.made, due.Format(time.RFC3339))
+		f.created = append(f.created, due.Format(time.RFC3339))
 	}
 	for _, due := range d.Missed {
 		f.missed = append(f.missed, due.Format(time.RFC3339))
 	}
 	f.Status.ObservedGeneration, f.Status.ObservedSchedule = f.Generation, d.Followed
-	f.Status.StartTime, f.Status.LastDueTime = kept(d.Start), kept(d.Last)
+	f.Status.StartTime, f.Status.LastDueTime = toAPITime(d.Start), toAPITime(d.Last)
 	return d.Wake
 }
 
-// kept is a time as a status has it.
-func kept(t time.Time) *metav1.Time {
+// toAPITime is a time as a status has it.
+func toAPITime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
 	}
@@ -64,10 +64,10 @@ func kept(t time.Time) *metav1.Time {
 }
 
 // run follows the schedule from one time to another, and wakes only when it is told to.
-func (f *followed) run(from, until string) {
+func (f *simulation) run(from, until string) {
 	f.Helper()
-	for now := at(f.T, from); !now.IsZero() && !now.After(at(f.T, until)); {
-		next := f.pass(now)
+	for now := mustParseTime(f.T, from); !now.IsZero() && !now.After(mustParseTime(f.T, until)); {
+		next := f.reconcile(now)
 		if !next.IsZero() && !next.After(now) {
 			f.Fatalf("at %s the next pass is at %s", now, next)
 		}
@@ -75,132 +75,132 @@ func (f *followed) run(from, until string) {
 	}
 }
 
-func (f *followed) wants(made, missed string) {
+func (f *simulation) expect(created, missed string) {
 	f.Helper()
-	if got := strings.Join(f.made, " "); got != made {
-		f.Errorf("there are items for\n%s\nwant\n%s", got, made)
+	if got := strings.Join(f.created, " "); got != created {
+		f.Errorf("there are items for\n%s\nwant\n%s", got, created)
 	}
 	if got := strings.Join(f.missed, " "); got != missed {
 		f.Errorf("missed are\n%s\nwant\n%s", got, missed)
 	}
 }
 
-func TestDecide_BeginsWithTheFirstDueTimeAfterTheCreation(t *testing.T) {
+func TestDecide_StartsAfterCreation(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-20T12:00:00Z", "0 9 * * *")
+	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *")
 	f.run("2026-12-20T12:00:00Z", "2026-12-22T12:00:00Z")
-	f.wants("2026-12-21T08:00:00Z 2026-12-22T08:00:00Z", "")
+	f.expect("2026-12-21T08:00:00Z 2026-12-22T08:00:00Z", "")
 }
 
-func TestDecide_MakesItemsAtTheFirstReminder(t *testing.T) {
+func TestDecide_CreatesItemsAtTheFirstReminder(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-20T12:00:00Z", "0 9 15 * *", "1d", "30d")
+	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 15 * *", "1d", "30d")
 	f.run("2026-12-20T12:00:00Z", "2026-12-20T12:00:00Z")
-	f.wants("2027-01-15T08:00:00Z", "") // Its first reminder has passed, but it is not due.
-	if wake := f.pass(at(t, "2026-12-20T12:00:01Z")); !wake.Equal(at(t, "2027-01-16T08:00:00Z")) {
+	f.expect("2027-01-15T08:00:00Z", "") // Its first reminder has passed, but it is not due.
+	if wake := f.reconcile(mustParseTime(t, "2026-12-20T12:00:01Z")); !wake.Equal(mustParseTime(t, "2027-01-16T08:00:00Z")) {
 		t.Errorf("the next item is made at %s", wake)
 	}
 }
 
-func TestDecide_OfSeveralMissedTimesOnlyTheLatestGetsItems(t *testing.T) {
+func TestDecide_CatchesUpOnlyTheLatestMissedTime(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-20T12:00:00Z", "0 9 * * *", "2d")
+	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *", "2d")
 	f.run("2026-12-20T12:00:00Z", "2026-12-21T12:00:00Z") // Until the 23rd.
-	f.made = nil
-	f.pass(at(t, "2026-12-28T12:00:00Z"))
-	f.wants("2026-12-28T08:00:00Z 2026-12-29T08:00:00Z 2026-12-30T08:00:00Z",
+	f.created = nil
+	f.reconcile(mustParseTime(t, "2026-12-28T12:00:00Z"))
+	f.expect("2026-12-28T08:00:00Z 2026-12-29T08:00:00Z 2026-12-30T08:00:00Z",
 		"2026-12-24T08:00:00Z 2026-12-25T08:00:00Z 2026-12-26T08:00:00Z 2026-12-27T08:00:00Z")
 }
 
-func TestDecide_NamesNoMoreThanTenMissedTimes(t *testing.T) {
+func TestDecide_ReportsAtMostTenMissedTimes(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2024-12-20T12:00:00Z", "* * * * *")
-	d, err := recurrence.Decide(f.WorkItemSchedule, at(t, "2026-12-20T12:00:30Z"))
-	if err != nil || len(d.Missed) != 10 || !d.MoreMissed || len(d.Due) != 1 || !d.Due[0].Equal(at(t, "2026-12-20T12:00:00Z")) {
+	f := newSimulation(t, "2024-12-20T12:00:00Z", "* * * * *")
+	d, err := recurrence.Decide(f.WorkItemSchedule, mustParseTime(t, "2026-12-20T12:00:30Z"))
+	if err != nil || len(d.Missed) != 10 || !d.MoreMissed || len(d.Due) != 1 || !d.Due[0].Equal(mustParseTime(t, "2026-12-20T12:00:00Z")) {
 		t.Errorf("after two years of a due time in each minute: %+v, %v", d, err)
 	}
 }
 
-func TestDecide_DoesNotMakeUpForWhatWasSuspended(t *testing.T) {
+func TestDecide_SkipsDueTimesWhileSuspended(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-20T12:00:00Z", "0 9 * * *", "1d")
+	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *", "1d")
 	f.run("2026-12-20T12:00:00Z", "2026-12-20T12:00:00Z") // The 21st.
 	f.Spec.Suspend = true
-	if wake := f.pass(at(t, "2026-12-20T13:00:00Z")); !wake.IsZero() {
+	if wake := f.reconcile(mustParseTime(t, "2026-12-20T13:00:00Z")); !wake.IsZero() {
 		t.Errorf("a suspended schedule wakes at %s", wake)
 	}
-	f.pass(at(t, "2026-12-24T12:00:00Z"))
+	f.reconcile(mustParseTime(t, "2026-12-24T12:00:00Z"))
 	f.Spec.Suspend = false
-	f.pass(at(t, "2026-12-25T12:00:00Z"))
+	f.reconcile(mustParseTime(t, "2026-12-25T12:00:00Z"))
 	f.run("2026-12-25T12:00:00Z", "2026-12-26T12:00:00Z")
-	f.wants("2026-12-21T08:00:00Z 2026-12-26T08:00:00Z 2026-12-27T08:00:00Z", "")
+	f.expect("2026-12-21T08:00:00Z 2026-12-26T08:00:00Z 2026-12-27T08:00:00Z", "")
 }
 
-func TestDecide_AnItemThatWasMadeAheadDoesNotComeBackAfterSuspension(t *testing.T) {
+func TestDecide_DoesNotRecreateFutureItemsAfterResume(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-20T12:00:00Z", "0 9 15 * *", "30d")
-	f.pass(at(t, "2026-12-20T12:00:00Z"))
+	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 15 * *", "30d")
+	f.reconcile(mustParseTime(t, "2026-12-20T12:00:00Z"))
 	f.Spec.Suspend = true
-	f.pass(at(t, "2026-12-21T12:00:00Z"))
+	f.reconcile(mustParseTime(t, "2026-12-21T12:00:00Z"))
 	f.Spec.Suspend = false
 	f.run("2026-12-22T12:00:00Z", "2027-01-20T12:00:00Z")
-	f.wants("2027-01-15T08:00:00Z 2027-02-15T08:00:00Z", "")
+	f.expect("2027-01-15T08:00:00Z 2027-02-15T08:00:00Z", "")
 }
 
-func TestDecide_AChangedScheduleBeginsAnew(t *testing.T) {
+func TestDecide_RestartsAfterScheduleChange(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-01T00:00:00Z", "0 9 20 * *", "10d")
+	f := newSimulation(t, "2026-12-01T00:00:00Z", "0 9 20 * *", "10d")
 	f.run("2026-12-01T00:00:00Z", "2026-12-12T00:00:00Z") // The 20th, ahead.
 	f.Spec.Schedule = "0 9 5,18,20,21 * *"
 	f.run("2026-12-12T00:00:00Z", "2026-12-25T00:00:00Z")
 	// Nobody wants one for the 5th; the 18th is not hidden by the 20th, which does not come again.
-	f.wants("2026-12-20T08:00:00Z 2026-12-18T08:00:00Z 2026-12-21T08:00:00Z", "")
+	f.expect("2026-12-20T08:00:00Z 2026-12-18T08:00:00Z 2026-12-21T08:00:00Z", "")
 }
 
-func TestDecide_WhatWasDueBeforeAChangeIsNotLost(t *testing.T) {
+func TestDecide_CatchesUpOnThePreviousSchedule(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-01T00:00:00Z", "0 9 5 * *")
-	f.pass(at(t, "2026-12-01T00:00:00Z"))
+	f := newSimulation(t, "2026-12-01T00:00:00Z", "0 9 5 * *")
+	f.reconcile(mustParseTime(t, "2026-12-01T00:00:00Z"))
 	f.Spec.Schedule = "0 10 5 * *" // While no operator runs.
 	f.run("2026-12-07T00:00:00Z", "2027-01-06T00:00:00Z")
-	f.wants("2026-12-05T08:00:00Z 2027-01-05T09:00:00Z", "")
+	f.expect("2026-12-05T08:00:00Z 2027-01-05T09:00:00Z", "")
 }
 
-func TestDecide_AnInvalidScheduleIsAsGoodAsSuspended(t *testing.T) {
+func TestDecide_TreatsInvalidScheduleAsSuspended(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-01T00:00:00Z", "0 9 31 2 *")
-	f.pass(at(t, "2026-12-01T00:00:00Z"))
+	f := newSimulation(t, "2026-12-01T00:00:00Z", "0 9 31 2 *")
+	f.reconcile(mustParseTime(t, "2026-12-01T00:00:00Z"))
 	f.Spec.Schedule = "0 9 * * *"
 	f.run("2026-12-05T12:00:00Z", "2026-12-06T12:00:00Z")
-	f.wants("2026-12-06T08:00:00Z", "")
+	f.expect("2026-12-06T08:00:00Z", "")
 }
 
-func TestDecide_RefusesToFillTheCluster(t *testing.T) {
+func TestDecide_RejectsTooManyFutureDueTimes(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-01T00:00:00Z", "* * * * *", "30d")
-	d, err := recurrence.Decide(f.WorkItemSchedule, at(t, "2026-12-02T00:00:00Z"))
+	f := newSimulation(t, "2026-12-01T00:00:00Z", "* * * * *", "30d")
+	d, err := recurrence.Decide(f.WorkItemSchedule, mustParseTime(t, "2026-12-02T00:00:00Z"))
 	if err == nil || !strings.Contains(err.Error(), "shorten the reminders") || len(d.Due) != 0 {
 		t.Errorf("got %d due times and %v", len(d.Due), err)
 	}
 }
 
-func TestDecide_TwoYearsWithBothChangesOfTheClocksAndAMonthAway(t *testing.T) {
+func TestDecide_HandlesDSTAndAnOutageOverTwoYears(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-24T12:00:00Z", "30 2 * * 0", "1d") // The clocks change on Sundays.
+	f := newSimulation(t, "2026-12-24T12:00:00Z", "30 2 * * 0", "1d") // The clocks change on Sundays.
 	f.run("2026-12-24T12:00:00Z", "2027-06-01T00:00:00Z")
 	f.run("2027-07-01T00:00:00Z", "2028-12-24T00:00:00Z")
 	var sundays []string
-	for day := at(t, "2026-12-27T00:00:00Z"); day.Before(at(t, "2028-12-25T00:00:00Z")); day = day.AddDate(0, 0, 7) {
+	for day := mustParseTime(t, "2026-12-27T00:00:00Z"); day.Before(mustParseTime(t, "2028-12-25T00:00:00Z")); day = day.AddDate(0, 0, 7) {
 		sundays = append(sundays, day.Format(time.DateOnly))
 	}
-	got := slices.Concat(f.made, f.missed)
+	got := slices.Concat(f.created, f.missed)
 	slices.Sort(got)
 	if len(got) != len(sundays) || len(f.missed) != 3 { // Of four in June, the last one has its item.
-		t.Fatalf("there are %d items and %d missed times, want %d", len(f.made), len(f.missed), len(sundays))
+		t.Fatalf("there are %d items and %d missed times, want %d", len(f.created), len(f.missed), len(sundays))
 	}
 	for i, sunday := range sundays {
 		want := "T01:30:00Z"
-		switch moment := at(t, sunday+"T12:00:00Z"); {
+		switch moment := mustParseTime(t, sunday+"T12:00:00Z"); {
 		case sunday == "2027-03-28" || sunday == "2028-03-26":
 			want = "T01:00:00Z"
 		case moment.Month() >= 4 && moment.Month() < 10 || moment.Month() == 10 || moment.Month() == 3 && moment.Day() > 28:
@@ -214,8 +214,8 @@ func TestDecide_TwoYearsWithBothChangesOfTheClocksAndAMonthAway(t *testing.T) {
 
 func TestReached(t *testing.T) {
 	t.Parallel()
-	f := follow(t, "2026-12-20T12:00:00Z", "0 9 * * *", "2d")
-	d, err := recurrence.Decide(f.WorkItemSchedule, at(t, "2026-12-20T12:00:00Z"))
+	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *", "2d")
+	d, err := recurrence.Decide(f.WorkItemSchedule, mustParseTime(t, "2026-12-20T12:00:00Z"))
 	if err != nil || len(d.Due) != 2 {
 		t.Fatalf("%+v, %v", d, err)
 	}

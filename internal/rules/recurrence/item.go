@@ -21,8 +21,8 @@ import (
 const (
 	maxNameLength  = 253
 	maxLabelLength = 63
-	// stamp is how a due time stands at the end of an item's name, in UTC.
-	stamp = "20060102t1504"
+	// nameTimeLayout is how a due time stands at the end of an item's name, in UTC.
+	nameTimeLayout = "20060102t1504"
 )
 
 // ItemName is the name of the item of a schedule for a due time, and for one of those in each; an empty
@@ -33,15 +33,15 @@ func ItemName(schedule, each string, due time.Time) string {
 	if each != "" {
 		name += "-" + each
 	}
-	return shortened(name, maxNameLength-len("-"+stamp)) + "-" + due.UTC().Format(stamp)
+	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
 }
 
 // LabelOf is the value of the label v1alpha1.LabelSchedule of the items of a schedule: its name, or what
 // is left of a long one.
-func LabelOf(schedule string) string { return shortened(schedule, maxLabelLength) }
+func LabelOf(schedule string) string { return shortenName(schedule, maxLabelLength) }
 
-// shortened cuts a name that is too long. A digest of it keeps it unique.
-func shortened(name string, limit int) string {
+// shortenName cuts a name that is too long. A digest of it keeps it unique.
+func shortenName(name string, limit int) string {
 	if len(name) <= limit {
 		return name
 	}
@@ -92,16 +92,16 @@ func Item(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Ti
 
 // Made tells whether an item is one of a schedule: it has its label, and a name that the schedule gives.
 func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
-	end := len(item.Name) - len("-"+stamp)
+	end := len(item.Name) - len("-"+nameTimeLayout)
 	if end < 1 || item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelOf(s.Name) || item.Name[end] != '-' {
 		return false
 	}
-	if _, err := time.Parse(stamp, item.Name[end+1:]); err != nil {
+	if _, err := time.Parse(nameTimeLayout, item.Name[end+1:]); err != nil {
 		return false
 	}
 	// What follows the schedule's name is one of each, perhaps one that it does not have any more.
 	name := item.Name[:end]
-	return name == shortened(s.Name, maxNameLength-len("-"+stamp)) || strings.HasPrefix(name, s.Name+"-") ||
+	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") ||
 		len(s.Name) > maxNameLength-2*maxLabelLength && strings.HasPrefix(name, s.Name[:maxNameLength-2*maxLabelLength])
 }
 
@@ -113,9 +113,9 @@ func Expires(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 		item.Status.Phase != v1alpha1.PhaseCompleted && item.Status.Phase != v1alpha1.PhaseCancelled || !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}
 	}
-	ended := item.CreationTimestamp.Time
+	finished := item.CreationTimestamp.Time
 	if item.Status.TransitionTime != nil {
-		ended = item.Status.TransitionTime.Time
+		finished = item.Status.TransitionTime.Time
 	}
-	return ended.Add(keep)
+	return finished.Add(keep)
 }

@@ -17,7 +17,7 @@ import (
 
 func TestItemName(t *testing.T) {
 	t.Parallel()
-	due := at(t, "2027-01-15T09:00:00+01:00")
+	due := mustParseTime(t, "2027-01-15T09:00:00+01:00")
 	if got := recurrence.ItemName("access-review", "billing", due); got != "access-review-billing-20270115t0800" {
 		t.Error(got)
 	}
@@ -43,12 +43,12 @@ func TestItemName(t *testing.T) {
 	}
 }
 
-func TestItem_HasWhatTheTemplateHas(t *testing.T) {
+func TestItem_CopiesTheTemplate(t *testing.T) {
 	t.Parallel()
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops", UID: "1"}}
 	s.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"team": "sre", v1alpha1.LabelSchedule: "forged"}
 	s.Spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{Title: "Review access", Assignee: "ada", Priority: v1alpha1.PriorityHigh, RepeatEvery: "1d"}
-	due := at(t, "2027-01-15T08:00:00Z")
+	due := mustParseTime(t, "2027-01-15T08:00:00Z")
 	item := recurrence.Item(s, v1alpha1.ScheduledFor{Name: "billing", Assignee: "bob"}, due)
 	if item.Spec.Title != "Review access" || item.Spec.Assignee != "bob" || item.Spec.Priority != v1alpha1.PriorityHigh || item.Spec.RepeatEvery != "1d" || !item.Spec.DueTime.Time.Equal(due) {
 		t.Errorf("%+v", item.Spec)
@@ -61,11 +61,11 @@ func TestItem_HasWhatTheTemplateHas(t *testing.T) {
 	}
 }
 
-func TestExpires_OnlyWhatIsDoneAndSaid(t *testing.T) {
+func TestExpiry_RequiresFinishedAndFullyDeliveredItem(t *testing.T) {
 	t.Parallel()
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
 	s.Spec.KeepFinished = "4w"
-	ended := at(t, "2027-01-15T08:00:00Z")
+	ended := mustParseTime(t, "2027-01-15T08:00:00Z")
 	finished := func(change func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
 		item := recurrence.Item(s, v1alpha1.ScheduledFor{}, ended)
 		item.Spec.State, item.Generation = v1alpha1.StateCompleted, 2

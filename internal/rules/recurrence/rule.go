@@ -24,7 +24,7 @@ import (
 // The fields of cron are about the clocks on the wall. An hour that these skip gives one due time,
 // the first moment after it. In an hour that they show twice, only the first time counts.
 type Rule struct {
-	wall *cron.SpecSchedule
+	spec *cron.SpecSchedule
 	zone *time.Location
 }
 
@@ -38,20 +38,20 @@ func Parse(schedule, timeZone string) (Rule, error) {
 	if err != nil {
 		return Rule{}, fmt.Errorf("timeZone %q is not known: write a name of the IANA database, for example Europe/Berlin or UTC", timeZone)
 	}
-	wall, err := parse(schedule)
+	spec, err := parseCron(schedule)
 	if err != nil {
 		return Rule{}, err
 	}
-	wall.Location = time.UTC
+	spec.Location = time.UTC
 	// The year 2000 has every day that there is.
-	if wall.Next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC).Add(-time.Second)).IsZero() {
+	if spec.Next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC).Add(-time.Second)).IsZero() {
 		return Rule{}, fmt.Errorf("schedule %q never comes, because no month that it names has that day: write a day that exists, for example 28", schedule)
 	}
-	return Rule{wall: wall, zone: zone}, nil
+	return Rule{spec: spec, zone: zone}, nil
 }
 
-// fields are those of cron, with what may stand in them.
-var fields = [...]struct{ name, write string }{
+// cronFields are those of cron, with what may stand in them.
+var cronFields = [...]struct{ name, write string }{
 	{"minute", "0 to 59"},
 	{"hour", "0 to 23"},
 	{"day of the month", "1 to 31"},
@@ -59,26 +59,26 @@ var fields = [...]struct{ name, write string }{
 	{"day of the week", "0 to 6, where 0 is Sunday, or SUN to SAT"},
 }
 
-func parse(schedule string) (*cron.SpecSchedule, error) {
+func parseCron(schedule string) (*cron.SpecSchedule, error) {
 	parts := strings.Fields(schedule)
 	if strings.Contains(schedule, "TZ=") { // The parser would take it, and panics where nothing follows.
 		return nil, errors.New("schedule must have no time zone: set timeZone instead")
 	}
-	if len(parts) != len(fields) && !strings.HasPrefix(schedule, "@") {
+	if len(parts) != len(cronFields) && !strings.HasPrefix(schedule, "@") {
 		return nil, fmt.Errorf("schedule %q has %d fields: write five, the minute, hour, day of the month, month and day of the week, for example 0 9 1 * *", schedule, len(parts))
 	}
 	parsed, err := cron.ParseStandard(schedule)
-	if wall, ok := parsed.(*cron.SpecSchedule); ok && err == nil {
-		return wall, nil
+	if spec, ok := parsed.(*cron.SpecSchedule); ok && err == nil {
+		return spec, nil
 	}
 	if strings.HasPrefix(schedule, "@") {
 		return nil, fmt.Errorf("schedule %q is not known: write five fields, for example 0 9 1 * *, or @monthly, @weekly, @daily or @hourly", schedule)
 	}
 	for i, part := range parts {
-		alone := []string{"*", "*", "*", "*", "*"}
-		alone[i] = part
-		if _, err := cron.ParseStandard(strings.Join(alone, " ")); err != nil {
-			return nil, fmt.Errorf("schedule has %q as the %s: write %s; * is any, 1,4 is a list, 1-5 a range, */2 every second one", part, fields[i].name, fields[i].write)
+		isolated := []string{"*", "*", "*", "*", "*"}
+		isolated[i] = part
+		if _, err := cron.ParseStandard(strings.Join(isolated, " ")); err != nil {
+			return nil, fmt.Errorf("schedule has %q as the %s: write %s; * is any, 1,4 is a list, 1-5 a range, */2 every second one", part, cronFields[i].name, cronFields[i].write)
 		}
 	}
 	return nil, fmt.Errorf("schedule %q cannot be read: %w", schedule, err)
@@ -86,12 +86,12 @@ func parse(schedule string) (*cron.SpecSchedule, error) {
 
 // Next is the first due time after a time; zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
-	if r.wall == nil {
+	if r.spec == nil {
 		return time.Time{}
 	}
 	wall := after.UTC().Add(datetime.Offset(r.zone, after))
 	for {
-		if wall = r.wall.Next(wall); wall.IsZero() {
+		if wall = r.spec.Next(wall); wall.IsZero() {
 			return time.Time{}
 		}
 		// In an hour that comes twice, the clocks have shown it before.
@@ -101,8 +101,8 @@ func (r Rule) Next(after time.Time) time.Time {
 	}
 }
 
-// has tells whether a time is a due time.
-func (r Rule) has(at time.Time) bool { return r.Next(at.Add(-time.Nanosecond)).Equal(at) }
+// isDueTime tells whether a time is a due time.
+func (r Rule) isDueTime(at time.Time) bool { return r.Next(at.Add(-time.Nanosecond)).Equal(at) }
 
 // Latest is the last due time after one time and not after another; zero if there is none.
 func (r Rule) Latest(after, until time.Time) time.Time {

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-func rule(t *testing.T, schedule, zone string) recurrence.Rule {
+func mustParseRule(t *testing.T, schedule, zone string) recurrence.Rule {
 	t.Helper()
 	r, err := recurrence.Parse(schedule, zone)
 	if err != nil {
@@ -23,7 +23,7 @@ func rule(t *testing.T, schedule, zone string) recurrence.Rule {
 	return r
 }
 
-func at(t *testing.T, text string) time.Time {
+func mustParseTime(t *testing.T, text string) time.Time {
 	t.Helper()
 	parsed, err := time.Parse(time.RFC3339, text)
 	if err != nil {
@@ -32,7 +32,7 @@ func at(t *testing.T, text string) time.Time {
 	return parsed
 }
 
-func TestNext_WhenTheClocksChange(t *testing.T) {
+func TestNext_HandlesDSTChanges(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ why, schedule, zone, after, want string }{
 		{"winter", "0 9 15 1,4,7,10 *", "Europe/Berlin", "2026-12-24T00:00:00Z", "2027-01-15T08:00:00Z"},
@@ -48,13 +48,13 @@ func TestNext_WhenTheClocksChange(t *testing.T) {
 		{"29 February", "0 9 29 2 *", "", "2024-03-01T00:00:00Z", "2028-02-29T09:00:00Z"},
 		{"a name for a month", "@monthly", "", "2026-12-24T00:00:00Z", "2027-01-01T00:00:00Z"},
 	} {
-		if got := rule(t, c.schedule, c.zone).Next(at(t, c.after)); !got.Equal(at(t, c.want)) {
+		if got := mustParseRule(t, c.schedule, c.zone).Next(mustParseTime(t, c.after)); !got.Equal(mustParseTime(t, c.want)) {
 			t.Errorf("%s: %s in %s after %s: got %s, want %s", c.why, c.schedule, c.zone, c.after, got, c.want)
 		}
 	}
 }
 
-func TestParse_SaysWhatToWrite(t *testing.T) {
+func TestParse_SuggestsAFix(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ schedule, zone, want string }{
 		{"0 9 31 2 *", "", "never comes"},
@@ -88,8 +88,8 @@ type minute struct {
 	at     time.Time
 }
 
-// plain looks at every minute of some years, and at what the clocks show.
-func plain(zone *time.Location, from, until time.Time) []minute {
+// listWallClockMinutes looks at every minute of some years, and at what the clocks show.
+func listWallClockMinutes(zone *time.Location, from, until time.Time) []minute {
 	all := make([]minute, 0, int(until.Sub(from)/time.Minute))
 	start := from.Add(-24 * time.Hour) // The change of the clocks may just have been.
 	_, offset := start.In(zone).Zone()
@@ -120,9 +120,9 @@ func (m *minute) tick(now time.Time) {
 	m.fields = [5]int{0, 0, now.Day(), int(now.Month()), int(now.Weekday())}
 }
 
-// dueIn are the due times of an expression.
-func dueIn(all []minute, schedule string) []time.Time {
-	matches := matcher(schedule)
+// bruteForceDueTimes are the due times of an expression.
+func bruteForceDueTimes(all []minute, schedule string) []time.Time {
+	matches := newCronMatcher(schedule)
 	var out []time.Time
 	for _, m := range all {
 		if matches(m.fields) && (len(out) == 0 || !m.at.Equal(out[len(out)-1])) {
@@ -132,8 +132,8 @@ func dueIn(all []minute, schedule string) []time.Time {
 	return out
 }
 
-// matcher is a second reading of cron: if both days are given, one is enough.
-func matcher(schedule string) func([5]int) bool {
+// newCronMatcher is a second reading of cron: if both days are given, one is enough.
+func newCronMatcher(schedule string) func([5]int) bool {
 	parts := strings.Fields(schedule)
 	var sets [5][60]bool
 	for i, part := range parts {
@@ -167,8 +167,8 @@ func matcher(schedule string) func([5]int) bool {
 	}
 }
 
-// anyExpression is mostly about hours in which clocks change.
-func anyExpression(random *rand.Rand) string {
+// randomCronExpression is mostly about hours in which clocks change.
+func randomCronExpression(random *rand.Rand) string {
 	minutes := []string{"0", "30", "*/10", "15,45", "59", "7-9", "*/10"}
 	hours := []string{"*", "0", "1", "2", "3", "2,3", "*/2", "9", "1-3"}
 	days := []string{"*", "*", "1", "15", "28-31", "31", "*/5"}
@@ -178,7 +178,7 @@ func anyExpression(random *rand.Rand) string {
 	return strings.Join([]string{pick(minutes), pick(hours), pick(days), pick(months), pick(weekdays)}, " ")
 }
 
-func TestNext_IsWhatAPlainLookAtEveryMinuteFinds(t *testing.T) {
+func TestNext_MatchesBruteForce(t *testing.T) {
 	t.Parallel()
 	for _, zone := range []string{
 		"UTC", "Europe/Berlin", "America/New_York", "America/St_Johns", "Australia/Lord_Howe", "Antarctica/Troll",
@@ -195,14 +195,14 @@ func TestNext_IsWhatAPlainLookAtEveryMinuteFinds(t *testing.T) {
 				t.Fatal(err)
 			}
 			until := from.AddDate(2, 0, 0)
-			minutes := plain(location, from, until)
+			minutes := listWallClockMinutes(location, from, until)
 			random := rand.New(rand.NewPCG(1, 2))
 			compared := 0
 			for range 12 {
-				schedule := anyExpression(random)
-				r := rule(t, schedule, zone)
+				schedule := randomCronExpression(random)
+				r := mustParseRule(t, schedule, zone)
 				last := from.Add(-time.Minute)
-				for _, want := range dueIn(minutes, schedule) {
+				for _, want := range bruteForceDueTimes(minutes, schedule) {
 					got := r.Next(last)
 					if !got.Equal(want) {
 						t.Fatalf("%s after %s: got %s, want %s", schedule, last, got, want)

@@ -20,10 +20,10 @@ func TestNext_MatchesBruteForceAtYearEndsAndOffsetChanges(t *testing.T) {
 	timezones.ForEachBoundary(t, func(t *testing.T, zone *time.Location, boundary time.Time) {
 		t.Helper()
 		from, until := boundary.Add(-48*time.Hour), boundary.Add(48*time.Hour)
-		minutes := plain(zone, from, until)
+		minutes := listWallClockMinutes(zone, from, until)
 		for _, schedule := range []string{"0 9 1 1 *", "59 23 31 12 *", "0 0 * * *", "30 2 * * *", "15,45 * * * *"} {
-			r, last := rule(t, schedule, zone.String()), from.Add(-time.Second)
-			for _, want := range dueIn(minutes, schedule) {
+			r, last := mustParseRule(t, schedule, zone.String()), from.Add(-time.Second)
+			for _, want := range bruteForceDueTimes(minutes, schedule) {
 				for _, after := range []time.Time{last, want.Add(-time.Second)} {
 					if got := r.Next(after); !got.Equal(want) {
 						t.Fatalf("%s after %s: got %s, want %s", schedule, after, got, want)

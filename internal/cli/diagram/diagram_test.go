@@ -30,8 +30,8 @@ const (
 	there = "there_33333333-4444"
 )
 
-// late is a stage on which an item has just become overdue, and two providers are to hear of it.
-func late() *stage.Stage {
+// newOverdueStage is a stage on which an item has just become overdue, and two providers are to hear of it.
+func newOverdueStage() *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook", "mail").Obj()
 	provider := func(name string) *v1alpha1.NotificationProvider {
 		return wrappers.MakeProvider(name, "ops").Keyed(24 * time.Hour).Obj()
@@ -51,15 +51,15 @@ func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 		for _, strip := range step.Strips {
 			last := 0.0
 			for _, m := range strip.Marks {
-				x := place(t, m.X)
+				x := parsePercent(t, m.X)
 				if x <= last || x > 100 {
 					t.Errorf("the marks %v are not in order", strip.Marks)
 				}
 				last = x
 			}
 			for i, h := range strip.Holds {
-				end := place(t, h.X) + place(t, h.Width)
-				if end > 100 || i+1 < len(strip.Holds) && end > place(t, strip.Holds[i+1].X)+.01 {
+				end := parsePercent(t, h.X) + parsePercent(t, h.Width)
+				if end > 100 || i+1 < len(strip.Holds) && end > parsePercent(t, strip.Holds[i+1].X)+.01 {
 					t.Errorf("the claims %v are not one after the other", strip.Holds)
 				}
 			}
@@ -68,7 +68,7 @@ func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 	return steps, processes
 }
 
-func place(t *testing.T, percent string) float64 {
+func parsePercent(t *testing.T, percent string) float64 {
 	t.Helper()
 	x, err := strconv.ParseFloat(strings.TrimSuffix(percent, "%"), 64)
 	if err != nil || x < 0 {
@@ -77,8 +77,8 @@ func place(t *testing.T, percent string) float64 {
 	return x
 }
 
-// seen is what somebody sees of a strip at a glance.
-func seen(s ui.Strip) string {
+// summarize is what somebody sees of a strip at a glance.
+func summarize(s ui.Strip) string {
 	var marks, holds, gaps []string
 	for _, m := range s.Marks {
 		marks = append(marks, m.Sign)
@@ -92,9 +92,9 @@ func seen(s ui.Strip) string {
 	return fmt.Sprintf("%s %s %v %v %v again=%t taken=%t", s.Provider, s.State, marks, holds, gaps, s.Repeated, s.Taken)
 }
 
-func TestACrashInACallIsDrawnWithBothProcesses(t *testing.T) {
+func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
 	t.Parallel()
-	s := late()
+	s := newOverdueStage()
 	s.Call(here, "mail", httpcall.FromStatus(200), 0)
 	s.Begin(here, "hook")
 	s.Wait(70*time.Second).Call(there, "hook", httpcall.FromStatus(200), 0).Pass()
@@ -102,7 +102,7 @@ func TestACrashInACallIsDrawnWithBothProcesses(t *testing.T) {
 	if len(steps) != 1 || steps[0].Name != "Overdue" || len(steps[0].Strips) != 2 {
 		t.Fatalf("got the steps %+v", steps)
 	}
-	got := []string{seen(steps[0].Strips[0]), seen(steps[0].Strips[1])}
+	got := []string{summarize(steps[0].Strips[0]), summarize(steps[0].Strips[1])}
 	want := []string{"hook Sent [? ✓] [A B] [70s] again=true taken=true", "mail Sent [✓] [A] [] again=false taken=false"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("the drawing is another one (-want +got):\n%s", diff)
@@ -137,19 +137,19 @@ func TestEveryStateOfADeliveryIsDrawn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := late()
+			s := newOverdueStage()
 			c.play(s)
 			steps, _ := draw(t, s)
 			strips := steps[0].Strips
 			at := slices.IndexFunc(strips, func(s ui.Strip) bool { return s.Provider == "hook" })
-			if got := seen(strips[at]); got != c.want {
+			if got := summarize(strips[at]); got != c.want {
 				t.Errorf("got  %s\nwant %s", got, c.want)
 			}
 		})
 	}
 }
 
-func TestOfManyRepetitionsTheLatestAreDrawn(t *testing.T) {
+func TestOnlyTheLatestRepeatsAreDrawn(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()
 	item.Spec.RepeatEvery = "1h"

@@ -36,18 +36,18 @@ const (
 type Hours struct {
 	zone   *time.Location
 	weekly []window
-	dates  []span
+	dates  []dateRange
 }
 
 // window is a quiet time that comes back: it begins at from, in seconds of the day, on some days of
 // the week.
 type window struct {
 	from, length int64
-	on           [7]bool
+	weekdays     [7]bool
 }
 
-// span is a quiet time on the wall. Its end is not part of it.
-type span struct{ from, to int64 }
+// dateRange is a quiet time on the wall. Its end is not part of it.
+type dateRange struct{ from, to int64 }
 
 // Read reads quiet hours. An error says what is wrong first, and what to write instead. With an unknown
 // time zone it is never quiet; any other entry that is wrong is left out. It is never quiet without
@@ -56,125 +56,125 @@ func Read(q *v1alpha1.QuietHours) (Hours, error) {
 	if q == nil {
 		return Hours{}, nil
 	}
-	zone, err := zoneOf(q.TimeZone)
+	zone, err := getZone(q.TimeZone)
 	if err != nil {
 		return Hours{}, err
 	}
 	h := Hours{zone: zone}
-	var first error
+	var firstErr error
 	for _, w := range q.Weekly {
-		read, err := windowOf(w)
+		parsed, err := parseWindow(w)
 		if err == nil {
-			h.weekly = append(h.weekly, read)
+			h.weekly = append(h.weekly, parsed)
 		}
-		first = cmp.Or(first, err)
+		firstErr = cmp.Or(firstErr, err)
 	}
 	for _, d := range q.Dates {
-		read, err := spanOf(string(d))
+		parsed, err := parseDateRange(string(d))
 		if err == nil {
-			h.dates = append(h.dates, read)
+			h.dates = append(h.dates, parsed)
 		}
-		first = cmp.Or(first, err)
+		firstErr = cmp.Or(firstErr, err)
 	}
-	return h, first
+	return h, firstErr
 }
 
-// zones has the time zones that were loaded, by name. Loading one reads a file.
-var zones sync.Map
+// zoneCache has the time zones that were loaded, by name. Loading one reads a file.
+var zoneCache sync.Map
 
-func zoneOf(name string) (*time.Location, error) {
-	if zone, ok := zones.Load(name); ok {
+func getZone(name string) (*time.Location, error) {
+	if zone, ok := zoneCache.Load(name); ok {
 		return zone.(*time.Location), nil
 	}
-	zone, err := load(name)
+	zone, err := loadZone(name)
 	if err != nil {
-		return nil, unknownZone(name)
+		return nil, unknownZoneError(name)
 	}
-	zones.Store(name, zone)
+	zoneCache.Store(name, zone)
 	return zone, nil
 }
 
-// load loads a time zone. The two names that mean the time zone of the machine are none.
-func load(name string) (*time.Location, error) {
+// loadZone loads a time zone. The two names that mean the time zone of the machine are none.
+func loadZone(name string) (*time.Location, error) {
 	if name == "" || strings.EqualFold(name, "Local") || strings.EqualFold(name, "localtime") {
 		return nil, errors.New("not the name of a time zone")
 	}
 	return time.LoadLocation(name)
 }
 
-// unknownZone is the error for a name that no time zone has. It looks for a better one only when
+// unknownZoneError is the error for a name that no time zone has. It looks for a better one only when
 // somebody reads it.
-type unknownZone string
+type unknownZoneError string
 
-func (name unknownZone) Error() string {
-	return fmt.Sprintf("timeZone %s is unknown, so it is never quiet: write %s", string(name), meant(string(name)))
+func (name unknownZoneError) Error() string {
+	return fmt.Sprintf("timeZone %s is unknown, so it is never quiet: write %s", string(name), suggestZone(string(name)))
 }
 
-// meant is what somebody may have meant who wrote an unknown time zone.
-func meant(name string) string {
-	if upper := strings.ToUpper(name); upper != name && known(upper) {
+// suggestZone is what somebody may have meant who wrote an unknown time zone.
+func suggestZone(name string) string {
+	if upper := strings.ToUpper(name); upper != name && isKnownZone(upper) {
 		return upper
 	}
-	place := strings.Split(strings.ToLower(name), "/")
-	for i, part := range place {
+	parts := strings.Split(strings.ToLower(name), "/")
+	for i, part := range parts {
 		words := strings.FieldsFunc(part, func(r rune) bool { return r == '_' || r == ' ' || r == '-' })
 		for j, word := range words {
 			words[j] = strings.ToUpper(word[:1]) + word[1:]
 		}
-		place[i] = strings.Join(words, "_")
+		parts[i] = strings.Join(words, "_")
 	}
 	for _, region := range []string{"", "Europe/", "America/", "Asia/", "Africa/", "Australia/", "Pacific/", "Atlantic/", "Indian/"} {
-		if full := region + strings.Join(place, "/"); known(full) {
+		if full := region + strings.Join(parts, "/"); isKnownZone(full) {
 			return full
 		}
 	}
 	return "the name of a time zone in the IANA database, such as Europe/Berlin, America/New_York or UTC"
 }
 
-func known(name string) bool {
-	_, err := load(name)
+func isKnownZone(name string) bool {
+	_, err := loadZone(name)
 	return err == nil
 }
 
-func windowOf(w v1alpha1.QuietTime) (window, error) {
-	from, okFrom := timeOfDay(w.From)
-	to, okTo := timeOfDay(w.To)
+func parseWindow(w v1alpha1.QuietTime) (window, error) {
+	from, okFrom := parseTimeOfDay(w.From)
+	to, okTo := parseTimeOfDay(w.To)
 	if !okFrom || !okTo || from == day {
 		return window{}, fmt.Errorf("weekly has no time from %s to %s: write times of day such as 20:00 and 07:00", w.From, w.To)
 	}
 	if to <= from {
 		to += day
 	}
-	read := window{from: from, length: to - from}
-	for d := range read.on {
-		read.on[d] = len(w.Weekdays) == 0
+	parsed := window{from: from, length: to - from}
+	for d := range parsed.weekdays {
+		parsed.weekdays[d] = len(w.Weekdays) == 0
 		for _, name := range w.Weekdays {
-			read.on[d] = read.on[d] || string(name) == time.Weekday(d).String()
+			parsed.weekdays[d] = parsed.weekdays[d] || string(name) == time.Weekday(d).String()
 		}
 	}
-	return read, nil
+	return parsed, nil
 }
 
-// timeOfDay reads a time such as 07:30, in seconds of the day. 24:00 is the end of the day.
-func timeOfDay(text string) (of int64, ok bool) {
+// parseTimeOfDay reads a time such as 07:30, in seconds of the day. 24:00 is the end of the day.
+func parseTimeOfDay(text string) (sinceMidnight int64, ok bool) {
 	hour, minutes, _ := strings.Cut(text, ":")
 	h, errH := strconv.ParseUint(hour, 10, 8)
 	m, errM := strconv.ParseUint(minutes, 10, 8)
-	of = int64(h*60+m) * minute
-	return of, len(text) == 5 && len(hour) == 2 && errH == nil && errM == nil && m < 60 && of <= day
+	sinceMidnight = int64(h*60+m) * minute
+	return sinceMidnight, len(text) == 5 && len(hour) == 2 && errH == nil && errM == nil && m < 60 && sinceMidnight <= day
 }
 
-func spanOf(text string) (span, error) {
-	first, last, ranges := strings.Cut(text, "/")
-	if !ranges {
+func parseDateRange(text string) (dateRange, error) {
+	first, last, isRange := strings.Cut(text, "/")
+	if !isRange {
 		last = first
 	}
 	from, err := time.Parse(time.DateOnly, first)
 	to, errTo := time.Parse(time.DateOnly, last)
 	if err != nil || errTo != nil || to.Before(from) {
-		return span{}, fmt.Errorf("dates has no day %s: write a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01", text)
+		return dateRange{}, fmt.Errorf("dates has no day %s: write a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01", text)
 	}
-	return span{from: from.Unix(), to: to.Unix() + day}, nil
+	return dateRange{from: from.Unix(), to: to.Unix() + day}, nil
 }
 
 // At tells whether it is quiet at a time. If it is, until says when that ends, and is zero if it never
@@ -183,13 +183,13 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	if h.zone == nil {
 		return time.Time{}, false
 	}
-	for at := now.Unix(); at-now.Unix() < seconds(Horizon); {
-		offset := seconds(datetime.Offset(h.zone, time.Unix(at, 0)))
-		end := h.end(at + offset)
+	for at := now.Unix(); at-now.Unix() < toSeconds(Horizon); {
+		offset := toSeconds(datetime.Offset(h.zone, time.Unix(at, 0)))
+		end := h.findEnd(at + offset)
 		if end == at+offset {
 			return time.Unix(at, 0).In(now.Location()), at > now.Unix()
 		}
-		if end-at-offset > seconds(Horizon) {
+		if end-at-offset > toSeconds(Horizon) {
 			break
 		}
 		at = datetime.NextOffsetChange(h.zone, time.Unix(at, 0), time.Unix(min(end-offset, at+week), 0)).Unix()
@@ -197,43 +197,43 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	return time.Time{}, true
 }
 
-func seconds(d time.Duration) int64 { return int64(d / time.Second) }
+func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }
 
-// end is when the quiet time ends that includes a time on the wall, if nobody sets the clock; that
+// findEnd is when the quiet time ends that includes a time on the wall, if nobody sets the clock; that
 // time itself if it is not quiet.
-func (h Hours) end(wall int64) int64 {
-	end, dated := wall, wall
-	for again := true; again; {
-		again = false
+func (h Hours) findEnd(wall int64) int64 {
+	end, lastDateEnd := wall, wall
+	for isExtended := true; isExtended; {
+		isExtended = false
 		for _, d := range h.dates {
 			if d.from <= end && end < d.to {
-				end, dated, again = d.to, d.to, true
+				end, lastDateEnd, isExtended = d.to, d.to, true
 			}
 		}
 		for _, w := range h.weekly {
-			if to := w.end(end); to > end {
-				end, again = to, true
+			if to := w.findEnd(end); to > end {
+				end, isExtended = to, true
 			}
 		}
-		if end-dated > week { // The windows alone fill each week.
-			return end + seconds(Horizon)
+		if end-lastDateEnd > week { // The windows alone fill each week.
+			return end + toSeconds(Horizon)
 		}
 	}
 	return end
 }
 
-// end is when a window ends that includes a time on the wall; 0 if none does. It may have begun on
+// findEnd is when a window ends that includes a time on the wall; 0 if none does. It may have begun on
 // the day before.
-func (w window) end(wall int64) int64 {
+func (w window) findEnd(wall int64) int64 {
 	midnight := wall - wall%day
 	for _, today := range []int64{midnight, midnight - day} {
 		from := today + w.from
-		if w.on[weekday(today)] && from <= wall && wall < from+w.length {
+		if w.weekdays[weekdayOf(today)] && from <= wall && wall < from+w.length {
 			return from + w.length
 		}
 	}
 	return 0
 }
 
-// weekday is the day of the week of a day on the wall. The first of January 1970 was a Thursday.
-func weekday(midnight int64) int64 { return (midnight/day + int64(time.Thursday)) % 7 }
+// weekdayOf is the day of the week of a day on the wall. The first of January 1970 was a Thursday.
+func weekdayOf(midnight int64) int64 { return (midnight/day + int64(time.Thursday)) % 7 }

@@ -104,12 +104,12 @@ func (d *Dossier) Claim(ob *v1alpha1.NotificationOutbox) *coordinationv1.Lease {
 	return nil
 }
 
-// start is what tells one start of a process from others on the same host.
-var start = regexp.MustCompile(`_([0-9a-f]{8})-[0-9a-f-]+`)
+// instanceSuffix is what tells one start of a process from others on the same host.
+var instanceSuffix = regexp.MustCompile(`_([0-9a-f]{8})-[0-9a-f-]+`)
 
 // Replica is the name of a process as people write it: its host, and enough of what
 // tells its start from others. Other names stay as they are.
-func Replica(identity string) string { return start.ReplaceAllString(identity, "_$1") }
+func Replica(identity string) string { return instanceSuffix.ReplaceAllString(identity, "_$1") }
 
 // Label names a notification for people by its idempotency key, unique within its item: who is
 // told of what, such as ops-webhook/overdue-1, pager/escalated-2-1 or pager/cleared-1-1. A reminder is

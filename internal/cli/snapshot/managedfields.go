@@ -32,8 +32,8 @@ func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 		if m.Time != nil {
 			at = m.Time.Time
 		}
-		if besides, owned := owns(m.FieldsV1, path); owned && (!ok || at.After(write.At)) {
-			write, ok = Write{By: m.Manager, At: at, Besides: besides}, true
+		if others, owned := findOwnedField(m.FieldsV1, path); owned && (!ok || at.After(write.At)) {
+			write, ok = Write{By: m.Manager, At: at, Besides: others}, true
 		}
 	}
 	return write, ok
@@ -49,8 +49,8 @@ func SpecWritten(obj metav1.Object) time.Time {
 	return at
 }
 
-// owns tells whether a field is in a set of fields, and what else is.
-func owns(fields *metav1.FieldsV1, path []string) (besides []string, owned bool) {
+// findOwnedField tells whether a field is in a set of fields, and what else is.
+func findOwnedField(fields *metav1.FieldsV1, path []string) (others []string, owned bool) {
 	if fields == nil {
 		return nil, false
 	}
@@ -65,7 +65,7 @@ func owns(fields *metav1.FieldsV1, path []string) (besides []string, owned bool)
 		}
 		for key := range set {
 			if other, isField := strings.CutPrefix(key, "f:"); isField && other != name {
-				besides = append(besides, other)
+				others = append(others, other)
 			}
 		}
 		set = nil
@@ -76,6 +76,6 @@ func owns(fields *metav1.FieldsV1, path []string) (besides []string, owned bool)
 			break // It is owned as a whole, with everything in it.
 		}
 	}
-	slices.Sort(besides)
-	return besides, true
+	slices.Sort(others)
+	return others, true
 }

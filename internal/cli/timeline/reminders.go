@@ -15,54 +15,54 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// taken tells who has the item, as they said it. A copy of an item has the answer of the original.
-func (t *teller) taken() {
+// addAcknowledgement tells who has the item, as they said it. A copy of an item has the answer of the original.
+func (t *builder) addAcknowledgement() {
 	ack := t.Item.Spec.Acknowledgement
 	if ack == nil || ack.Time == nil || ack.UID != "" && ack.UID != t.Item.UID {
 		return
 	}
 	until := ""
 	if ack.Until != nil {
-		until = "until " + clock(ack.Until.Time)
+		until = "until " + formatTime(ack.Until.Time)
 	}
-	t.tell(Fact{
-		Time: *ack.Time, What: What(v1alpha1.ConditionAcknowledged), Source: t.ofItem("spec.acknowledgement"), By: ack.By,
-		Detail: sentence(ack.Note, until),
+	t.addFact(Fact{
+		Time: *ack.Time, What: What(v1alpha1.ConditionAcknowledged), Source: t.itemSource("spec.acknowledgement"), By: ack.By,
+		Detail: joinDetails(ack.Note, until),
 	})
 }
 
-// reminders tells when people were reminded, and told again, each time once for all providers.
-func (t *teller) reminders() {
-	told := map[string]bool{}
-	tell := func(in v1alpha1.Intent, at *metav1.Time, source Source) {
-		of := strings.TrimSuffix(in.IdempotencyKey, in.ProviderName)
-		if at == nil || told[of] {
+// addRemindersAndRepeats tells when people were reminded, and told again, each time once for all providers.
+func (t *builder) addRemindersAndRepeats() {
+	seen := map[string]bool{}
+	add := func(in v1alpha1.Intent, at *metav1.Time, source Source) {
+		key := strings.TrimSuffix(in.IdempotencyKey, in.ProviderName)
+		if at == nil || seen[key] {
 			return
 		}
-		told[of] = true
+		seen[key] = true
 		f := Fact{Time: *at, What: What(in.Transition), Source: source}
 		switch before, due, reminder := intent.ParseReminder(&in); {
 		case reminder:
-			f.Detail = snapshot.Length(before) + " before the due time " + clock(due)
+			f.Detail = snapshot.Length(before) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(intent.SequenceNumber(&in))
 		default:
 			return
 		}
-		f.By = t.writer("", string(f.What), f.Time)
-		t.tell(f)
+		f.By = t.findStatusWriter("", string(f.What), f.Time)
+		t.addFact(f)
 	}
 	for _, in := range t.Item.Status.Notifications {
-		tell(in, in.TransitionTime, t.ofItem("status.notifications"))
+		add(in, in.TransitionTime, t.itemSource("status.notifications"))
 	}
 	for i := range t.Outboxes {
 		ob := &t.Outboxes[i]
 		if at, ok := outbox.TransitionTime(ob); ok && ob.Spec.WorkItemRef.UID == t.Item.UID {
-			m := moment(at)
+			m := toFactTime(at)
 			in := v1alpha1.Intent{
 				IdempotencyKey: ob.Spec.IdempotencyKey, ProviderName: ob.Spec.ProviderName, Transition: ob.Spec.Transition, Occurrence: ob.Spec.Occurrence,
 			}
-			tell(in, &m, ofOutbox(ob, "spec.transitionTime"))
+			add(in, &m, outboxSource(ob, "spec.transitionTime"))
 		}
 	}
 }

@@ -84,7 +84,7 @@ func TestAt(t *testing.T) {
 	}
 }
 
-func TestRead_SaysWhatToWrite(t *testing.T) {
+func TestParse_SuggestsAFix(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		q    v1alpha1.QuietHours
@@ -113,7 +113,7 @@ func TestRead_SaysWhatToWrite(t *testing.T) {
 }
 
 // An entry that is wrong does not end the others: nobody is to be woken for a slip in a list of holidays.
-func TestRead_KeepsWhatIsRight(t *testing.T) {
+func TestParse_KeepsValidEntries(t *testing.T) {
 	t.Parallel()
 	hours, err := quiethours.Read(&v1alpha1.QuietHours{
 		TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{nights}, Dates: []v1alpha1.QuietDate{"2027-02-29", "2027-03-01"},
@@ -127,7 +127,7 @@ func TestRead_KeepsWhatIsRight(t *testing.T) {
 	}
 }
 
-func TestRead_NothingIsNeverQuiet(t *testing.T) {
+func TestParse_NoQuietHoursIsNeverQuiet(t *testing.T) {
 	t.Parallel()
 	hours, err := quiethours.Read(nil)
 	if _, isQuiet := hours.At(time.Unix(0, 0)); err != nil || isQuiet {
@@ -135,24 +135,24 @@ func TestRead_NothingIsNeverQuiet(t *testing.T) {
 	}
 }
 
-var seed = flag.Uint64("seed", rand.Uint64(), "the seed of TestAt_LikeAClockOnTheWall")
+var seed = flag.Uint64("seed", rand.Uint64(), "the seed of TestAt_MatchesBruteForce")
 
-// zones has time zones whose clocks are set in unusual ways: at midnight, by half an hour, by a day, for
+// unusualZones has time zones whose clocks are set in unusual ways: at midnight, by half an hour, by a day, for
 // Ramadan, backwards in summer, or often.
-var zones = strings.Fields(`UTC Europe/Berlin Europe/Dublin Europe/Moscow Europe/Istanbul Europe/Volgograd America/New_York
+var unusualZones = strings.Fields(`UTC Europe/Berlin Europe/Dublin Europe/Moscow Europe/Istanbul Europe/Volgograd America/New_York
 	America/Los_Angeles America/St_Johns America/Havana America/Sao_Paulo America/Santiago America/Asuncion America/Caracas
 	America/Nuuk America/Scoresbysund America/Argentina/San_Luis Africa/Cairo Africa/Casablanca Africa/Juba Asia/Amman
 	Asia/Beirut Asia/Gaza Asia/Kathmandu Asia/Kolkata Asia/Pyongyang Asia/Tehran Asia/Tokyo Asia/Ulaanbaatar
 	Australia/Adelaide Australia/Eucla Australia/Lord_Howe Antarctica/Casey Antarctica/Troll Atlantic/Azores
 	Pacific/Apia Pacific/Auckland Pacific/Chatham Pacific/Fakaofo Pacific/Kiritimati Pacific/Norfolk Etc/GMT+12`)
 
-// TestAt_LikeAClockOnTheWall compares At with somebody who looks at a clock and a calendar each minute.
-func TestAt_LikeAClockOnTheWall(t *testing.T) {
+// TestAt_MatchesBruteForce compares At with somebody who looks at a clock and a calendar each minute.
+func TestAt_MatchesBruteForce(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(*seed, 0))
 	ends := 0
 	for n := range 2000 {
-		zone, err := time.LoadLocation(zones[n%len(zones)])
+		zone, err := time.LoadLocation(unusualZones[n%len(unusualZones)])
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -160,14 +160,14 @@ func TestAt_LikeAClockOnTheWall(t *testing.T) {
 		if _, set := at.In(zone).ZoneBounds(); !set.IsZero() && n%4 != 0 { //nolint:forbidigo // It only picks an input.
 			at = set.Truncate(time.Minute).Add(time.Duration(random.IntN(4*24*60)-3*24*60) * time.Minute)
 		}
-		q := someHours(random, at.In(zone))
+		q := randomHours(random, at.In(zone))
 		hours, err := quiethours.Read(&q)
 		if err != nil {
 			t.Fatalf("seed %d: %+v: %v", *seed, q, err)
 		}
 		want := at
 		const longest = 30 * 24 * time.Hour
-		for want.Sub(at) < longest && onTheWall(&q, want.In(zone)) {
+		for want.Sub(at) < longest && isQuietByBruteForce(&q, want.In(zone)) {
 			want = want.Add(time.Minute)
 		}
 		until, isQuiet := hours.At(at)
@@ -189,8 +189,8 @@ func TestAt_LikeAClockOnTheWall(t *testing.T) {
 	}
 }
 
-// someHours are quiet hours around a time.
-func someHours(random *rand.Rand, near time.Time) v1alpha1.QuietHours {
+// randomHours are quiet hours around a time.
+func randomHours(random *rand.Rand, near time.Time) v1alpha1.QuietHours {
 	q := v1alpha1.QuietHours{TimeZone: near.Location().String()}
 	for range 1 + random.IntN(4) {
 		from, to := random.IntN(24*60), random.IntN(24*60+1)
@@ -212,8 +212,8 @@ func someHours(random *rand.Rand, near time.Time) v1alpha1.QuietHours {
 	return q
 }
 
-// onTheWall tells whether it is quiet at a time of day on a day.
-func onTheWall(q *v1alpha1.QuietHours, now time.Time) bool {
+// isQuietByBruteForce tells whether it is quiet at a time of day on a day.
+func isQuietByBruteForce(q *v1alpha1.QuietHours, now time.Time) bool {
 	clock, date := now.Format("15:04"), now.Format(time.DateOnly)
 	today, yesterday := now.Weekday(), (now.Weekday()+6)%7
 	for _, w := range q.Weekly {

@@ -27,38 +27,38 @@ import (
 // maxSteps is how many occasions are drawn. An item that is repeated every hour has hundreds.
 const maxSteps = 10
 
-// colours is how many colours there are for processes.
-const colours = 4
+// colourCount is how many colours there are for processes.
+const colourCount = 4
 
-// draftsman draws one item.
-type draftsman struct {
+// builder draws one item.
+type builder struct {
 	*snapshot.Dossier
 	intents   map[string]*v1alpha1.Intent
-	answers   map[string]*explain.Answer
+	findings  map[string]*explain.Answer
 	processes []ui.Process
 }
 
 // strip is what the story tells of one notification.
 type strip struct {
 	label string
-	begun time.Time
+	start time.Time
 	// holds are the processes that had it, one after the other.
-	holds []hold
-	calls []*timeline.Fact
-	notes []string
-	// last is how it ended, as far as the story knows.
-	last  timeline.What
-	ended time.Time
+	holds    []hold
+	attempts []*timeline.Fact
+	notes    []string
+	// result is how it ended, as far as the story knows.
+	result timeline.What
+	end    time.Time
 }
 
 type hold struct {
-	by   string
-	from time.Time
+	holder string
+	from   time.Time
 }
 
 // Of draws an item.
 func Of(d *snapshot.Dossier, explained *explain.Explanation) (steps []ui.Step, processes []ui.Process, more int) {
-	m := &draftsman{Dossier: d, intents: map[string]*v1alpha1.Intent{}, answers: map[string]*explain.Answer{}}
+	m := &builder{Dossier: d, intents: map[string]*v1alpha1.Intent{}, findings: map[string]*explain.Answer{}}
 	for i := range d.Outboxes {
 		spec := &d.Outboxes[i].Spec
 		m.intents[snapshot.Label(spec.IdempotencyKey)] = &v1alpha1.Intent{
@@ -70,95 +70,95 @@ func Of(d *snapshot.Dossier, explained *explain.Explanation) (steps []ui.Step, p
 		m.intents[snapshot.Label(in.IdempotencyKey)] = in
 	}
 	for i := range explained.Answers {
-		m.answers[explained.Answers[i].Notification] = &explained.Answers[i]
+		m.findings[explained.Answers[i].Notification] = &explained.Answers[i]
 	}
-	occasions := m.occasions(timeline.Of(d).Facts)
-	more = max(len(occasions)-maxSteps, 0)
-	for _, strips := range occasions[:len(occasions)-more] {
-		steps = append(steps, m.step(strips))
+	groups := m.groupByTransition(timeline.Of(d).Facts)
+	more = max(len(groups)-maxSteps, 0)
+	for _, strips := range groups[:len(groups)-more] {
+		steps = append(steps, m.buildStep(strips))
 	}
 	return steps, m.processes, more
 }
 
-// occasions are the notifications, together with those of the same transition; the latest first.
-func (m *draftsman) occasions(facts []timeline.Fact) [][]*strip {
-	known := map[string]*strip{}
+// groupByTransition are the notifications, together with those of the same transition; the latest first.
+func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
+	byLabel := map[string]*strip{}
 	var all [][]*strip
-	places := map[string]int{}
+	groupIndex := map[string]int{}
 	for i := range facts {
 		f := &facts[i]
 		in := m.intents[f.Notification]
 		if in == nil {
 			continue // It is about the item itself.
 		}
-		s := known[f.Notification]
+		s := byLabel[f.Notification]
 		if s == nil {
-			s = &strip{label: f.Notification, begun: f.Time.Time}
-			known[f.Notification] = s
-			occasion := strings.TrimPrefix(f.Notification, in.ProviderName+"/")
-			at, begun := places[occasion]
-			if !begun {
+			s = &strip{label: f.Notification, start: f.Time.Time}
+			byLabel[f.Notification] = s
+			transition := strings.TrimPrefix(f.Notification, in.ProviderName+"/")
+			at, exists := groupIndex[transition]
+			if !exists {
 				at = len(all)
-				places[occasion] = at
+				groupIndex[transition] = at
 				all = append(all, nil)
 			}
 			all[at] = append(all[at], s)
 		}
-		if s.take(f); len(s.holds) > 0 {
-			m.process(s.holds[len(s.holds)-1].by) // They are named in the order in which they came.
+		if s.addFact(f); len(s.holds) > 0 {
+			m.ensureProcess(s.holds[len(s.holds)-1].holder) // They are named in the order in which they came.
 		}
 	}
-	slices.SortStableFunc(all, func(a, b []*strip) int { return b[0].begun.Compare(a[0].begun) })
+	slices.SortStableFunc(all, func(a, b []*strip) int { return b[0].start.Compare(a[0].start) })
 	return all
 }
 
-// take adds what a fact tells.
-func (s *strip) take(f *timeline.Fact) {
+// addFact adds what a fact tells.
+func (s *strip) addFact(f *timeline.Fact) {
 	switch f.What {
 	case timeline.Claimed, timeline.TakenOver, timeline.Attempt:
 		at := f.Time.Time
 		if f.What == timeline.TakenOver && f.Until != nil {
 			at = f.Until.Time // It had it at the latest then.
 		}
-		if f.By != "" && (len(s.holds) == 0 || s.holds[len(s.holds)-1].by != f.By) {
+		if f.By != "" && (len(s.holds) == 0 || s.holds[len(s.holds)-1].holder != f.By) {
 			s.holds = append(s.holds, hold{f.By, at})
 		}
 		if f.Attempt != nil {
-			s.calls = append(s.calls, f)
-			s.ended = cmp.Or(finished(f), at)
+			s.attempts = append(s.attempts, f)
+			s.end = cmp.Or(finishTime(f), at)
 		} else if f.Detail != "" && f.What != timeline.TakenOver {
-			s.notes = append(s.notes, capital(f.Detail)+".")
+			s.notes = append(s.notes, capitalize(f.Detail)+".")
 		}
 	case timeline.Guarantee:
-		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.calls) > 1 { // It begins with the guarantee in one word.
+		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.attempts) > 1 { // It begins with the guarantee in one word.
 			s.notes = append(s.notes, why+".")
 		}
 	case timeline.Created, timeline.Due, timeline.Snoozed, timeline.Done, timeline.Intent, timeline.Outbox:
 	default:
 		if f.Source.Kind != snapshot.KindEvent {
-			s.last = f.What
+			s.result = f.What
 		}
 	}
 }
 
-// finished is when the outcome of a call was known; zero if it was not.
-func finished(f *timeline.Fact) time.Time {
+// finishTime is when the outcome of a call was known; zero if it was not.
+func finishTime(f *timeline.Fact) time.Time {
 	if f.Attempt.FinishTime == nil {
 		return time.Time{}
 	}
 	return f.Attempt.FinishTime.Time
 }
 
-// process is how the drawing calls a process.
-func (m *draftsman) process(by string) ui.Process {
-	name := cmp.Or(snapshot.Replica(by), "not recorded")
+// ensureProcess is how the drawing calls a process.
+func (m *builder) ensureProcess(holder string) ui.Process {
+	name := cmp.Or(snapshot.Replica(holder), "not recorded")
 	for _, p := range m.processes {
 		if p.Name == name {
 			return p
 		}
 	}
 	n := len(m.processes)
-	p := ui.Process{Letter: strconv.Itoa(n + 1), Colour: n % colours, Name: name}
+	p := ui.Process{Letter: strconv.Itoa(n + 1), Colour: n % colourCount, Name: name}
 	if n < 26 {
 		p.Letter = string(rune('A' + n))
 	}
@@ -166,17 +166,17 @@ func (m *draftsman) process(by string) ui.Process {
 	return p
 }
 
-func (m *draftsman) step(strips []*strip) ui.Step {
-	scale := m.scale(strips)
-	out := ui.Step{Name: occasion(m.intents[strips[0].label]), At: strips[0].begun}
+func (m *builder) buildStep(strips []*strip) ui.Step {
+	scale := m.buildScale(strips)
+	out := ui.Step{Name: describeTransition(m.intents[strips[0].label]), At: strips[0].start}
 	for _, s := range strips {
-		out.Strips = append(out.Strips, m.strip(s, scale))
+		out.Strips = append(out.Strips, m.buildStrip(s, scale))
 	}
 	return out
 }
 
-// occasion says in words on what occasion people are told.
-func occasion(in *v1alpha1.Intent) string {
+// describeTransition says in words on what occasion people are told.
+func describeTransition(in *v1alpha1.Intent) string {
 	name := string(in.Transition)
 	number := strconv.Itoa(intent.SequenceNumber(in))
 	switch in.Transition {
@@ -202,67 +202,67 @@ func occasion(in *v1alpha1.Intent) string {
 	return name
 }
 
-func (m *draftsman) strip(s *strip, scale scale) ui.Strip {
-	out := ui.Strip{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.last), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
-	a := m.answers[s.label]
+func (m *builder) buildStrip(s *strip, scale scale) ui.Strip {
+	out := ui.Strip{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.result), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
+	a := m.findings[s.label]
 	if a != nil {
 		out.State = string(a.State)
 		if a.State != explain.State(v1alpha1.OutboxSent) && a.State != explain.State(v1alpha1.OutboxSuperseded) {
 			out.Advice = Advice(a)
 		}
 	}
-	if out.Kind = kindOf(out.State); out.Kind == "open" && a != nil && a.NeedsSomebody() {
+	if out.Kind = styleForState(out.State); out.Kind == "open" && a != nil && a.NeedsSomebody() {
 		out.Kind = "unsure"
 	}
-	for i, f := range s.calls {
-		p := m.process(f.By)
-		kind, sign := look(f.Attempt.Outcome)
+	for i, f := range s.attempts {
+		p := m.ensureProcess(f.By)
+		kind, sign := styleForOutcome(f.Attempt.Outcome)
 		if kind == "good" && outcome.IsPartial(f.Attempt.Reason) {
 			kind, sign = "unsure", "!"
 		}
-		out.Marks = append(out.Marks, ui.Mark{X: percent(scale.at(f.Time.Time, called)), Kind: kind, Sign: sign})
-		_, says, _ := strings.Cut(f.Detail, " ")
-		_, says, _ = strings.Cut(says, " ") // The number stands in the order of the list.
-		out.Calls = append(out.Calls, ui.Call{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: says})
+		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Kind: kind, Sign: sign})
+		_, detail, _ := strings.Cut(f.Detail, " ")
+		_, detail, _ = strings.Cut(detail, " ") // The number stands in the order of the list.
+		out.Calls = append(out.Calls, ui.Call{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: detail})
 		if i > 0 {
-			out.Gaps = append(out.Gaps, scale.gap(s.calls[i-1], f)...)
+			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
 		}
 	}
-	if len(s.calls) == 0 && len(s.holds) > 0 && s.last == "" { // The first call is recorded when it has ended.
-		kind, sign := look("")
-		out.Marks = append(out.Marks, ui.Mark{X: percent(scale.at(s.holds[0].from, held)), Kind: kind, Sign: sign})
+	if len(s.attempts) == 0 && len(s.holds) > 0 && s.result == "" { // The first call is recorded when it has ended.
+		kind, sign := styleForOutcome("")
+		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(s.holds[0].from, stageClaimed)), Kind: kind, Sign: sign})
 	}
 	for i, h := range s.holds {
-		from, to := scale.at(h.from, held), scale.at(s.ended, over)
+		from, to := scale.position(h.from, stageClaimed), scale.position(s.end, stageFinished)
 		if i+1 < len(s.holds) {
-			to = scale.at(s.holds[i+1].from, held)
+			to = scale.position(s.holds[i+1].from, stageClaimed)
 		}
-		out.Holds = append(out.Holds, ui.Hold{Process: m.process(h.by), X: percent(from), Width: percent(max(to-from, 0))})
+		out.Holds = append(out.Holds, ui.Hold{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
 	}
-	out.Repeated, out.Taken = len(s.calls) > 1, len(s.holds) > 1
-	out.Says = m.says(s)
+	out.Repeated, out.Taken = len(s.attempts) > 1, len(s.holds) > 1
+	out.Says = m.summarizeStrip(s)
 	return out
 }
 
-// says is what the drawing of a notification shows at a glance.
-func (m *draftsman) says(s *strip) string {
-	words := strconv.Itoa(len(s.calls)) + " calls"
+// summarizeStrip is what the drawing of a notification shows at a glance.
+func (m *builder) summarizeStrip(s *strip) string {
+	text := strconv.Itoa(len(s.attempts)) + " calls"
 	switch {
 	case len(s.holds) == 0:
 		return "no call"
-	case len(s.calls) == 0:
-		return m.process(s.holds[len(s.holds)-1].by).Letter + " has it, and no call is recorded yet"
-	case len(s.calls) == 1:
-		words = "1 call"
+	case len(s.attempts) == 0:
+		return m.ensureProcess(s.holds[len(s.holds)-1].holder).Letter + " has it, and no call is recorded yet"
+	case len(s.attempts) == 1:
+		text = "1 call"
 	}
 	for i, h := range s.holds {
 		if i == 0 {
-			words += ", first by " + m.process(h.by).Letter
+			text += ", first by " + m.ensureProcess(h.holder).Letter
 		} else {
-			words += ", taken over by " + m.process(h.by).Letter + " after " + duration.HumanDuration(h.from.Sub(s.holds[0].from))
+			text += ", taken over by " + m.ensureProcess(h.holder).Letter + " after " + duration.HumanDuration(h.from.Sub(s.holds[0].from))
 		}
 	}
-	return words
+	return text
 }
 
 // Advice is an answer as a page shows it.
@@ -270,8 +270,8 @@ func Advice(a *explain.Answer) *ui.Advice {
 	return &ui.Advice{Why: a.Why, Next: a.Next, Do: a.Do, Command: a.Command}
 }
 
-// look is how a call looks that ended so.
-func look(result v1alpha1.AttemptOutcome) (kind, sign string) {
+// styleForOutcome is how a call looks that ended so.
+func styleForOutcome(result v1alpha1.AttemptOutcome) (kind, sign string) {
 	switch result {
 	case v1alpha1.OutcomeAccepted:
 		return "good", "✓"
@@ -283,7 +283,7 @@ func look(result v1alpha1.AttemptOutcome) (kind, sign string) {
 	return "open", "…"
 }
 
-func kindOf(state string) string {
+func styleForState(state string) string {
 	switch v1alpha1.OutboxPhase(state) {
 	case v1alpha1.OutboxSent:
 		return "good"
@@ -296,9 +296,9 @@ func kindOf(state string) string {
 	return "open"
 }
 
-func capital(words string) string {
-	if words == "" {
+func capitalize(text string) string {
+	if text == "" {
 		return ""
 	}
-	return strings.ToUpper(words[:1]) + words[1:]
+	return strings.ToUpper(text[:1]) + text[1:]
 }

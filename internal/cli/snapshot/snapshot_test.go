@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestLastWriteIsThatOfTheFieldsOwner(t *testing.T) {
+func TestLastWriteUsesTheFieldOwner(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("renew", "ops").Obj()
 	at := func(minute int) *metav1.Time {
@@ -49,7 +49,7 @@ func TestLastWriteIsThatOfTheFieldsOwner(t *testing.T) {
 	}
 }
 
-func TestReplicaTellsStartsApart(t *testing.T) {
+func TestReplicaNameDistinguishesRestarts(t *testing.T) {
 	t.Parallel()
 	for identity, want := range map[string]string{
 		"":     "",
@@ -81,7 +81,7 @@ func TestLabelsAreDistinct(t *testing.T) {
 	}
 }
 
-func TestLength_IsWhatPeopleWrite(t *testing.T) {
+func TestPeriodsAreFormattedCompactly(t *testing.T) {
 	t.Parallel()
 	for want, d := range map[string]time.Duration{"30d": 720 * time.Hour, "36h": 36 * time.Hour, "1h30m": 90 * time.Minute, "10m": 10 * time.Minute, "10h": 10 * time.Hour} {
 		if got := snapshot.Length(d); got != want {
@@ -90,7 +90,7 @@ func TestLength_IsWhatPeopleWrite(t *testing.T) {
 	}
 }
 
-func TestSimilar_FindsWhatWasMeant(t *testing.T) {
+func TestSimilarNameIsSuggested(t *testing.T) {
 	t.Parallel()
 	names := []string{"pager", "ops-webhook", "mail"}
 	for typed, want := range map[string]string{"ops-webhok": "ops-webhook", "opswebhook": "ops-webhook", "pagr": "pager", "chat": "", "mail": ""} {

@@ -16,14 +16,14 @@ const (
 	maxAssignee    = 253
 )
 
-// clip makes a text one that the API server accepts: without control characters and damaged ones, and not
+// sanitizeText makes a text one that the API server accepts: without control characters and damaged ones, and not
 // too long. lines allows tabs and line breaks.
-func clip(text string, limit int, lines bool) string {
+func sanitizeText(text string, limit int, isMultiline bool) string {
 	text = strings.Map(func(r rune) rune {
 		switch {
 		case r == utf8.RuneError:
 			return -1
-		case lines && strings.ContainsRune("\t\n\r", r):
+		case isMultiline && strings.ContainsRune("\t\n\r", r):
 			return r
 		case unicode.IsControl(r):
 			return ' '

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package expression
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+
+	"cel.dev/cel-go/cel"
+	"cel.dev/cel-go/common"
+	"cel.dev/cel-go/common/types"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+const unclosedQuoteHint = `a text ends with the quote that it begins with, on the same line; write \n for a line break`
+
+// Advice says what to write instead, by what CEL says of a mistake.
+type Advice struct {
+	// Says is a part of CEL's words.
+	Says string
+	// Write is the advice; empty if CEL has one of its own.
+	Write string
+}
+
+// commonHints is for all expressions. The first that fits counts.
+var commonHints = []Advice{
+	{"did you mean", ""}, // CEL has an advice of its own.
+	{"undeclared reference", "the only variable is event, and a text stands in quotes, as in 'Due: ' + event.data.title"},
+	{"token recognition error at: ''", unclosedQuoteHint},
+	{"token recognition error at: '\"", unclosedQuoteHint},
+	{"Syntax error", "a text stands in quotes, as in 'Due: ' + event.data.title"},
+	{"'_+_'", "join texts with texts, and put string(…) around a number"},
+	{"'_?_:_'", "both values must have the same type; if they are to differ, put dyn(…) around the first"},
+	{"'_[_]'", "write event.data.title, with dots"},
+	{"index out of bounds", "ask for size() first, as in parts.size() > 1 ? parts[1] : ''"},
+	{"index out of range", "ask for size() first, as in text.size() > 80 ? text.substring(0, 80) : text"},
+	{"no such key", "ask with 'key' in map first"},
+	{"limit exceeded", "it takes too long or makes too long a text; make it simpler"},
+}
+
+// newEventCompileError is the error for an expression that does not compile.
+func newEventCompileError(source string, issue *common.Error) error {
+	if text := simplifyMessage(issue); strings.HasPrefix(text, "undefined field") {
+		return newLocatedError(issue.Location, text+"; "+describeFieldsAt(source, issue.Location))
+	}
+	return Mistake(issue)
+}
+
+// Mistake is the error for an expression that does not compile. own is the advice that variables other
+// than event need.
+func Mistake(issue *common.Error, extraHints ...Advice) error {
+	return newLocatedError(issue.Location, appendHint(simplifyMessage(issue), append(extraHints, commonHints...)))
+}
+
+func simplifyMessage(issue *common.Error) string {
+	text, _, _ := strings.Cut(issue.Message, " expecting {") // What follows is a list of all that CEL knows.
+	return strings.Join(strings.Fields(text), " ")
+}
+
+// Failure is the error for an expression that compiled, and could not be evaluated.
+func Failure(ast *cel.Ast, err error) error {
+	var location common.Location = common.NoLocation
+	if celErr, ok := errors.AsType[*types.Err](err); ok && celErr.NodeID() != 0 {
+		location = ast.NativeRep().SourceInfo().GetStartLocation(celErr.NodeID())
+	}
+	return newLocatedError(location, appendHint(err.Error(), commonHints))
+}
+
+// newLocatedError puts the place before the words, as people count: from 1.
+func newLocatedError(location common.Location, text string) error {
+	if location == common.NoLocation || location.Line() < 1 {
+		return errors.New(text)
+	}
+	return fmt.Errorf("line %d, column %d: %s", location.Line(), location.Column()+1, text)
+}
+
+func appendHint(text string, hints []Advice) string {
+	for _, hint := range hints {
+		if !strings.Contains(text, hint.Says) {
+			continue
+		}
+		if hint.Write == "" {
+			return text
+		}
+		return text + "; " + hint.Write
+	}
+	return text
+}
+
+// describeFieldsAt names the fields that there are at a place of the source.
+func describeFieldsAt(source string, location common.Location) string {
+	line := strings.Split(source, "\n")[location.Line()-1]
+	before := string([]rune(line)[:location.Column()])
+	switch {
+	case strings.HasSuffix(before, variable+".data"):
+		return "event.data has " + listJSONFields(reflect.TypeFor[message.Data]())
+	case strings.HasSuffix(before, variable):
+		return "event has " + listJSONFields(reflect.TypeFor[message.Event]())
+	}
+	return "a link has " + listJSONFields(reflect.TypeFor[message.Link]())
+}
+
+func listJSONFields(t reflect.Type) string {
+	var names []string
+	for _, field := range reflect.VisibleFields(t) {
+		if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); name != "-" {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ")
+}

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package diagram draws the notifications of one work item for a page: who was called, how often, by which
-// process, and with how much time in between. It knows nothing of its own: the timeline tells the story, and an
-// explanation what comes next.
+// Package diagram lays out the notifications of one WorkItem for a web page: the delivery attempts per provider, the
+// replica that made each, and the time between them. The history comes from package timeline, and the current state and
+// next step from package explain.
 package diagram
 
 import (
@@ -24,13 +24,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxSteps is how many occasions are drawn. An item that is repeated every hour has hundreds.
+// maxSteps limits the number of transitions shown. An item that repeats hourly has hundreds.
 const maxSteps = 10
 
-// colourCount is how many colours there are for processes.
+// colourCount is the number of colours available for processes.
 const colourCount = 4
 
-// builder draws one item.
+// builder builds the diagram of one item.
 type builder struct {
 	*snapshot.Dossier
 	intents   map[string]*v1alpha1.Intent
@@ -38,15 +38,15 @@ type builder struct {
 	processes []ui.Process
 }
 
-// strip is what the story tells of one notification.
+// strip collects the timeline facts of one notification.
 type strip struct {
 	label string
 	start time.Time
-	// holds are the processes that had it, one after the other.
+	// holds are the successive holders of the claim.
 	holds    []hold
 	attempts []*timeline.Fact
 	notes    []string
-	// result is how it ended, as far as the story knows.
+	// result is the last phase or reason in the timeline.
 	result timeline.What
 	end    time.Time
 }
@@ -56,7 +56,7 @@ type hold struct {
 	from   time.Time
 }
 
-// Of draws an item.
+// Of builds the diagram of an item. more is the number of older transitions that were omitted.
 func Of(d *snapshot.Dossier, explained *explain.Explanation) (steps []ui.Step, processes []ui.Process, more int) {
 	m := &builder{Dossier: d, intents: map[string]*v1alpha1.Intent{}, findings: map[string]*explain.Answer{}}
 	for i := range d.Outboxes {
@@ -80,7 +80,7 @@ func Of(d *snapshot.Dossier, explained *explain.Explanation) (steps []ui.Step, p
 	return steps, m.processes, more
 }
 
-// groupByTransition are the notifications, together with those of the same transition; the latest first.
+// groupByTransition returns the notifications grouped by transition, latest first.
 func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
 	byLabel := map[string]*strip{}
 	var all [][]*strip
@@ -89,7 +89,7 @@ func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
 		f := &facts[i]
 		in := m.intents[f.Notification]
 		if in == nil {
-			continue // It is about the item itself.
+			continue // The fact is about the item itself.
 		}
 		s := byLabel[f.Notification]
 		if s == nil {
@@ -105,20 +105,20 @@ func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
 			all[at] = append(all[at], s)
 		}
 		if s.addFact(f); len(s.holds) > 0 {
-			m.ensureProcess(s.holds[len(s.holds)-1].holder) // They are named in the order in which they came.
+			m.ensureProcess(s.holds[len(s.holds)-1].holder) // Assign letters in order of appearance.
 		}
 	}
 	slices.SortStableFunc(all, func(a, b []*strip) int { return b[0].start.Compare(a[0].start) })
 	return all
 }
 
-// addFact adds what a fact tells.
+// addFact updates the strip with a fact.
 func (s *strip) addFact(f *timeline.Fact) {
 	switch f.What {
 	case timeline.Claimed, timeline.TakenOver, timeline.Attempt:
 		at := f.Time.Time
 		if f.What == timeline.TakenOver && f.Until != nil {
-			at = f.Until.Time // It had it at the latest then.
+			at = f.Until.Time // The latest possible time of the takeover.
 		}
 		if f.By != "" && (len(s.holds) == 0 || s.holds[len(s.holds)-1].holder != f.By) {
 			s.holds = append(s.holds, hold{f.By, at})
@@ -130,7 +130,7 @@ func (s *strip) addFact(f *timeline.Fact) {
 			s.notes = append(s.notes, capitalize(f.Detail)+".")
 		}
 	case timeline.Guarantee:
-		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.attempts) > 1 { // It begins with the guarantee in one word.
+		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.attempts) > 1 { // Detail is "GUARANTEE: REASON".
 			s.notes = append(s.notes, why+".")
 		}
 	case timeline.Created, timeline.Due, timeline.Snoozed, timeline.Done, timeline.Intent, timeline.Outbox:
@@ -141,7 +141,7 @@ func (s *strip) addFact(f *timeline.Fact) {
 	}
 }
 
-// finishTime is when the outcome of a call was known; zero if it was not.
+// finishTime returns when an attempt finished, or zero if that is not recorded.
 func finishTime(f *timeline.Fact) time.Time {
 	if f.Attempt.FinishTime == nil {
 		return time.Time{}
@@ -149,7 +149,7 @@ func finishTime(f *timeline.Fact) time.Time {
 	return f.Attempt.FinishTime.Time
 }
 
-// ensureProcess is how the drawing calls a process.
+// ensureProcess returns the legend entry for a holder, assigning a letter and colour on first use.
 func (m *builder) ensureProcess(holder string) ui.Process {
 	name := cmp.Or(snapshot.Replica(holder), "not recorded")
 	for _, p := range m.processes {
@@ -175,7 +175,7 @@ func (m *builder) buildStep(strips []*strip) ui.Step {
 	return out
 }
 
-// describeTransition says in words on what occasion people are told.
+// describeTransition returns the heading for an intent's transition.
 func describeTransition(in *v1alpha1.Intent) string {
 	name := string(in.Transition)
 	number := strconv.Itoa(intent.SequenceNumber(in))
@@ -222,13 +222,13 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Strip {
 		}
 		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Kind: kind, Sign: sign})
 		_, detail, _ := strings.Cut(f.Detail, " ")
-		_, detail, _ = strings.Cut(detail, " ") // The number stands in the order of the list.
+		_, detail, _ = strings.Cut(detail, " ") // Drop "number N": the list order shows it.
 		out.Calls = append(out.Calls, ui.Call{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: detail})
 		if i > 0 {
 			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
 		}
 	}
-	if len(s.attempts) == 0 && len(s.holds) > 0 && s.result == "" { // The first call is recorded when it has ended.
+	if len(s.attempts) == 0 && len(s.holds) > 0 && s.result == "" { // The first attempt is recorded only when it ends.
 		kind, sign := styleForOutcome("")
 		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(s.holds[0].from, stageClaimed)), Kind: kind, Sign: sign})
 	}
@@ -244,7 +244,7 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Strip {
 	return out
 }
 
-// summarizeStrip is what the drawing of a notification shows at a glance.
+// summarizeStrip returns a one-line summary of a strip's attempts and holders.
 func (m *builder) summarizeStrip(s *strip) string {
 	text := strconv.Itoa(len(s.attempts)) + " calls"
 	switch {
@@ -265,12 +265,12 @@ func (m *builder) summarizeStrip(s *strip) string {
 	return text
 }
 
-// Advice is an answer as a page shows it.
+// Advice converts a finding of package explain to its view model.
 func Advice(a *explain.Answer) *ui.Advice {
 	return &ui.Advice{Why: a.Why, Next: a.Next, Do: a.Do, Command: a.Command}
 }
 
-// styleForOutcome is how a call looks that ended so.
+// styleForOutcome returns the style and symbol for an attempt's outcome.
 func styleForOutcome(result v1alpha1.AttemptOutcome) (kind, sign string) {
 	switch result {
 	case v1alpha1.OutcomeAccepted:

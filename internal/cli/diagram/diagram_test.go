@@ -30,7 +30,7 @@ const (
 	there = "there_33333333-4444"
 )
 
-// newOverdueStage is a stage on which an item has just become overdue, and two providers are to hear of it.
+// newOverdueStage returns a stage whose item has just become overdue and notifies two providers.
 func newOverdueStage() *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook", "mail").Obj()
 	provider := func(name string) *v1alpha1.NotificationProvider {
@@ -39,7 +39,7 @@ func newOverdueStage() *stage.Stage {
 	return stage.New(noon.Add(-time.Hour), item, provider("hook"), provider("mail")).Pass().Wait(time.Hour).Pass()
 }
 
-// draw draws a stage, and checks what is true of every drawing: it goes from left to right, and stays within its frame.
+// draw builds the diagram of a stage, and checks that it runs from left to right and stays within its frame.
 func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 	t.Helper()
 	explained := explain.Of(&s.Dossier)
@@ -77,7 +77,7 @@ func parsePercent(t *testing.T, percent string) float64 {
 	return x
 }
 
-// summarize is what somebody sees of a strip at a glance.
+// summarize returns a compact text form of a strip.
 func summarize(s ui.Strip) string {
 	var marks, holds, gaps []string
 	for _, m := range s.Marks {

@@ -16,14 +16,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// What happens in one second happens in this order. Most times are kept in whole seconds.
+// Stages order the points within one second, since most timestamps have no finer resolution.
 const (
 	stageClaimed = iota
 	stageAttempted
 	stageFinished
 )
 
-// point is something that has a place of its own.
+// point is a distinct position on the time axis.
 type point struct {
 	second int64
 	stage  int
@@ -35,16 +35,16 @@ func (p point) compare(other point) int {
 	return cmp.Or(cmp.Compare(p.second, other.second), cmp.Compare(p.stage, other.stage))
 }
 
-// scale has the place of each point, in percent of the width. A longer time takes more room, but much less than in
-// proportion: seconds and days have to be seen in one drawing.
+// scale maps each point to its position, in percent of the width. Distances grow logarithmically with time, so that
+// seconds and days are visible in the same diagram.
 type scale map[point]float64
 
 const (
-	// leftEdge and right are where a drawing begins and ends: a mark has to fit in there.
+	// leftEdge and rightEdge leave room for a mark at either end.
 	leftEdge, rightEdge = 3.0, 97.0
-	// minGapWidth is how far two calls are apart if the time between them can be written there.
+	// minGapWidth is the minimum distance between two attempts for a duration label to fit.
 	minGapWidth = 12.0
-	// minScaleLength is the length of the shortest scale: one call that was answered at once does not fill the width.
+	// minScaleLength keeps a single fast attempt from filling the whole width.
 	minScaleLength = 8.0
 )
 
@@ -58,10 +58,10 @@ func (m *builder) buildScale(strips []*strip) scale {
 			points = append(points, newPoint(f.Time.Time, stageAttempted))
 		}
 		if len(s.holds) == 0 {
-			continue // Nobody was called.
+			continue // The notification was never claimed.
 		}
 		if len(s.attempts) == 0 || s.attempts[len(s.attempts)-1].Attempt.Outcome == "" {
-			s.end = m.Now // It is still held.
+			s.end = m.Now // The claim is still held.
 		}
 		points = append(points, newPoint(s.end, stageFinished))
 	}
@@ -81,7 +81,7 @@ func (m *builder) buildScale(strips []*strip) scale {
 
 func (s scale) position(t time.Time, stage int) float64 { return s[newPoint(t, stage)] }
 
-// buildGap is the time between two calls, if it has room.
+// buildGap returns the label for the time between two attempts, or nil if it does not fit.
 func (s scale) buildGap(before, after *timeline.Fact) []ui.Gap {
 	from, to := s.position(before.Time.Time, stageAttempted), s.position(after.Time.Time, stageAttempted)
 	if to-from < minGapWidth {

@@ -12,20 +12,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Write is the last write of a field, as metadata.managedFields tell it.
+// Write describes the last write of a field, according to metadata.managedFields.
 type Write struct {
-	// By is the client that wrote it: a program, not a person.
+	// By is the field manager, which names a client rather than a user.
 	By string
-	// At is when that client last wrote anything of the object. The field was written then
-	// or before.
+	// At is the manager's last write to the object. The field was written at or before that time.
 	At time.Time
-	// Besides are the other fields that this client owns, by their names. Where there are none,
-	// At is when it wrote this one.
+	// Besides lists the other fields that the manager owns. If it is empty, At is the time of this field's write.
 	Besides []string
 }
 
-// LastWrite finds who wrote a field last, such as "spec", "dueTime"; ok is false if
-// nobody is known to have.
+// LastWrite returns the last write of the field at path, such as "spec", "dueTime". ok is false if no manager owns it.
 func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 	for _, m := range obj.GetManagedFields() {
 		var at time.Time
@@ -39,8 +36,7 @@ func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 	return write, ok
 }
 
-// SpecWritten is when the spec of an object was last written, as far as is known: at its
-// creation at the earliest.
+// SpecWritten returns the time of the last known write to an object's spec, but no earlier than its creation.
 func SpecWritten(obj metav1.Object) time.Time {
 	at := obj.GetCreationTimestamp().Time
 	if w, ok := LastWrite(obj, "spec"); ok && w.At.After(at) {
@@ -49,14 +45,14 @@ func SpecWritten(obj metav1.Object) time.Time {
 	return at
 }
 
-// findOwnedField tells whether a field is in a set of fields, and what else is.
+// findOwnedField reports whether a field set contains path, and returns the other fields found along that path.
 func findOwnedField(fields *metav1.FieldsV1, path []string) (others []string, owned bool) {
 	if fields == nil {
 		return nil, false
 	}
 	var set map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(fields.String()), &set); err != nil {
-		return nil, false // Nobody is known to own anything.
+		return nil, false // Treat an invalid field set as empty.
 	}
 	for _, name := range path {
 		inner, ok := set["f:"+name]
@@ -73,7 +69,7 @@ func findOwnedField(fields *metav1.FieldsV1, path []string) (others []string, ow
 			return nil, false
 		}
 		if len(set) == 0 {
-			break // It is owned as a whole, with everything in it.
+			break // The field is owned atomically, including its children.
 		}
 	}
 	slices.Sort(others)

@@ -3,8 +3,8 @@
 
 package snapshot
 
-// Similar finds the name that was probably meant by one that does not exist; empty if none is
-// close. Of two that are as close it is the first.
+// Similar returns the entry of names that is closest to a misspelled name, or "" if none is close. The first wins a
+// tie.
 func Similar(name string, names []string) string {
 	best, closest := "", len(name)/4+1
 	for _, other := range names {
@@ -15,15 +15,14 @@ func Similar(name string, names []string) string {
 	return best
 }
 
-// editDistance is how many letters have to be added, left out or changed to make one word of the
-// other.
+// editDistance returns the Levenshtein distance between a and b.
 func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j
 	}
 	for i := range len(a) {
-		diagonal := row[0] // What stood left of and above the present place.
+		diagonal := row[0] // The cell above and to the left.
 		row[0] = i + 1
 		for j := range len(b) {
 			substitution := diagonal

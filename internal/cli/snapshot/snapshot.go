@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package snapshot is all that a person may read about one WorkItem: what its timeline
-// is told from, and what explains why nothing happens.
+// Package snapshot holds everything that a user can read about one WorkItem. It is the input of the timeline and
+// explain packages.
 //
-// It is a rule package. It holds objects as they were read and finds things in them;
-// it decides nothing. What could not be read is in it too, with the cause, so that
-// nobody takes it for something that does not exist.
+// The package does no I/O and makes no decisions: it stores objects as they were read and provides lookups. It also
+// records which kinds could not be read and why, so that unreadable objects are not reported as missing.
 package snapshot
 
 import (
@@ -26,25 +25,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Dossier is what is known of one item.
+// Dossier is a point-in-time view of one item and its related objects.
 type Dossier struct {
-	// Item is the item.
+	// Item is the WorkItem that the snapshot describes.
 	Item *v1alpha1.WorkItem
-	// Outboxes are the outboxes that name the item, and all others that have the name of
-	// an outbox of its intents.
+	// Outboxes are the outboxes that reference the item, plus any others whose name matches one of its intents.
 	Outboxes []v1alpha1.NotificationOutbox
-	// Others are the outboxes of other items. They say how busy and how well a provider is;
-	// it may be empty.
+	// Others are the outboxes of other items, which indicate a provider's load and health. It may be empty.
 	Others []v1alpha1.NotificationOutbox
-	// Leases are the claims of the namespace.
+	// Leases are the claims in the item's namespace.
 	Leases []coordinationv1.Lease
-	// Providers are the NotificationProviders of the namespace.
+	// Providers are the NotificationProviders in the item's namespace.
 	Providers []v1alpha1.NotificationProvider
-	// Events are those on the item and its outboxes that are still kept.
+	// Events are the unexpired Events of the item and its outboxes.
 	Events []corev1.Event
-	// Unread is what could not be read.
+	// Unread lists the kinds that could not be read.
 	Unread []Unread
-	// Now is when all of this was read.
+	// Now is when the snapshot was taken.
 	Now time.Time
 }
 
@@ -52,17 +49,17 @@ type Dossier struct {
 type Unread struct {
 	// Kind is the kind of the objects.
 	Kind string `json:"kind"`
-	// Cause says why not: mostly, which permission is missing.
+	// Cause explains the failure, usually a missing permission.
 	Cause string `json:"cause"`
 }
 
-// The kinds that a dossier has besides those of this project.
+// Built-in Kubernetes kinds that a snapshot contains.
 const (
 	KindLease = "Lease"
 	KindEvent = "Event"
 )
 
-// WhyUnread says why objects of a kind could not be read; empty if they were.
+// WhyUnread returns why objects of a kind could not be read, or "" if they were read.
 func (d *Dossier) WhyUnread(kind string) string {
 	for _, u := range d.Unread {
 		if u.Kind == kind {
@@ -72,7 +69,7 @@ func (d *Dossier) WhyUnread(kind string) string {
 	return ""
 }
 
-// Outbox is the outbox of this name, whoever made it; nil if there is none.
+// Outbox returns the outbox with this name, even if it belongs to another item, or nil if there is none.
 func (d *Dossier) Outbox(name string) *v1alpha1.NotificationOutbox {
 	for i := range d.Outboxes {
 		if d.Outboxes[i].Name == name {
@@ -82,8 +79,8 @@ func (d *Dossier) Outbox(name string) *v1alpha1.NotificationOutbox {
 	return nil
 }
 
-// Provider is the provider that the item means by this name; nil if there is none, if it could not be read, or if it
-// is in another namespace. One that is being deleted is none any more.
+// Provider returns the provider that the item references by this name. It returns nil if the provider does not exist,
+// is being deleted, could not be read or is in another namespace.
 func (d *Dossier) Provider(name string) *v1alpha1.NotificationProvider {
 	for i := range d.Providers {
 		p := &d.Providers[i]
@@ -94,7 +91,7 @@ func (d *Dossier) Provider(name string) *v1alpha1.NotificationProvider {
 	return nil
 }
 
-// Claim is the Lease that claims an outbox; nil if there is none or it could not be read.
+// Claim returns the Lease that claims an outbox, or nil if it does not exist or could not be read.
 func (d *Dossier) Claim(ob *v1alpha1.NotificationOutbox) *coordinationv1.Lease {
 	for i := range d.Leases {
 		if d.Leases[i].Name == ob.Name && claim.Owns(&d.Leases[i], ob.UID) {
@@ -104,20 +101,20 @@ func (d *Dossier) Claim(ob *v1alpha1.NotificationOutbox) *coordinationv1.Lease {
 	return nil
 }
 
-// instanceSuffix is what tells one start of a process from others on the same host.
+// instanceSuffix matches the part of a holder identity that distinguishes processes on the same host.
 var instanceSuffix = regexp.MustCompile(`_([0-9a-f]{8})-[0-9a-f-]+`)
 
-// Replica is the name of a process as people write it: its host, and enough of what
-// tells its start from others. Other names stay as they are.
+// Replica shortens a holder identity for display, to the host name and the first eight digits of its unique suffix.
+// Identities in other formats are returned unchanged.
 func Replica(identity string) string { return instanceSuffix.ReplaceAllString(identity, "_$1") }
 
-// Label names a notification for people by its idempotency key, unique within its item: who is
-// told of what, such as ops-webhook/overdue-1, pager/escalated-2-1 or pager/cleared-1-1. A reminder is
-// called by the due time that it is about: ops-webhook/reminder-30d-20270301T0900.
+// Label converts an idempotency key to a display name that is unique within the item. It consists of the provider and
+// the transition, such as ops-webhook/overdue-1, pager/escalated-2-1 or pager/cleared-1-1. Reminders include their due
+// time: ops-webhook/reminder-30d-20270301T0900.
 func Label(key string) string {
 	parts := strings.SplitN(key, ":", 6)
 	if len(parts) < 6 {
-		return key // No outbox of the operator has such a key.
+		return key // The operator never generates such a key.
 	}
 	if before, due, ok := intent.ParseReminder(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
 		return parts[5] + "/reminder-" + Length(before) + "-" + due.Format("20060102T1504")
@@ -125,8 +122,8 @@ func Label(key string) string {
 	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]
 }
 
-// Recipient says for people who got, or was to get, an attempt: by the assignee's name, if the recipient is theirs
-// now. It is empty for a provider that has no other recipient than the usual one.
+// Recipient describes the recipient of an attempt for display, including the assignee's name if the recipient is
+// currently mapped to the assignee. It returns "" if the provider has only its default recipient.
 func (d *Dossier) Recipient(provider string, a *v1alpha1.Attempt) string {
 	p := d.Provider(provider)
 	switch {
@@ -138,7 +135,7 @@ func (d *Dossier) Recipient(provider string, a *v1alpha1.Attempt) string {
 	return string(a.Recipient)
 }
 
-// Length is a number of minutes as people write it: 30d, 36h, 1h30m.
+// Length formats a whole number of minutes compactly, such as 30d, 36h or 1h30m.
 func Length(d time.Duration) string {
 	const day = 24 * time.Hour
 	if d%day == 0 {
@@ -151,7 +148,7 @@ func Length(d time.Duration) string {
 	return text
 }
 
-// TimeOf is the time of an Event.
+// TimeOf returns when an Event first occurred.
 func TimeOf(ev *corev1.Event) metav1.Time {
 	switch {
 	case !ev.EventTime.IsZero():

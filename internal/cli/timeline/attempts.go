@@ -13,10 +13,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// maxMessageLength is how much of a provider's answer is told; the attempt has all of it.
+// maxMessageLength limits a message in Fact.Detail. Fact.Attempt has a provider's full response.
 const maxMessageLength = 120
 
-// listAttempts are the attempts that are recorded, in their order, with the one that runs.
+// listAttempts returns the recorded attempts in order, including one that is in flight.
 func listAttempts(ob *v1alpha1.NotificationOutbox) []v1alpha1.Attempt {
 	all := ob.Status.History
 	if last := ob.Status.LastAttempt; last != nil && last.Outcome == "" {
@@ -25,7 +25,7 @@ func listAttempts(ob *v1alpha1.NotificationOutbox) []v1alpha1.Attempt {
 	return all
 }
 
-// addAttempts tells of each attempt that the outbox remembers.
+// addAttempts adds a fact for each recorded attempt, and one for all that were pruned from the history.
 func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	all := listAttempts(ob)
 	if pruned := int(ob.Status.Attempts) - len(all); pruned > 0 && len(all) > 0 {
@@ -61,7 +61,7 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	}
 }
 
-// describeRecipient says who was told, where a provider has more than one recipient.
+// describeRecipient returns " to RECIPIENT" if the provider has more than one recipient.
 func (t *builder) describeRecipient(ob *v1alpha1.NotificationOutbox, a *v1alpha1.Attempt) string {
 	if recipient := t.Recipient(ob.Spec.ProviderName, a); recipient != "" {
 		return " to " + recipient
@@ -69,14 +69,14 @@ func (t *builder) describeRecipient(ob *v1alpha1.NotificationOutbox, a *v1alpha1
 	return ""
 }
 
-// describeOutcome says in words what became of an attempt.
+// describeOutcome describes the outcome of an attempt.
 func describeOutcome(a *v1alpha1.Attempt) string {
 	if a.Outcome == "" {
 		return "is in flight"
 	}
 	text := "ended " + string(a.Outcome)
 	if a.StartTime != nil && a.FinishTime != nil {
-		// Both are in whole seconds: a difference of one says nothing.
+		// Both times are truncated to seconds, so a difference of one second is not meaningful.
 		if took := a.FinishTime.Sub(a.StartTime.Time); took > time.Second {
 			text += " after " + took.String()
 		}
@@ -90,7 +90,7 @@ func describeOutcome(a *v1alpha1.Attempt) string {
 			return text + " for only some recipients (" + a.Reason + ")"
 		}
 		if status == "" {
-			return text // The provider does not speak HTTP.
+			return text // The provider does not use HTTP.
 		}
 		return text + " (" + strings.TrimSpace(status) + ")"
 	}
@@ -101,8 +101,8 @@ func describeOutcome(a *v1alpha1.Attempt) string {
 	return text
 }
 
-// describeResponse is what a provider answered, if that is more than a status. An acceptance has it, too: some
-// receivers answer 200 and say that they failed.
+// describeResponse returns the provider's response if it has more than the status. This includes accepted attempts,
+// because some receivers return 200 with an error in the body.
 func describeResponse(a *v1alpha1.Attempt) string {
 	status := outcome.StatusWords(int(a.HTTPStatus))
 	if a.Message == "" || a.Message == status {
@@ -118,8 +118,8 @@ func truncateMessage(message string) string {
 	return message
 }
 
-// latestLossTime is when a process whose outcome nobody recorded had been given up at the
-// latest.
+// latestLossTime returns the latest time at which the holder of attempt i, which has no recorded result, can have been
+// declared lost.
 func latestLossTime(ob *v1alpha1.NotificationOutbox, all []v1alpha1.Attempt, i int) time.Time {
 	if i+1 < len(all) {
 		return firstKnownTime(all[i+1].StartTime, all[i+1].FinishTime).Time

@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 )
 
-// addClaims tells who held the claim, one after the other. The Lease knows the last holder
-// and when it came; the others are known from their attempts.
+// addClaims adds the successive holders of an outbox's claim. The Lease records the last holder and its acquire time;
+// earlier holders are inferred from their attempts.
 func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	lease := t.Claim(ob)
 	source := Source{Kind: snapshot.KindLease, Name: ob.Name, Field: "spec.holderIdentity"}
@@ -43,8 +43,8 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	t.addTakeovers(ob, label, lease, first.By)
 }
 
-// addTakeovers tells of each change of the claim's holder. The Lease has the time of the last
-// one; of the others it is only known that they lie between two attempts.
+// addTakeovers adds a fact for each change of holder. The Lease has the exact time of the last one; earlier ones are
+// reported as a range between two attempts.
 func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, lease *coordinationv1.Lease, holder string) {
 	current, since := claim.Holder(lease), lease.CreationTimestamp.Time
 	acquired := since
@@ -88,7 +88,7 @@ func holderOrUnknown(holder string) string {
 	return holder
 }
 
-// leaseTransitions is how often a claim changed its holder.
+// leaseTransitions returns the number of holder changes.
 func leaseTransitions(lease *coordinationv1.Lease) int32 {
 	if n := lease.Spec.LeaseTransitions; n != nil {
 		return *n

@@ -13,14 +13,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
-// eventTimeTolerance is how far the time of an Event may be from that of the write that it tells of:
-// it is recorded afterwards, and most other times are in whole seconds.
+// eventTimeTolerance is the maximum difference between an Event and the write it reports. Events are recorded after the
+// write, and most other timestamps are truncated to seconds.
 const eventTimeTolerance = 5 * time.Second
 
 func isNear(a, b metav1.Time) bool { return a.Sub(b.Time).Abs() <= eventTimeTolerance }
 
-// addEvents tells of what only an Event still knows: former phases, what a replay has undone,
-// outcomes that came too late, decisions that were refused.
+// addEvents adds facts that only Events record: earlier phases, results undone by a replay, late outcomes and rejected
+// decisions.
 func (t *builder) addEvents() {
 	for i := range t.Events {
 		ev := &t.Events[i]
@@ -39,7 +39,7 @@ func (t *builder) addEvents() {
 	}
 }
 
-// hasFactForEvent tells whether an object has told already what an Event says.
+// hasFactForEvent reports whether an Event duplicates an existing fact.
 func (t *builder) hasFactForEvent(ev *corev1.Event, label string) bool {
 	for _, f := range t.facts {
 		if f.What == What(ev.Reason) && f.Notification == label && isNear(f.Time, snapshot.TimeOf(ev)) {

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// joinDetails joins what there is to say.
+// joinDetails joins the non-empty parts with semicolons.
 func joinDetails(parts ...string) string {
 	var nonEmpty []string
 	for _, p := range parts {
@@ -28,18 +28,18 @@ func joinDetails(parts ...string) string {
 	return strings.Join(nonEmpty, "; ")
 }
 
-// formatTime is a time within a sentence.
+// formatTime formats a time for Fact.Detail.
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 func (t *builder) itemSource(field string) Source {
 	return Source{Kind: v1alpha1.KindWorkItem, Name: t.Item.Name, Field: field}
 }
 
-// addItemLifecycle tells what users did with the item.
+// addItemLifecycle adds the item's creation, due times, user actions and phase.
 func (t *builder) addItemLifecycle() {
 	item := t.Item
 	created := Fact{Time: item.CreationTimestamp, What: Created, Source: t.itemSource("metadata.creationTimestamp")}
-	// Whoever wrote the title later, too, is not known to have created the item.
+	// The title's manager is known to be the creator only if it has not written since.
 	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.At.Equal(item.CreationTimestamp.Time) {
 		created.By = w.By
 	}
@@ -56,7 +56,8 @@ func (t *builder) addItemLifecycle() {
 	t.addPhase()
 }
 
-// addDueTime tells when the item is due, or was. While it is snoozed beyond a later due time, nothing happens then.
+// addDueTime adds the past or future due time. If a snooze extends beyond a future due time, only the end of the snooze
+// is added.
 func (t *builder) addDueTime() {
 	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
 	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
@@ -79,8 +80,8 @@ func (t *builder) addDueTime() {
 	}
 }
 
-// wasFinishedBefore tells whether the item had ended before a time, which means nothing then. That was no later
-// than the last write of the spec, nor than the operator committed it.
+// wasFinishedBefore reports whether the item was completed or cancelled before at. That happened no later than the last
+// spec write, and no later than the phase transition.
 func (t *builder) wasFinishedBefore(at time.Time) bool {
 	if lifecycle.IsActive(t.Item) {
 		return false
@@ -90,7 +91,7 @@ func (t *builder) wasFinishedBefore(at time.Time) bool {
 	return at.After(snapshot.SpecWritten(t.Item)) || committed && at.After(since.Time)
 }
 
-// addUserActions tells what people said about the item: that it is put off, or done.
+// addUserActions adds the snooze and the completion.
 func (t *builder) addUserActions() {
 	spec := &t.Item.Spec
 	if w, ok := t.findSnoozeWrite(); ok {
@@ -103,10 +104,12 @@ func (t *builder) addUserActions() {
 	}
 }
 
-// findSnoozeWrite says who put the item off, and when; ok is false if the time is not known. A client has one
-// time for all of its fields, and for those that it has removed. Only the state does not hide that of a snooze:
-// what makes an item active again ends a snooze, or begins one in the same write. A snooze that opened an
-// overdue item was written just before that, and none after its own end.
+// findSnoozeWrite returns the write that snoozed the item. ok is false if its time is unknown.
+//
+// managedFields has one timestamp per manager, covering all fields that it owns or has removed. The timestamp still
+// dates the snooze if the only other field is an active state, because reactivating an item either ends a snooze or
+// starts one in the same write. A snooze that reopened an overdue item was written just before that transition, and no
+// snooze is written after its own end.
 func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 	if t.Item.Spec.SnoozedUntil == nil {
 		return w, false
@@ -120,14 +123,14 @@ func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 	})
 }
 
-// wasReopenedBySnooze tells whether a snooze opened the item again: its due time had passed.
+// wasReopenedBySnooze reports whether a snooze returned the item to Open after its due time had passed.
 func (t *builder) wasReopenedBySnooze() bool {
 	st, due := &t.Item.Status, t.Item.Spec.DueTime
 	return st.Phase == v1alpha1.PhaseOpen && st.Occurrence > 0 && st.TransitionTime != nil && due != nil && !due.After(st.TransitionTime.Time)
 }
 
-// describeSpecChange says who changed a field of the spec after the item was created. Whoever owns the title, too, may have
-// written both when they created it.
+// describeSpecChange describes who changed a spec field after the item was created, or returns "" if that is unknown. A
+// manager that also owns the title may have set both at creation.
 func (t *builder) describeSpecChange(field string) string {
 	w, ok := snapshot.LastWrite(t.Item, "spec", field)
 	if !ok || !w.At.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.Besides, "title") {
@@ -136,7 +139,8 @@ func (t *builder) describeSpecChange(field string) string {
 	return "set with " + w.By + ", not later than " + formatTime(w.At)
 }
 
-// addPhase tells of the phases that are no transition of which people are told.
+// addPhase adds the current phase unless it is Overdue, which addTransitions covers, and any requested state that the
+// controller has not applied yet.
 func (t *builder) addPhase() {
 	st := &t.Item.Status
 	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
@@ -153,7 +157,7 @@ func (t *builder) addPhase() {
 	switch {
 	case st.Phase != v1alpha1.PhaseOpen:
 		f.Detail = "nobody is told any more that it is late"
-		if done := t.Item.Spec.Completion; done == nil || done.Time == nil { // Otherwise that says who, and when.
+		if done := t.Item.Spec.Completion; done == nil || done.Time == nil { // Otherwise the Done fact has the author and time.
 			f.Detail = joinDetails(f.Detail, t.describeSpecChange("state"))
 		}
 	case t.wasReopenedBySnooze():
@@ -166,8 +170,8 @@ func (t *builder) addPhase() {
 	t.addFact(f)
 }
 
-// findStatusWriter is who committed a field of the status, and where it ran if an Event still says
-// so: managedFields name the program only. Without a field, only an Event tells it.
+// findStatusWriter returns the manager of a status field, plus its host if a matching Event still exists; managedFields
+// name only the client. If field is empty, only Events are used.
 func (t *builder) findStatusWriter(field, reason string, at metav1.Time) string {
 	var w snapshot.Write
 	if field != "" {
@@ -187,17 +191,17 @@ func (t *builder) findStatusWriter(field, reason string, at metav1.Time) string 
 	return w.By
 }
 
-// step is one transition of which people are told.
+// step identifies an Overdue transition (level 0) or an escalation.
 type step struct{ occurrence, level int32 }
 
-// isOverdueOrEscalated tells whether a transition begins an occurrence or a step of it. The others have notifications,
-// and otherwise change nothing.
+// isOverdueOrEscalated reports whether a transition starts an occurrence or an escalation step. Other transitions only
+// send notifications.
 func isOverdueOrEscalated(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionOverdue || t == v1alpha1.TransitionEscalated
 }
 
-// addTransitions tells when the item became overdue and escalated. Its own status knows the
-// times of the present occurrence; those of former ones stand in the outboxes.
+// addTransitions adds the times at which the item became overdue or escalated. The status has those of the current
+// occurrence; earlier ones are read from the outboxes.
 func (t *builder) addTransitions() {
 	st := &t.Item.Status
 	seen := map[step]bool{}
@@ -238,7 +242,7 @@ func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact 
 		f.Detail += ", step " + strconv.Itoa(int(s.level))
 	}
 	if s.occurrence != st.Occurrence || (s.level > 0 && s.level != st.EscalationLevel) {
-		field = "" // Somebody has written it since.
+		field = "" // The field has been overwritten since.
 	}
 	f.By = t.findStatusWriter(field, string(f.What), at)
 	if s.level == 0 && s.occurrence == st.Occurrence && st.OverdueTime != nil {

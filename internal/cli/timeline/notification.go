@@ -23,8 +23,8 @@ func outboxSource(ob *v1alpha1.NotificationOutbox, field string) Source {
 	return Source{Kind: v1alpha1.KindNotificationOutbox, Name: ob.Name, Field: field}
 }
 
-// addIntent tells that a notification was decided on. If its outbox is gone, the item alone
-// knows how it ended.
+// addIntent adds the creation of an intent. If its outbox is gone, it also adds the result that the item's status
+// records.
 func (t *builder) addIntent(in *v1alpha1.Intent) {
 	at := t.Item.CreationTimestamp
 	if in.TransitionTime != nil {
@@ -63,7 +63,7 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 	})
 }
 
-// addOutbox tells the story of one outbox.
+// addOutbox adds all facts about one outbox.
 func (t *builder) addOutbox(ob *v1alpha1.NotificationOutbox) {
 	label := snapshot.Label(ob.Spec.IdempotencyKey)
 	created := Fact{
@@ -81,7 +81,7 @@ func (t *builder) addOutbox(ob *v1alpha1.NotificationOutbox) {
 	t.addGuarantee(ob, label)
 }
 
-// addDecisions tells of the last decision of a person.
+// addDecisions adds the pending manual decision and the last applied one.
 func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 	if requested := outbox.ReadDecision(ob); requested.Action != "" {
 		at, ok := snapshot.LastWrite(ob, "metadata", "annotations", v1alpha1.AnnotationDecision)
@@ -102,7 +102,7 @@ func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 	}
 }
 
-// addResult tells how a notification ended, or what holds it up.
+// addResult adds the terminal phase of a notification, or the reason it is blocked.
 func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 	st := &ob.Status
 	f := Fact{Notification: label, Source: outboxSource(ob, "status.phase")}
@@ -114,9 +114,9 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 	case !apiutil.IsFinished(st):
 		if c.Reason == "" || c.Reason == v1alpha1.ReasonAttemptRunning || c.Reason == v1alpha1.ReasonReplayed ||
 			(st.LastAttempt != nil && c.Reason == st.LastAttempt.Reason) {
-			return // The last attempt or a person's decision says it.
+			return // The last attempt or manual decision already shows this.
 		}
-		// The time is that of the first reason since the outbox was pending, not of this one.
+		// LastTransitionTime dates the first reason since the outbox became pending, so report a range.
 		f.Time, f.Until = c.LastTransitionTime, rangeEnd(c.LastTransitionTime.Time, lastStatusWriteTime(ob))
 		f.What, f.Detail, f.Source.Field = What(c.Reason), c.Message, "status.conditions"
 	case st.FinishedTime == nil:
@@ -141,7 +141,7 @@ func describeAttemptCount(attempts int32) string {
 	return "after " + strconv.Itoa(int(attempts)) + " attempts"
 }
 
-// lastStatusWriteTime is when the operator last wrote the status of an outbox, as far as is known.
+// lastStatusWriteTime returns the last known write of an outbox's status, or its creation time.
 func lastStatusWriteTime(ob *v1alpha1.NotificationOutbox) time.Time {
 	if w, ok := snapshot.LastWrite(ob, "status"); ok {
 		return w.At
@@ -149,12 +149,11 @@ func lastStatusWriteTime(ob *v1alpha1.NotificationOutbox) time.Time {
 	return ob.CreationTimestamp.Time
 }
 
-// addGuarantee tells what can be said of how often a notification takes effect, and why: as of its
-// end, or of the last attempt.
+// addGuarantee adds the delivery guarantee and its reason, as of the terminal phase or the last attempt.
 func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 	st := &ob.Status
 	if st.Attempts == 0 && (apiutil.IsFinished(st) || t.Claim(ob) == nil) {
-		return // Nobody was ever called.
+		return // No attempt was made.
 	}
 	at := firstKnownTime(st.FinishedTime, &ob.CreationTimestamp).Time
 	if last := st.LastAttempt; last != nil && !apiutil.IsFinished(st) {
@@ -164,7 +163,7 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 	guarantee := st.Guarantee
 	if guarantee == "" {
 		if provider == nil {
-			return // Nothing was promised yet, and nobody is there to promise.
+			return // No guarantee is recorded, and there is no provider to derive one from.
 		}
 		guarantee = outbox.GuaranteeNow(st, provider, at)
 	}
@@ -174,7 +173,7 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 	})
 }
 
-// explainGuarantee says why a guarantee is what it is.
+// explainGuarantee returns the reason for a delivery guarantee.
 func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, guarantee v1alpha1.Guarantee, at time.Time) string {
 	name := ob.Spec.ProviderName
 	switch why := t.WhyUnread(v1alpha1.KindNotificationProvider); {
@@ -199,7 +198,7 @@ func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1
 	return name + " kept the key until " + formatTime(end) + ", so a repeated call may take effect again"
 }
 
-// firstKnownTime is the first time that is known.
+// firstKnownTime returns the first argument that is neither nil nor zero.
 func firstKnownTime(times ...*metav1.Time) metav1.Time {
 	for _, at := range times {
 		if at != nil && !at.IsZero() {

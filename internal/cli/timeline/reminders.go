@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// addAcknowledgement tells who has the item, as they said it. A copy of an item has the answer of the original.
+// addAcknowledgement adds the item's acknowledgement. It ignores one that was copied from another item.
 func (t *builder) addAcknowledgement() {
 	ack := t.Item.Spec.Acknowledgement
 	if ack == nil || ack.Time == nil || ack.UID != "" && ack.UID != t.Item.UID {
@@ -31,7 +31,7 @@ func (t *builder) addAcknowledgement() {
 	})
 }
 
-// addRemindersAndRepeats tells when people were reminded, and told again, each time once for all providers.
+// addRemindersAndRepeats adds one fact per reminder and repeat, regardless of the number of providers.
 func (t *builder) addRemindersAndRepeats() {
 	seen := map[string]bool{}
 	add := func(in v1alpha1.Intent, at *metav1.Time, source Source) {

@@ -1,14 +1,12 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package timeline tells what has happened to one WorkItem and its notifications:
-// one fact after the other, with its time and its source.
+// Package timeline reconstructs the history of one WorkItem and its notifications as a list of facts, each with a time
+// and a source.
 //
-// It is a rule package: it is given what was read, and returns a value. It promises
-// that it tells nothing that no object says, and that a time that is only known to lie
-// between two others is told so. It does not promise to tell everything: attempts
-// beyond the last ten, and former ends of what was replayed, are gone once their Events
-// are.
+// The package does no I/O. Every fact is backed by an object, and a time that is only known within bounds is reported
+// as a range. The history may be incomplete: attempts before the last ten, and the earlier results of replayed
+// notifications, are lost when their Events expire.
 package timeline
 
 import (
@@ -22,11 +20,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
-// What says what happened. Besides these it is a phase of a WorkItem or an outbox, a
-// person's decision, or the reason of an Event.
+// What is the type of a fact: one of the constants below, a WorkItem or outbox phase, a manual decision, or an Event
+// reason.
 type What string
 
-// What happens to every notification.
+// Fact types that are not a phase, decision or Event reason.
 const (
 	Created   What = "Created"
 	Due       What = "Due"
@@ -40,8 +38,8 @@ const (
 	Guarantee What = "Guarantee"
 )
 
-// tieBreakOrder is how facts of one second follow each other: most times are kept in whole
-// seconds. Whatever is not in it comes after the attempts, as their ends do.
+// tieBreakOrder orders facts within the same second, since most timestamps have no finer resolution. Unlisted types,
+// such as delivery results, sort after attempts.
 var tieBreakOrder = []What{
 	Created, Due, Snoozed, Done, What(v1alpha1.TransitionReminder),
 	What(v1alpha1.PhaseOpen), What(v1alpha1.TransitionOverdue), What(v1alpha1.TransitionEscalated), What(v1alpha1.TransitionRepeated), What(v1alpha1.TransitionAcknowledged),
@@ -49,46 +47,45 @@ var tieBreakOrder = []What{
 	Intent, Outbox, What(v1alpha1.DecisionReplay), Claimed, TakenOver, Attempt,
 }
 
-// Source is the object that says so.
+// Source identifies the object that a fact was read from.
 type Source struct {
-	// Kind and Name name the object, and Field the field of it.
+	// Kind and Name identify the object, and Field the path within it.
 	Kind  string `json:"kind"`
 	Name  string `json:"name"`
 	Field string `json:"field,omitempty"`
 }
 
-// Fact is something that happened.
+// Fact is one entry of a timeline.
 type Fact struct {
-	// Time is when it happened. Where only a range is known, it is the earliest that it
-	// can have been, and Until the latest.
+	// Time is when the fact occurred. If only a range is known, Time is its start and Until its end.
 	Time  metav1.Time  `json:"time"`
 	Until *metav1.Time `json:"until,omitempty"`
-	// What is one word for it.
+	// What is the type of the fact.
 	What What `json:"what"`
-	// Notification is which notification it is about, such as ops-webhook/overdue-1; empty
-	// if it is about the item itself.
+	// Notification is the label of the notification, such as ops-webhook/overdue-1. It is empty for facts about the
+	// item itself.
 	Notification string `json:"notification,omitempty"`
-	// By is the program that did it, or the person who decided.
+	// By is the client, replica or user responsible.
 	By string `json:"by,omitempty"`
-	// Detail says more, in words.
+	// Detail is a human-readable description.
 	Detail string `json:"detail,omitempty"`
 	// Attempt is the attempt as the outbox records it.
 	Attempt *v1alpha1.Attempt `json:"attempt,omitempty"`
-	// Source is where it stands.
+	// Source is where the fact was read from.
 	Source Source `json:"source"`
 
-	// sortTime is where it belongs in the story: at its time, and not before its causes.
+	// sortTime is Time, moved forward if necessary so that the fact does not precede its causes.
 	sortTime time.Time
 }
 
-// Timeline is the story of one item.
+// Timeline is the history of one item.
 type Timeline struct {
-	// Namespace and Name name the item.
+	// Namespace and Name identify the item.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Facts are in the order in which they happened.
+	// Facts are in chronological order.
 	Facts []Fact `json:"facts"`
-	// Unread is what could not be read, so that facts may be missing.
+	// Unread lists the kinds that could not be read. Their facts may be missing.
 	Unread []snapshot.Unread `json:"unread,omitempty"`
 }
 
@@ -98,7 +95,7 @@ type builder struct {
 	facts []Fact
 }
 
-// Of tells the story of an item.
+// Of builds the timeline of an item.
 func Of(d *snapshot.Dossier) Timeline {
 	t := &builder{Dossier: d}
 	t.addItemLifecycle()
@@ -121,8 +118,8 @@ func Of(d *snapshot.Dossier) Timeline {
 
 func (t *builder) addFact(f Fact) { t.facts = append(t.facts, f) }
 
-// applyCausalOrder puts what happens to a notification behind what must have come first, whatever
-// the clocks of the API server and the replicas say.
+// applyCausalOrder sets sortTime so that each fact of a notification follows its causes, despite clock skew between the
+// API server and the replicas.
 func (t *builder) applyCausalOrder() {
 	causes := []What{Intent, Outbox, Claimed}
 	floor := map[string]time.Time{}
@@ -164,10 +161,10 @@ func tieBreakRank(w What) int {
 	return len(tieBreakOrder)
 }
 
-// toFactTime is a time as facts have it.
+// toFactTime converts a time to UTC, as used in facts.
 func toFactTime(at time.Time) metav1.Time { return metav1.Time{Time: at.UTC()} }
 
-// rangeEnd is the end of a range that begins at from; nil if it is none.
+// rangeEnd returns until as a Fact.Until value, or nil if it is not after from.
 func rangeEnd(from, until time.Time) *metav1.Time {
 	if !until.After(from) {
 		return nil

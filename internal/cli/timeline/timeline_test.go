@@ -34,13 +34,13 @@ func newWebhookProvider() *wrappers.Provider {
 	return wrappers.MakeProvider("hook", "ops").Keyed(24 * time.Hour)
 }
 
-// newOverdueStage is a stage on which the item has just become overdue.
+// newOverdueStage returns a stage whose item has just become overdue.
 func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()
 	return stage.New(noon.Add(-time.Hour), item, providers...).Pass().Wait(time.Hour).Pass()
 }
 
-// formatFacts are the facts, one line each, without the key and the names that follow from it.
+// formatFacts returns one line per fact, with placeholders for the UID and the names derived from it.
 func formatFacts(t *testing.T, s *stage.Stage) []string {
 	t.Helper()
 	var out []string
@@ -348,7 +348,7 @@ func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 	}
 }
 
-// newSnoozedStage is a stage on which the item was put off while it was overdue, and is overdue again.
+// newSnoozedStage returns a stage whose item was snoozed while overdue and is now overdue again.
 func newSnoozedStage() *stage.Stage {
 	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(5 * time.Minute)
 	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
@@ -360,7 +360,7 @@ func TestActiveSnoozeIsShown(t *testing.T) {
 	t.Parallel()
 	putOff := func(s *stage.Stage) *stage.Stage {
 		s.Change(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
-		// The same client created the item, so its fields have one time.
+		// The same client created the item, so its fields share one timestamp.
 		s.Item.ManagedFields = nil
 		s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{},"f:snoozedUntil":{},"f:title":{}}}`)
 		return s.Pass()
@@ -395,7 +395,7 @@ func TestASnoozeHasItsOwnTimes(t *testing.T) {
 13:00:00 Intent hook/overdue-2 [] committed with the transition; key work-item:UID:status:Overdue:2:hook; it has no outbox yet (WorkItem)
 `)
 
-	// The client that put the item off completes it later. managedFields have no other time then.
+	// The client that snoozed the item later completes it, which overwrites its managedFields timestamp.
 	s.Wait(time.Hour).Change(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateCompleted
 		item.Spec.Completion = &v1alpha1.Completion{By: "anna", Time: &metav1.Time{Time: s.Now}}
@@ -407,11 +407,11 @@ func TestASnoozeHasItsOwnTimes(t *testing.T) {
 	}
 }
 
-// A client has one time for all that it owns, that of its last write. It dates nothing that it wrote before.
+// A manager has one timestamp, that of its last write. It must not be used to date fields written earlier.
 func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	t.Parallel()
 	item := func() *v1alpha1.WorkItem { return wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj() }
-	// wrote has the plugin write the item that it has created.
+	// wrote simulates a write by the plugin to an item that the plugin created.
 	wrote := func(s *stage.Stage, fields string, change func(*v1alpha1.WorkItem)) *stage.Stage {
 		s.Change(change)
 		s.Item.ManagedFields = nil
@@ -444,7 +444,7 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 12:01:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
 `)
 
-	// "reopen" takes an acknowledgement back, and leaves a snooze that is over.
+	// "reopen" removes the acknowledgement and leaves an expired snooze in place.
 	s = newSnoozedStage().Wait(time.Hour)
 	s.Item.ManagedFields = s.Item.ManagedFields[:1]
 	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)

@@ -1,19 +1,18 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package claim decides who may send a notification: it reads the Lease that
-// claims an outbox, and what this process has observed of it.
+// Package claim decides which process may send a notification, based on the Lease that claims its outbox and on how
+// long this process has observed that Lease.
 //
-// It is a rule package without a clock, a client or a logger. Every time that it
-// is given must carry the monotonic reading of this process's clock.
+// The package is pure: it has no clock, client or logger. Every time passed to it must carry a monotonic clock reading
+// from this process.
 //
-// What it promises, and what it does not. A claim makes it unlikely that two
-// processes send the same notification at the same time; it is no fence: a
-// process that is stopped for longer than its claim and then goes on is not
-// stopped by a Lease. That is what the outbox's resourceVersion (for what is
-// recorded) and the idempotency key (for what the provider does) are for. It
-// never compares the clocks of two machines: another holder's claim is expired
-// when this process has watched it unchanged for its whole duration.
+// A claim makes concurrent delivery of the same notification unlikely, but it is not a fence: a Lease cannot stop a
+// process that resumes after being paused for longer than its claim. The outbox's resourceVersion protects the recorded
+// state in that case, and the idempotency key protects the effect at the provider.
+//
+// Clocks of different machines are never compared. Another holder's claim expires once this process has observed it
+// unchanged for its full duration.
 package claim
 
 import (
@@ -26,52 +25,50 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Action is what to do about a claim.
+// Action is the next step for acquiring or keeping a claim.
 type Action int
 
 const (
-	// Create means that there is no Lease: create it. Whoever succeeds holds the
-	// claim, and nobody held it before.
+	// Create means that no Lease exists. The process that creates it is the claim's first holder.
 	Create Action = iota + 1
-	// Renew means that this process holds the claim and may go on with it: update the
-	// Lease, with its resourceVersion as the precondition.
+	// Renew means that this process holds the claim and may continue. Update the Lease with a resourceVersion
+	// precondition.
 	Renew
-	// TakeOver means that the claim is expired: update the Lease, with its
-	// resourceVersion as the precondition, then read the outbox before anything else.
+	// TakeOver means that the claim has expired. Update the Lease with a resourceVersion precondition, then re-read the
+	// outbox before doing anything else.
 	TakeOver
-	// Wait means that somebody's claim may still hold: look again after Decision.After.
+	// Wait means that the claim may still be valid. Check again after Decision.After.
 	Wait
 )
 
-// Facts is all that a decision about a claim needs.
+// Facts is the input of Decide.
 type Facts struct {
-	// Lease is the Lease of the outbox's name; nil if there is none.
+	// Lease is the Lease with the same name as the outbox, or nil if there is none.
 	Lease *coordinationv1.Lease
 	// Self is the identity of this process, unique per start.
 	Self string
-	// OutboxUID is the UID of the outbox that is to be claimed.
+	// OutboxUID is the UID of the outbox to claim.
 	OutboxUID types.UID
 	// Duration is the provider's leaseDuration.
 	Duration time.Duration
-	// ObservedAt is since when this process has seen the Lease unchanged.
+	// ObservedAt is when this process first observed the current version of the Lease.
 	ObservedAt time.Time
 	// Now is the time of the decision.
 	Now time.Time
-	// MayGoOn tells that no call which this process made for the outbox may still have
-	// an effect. Only then may it renew its own claim instead of waiting until that has run
-	// out.
+	// MayGoOn is set if no earlier request from this process for the outbox can still take effect. Only then may the
+	// process renew its own claim instead of waiting for it to expire.
 	MayGoOn bool
 }
 
-// Decision is what to do about a claim, and when to look again.
+// Decision is the result of Decide.
 type Decision struct {
-	// Action says what to do.
+	// Action is the step to take.
 	Action Action
-	// After is how long to wait before looking again, for the action Wait.
+	// After is the delay before the next check, if Action is Wait.
 	After time.Duration
 }
 
-// Decide says what to do about a claim.
+// Decide returns the next step for a claim.
 func Decide(f Facts) Decision {
 	if f.Lease == nil {
 		return Decision{Action: Create}
@@ -85,8 +82,7 @@ func Decide(f Facts) Decision {
 	return Decision{Action: TakeOver}
 }
 
-// Owns tells whether a Lease is a claim on the outbox with this UID. A Lease of an earlier
-// outbox of the same name is not.
+// Owns reports whether a Lease claims the outbox with this UID, as opposed to an earlier outbox with the same name.
 func Owns(lease *coordinationv1.Lease, outbox types.UID) bool {
 	for _, ref := range lease.OwnerReferences {
 		if ref.Kind == v1alpha1.KindNotificationOutbox && ref.UID == outbox {
@@ -96,19 +92,18 @@ func Owns(lease *coordinationv1.Lease, outbox types.UID) bool {
 	return false
 }
 
-// HeldBy tells whether a Lease is the claim of this very process on the outbox
-// with this UID. An empty identity holds nothing.
+// HeldBy reports whether self holds a Lease that claims the outbox with this UID. It is false if self is empty.
 func HeldBy(lease *coordinationv1.Lease, self string, outbox types.UID) bool {
 	return self != "" && Holder(lease) == self && Owns(lease, outbox)
 }
 
-// Seconds is the leaseDurationSeconds for a duration: rounded up, so that the
-// Lease never promises less than the provider asks for.
+// Seconds converts d to leaseDurationSeconds. It rounds up, so that the Lease is never shorter than the provider's
+// leaseDuration.
 func Seconds(d time.Duration) int32 {
 	return int32((d + time.Second - 1) / time.Second) //nolint:gosec // Admission bounds leaseDuration to one hour.
 }
 
-// New is the Lease that claims an outbox for the first time.
+// New returns the initial Lease for an outbox, held by self.
 func New(outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) *coordinationv1.Lease {
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: outbox.Name, Namespace: outbox.Namespace}}
 	setHolder(lease, outbox, self, d, now)
@@ -118,7 +113,7 @@ func New(outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now 
 	return lease
 }
 
-// Holder is who holds a claim; empty if nobody does.
+// Holder returns the holder identity of a Lease, or "" if it has none.
 func Holder(lease *coordinationv1.Lease) string {
 	if lease == nil || lease.Spec.HolderIdentity == nil {
 		return ""
@@ -126,10 +121,10 @@ func Holder(lease *coordinationv1.Lease) string {
 	return *lease.Spec.HolderIdentity
 }
 
-// Shortest is the shortest duration that a Lease can say.
+// Shortest is the minimum duration that a Lease can express.
 const Shortest = time.Second
 
-// Renewed is the Lease after its holder renewed it.
+// Renewed returns a copy of the Lease, renewed at now.
 func Renewed(lease *coordinationv1.Lease, d time.Duration, now time.Time) *coordinationv1.Lease {
 	out := lease.DeepCopy()
 	seconds := Seconds(d)
@@ -138,8 +133,8 @@ func Renewed(lease *coordinationv1.Lease, d time.Duration, now time.Time) *coord
 	return out
 }
 
-// TakenOver is the Lease after this process took it over. leaseTransitions counts
-// the changes of holder; it is no epoch, since it begins anew with a new Lease.
+// TakenOver returns a copy of the Lease, acquired by self. leaseTransitions counts holder changes. It cannot serve as a
+// fencing token, because it restarts at zero with a new Lease.
 func TakenOver(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) *coordinationv1.Lease {
 	out := lease.DeepCopy()
 	var transitions int32
@@ -173,12 +168,10 @@ func setHolder(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox,
 	lease.Spec.RenewTime = &metav1.MicroTime{Time: now}
 }
 
-// maxDuration is the longest claim that admission lets a provider ask for. A Lease that
-// says more was not written by this operator.
+// maxDuration is the longest leaseDuration that admission allows. A longer Lease was not written by this operator.
 const maxDuration = time.Hour
 
-// DurationOf is how long a claim holds: what its holder wrote, or fallback if that is
-// missing or out of range.
+// DurationOf returns the duration of a Lease, or fallback if it is missing or out of range.
 func DurationOf(lease *coordinationv1.Lease, fallback time.Duration) time.Duration {
 	if s := lease.Spec.LeaseDurationSeconds; s != nil && *s > 0 && *s <= int32(maxDuration/time.Second) {
 		return time.Duration(*s) * time.Second

@@ -21,7 +21,7 @@ var (
 	other = wrappers.UID("an outbox of an earlier life")
 )
 
-// selfID is this process; its host has had another life, and other processes.
+// selfID is this process, and previousSelfID an earlier process on the same host.
 const (
 	selfID         = "node-1_5d0c_aaaa"
 	previousSelfID = "node-1_5d0c_bbbb"
@@ -78,7 +78,7 @@ func TestDecide(t *testing.T) {
 		"and one beyond that":               {lease: leaseHeldBy(otherID).Seconds(2147483647), watched: 59 * time.Second, want: wait(time.Second)},
 	}
 	for name, tc := range cases {
-		// I7: what the holder's clock says makes no difference whatever.
+		// I7: the holder's clock has no influence on the decision.
 		for skew, renewed := range map[string]*time.Time{
 			"its clock is right": new(noon), "its clock is 10 min behind": new(noon.Add(-10 * time.Minute)), "its clock is 10 min ahead": new(noon.Add(10 * time.Minute)), "it has none": nil,
 		} {
@@ -111,8 +111,8 @@ func toMicroTime(t *time.Time) *metav1.MicroTime {
 	return &metav1.MicroTime{Time: *t}
 }
 
-// ABA: a holder that stalled while its claim went to another and came
-// back to a process of the same host is not the holder any more.
+// ABA: if a holder stalls while its claim passes to another process and then to a new process on the same host, it is
+// no longer the holder.
 func TestHeldBy(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
@@ -199,7 +199,7 @@ func TestLeaseConstructors(t *testing.T) {
 	}
 }
 
-// The Lease never promises less than the provider asks for.
+// The Lease is never shorter than the provider's leaseDuration.
 func TestSecondsAreRoundedUp(t *testing.T) {
 	t.Parallel()
 	for d, want := range map[time.Duration]int32{
@@ -223,15 +223,15 @@ func TestTerm(t *testing.T) {
 		if !term.Trusted(until.Add(-1)) || term.Trusted(until) {
 			t.Errorf("%s: the trust does not end at %s", d, until)
 		}
-		// A first renewal that fails can be tried again, and again, before the trust ends.
+		// There is time to retry a failed first renewal more than once before the term ends.
 		if term.RenewEvery() != whole/3 || term.RenewEvery()+3*term.RetryRenewAfter() > whole-term.Margin() {
 			t.Errorf("%s: renews every %s, then every %s", d, term.RenewEvery(), term.RetryRenewAfter())
 		}
 	}
 }
 
-// I6: the trust counts from before the request. However slowly a renewal succeeds, it
-// ends a margin before anybody who saw the renewed Lease may take it over.
+// I6: the term starts before the request is sent. However slow a renewal is, the term ends a margin before any process
+// that saw the renewed Lease may take it over.
 func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 	t.Parallel()
 	for _, slow := range []time.Duration{0, time.Second, 20 * time.Second, time.Hour} {
@@ -244,7 +244,7 @@ func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 		if slow >= 24*time.Second && term.Trusted(answered) {
 			t.Errorf("a claim whose request took %s is trusted", slow)
 		}
-		// The earliest that anybody can see the write is when it was sent.
+		// No process can observe the write before it was sent.
 		d := claim.Decide(claim.Facts{Lease: leaseHeldBy(selfID).Obj(), Self: otherID, OutboxUID: ours, Duration: leaseDuration, ObservedAt: sent, Now: term.TrustedUntil()})
 		if d.Action != claim.Wait || d.After != term.Margin() {
 			t.Errorf("when the trust ends another decides %+v, want to wait for the margin", d)

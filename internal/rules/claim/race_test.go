@@ -16,8 +16,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// store is one Lease with the API server's semantics: a create wins or loses, and an
-// update needs the resourceVersion that was read.
+// store holds one Lease with API server semantics: only one create succeeds, and an update needs the current
+// resourceVersion.
 type store struct {
 	lease *coordinationv1.Lease
 	rv    int
@@ -45,8 +45,7 @@ func (s *store) update(lease *coordinationv1.Lease) bool {
 	return true
 }
 
-// process is one that may claim. It knows true time only through a wall clock that is
-// wrong by skew; its monotonic clock counts from an epoch of its own.
+// process competes for the claim. Its wall clock is off by skew, and its monotonic clock has its own epoch.
 type process struct {
 	self    string
 	skew    time.Duration
@@ -55,12 +54,12 @@ type process struct {
 	seenAt  time.Time
 	settled bool
 	term    *claim.Term
-	// request is a write that is under way: it reaches the store later, or never.
+	// request is an in-flight write, which reaches the store later or never.
 	request func()
 }
 
-// I5, I6, I7: however the clocks are set, whatever order the requests arrive in and
-// however old the caches are, no two processes trust their claim at the same time.
+// I5, I6, I7: no two processes trust their claim at the same time, regardless of clock skew, request order and stale
+// caches.
 func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {

@@ -7,35 +7,32 @@ import (
 	"time"
 )
 
-// Term is one holder's tenure, as far as the holder may trust it.
+// Term is the period during which a holder may rely on its claim.
 type Term struct {
-	// Start is the time just before the request that acquired or renewed the claim
-	// was sent. Counting from there, a slow but successful request never extends
-	// the trust.
+	// Start is the time just before the acquire or renew request was sent. Measuring from there ensures that a slow but
+	// successful request does not extend the term.
 	Start time.Time
-	// Duration is what the Lease promises, in whole seconds.
+	// Duration is the duration of the Lease, in whole seconds.
 	Duration time.Duration
 }
 
-// NewTerm begins a tenure with a request sent at start.
+// NewTerm returns the term for a request sent at start.
 func NewTerm(start time.Time, d time.Duration) Term {
 	return Term{Start: start, Duration: time.Duration(Seconds(d)) * time.Second}
 }
 
-// Margin is how long before the end of its claim a holder stops: a fifth of the
-// duration. It covers the time until a cancelled call is off the network, and clocks
-// that do not run equally fast.
+// Margin returns how long before expiry a holder stops: a fifth of the duration. It allows for a cancelled request to
+// leave the network, and for clock drift.
 func (t Term) Margin() time.Duration { return t.Duration / 5 }
 
-// TrustedUntil is the instant from which the holder no longer acts on the claim.
+// TrustedUntil returns the time at which the holder must stop acting on the claim.
 func (t Term) TrustedUntil() time.Time { return t.Start.Add(t.Duration - t.Margin()) }
 
-// Trusted tells whether the holder may still act on the claim.
+// Trusted reports whether the holder may still act on the claim.
 func (t Term) Trusted(now time.Time) bool { return now.Before(t.TrustedUntil()) }
 
-// RenewEvery is how often a claim is renewed while a call is in flight: a third
-// of its duration.
+// RenewEvery returns the renewal interval during a delivery attempt: a third of the duration.
 func (t Term) RenewEvery() time.Duration { return t.Duration / 3 }
 
-// RetryRenewAfter is how soon a renewal that failed is tried again.
+// RetryRenewAfter returns the delay before retrying a failed renewal.
 func (t Term) RetryRenewAfter() time.Duration { return t.Duration / 12 }

@@ -12,16 +12,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// dueAtLayout is the form of spec.dueAt.
+// dueAtLayout is the time layout of spec.dueAt.
 const dueAtLayout = "15:04"
 
-// Date is the date of an object: a point in time, or a day.
+// Date is the date of an object: either an instant or a calendar day.
 type Date struct {
 	at    time.Time
 	isDay bool
 }
 
-// newInstantDate is a point in time. Items have whole seconds.
+// newInstantDate returns the Date for an instant, truncated to the whole seconds that items store.
 func newInstantDate(t time.Time) Date { return Date{at: t.UTC().Truncate(time.Second)} }
 
 // parseDate parses the text of a date. A time without an offset is in zone.
@@ -40,7 +40,7 @@ func parseDate(text string, zone *time.Location) (Date, error) {
 	return Date{at: at.UTC(), isDay: isDay}, nil
 }
 
-// String is the date as its item remembers it.
+// String formats the date as it is stored in the item's annotation.
 func (d Date) String() string {
 	if d.isDay {
 		return d.at.Format(time.DateOnly)
@@ -48,8 +48,8 @@ func (d Date) String() string {
 	return d.at.Format(time.RFC3339)
 }
 
-// dueTime is when the item is due: the last such time of day before the date, or that of the day for a day.
-// Without a time of day, it is the date itself.
+// dueTime returns the item's due time. For a calendar day, it is dueAt (midnight by default) on that day. For an
+// instant, it is the last occurrence of dueAt before it, or the instant itself if dueAt is empty.
 func (d Date) dueTime(dueAt string, zone *time.Location) time.Time {
 	clock, err := time.Parse(dueAtLayout, dueAt)
 	hasTimeOfDay := err == nil

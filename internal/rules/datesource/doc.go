@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package datesource has the rules of WorkItemSources: which date an object has, when its item is due and what it
-// says, and what becomes of the items that there are.
+// Package datesource implements the rules of WorkItemSources: it extracts a date from an object, derives the due time
+// and content of its item, and decides how existing items must change.
 package datesource

@@ -16,7 +16,7 @@ import (
 	celrules "github.com/workitem-operator/workitem-operator/internal/rules/expression"
 )
 
-// resultType is what an expression has to give.
+// resultType is the type that an expression must return.
 type resultType int
 
 const (
@@ -24,18 +24,18 @@ const (
 	resultText
 )
 
-// expression is a compiled one over object and namespace.
+// expression is a compiled CEL expression over the variables object and namespace.
 type expression struct {
 	program cel.Program
 	ast     *cel.Ast
 }
 
-// namespaceVariable stands for the variable namespace, which is a reserved word in CEL. It is as long, so
-// the places in error messages are right.
+// namespaceVariable replaces the variable namespace, which is a reserved word in CEL. It has the same length, so
+// positions in error messages stay correct.
 const namespaceVariable = "nameSpace"
 
-// tokenPattern finds the words of an expression, and in front of them what only looks like one: texts, comments
-// and fields.
+// tokenPattern matches identifiers. It matches string literals, comments and field selections first, so that their
+// contents are not mistaken for identifiers.
 var tokenPattern = regexp.MustCompile(`(?s)[rR]""".*?"""|[rR]'''.*?'''|[rR]"[^"]*"|[rR]'[^']*'|"""(?:\\.|[^\\])*?"""|'''(?:\\.|[^\\])*?'''|` +
 	`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|//[^\n]*|\.\s*\??\s*\w+|\w+`)
 
@@ -67,7 +67,7 @@ func compileExpression(source string, want resultType) (*expression, error) {
 	if t.TypeName() == types.OptionalType.TypeName() {
 		t = t.Parameters()[0]
 	}
-	switch t.Kind() { //nolint:exhaustive // The other kinds are for neither.
+	switch t.Kind() { //nolint:exhaustive // All other kinds are rejected.
 	case types.DynKind, types.StringKind, types.NullTypeKind:
 	case types.TimestampKind:
 		if want == resultDate {
@@ -95,7 +95,7 @@ func newTypeError(want resultType, actual string) error {
 	return fmt.Errorf("it gives %s and must give a string: put string(…) around it", actual)
 }
 
-// evaluate gives the value for an object, or ErrMissingField.
+// evaluate evaluates the expression for an object. It returns ErrMissingField if a field does not exist.
 func (e *expression) evaluate(o *Object) (ref.Val, error) {
 	out, _, err := e.program.Eval(map[string]any{"object": o.Content, namespaceVariable: o.Namespace})
 	if err != nil {
@@ -113,7 +113,7 @@ func (e *expression) evaluate(o *Object) (ref.Val, error) {
 	return out, nil
 }
 
-// evaluateDate gives the date of an object, or ErrNoDate.
+// evaluateDate returns the date of an object, or ErrNoDate.
 func (e *expression) evaluateDate(o *Object, zone *time.Location) (Date, error) {
 	out, err := e.evaluate(o)
 	if err != nil {
@@ -130,7 +130,7 @@ func (e *expression) evaluateDate(o *Object, zone *time.Location) (Date, error) 
 	return Date{}, newTypeError(resultDate, out.Type().TypeName())
 }
 
-// evaluateText gives a text about an object. It is empty if the object has none.
+// evaluateText returns the string result for an object, or "" if the result is null.
 func (e *expression) evaluateText(o *Object) (string, error) {
 	out, err := e.evaluate(o)
 	if err != nil {

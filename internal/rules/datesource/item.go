@@ -16,10 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Item is a new item for a task, in a namespace. taken tells which names are in use.
+// Item builds a new item for a task in a namespace. isTaken reports whether a name is already in use.
 //
-// It has no owner reference to the object: the garbage collector would delete it together with the object,
-// before those who were notified of it hear that it is over.
+// The item has no owner reference to the object. Otherwise the garbage collector would delete both together, before the
+// item's recipients are notified of its cancellation.
 func (s *Source) Item(o *Object, t *Task, namespace string, isTaken func(name string) bool) *v1alpha1.WorkItem {
 	item := s.renderTemplate(t)
 	item.Namespace = namespace
@@ -49,14 +49,14 @@ func (s *Source) renderTemplate(t *Task) *v1alpha1.WorkItem {
 	return item
 }
 
-// maxNamePrefix is how much of an object's name the name of its item has. With it, the name is a DNS label.
+// maxNamePrefix limits the part of an item name taken from the object name, so that the result is a DNS label.
 const maxNamePrefix = 40
 
 var invalidNameChars = regexp.MustCompile(`[^a-z0-9]+`)
 
-// generateItemName is the name of an object's item for a date. Whoever makes the item gives it the same name. Another
-// number gives another name: an item keeps its name when its date moves, so the date may come back
-// to a name that is in use.
+// generateItemName returns the name of an object's item for a date. It is deterministic, so all replicas choose the
+// same name. number resolves collisions: an item keeps its name when its date moves, so the name may still be in use
+// when the original date returns.
 func generateItemName(source, object string, date Date, number int) string {
 	prefix := invalidNameChars.ReplaceAllString(strings.ToLower(object), "-")
 	prefix = strings.Trim(prefix[:min(len(prefix), maxNamePrefix)], "-")

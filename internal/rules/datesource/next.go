@@ -16,17 +16,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// Change is an item as it is, and as it has to be.
+// Change is an update of one item.
 type Change struct {
-	// From is the item as it was read, and To the item as it has to be.
+	// From is the item as it was read, and To is its desired state.
 	From, To *v1alpha1.WorkItem
 }
 
-// Steps are what has to be done about the items of one object.
+// Steps lists the writes needed for the items of one object.
 type Steps struct {
-	// Create tells that the date has no item.
+	// Create is set if the object's date has no item yet.
 	Create bool
-	// Change has the items that differ from what they have to be.
+	// Change lists the items to update.
 	Change []Change
 	// Delete has the withdrawn items whose retention has expired.
 	Delete []*v1alpha1.WorkItem
@@ -121,9 +121,10 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	return to, s.mergeFields(to, t, hasMoved || isRequested)
 }
 
-// isCompletedForPreviousDate tells whether an item was completed for the date that it had before. People renew a
-// certificate, and then complete its item, which has moved to the next date meanwhile. They mean the date
-// of which they were told. If they answered for the next one, too, it would pass in silence.
+// isCompletedForPreviousDate reports whether an item's completion refers to its previous date. A user typically renews
+// a certificate first and completes the item afterwards, when it has already moved to the next date. The user means the
+// date they were notified about; if the completion covered the next date too, that one would pass without a
+// notification.
 func isCompletedForPreviousDate(item *v1alpha1.WorkItem) bool {
 	if item.Spec.Wanted() != v1alpha1.StateCompleted || item.Annotations[v1alpha1.AnnotationPreviousDate] == "" || item.Spec.DueTime == nil {
 		return false

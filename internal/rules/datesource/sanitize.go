@@ -9,15 +9,15 @@ import (
 	"unicode/utf8"
 )
 
-// The limits of a WorkItem, in characters.
+// Maximum lengths of WorkItem fields, in characters.
 const (
 	maxTitle       = 256
 	maxDescription = 4096
 	maxAssignee    = 253
 )
 
-// sanitizeText makes a text one that the API server accepts: without control characters and damaged ones, and not
-// too long. lines allows tabs and line breaks.
+// sanitizeText makes text acceptable to the API server: it drops invalid UTF-8, replaces control characters with spaces
+// and truncates to limit characters. isMultiline preserves tabs and line breaks.
 func sanitizeText(text string, limit int, isMultiline bool) string {
 	text = strings.Map(func(r rune) rune {
 		switch {

@@ -16,8 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Source has the rules of a WorkItemSource, ready to be applied to many objects. It is safe for
-// concurrent use.
+// Source is a compiled WorkItemSource. It is safe for concurrent use.
 type Source struct {
 	name        string
 	spec        *v1alpha1.WorkItemSourceSpec
@@ -32,7 +31,7 @@ type Source struct {
 	dateDigest, textDigest string
 }
 
-// Compile reads the rules of a WorkItemSource. The error says which field is wrong, and why.
+// Compile validates a WorkItemSource and compiles its selectors and expressions. An error names the invalid field.
 func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	spec := src.Spec.DeepCopy()
 	s := &Source{name: src.Name, spec: spec, dateDigest: digestValue([]any{spec.Resource, spec.DueTimeExpression})}
@@ -73,32 +72,32 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	return s, nil
 }
 
-// Object is an object as its JSON has it, with its namespace. It is only read.
+// Object is the read-only input of the rules: an unstructured object and its namespace.
 type Object struct {
 	// Content is the object; nil if it was deleted.
 	Content map[string]any
-	// Namespace is its namespace, or the object itself if it is one. It is empty for other objects that
-	// are in no namespace.
+	// Namespace is the object's Namespace, or the object itself if it is a Namespace. It is empty for other
+	// cluster-scoped objects.
 	Namespace map[string]any
-	// Name, UID and Labels are those of the object.
+	// Name, UID and Labels come from the object's metadata.
 	Name, UID string
 	Labels    map[string]string
-	// NamespaceLabels are those of its namespace.
+	// NamespaceLabels are the labels of Namespace.
 	NamespaceLabels map[string]string
 }
 
-// Selects tells whether an object counts.
+// Selects reports whether an object matches the source's selector and namespaceSelector.
 func (s *Source) Selects(o *Object) bool {
 	return s.objects.Matches(labels.Set(o.Labels)) && s.namespaces.Matches(labels.Set(o.NamespaceLabels))
 }
 
-// Task is what has to be done for the date of an object.
+// Task holds the values derived from an object for its item.
 type Task struct {
 	// Date is the date of the object.
 	Date Date
-	// Due is when the item is due.
+	// Due is the item's due time.
 	Due time.Time
-	// Title, Description and Assignee are those of the item. They are within the limits of the API.
+	// Title, Description and Assignee are the item's fields, sanitized to fit the API's limits.
 	Title, Description, Assignee string
 
 	// texts has the outcome of each text expression, by field: nil, ErrMissingField or another error.
@@ -112,9 +111,9 @@ var ErrNoDate = errors.New("no date")
 // explicit null, it may be caused by a typo.
 var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 
-// TaskOf finds out what has to be done for an object. Without a task, the error is ErrNoDate, or says why
-// dueTimeExpression failed. With a task, the error says why another expression failed, in whose place
-// the template counts.
+// TaskOf evaluates the source's expressions for an object. If the task is nil, the error is ErrNoDate or the failure of
+// dueTimeExpression. A task may be returned together with an error: then a text expression failed, and the template's
+// value is used instead.
 func (s *Source) TaskOf(o *Object) (*Task, error) {
 	date, err := s.date.evaluateDate(o, s.zone)
 	if err != nil {

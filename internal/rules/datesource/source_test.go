@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 	"time"
-	_ "time/tzdata" // The tests need no time zones of the machine.
+	_ "time/tzdata" // Do not depend on the host's time zone database.
 	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// newSource is one with an expression for the due time.
+// newSource returns a source with the given dueTimeExpression.
 func newSource(dueTime string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
 	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "certificates"}}
 	src.Spec.DueTimeExpression = dueTime
@@ -38,7 +38,7 @@ func mustCompile(t *testing.T, src *v1alpha1.WorkItemSource) *datesource.Source 
 	return s
 }
 
-// newCertificate is an object with all that expressions may read.
+// newCertificate returns an object with every field that the tests' expressions read.
 func newCertificate() *datesource.Object {
 	return &datesource.Object{
 		Name: "web", UID: "5d0c", Labels: map[string]string{"app": "web"}, NamespaceLabels: map[string]string{"tier": "product"},
@@ -117,7 +117,7 @@ func TestCompileRejectsInvalidSpec(t *testing.T) {
 	}
 }
 
-// An expression that fails for one object says why. Only without a date is there no task.
+// A failing expression reports its cause. The task is nil only if there is no date.
 func TestEvaluationErrorsAreReported(t *testing.T) {
 	t.Parallel()
 	for expression, want := range map[string]string{
@@ -142,7 +142,7 @@ func TestEvaluationErrorsAreReported(t *testing.T) {
 	}
 }
 
-// CEL reserves the word namespace. It is a variable all the same, and nothing else is taken for it.
+// namespace is reserved in CEL but must work as a variable. Other uses of the word must not be rewritten.
 func TestNamespaceVariableIsAvailable(t *testing.T) {
 	t.Parallel()
 	for expression, want := range map[string]string{
@@ -162,7 +162,7 @@ func TestNamespaceVariableIsAvailable(t *testing.T) {
 	}
 }
 
-// Whatever an expression gives, the API server accepts it.
+// The API server must accept any result of an expression.
 func TestTextsAreWithinTheLimits(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
@@ -213,7 +213,7 @@ func TestSelectorsFilterObjects(t *testing.T) {
 	}
 }
 
-// newItem is the item of a source for a date of the certificate, with changes.
+// newItem returns the source's item for a date of the certificate, with changes applied.
 func newItem(t *testing.T, s *datesource.Source, date string, changes ...func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
 	t.Helper()
 	item := s.Item(newCertificate(), taskFor(t, s, date), "shop", func(string) bool { return false })
@@ -239,7 +239,7 @@ func withState(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItem) {
 	return func(item *v1alpha1.WorkItem) { item.Spec.State = state }
 }
 
-// asWithdrawn is an item that its source has cancelled. status tells whether everybody has heard that.
+// asWithdrawn marks an item as cancelled by its source. status determines whether its notifications were delivered.
 func asWithdrawn(status v1alpha1.WorkItemStatus) func(*v1alpha1.WorkItem) {
 	return func(item *v1alpha1.WorkItem) {
 		item.Spec.State, item.Status = v1alpha1.StateCancelled, status
@@ -273,7 +273,7 @@ func TestNext(t *testing.T) {
 	for name, tc := range map[string]struct {
 		date  string
 		items []*v1alpha1.WorkItem
-		// want has what becomes of each item, and whether there is a new one.
+		// want describes the outcome for each item, and whether a new one is created.
 		want []string
 	}{
 		"a new date":                                {first, nil, []string{"new"}},
@@ -334,7 +334,7 @@ func TestNext(t *testing.T) {
 	}
 }
 
-// Whoever makes an item gives it the same name, and the name can be a label.
+// All replicas must choose the same name, and it must be valid as a label.
 func TestItemNamesAreDeterministicAndValid(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter"))

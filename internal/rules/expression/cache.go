@@ -5,12 +5,12 @@ package expression
 
 import "sync"
 
-// maxCacheEntries is how many expressions are kept compiled. Providers have one each, so that is rarely
-// reached; with more of them, some are compiled again.
+// maxCacheEntries limits the cache. Each provider has one expression, so the limit is rarely reached; beyond it,
+// evicted expressions are recompiled.
 const maxCacheEntries = 256
 
-// programCache has what became of the last expressions. A provider renders thousands of events with
-// the same one.
+// programCache holds recent compilation results, including errors. A provider evaluates the same expression for
+// thousands of events.
 var programCache cache
 
 type cache struct {

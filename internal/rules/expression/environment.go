@@ -20,34 +20,34 @@ import (
 const (
 	// variable is the name of the only variable.
 	variable = "event"
-	// maxSourceLength is how many characters an expression has at most.
+	// maxSourceLength is the maximum length of an expression, in characters.
 	maxSourceLength = 4096
 	// maxCost bounds the work of an evaluation, in CEL's units: about one for each step, and one
 	// for every ten characters that a function reads.
 	maxCost = 300_000
-	// maxSize is how many bytes any value has at most, with all that is in it.
+	// maxSize is the maximum size of a value in bytes, including nested values.
 	maxSize = 128 << 10
-	// maxDepth is how deep maps and lists may be nested.
+	// maxDepth is the maximum nesting depth of maps and lists.
 	maxDepth = 32
 )
 
-// environment is what expressions are compiled in.
+// environment returns the CEL environment for expressions over an event.
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	return cel.NewEnv(append(Functions(),
 		ext.NativeTypes(reflect.TypeFor[message.Event](), ext.ParseStructTag("json")),
 		cel.Variable(variable, cel.ObjectType("message.Event")))...)
 })
 
-// Functions are what every expression may use, whatever its variables are. An expression that is too
-// long does not compile.
+// Functions returns the environment options shared by all expressions, whatever their variables. They include the limit
+// on the length of an expression.
 func Functions() []cel.EnvOption {
 	return []cel.EnvOption{
 		cel.ParserExpressionSizeLimit(maxSourceLength),
 		cel.OptionalTypes(),
 		cel.CrossTypeNumericComparisons(true),
 		ext.Strings(),
-		// CEL measures a value once it exists. These two can make one of gigabytes in a single
-		// step, from values that are within the bounds, so they look first.
+		// CEL measures a value only after allocating it. replace and join can produce gigabytes in one step from inputs
+		// within the limits, so these overrides check the size first.
 		cel.Function("replace",
 			cel.MemberOverload("string_replace_string_string",
 				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType}, cel.StringType, cel.FunctionBinding(boundedReplace)),
@@ -60,8 +60,8 @@ func Functions() []cel.EnvOption {
 	}
 }
 
-// Bounds keep an evaluation within maxCost and maxBytes. In a loop, only every 64th value is
-// measured: a list that grows would otherwise be measured from its beginning each time.
+// Bounds returns the options that limit an evaluation to maxCost and maxBytes. In a loop, only every 64th value is
+// measured, because a growing list would otherwise be traversed on each iteration.
 func Bounds(maxBytes uint32) []cel.ProgramOption {
 	bytes := types.NewSizeCalculator(types.SizeCalculatorStringUnitLength(1), types.SizeCalculatorMaxDepth(maxDepth))
 	return []cel.ProgramOption{
@@ -70,7 +70,7 @@ func Bounds(maxBytes uint32) []cel.ProgramOption {
 	}
 }
 
-// boundedReplace is text.replace(old, by) and text.replace(old, by, count).
+// boundedReplace implements text.replace(old, new) and text.replace(old, new, count) within maxSize.
 func boundedReplace(args ...ref.Val) ref.Val {
 	text, old, replacement, count := toString(args[0]), toString(args[1]), toString(args[2]), -1
 	if len(args) > 3 {
@@ -88,7 +88,7 @@ func boundedReplace(args ...ref.Val) ref.Val {
 	return types.String(strings.Replace(text, old, replacement, count))
 }
 
-// boundedJoin is texts.join() and texts.join(separator).
+// boundedJoin implements list.join() and list.join(separator) within maxSize.
 func boundedJoin(args ...ref.Val) ref.Val {
 	list, ok := args[0].(traits.Lister)
 	if !ok {
@@ -113,7 +113,7 @@ func boundedJoin(args ...ref.Val) ref.Val {
 	return types.String(strings.Join(parts, separator))
 }
 
-// newSizeLimitError is a new error each time: CEL notes in it where it happened.
+// newSizeLimitError returns a new value each time, because CEL stores the error's location in it.
 func newSizeLimitError() ref.Val { return types.NewErr("text size limit exceeded") }
 
 func toString(value ref.Val) string {

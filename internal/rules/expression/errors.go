@@ -18,17 +18,17 @@ import (
 
 const unclosedQuoteHint = `a text ends with the quote that it begins with, on the same line; write \n for a line break`
 
-// Advice says what to write instead, by what CEL says of a mistake.
+// Advice maps a CEL error message to a suggested fix.
 type Advice struct {
-	// Says is a part of CEL's words.
+	// Says is a substring of the CEL error message.
 	Says string
-	// Write is the advice; empty if CEL has one of its own.
+	// Write is the suggested fix. It is empty if CEL's message already has one.
 	Write string
 }
 
-// commonHints is for all expressions. The first that fits counts.
+// commonHints apply to all expressions. The first match wins.
 var commonHints = []Advice{
-	{"did you mean", ""}, // CEL has an advice of its own.
+	{"did you mean", ""}, // CEL already suggests a fix.
 	{"undeclared reference", "the only variable is event, and a text stands in quotes, as in 'Due: ' + event.data.title"},
 	{"token recognition error at: ''", unclosedQuoteHint},
 	{"token recognition error at: '\"", unclosedQuoteHint},
@@ -42,7 +42,7 @@ var commonHints = []Advice{
 	{"limit exceeded", "it takes too long or makes too long a text; make it simpler"},
 }
 
-// newEventCompileError is the error for an expression that does not compile.
+// newEventCompileError is like Mistake, but lists the event's available fields if the issue is an undefined field.
 func newEventCompileError(source string, issue *common.Error) error {
 	if text := simplifyMessage(issue); strings.HasPrefix(text, "undefined field") {
 		return newLocatedError(issue.Location, text+"; "+describeFieldsAt(source, issue.Location))
@@ -50,18 +50,18 @@ func newEventCompileError(source string, issue *common.Error) error {
 	return Mistake(issue)
 }
 
-// Mistake is the error for an expression that does not compile. own is the advice that variables other
-// than event need.
+// Mistake converts a compile issue to an error with its location and a suggested fix. extraHints take precedence; they
+// are for environments with variables other than event.
 func Mistake(issue *common.Error, extraHints ...Advice) error {
 	return newLocatedError(issue.Location, appendHint(simplifyMessage(issue), append(extraHints, commonHints...)))
 }
 
 func simplifyMessage(issue *common.Error) string {
-	text, _, _ := strings.Cut(issue.Message, " expecting {") // What follows is a list of all that CEL knows.
+	text, _, _ := strings.Cut(issue.Message, " expecting {") // Drop the long list of expected tokens.
 	return strings.Join(strings.Fields(text), " ")
 }
 
-// Failure is the error for an expression that compiled, and could not be evaluated.
+// Failure converts an evaluation error to an error with its location and a suggested fix.
 func Failure(ast *cel.Ast, err error) error {
 	var location common.Location = common.NoLocation
 	if celErr, ok := errors.AsType[*types.Err](err); ok && celErr.NodeID() != 0 {
@@ -70,7 +70,7 @@ func Failure(ast *cel.Ast, err error) error {
 	return newLocatedError(location, appendHint(err.Error(), commonHints))
 }
 
-// newLocatedError puts the place before the words, as people count: from 1.
+// newLocatedError prefixes text with the one-based line and column, if known.
 func newLocatedError(location common.Location, text string) error {
 	if location == common.NoLocation || location.Line() < 1 {
 		return errors.New(text)
@@ -91,7 +91,7 @@ func appendHint(text string, hints []Advice) string {
 	return text
 }
 
-// describeFieldsAt names the fields that there are at a place of the source.
+// describeFieldsAt lists the fields that are available at a location in the source.
 func describeFieldsAt(source string, location common.Location) string {
 	line := strings.Split(source, "\n")[location.Line()-1]
 	before := string([]rune(line)[:location.Column()])

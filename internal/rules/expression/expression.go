@@ -1,13 +1,12 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package expression evaluates what users write in CEL, the Common Expression Language, to say
-// how an event is told.
+// Package expression evaluates the user-supplied CEL (Common Expression Language) expressions that format
+// notifications.
 //
-// The only variable is event, with the fields that its JSON has, and strings have the functions
-// of CEL's extension for them. There is no clock and no chance: the same event always gives the
-// same value. Whatever somebody writes, an evaluation ends within some milliseconds and within
-// some hundred kilobytes, because all namespaces share the process.
+// The only variable is event, which has the fields of its JSON form. CEL's string extensions are available. Evaluation
+// is deterministic: there is no clock and no randomness. It is also limited to a few milliseconds and a few hundred
+// kilobytes, because all namespaces share the process.
 package expression
 
 import (
@@ -23,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// Result is what an expression has to give.
+// Result is the type that an expression must return.
 type Result int
 
 const (
@@ -40,8 +39,7 @@ type Program struct {
 	want    Result
 }
 
-// Compile compiles an expression, or returns what it made of it before. The error says where the
-// expression is wrong, and what to write instead.
+// Compile compiles an expression, or returns the cached result. An error gives the location and suggests a fix.
 func Compile(source string, want Result) (*Program, error) {
 	return programCache.get(source, want)
 }
@@ -65,10 +63,10 @@ func compileProgram(source string, want Result) (*Program, error) {
 	return &Program{program: program, ast: ast, want: want}, nil
 }
 
-// allowsType tells whether an expression of a type may give the result. For some, that shows only
-// when they are evaluated.
+// allowsType reports whether an expression of type t can produce this result. Dynamic types are checked again at
+// evaluation.
 func (r Result) allowsType(t *cel.Type) bool {
-	switch t.Kind() { //nolint:exhaustive // The other kinds are for neither.
+	switch t.Kind() { //nolint:exhaustive // All other kinds are rejected.
 	case types.StringKind, types.DynKind:
 		return true
 	case types.MapKind, types.ListKind, types.StructKind:
@@ -84,8 +82,8 @@ func (r Result) newTypeError(actual string) error {
 	return fmt.Errorf("it gives %s and must give a map, a list or a string: put string(…) around a number", actual)
 }
 
-// Evaluate gives the value of the expression for an event: a string that is not blank, or what
-// encoding/json makes a JSON object or array of. The error says where the evaluation failed.
+// Evaluate evaluates the expression for an event. The result is a non-blank string, or a map or slice that encodes as
+// JSON. An error gives the location of the failure.
 func (p *Program) Evaluate(event message.Event) (any, error) {
 	out, _, err := p.program.Eval(map[string]any{variable: event})
 	if err != nil {

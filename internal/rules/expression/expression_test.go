@@ -57,7 +57,7 @@ func TestEvaluateReturnsValues(t *testing.T) {
 	}
 }
 
-// A whole event can be a part of the value, with the fields of its JSON.
+// The result can contain the whole event, with its JSON field names.
 func TestResultCanEmbedTheEvent(t *testing.T) {
 	t.Parallel()
 	program, err := expression.Compile("{'event': event}", expression.Document)
@@ -78,7 +78,7 @@ func TestResultCanEmbedTheEvent(t *testing.T) {
 	}
 }
 
-// Whoever made a mistake reads where it is, and what to write instead.
+// A compile error gives the location and suggests a fix.
 func TestCompileErrorsHaveLocationAndHint(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -142,7 +142,7 @@ func TestEvaluationErrorsAreReported(t *testing.T) {
 	}
 }
 
-// All namespaces share the process: nobody's expression may hold it up, or fill its memory.
+// All namespaces share the process, so no expression may block it or exhaust its memory.
 func TestEvaluationIsBounded(t *testing.T) {
 	t.Parallel()
 	ev := newEvent()
@@ -173,14 +173,14 @@ func TestEvaluationIsBounded(t *testing.T) {
 				t.Errorf("got %v", err)
 			}
 			t.Logf("%s: %v", took, err)
-			if took > 20*time.Second { // Some milliseconds, but for the race detector on a busy machine.
+			if took > 20*time.Second { // Normally milliseconds; allow for the race detector on a busy machine.
 				t.Errorf("it took %s", took)
 			}
 		})
 	}
 }
 
-// Many providers, and many events at once.
+// The cache must handle many providers and concurrent events.
 func TestProgramsAreCached(t *testing.T) {
 	t.Parallel()
 	first, err := expression.Compile("event.subject", expression.Text)

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package period reads periods such as 30d, 2w, 36h and 1d12h, as spec.reminders and
-// spec.repeatEvery of a WorkItem have them.
+// Package period parses periods such as 30d, 2w, 36h and 1d12h, as used in a WorkItem's spec.reminders and
+// spec.repeatEvery.
 package period
 
 import (
@@ -27,14 +27,14 @@ const (
 	week = 7 * day
 )
 
-// periodPattern has the units from the longest to the shortest. The API server knows the same form.
+// periodPattern requires units in descending order. The API server validates the same syntax.
 var (
 	periodPattern = regexp.MustCompile(`^(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m)?$`)
 	units         = [...]time.Duration{week, day, time.Hour, time.Minute}
 )
 
-// Of is the length of a period. A day has 24 hours. An error says what is wrong with the text and
-// what to write instead; the text itself is not part of it.
+// Of parses a period. A day is always 24 hours. An error describes the problem and suggests a fix, but does not quote
+// the input.
 func Of(text string) (time.Duration, error) {
 	parts := periodPattern.FindStringSubmatch(text)
 	if text == "" || parts == nil {
@@ -47,7 +47,7 @@ func Of(text string) (time.Duration, error) {
 		}
 		count, err := strconv.Atoi(parts[i+1])
 		if err != nil {
-			return 0, fmt.Errorf("read a number: %w", err) // Unreachable: the form allows few digits.
+			return 0, fmt.Errorf("read a number: %w", err) // Unreachable: periodPattern limits the digits.
 		}
 		length += time.Duration(count) * unit
 	}
@@ -60,7 +60,7 @@ func Of(text string) (time.Duration, error) {
 	return length, nil
 }
 
-// The mistakes that people make.
+// Patterns of common mistakes.
 var (
 	unitlessPattern  = regexp.MustCompile(`^[0-9]+$`)
 	decimalPattern   = regexp.MustCompile(`[0-9][.,][0-9]`)
@@ -69,7 +69,7 @@ var (
 	secondsPattern   = regexp.MustCompile(`[0-9]m?s`)
 )
 
-// explainSyntaxError says why a text has not the form of a period.
+// explainSyntaxError returns the error message for text that does not match periodPattern.
 func explainSyntaxError(text string) string {
 	switch {
 	case text == "":

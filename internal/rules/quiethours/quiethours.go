@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package quiethours reads the quiet hours of a provider, and says whether it is quiet at a time and
-// until when.
+// Package quiethours parses a provider's quiet hours and computes whether they apply at a given time, and until when.
 //
-// It is quiet whenever a clock on the wall of the time zone shows a time in the quiet hours. So an
-// hour that the clock repeats is quiet twice, and one that it leaves out is not quiet at all.
+// Quiet hours are matched against the local wall-clock time. An hour that a DST change repeats is quiet both times, and
+// an hour that it skips is never quiet.
 package quiethours
 
 import (
@@ -21,37 +20,34 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// Horizon is how far ahead the end of a quiet time is looked for. What is quiet for longer is quiet
-// for ever.
+// Horizon limits the search for the end of a quiet period. A longer period is treated as endless.
 const Horizon = 10 * 365 * 24 * time.Hour
 
-// Times on the wall are in seconds since 1970, as if the time zone were UTC.
+// Wall-clock times are represented as Unix seconds, as if the time zone were UTC.
 const (
 	minute = 60
 	day    = 24 * 60 * minute
 	week   = 7 * day
 )
 
-// Hours are quiet hours that have been read. The zero value is never quiet.
+// Hours holds parsed quiet hours. The zero value is never quiet.
 type Hours struct {
 	zone   *time.Location
 	weekly []window
 	dates  []dateRange
 }
 
-// window is a quiet time that comes back: it begins at from, in seconds of the day, on some days of
-// the week.
+// window is a weekly quiet period. It starts on the selected weekdays, from seconds after midnight.
 type window struct {
 	from, length int64
 	weekdays     [7]bool
 }
 
-// dateRange is a quiet time on the wall. Its end is not part of it.
+// dateRange is the half-open wall-clock interval [from, to).
 type dateRange struct{ from, to int64 }
 
-// Read reads quiet hours. An error says what is wrong first, and what to write instead. With an unknown
-// time zone it is never quiet; any other entry that is wrong is left out. It is never quiet without
-// quiet hours either.
+// Read parses quiet hours. It skips invalid entries and returns the first error, which suggests a fix. The result is
+// never quiet if q is nil or its time zone is unknown.
 func Read(q *v1alpha1.QuietHours) (Hours, error) {
 	if q == nil {
 		return Hours{}, nil
@@ -79,7 +75,7 @@ func Read(q *v1alpha1.QuietHours) (Hours, error) {
 	return h, firstErr
 }
 
-// zoneCache has the time zones that were loaded, by name. Loading one reads a file.
+// zoneCache caches time zones by name, because loading one reads a file.
 var zoneCache sync.Map
 
 func getZone(name string) (*time.Location, error) {
@@ -94,7 +90,7 @@ func getZone(name string) (*time.Location, error) {
 	return zone, nil
 }
 
-// loadZone loads a time zone. The two names that mean the time zone of the machine are none.
+// loadZone loads a time zone. It rejects the empty name and the two names of the host's local zone.
 func loadZone(name string) (*time.Location, error) {
 	if name == "" || strings.EqualFold(name, "Local") || strings.EqualFold(name, "localtime") {
 		return nil, errors.New("not the name of a time zone")
@@ -102,15 +98,14 @@ func loadZone(name string) (*time.Location, error) {
 	return time.LoadLocation(name)
 }
 
-// unknownZoneError is the error for a name that no time zone has. It looks for a better one only when
-// somebody reads it.
+// unknownZoneError is the error for an unknown time zone name. It searches for a suggestion only when Error is called.
 type unknownZoneError string
 
 func (name unknownZoneError) Error() string {
 	return fmt.Sprintf("timeZone %s is unknown, so it is never quiet: write %s", string(name), suggestZone(string(name)))
 }
 
-// suggestZone is what somebody may have meant who wrote an unknown time zone.
+// suggestZone returns the likely intended name for an unknown time zone, or a general hint.
 func suggestZone(name string) string {
 	if upper := strings.ToUpper(name); upper != name && isKnownZone(upper) {
 		return upper
@@ -155,7 +150,7 @@ func parseWindow(w v1alpha1.QuietTime) (window, error) {
 	return parsed, nil
 }
 
-// parseTimeOfDay reads a time such as 07:30, in seconds of the day. 24:00 is the end of the day.
+// parseTimeOfDay parses a time such as 07:30 into seconds since midnight. 24:00 is the end of the day.
 func parseTimeOfDay(text string) (sinceMidnight int64, ok bool) {
 	hour, minutes, _ := strings.Cut(text, ":")
 	h, errH := strconv.ParseUint(hour, 10, 8)
@@ -177,8 +172,8 @@ func parseDateRange(text string) (dateRange, error) {
 	return dateRange{from: from.Unix(), to: to.Unix() + day}, nil
 }
 
-// At tells whether it is quiet at a time. If it is, until says when that ends, and is zero if it never
-// does. Quiet times without a gap between them are one.
+// At reports whether now is within quiet hours. If so, until is the end of the quiet period, or zero if it never ends.
+// Adjacent and overlapping periods are merged.
 func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	if h.zone == nil {
 		return time.Time{}, false
@@ -199,8 +194,8 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 
 func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }
 
-// findEnd is when the quiet time ends that includes a time on the wall, if nobody sets the clock; that
-// time itself if it is not quiet.
+// findEnd returns the end of the quiet period that contains wall, ignoring offset changes. If wall is not in a quiet
+// period, it returns wall.
 func (h Hours) findEnd(wall int64) int64 {
 	end, lastDateEnd := wall, wall
 	for isExtended := true; isExtended; {
@@ -215,15 +210,15 @@ func (h Hours) findEnd(wall int64) int64 {
 				end, isExtended = to, true
 			}
 		}
-		if end-lastDateEnd > week { // The windows alone fill each week.
+		if end-lastDateEnd > week { // The weekly windows cover the entire week.
 			return end + toSeconds(Horizon)
 		}
 	}
 	return end
 }
 
-// findEnd is when a window ends that includes a time on the wall; 0 if none does. It may have begun on
-// the day before.
+// findEnd returns the end of the window if it contains wall, and 0 otherwise. The window may have started on the
+// previous day.
 func (w window) findEnd(wall int64) int64 {
 	midnight := wall - wall%day
 	for _, today := range []int64{midnight, midnight - day} {
@@ -235,5 +230,5 @@ func (w window) findEnd(wall int64) int64 {
 	return 0
 }
 
-// weekdayOf is the day of the week of a day on the wall. The first of January 1970 was a Thursday.
+// weekdayOf returns the weekday of a wall-clock day. 1 January 1970 was a Thursday.
 func weekdayOf(midnight int64) int64 { return (midnight/day + int64(time.Thursday)) % 7 }

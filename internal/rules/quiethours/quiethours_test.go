@@ -21,7 +21,7 @@ var (
 	weekends = v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
 )
 
-// TestAt has times in Berlin. The 24th of December 2026 is a Thursday.
+// TestAt uses Berlin time. 24 December 2026 is a Thursday.
 func TestAt(t *testing.T) {
 	t.Parallel()
 	const never = "never"
@@ -29,7 +29,7 @@ func TestAt(t *testing.T) {
 		weekly []v1alpha1.QuietTime
 		dates  []v1alpha1.QuietDate
 		at     string
-		until  string // Empty: it is not quiet.
+		until  string // Empty if not quiet.
 	}{
 		"in the evening":                  {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-21T20:00:00+01:00", until: "2026-12-22T07:00:00+01:00"},
 		"after midnight":                  {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-22T06:59:59+01:00", until: "2026-12-22T07:00:00+01:00"},
@@ -112,7 +112,7 @@ func TestParse_SuggestsAFix(t *testing.T) {
 	}
 }
 
-// An entry that is wrong does not end the others: nobody is to be woken for a slip in a list of holidays.
+// An invalid entry must not disable the others: a typo in a list of holidays must not cause notifications at night.
 func TestParse_KeepsValidEntries(t *testing.T) {
 	t.Parallel()
 	hours, err := quiethours.Read(&v1alpha1.QuietHours{
@@ -137,8 +137,8 @@ func TestParse_NoQuietHoursIsNeverQuiet(t *testing.T) {
 
 var seed = flag.Uint64("seed", rand.Uint64(), "the seed of TestAt_MatchesBruteForce")
 
-// unusualZones has time zones whose clocks are set in unusual ways: at midnight, by half an hour, by a day, for
-// Ramadan, backwards in summer, or often.
+// unusualZones lists time zones with unusual offset changes: at midnight, by half an hour, by a day, for Ramadan,
+// backwards in summer, or frequent.
 var unusualZones = strings.Fields(`UTC Europe/Berlin Europe/Dublin Europe/Moscow Europe/Istanbul Europe/Volgograd America/New_York
 	America/Los_Angeles America/St_Johns America/Havana America/Sao_Paulo America/Santiago America/Asuncion America/Caracas
 	America/Nuuk America/Scoresbysund America/Argentina/San_Luis Africa/Cairo Africa/Casablanca Africa/Juba Asia/Amman
@@ -146,7 +146,7 @@ var unusualZones = strings.Fields(`UTC Europe/Berlin Europe/Dublin Europe/Moscow
 	Australia/Adelaide Australia/Eucla Australia/Lord_Howe Antarctica/Casey Antarctica/Troll Atlantic/Azores
 	Pacific/Apia Pacific/Auckland Pacific/Chatham Pacific/Fakaofo Pacific/Kiritimati Pacific/Norfolk Etc/GMT+12`)
 
-// TestAt_MatchesBruteForce compares At with somebody who looks at a clock and a calendar each minute.
+// TestAt_MatchesBruteForce compares At with a minute-by-minute check of the local time.
 func TestAt_MatchesBruteForce(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(*seed, 0))
@@ -189,12 +189,12 @@ func TestAt_MatchesBruteForce(t *testing.T) {
 	}
 }
 
-// randomHours are quiet hours around a time.
+// randomHours generates quiet hours near a time.
 func randomHours(random *rand.Rand, near time.Time) v1alpha1.QuietHours {
 	q := v1alpha1.QuietHours{TimeZone: near.Location().String()}
 	for range 1 + random.IntN(4) {
 		from, to := random.IntN(24*60), random.IntN(24*60+1)
-		if random.IntN(2) == 0 { // The same times as others: adjacent windows, and the hours in which clocks are set.
+		if random.IntN(2) == 0 { // Favour common times, to get adjacent windows and DST hours.
 			from, to = from/360*360, to/30%8*30
 		}
 		w := v1alpha1.QuietTime{From: fmt.Sprintf("%02d:%02d", from/60, from%60), To: fmt.Sprintf("%02d:%02d", to/60, to%60)}
@@ -212,7 +212,7 @@ func randomHours(random *rand.Rand, near time.Time) v1alpha1.QuietHours {
 	return q
 }
 
-// isQuietByBruteForce tells whether it is quiet at a time of day on a day.
+// isQuietByBruteForce is the reference implementation: it checks the local date and time of now against each entry.
 func isQuietByBruteForce(q *v1alpha1.QuietHours, now time.Time) bool {
 	clock, date := now.Format("15:04"), now.Format(time.DateOnly)
 	today, yesterday := now.Weekday(), (now.Weekday()+6)%7

@@ -15,35 +15,34 @@ import (
 )
 
 const (
-	// maxAhead is how many due times may lie between now and the longest reminder. More of them are
-	// a mistake, which would fill the API server with items.
+	// maxAhead limits the number of due times between now and the longest reminder. More is a misconfiguration that
+	// would flood the API server with items.
 	maxAhead = 400
-	// maxMissed is how many missed due times are named.
+	// maxMissed limits the number of missed due times that are reported.
 	maxMissed = 10
 )
 
-// Decision says what to do about a schedule.
+// Decision is the result of Decide.
 type Decision struct {
-	// Due are the due times whose items are to be made now, in their order.
+	// Due lists the due times whose items must be created now, in order.
 	Due []time.Time
-	// Missed are the due times that passed without items, in their order. There are no more than
-	// maxMissed; MoreMissed tells that others followed.
+	// Missed lists up to maxMissed due times that passed without items, in order. MoreMissed is set if there were more.
 	Missed     []time.Time
 	MoreMissed bool
-	// Start, Followed and Last are what the status keeps, once the items are made: see its fields
-	// startTime, observedSchedule and lastDueTime. They are zero for a field that is absent.
+	// Start, Followed and Last are the values of status.startTime, observedSchedule and lastDueTime once the items have
+	// been created. A zero value means that the field is absent.
 	Start    time.Time
 	Followed string
 	Last     time.Time
-	// base is Last as long as no items are made.
+	// base is the value of Last if none of the items is created.
 	base time.Time
-	// Next is the due time that comes after that; zero if there is none. Wake is when to decide again: when
-	// the items of Next are made.
+	// Next is the following due time, or zero if there is none. Wake is when to call Decide again, normally the time at
+	// which the items for Next are created.
 	Next, Wake time.Time
 }
 
-// Decide says what to do about a schedule at a time. The error is for the person who wrote the
-// schedule. The decision is valid with it: a schedule that cannot be read is as good as suspended.
+// Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The decision is
+// valid even with an error: an invalid schedule is treated as suspended.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	idle := Decision{Followed: s.Status.ObservedSchedule}
 	if s.Status.LastDueTime != nil {
@@ -61,14 +60,14 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 		return idle, nil
 	}
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
-		idle.Wake = now.Add(time.Hour) // At another time of the year there may be fewer.
+		idle.Wake = now.Add(time.Hour) // There may be fewer due times later in the year.
 		return idle, fmt.Errorf("more than %d due times lie between now and the longest reminder: shorten the reminders, or let schedule come less often", maxAhead)
 	}
 	return newDecisionBuilder(s, idle, now).build(rule, lead, now), nil
 }
 
-// Reached is what Last becomes if only the first of Due have got their items. It is not ok if one of those
-// that are left belongs to the rule that was followed before: then the status must not forget that rule.
+// Reached returns the value of Last if only the first count entries of Due have their items. ok is false if a remaining
+// entry belongs to the previous rule, in which case the status must keep that rule.
 func (d Decision) Reached(count int) (last time.Time, ok bool) {
 	switch {
 	case count == len(d.Due):
@@ -81,7 +80,7 @@ func (d Decision) Reached(count int) (last time.Time, ok bool) {
 	return d.Due[count-1], true
 }
 
-// LeadTime is how long before its due time an item is made: at its first reminder.
+// LeadTime returns how long before its due time an item is created, which is the longest reminder period.
 func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	var lead time.Duration
 	for _, reminder := range template.Reminders {
@@ -104,25 +103,24 @@ func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
 	return true
 }
 
-// decisionBuilder is a decision on the way.
+// decisionBuilder accumulates a Decision.
 type decisionBuilder struct {
 	Decision
-	// previous is the rule that was followed before; zero if it is the same.
+	// previous is the rule recorded in the status if the schedule has since been changed or resumed; otherwise zero.
 	previous Rule
 }
 
-// newDecisionBuilder finds out since when the rule counts. If it is another one than before, or if the schedule was
-// suspended, that is now: nobody wants items for what would have been due. What the earlier rule still
-// owes comes first.
+// newDecisionBuilder determines when the current rule took effect. After a change of the rule or a suspension, that is
+// now, so that past due times are not backfilled. An outstanding due time of the previous rule is added first.
 func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, base Decision, now time.Time) *decisionBuilder {
 	d := &decisionBuilder{Decision: base}
 	d.Followed = formatObservedSchedule(s.Spec.Schedule, s.Spec.TimeZone)
-	if s.Status.ObservedGeneration <= 0 { // Nobody has seen the schedule yet.
+	if s.Status.ObservedGeneration <= 0 { // The schedule has never been reconciled.
 		d.Start = s.CreationTimestamp.Time
 		return d
 	}
 	if base.Followed != "" && (base.Followed != d.Followed || s.Status.StartTime == nil) {
-		d.previous, _ = parseObservedSchedule(base.Followed) // Without it, an item may come back that somebody has deleted.
+		d.previous, _ = parseObservedSchedule(base.Followed) // On error, a deleted item may be recreated.
 	}
 	switch {
 	case s.Status.StartTime == nil:
@@ -136,7 +134,7 @@ func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, base Decision, now time.Ti
 	return d
 }
 
-// catchUp decides about the due times that have passed since a time: only the last of them gets its items.
+// catchUp handles the due times in (since, now]: the latest gets its items, and the others are missed.
 func (d *decisionBuilder) catchUp(rule Rule, since, now time.Time) {
 	if rule.spec == nil {
 		return
@@ -156,7 +154,7 @@ func (d *decisionBuilder) catchUp(rule Rule, since, now time.Time) {
 	d.Last = latest
 }
 
-// build decides about the due times that have passed and about those that are near.
+// build adds the past due times and those within the lead time, and returns the decision.
 func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) Decision {
 	since := datetime.Later(d.Start, d.Last)
 	if d.previous.spec != nil {
@@ -166,7 +164,7 @@ func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) De
 	at := rule.Next(datetime.Later(since, now))
 	lastCreated := d.Last
 	if lastCreated.After(now) && d.previous.spec != nil {
-		d.Last, d.base = time.Time{}, time.Time{} // It is not one of this rule, and must not hide an earlier one.
+		d.Last, d.base = time.Time{}, time.Time{} // Last is from the previous rule and must not hide earlier due times.
 	}
 	for ; !at.IsZero() && !at.Add(-lead).After(now); at = rule.Next(at) {
 		if at.After(lastCreated) || !d.previous.isDueTime(at) {
@@ -180,7 +178,7 @@ func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) De
 	return d.Decision
 }
 
-// formatObservedSchedule is what observedSchedule has: the time zone stands last.
+// formatObservedSchedule returns the value of status.observedSchedule: the cron expression followed by the time zone.
 func formatObservedSchedule(schedule, timeZone string) string {
 	if timeZone == "" {
 		timeZone = "UTC"
@@ -196,8 +194,7 @@ func parseObservedSchedule(text string) (Rule, error) {
 	return Parse(text[:i], text[i+1:])
 }
 
-// Upcoming is the due time whose items are made next, or now; also for a schedule that is suspended. It is
-// zero if there is none.
+// Upcoming returns the next due time that needs items, or zero if there is none. It ignores spec.suspend.
 func Upcoming(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, error) {
 	s = s.DeepCopy()
 	s.Spec.Suspend = false

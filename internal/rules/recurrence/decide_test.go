@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// simulation is a schedule with somebody who does what Decide says.
+// simulation applies the results of Decide to a schedule, as the controller would.
 type simulation struct {
 	*testing.T
 	*v1alpha1.WorkItemSchedule
@@ -23,7 +23,7 @@ type simulation struct {
 	missed  []string
 }
 
-// newSimulation creates a schedule at a time.
+// newSimulation creates a schedule with the given creation time.
 func newSimulation(t *testing.T, created, schedule string, reminders ...string) *simulation {
 	t.Helper()
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{
@@ -37,7 +37,7 @@ func newSimulation(t *testing.T, created, schedule string, reminders ...string) 
 	return &simulation{T: t, WorkItemSchedule: s}
 }
 
-// pass makes a pass at a time, and returns when the next one is.
+// reconcile runs Decide once, and returns the time of the next reconcile.
 func (f *simulation) reconcile(now time.Time) time.Time {
 	f.Helper()
 	d, err := recurrence.Decide(f.WorkItemSchedule, now)
@@ -55,7 +55,7 @@ func (f *simulation) reconcile(now time.Time) time.Time {
 	return d.Wake
 }
 
-// toAPITime is a time as a status has it.
+// toAPITime converts t to the form that the status stores.
 func toAPITime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
@@ -63,7 +63,7 @@ func toAPITime(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
 }
 
-// run follows the schedule from one time to another, and wakes only when it is told to.
+// run reconciles the schedule over an interval, only at the times that Decide requests.
 func (f *simulation) run(from, until string) {
 	f.Helper()
 	for now := mustParseTime(f.T, from); !now.IsZero() && !now.After(mustParseTime(f.T, until)); {
@@ -105,7 +105,7 @@ func TestDecide_CreatesItemsAtTheFirstReminder(t *testing.T) {
 func TestDecide_CatchesUpOnlyTheLatestMissedTime(t *testing.T) {
 	t.Parallel()
 	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *", "2d")
-	f.run("2026-12-20T12:00:00Z", "2026-12-21T12:00:00Z") // Until the 23rd.
+	f.run("2026-12-20T12:00:00Z", "2026-12-21T12:00:00Z") // Creates items up to the 23rd.
 	f.created = nil
 	f.reconcile(mustParseTime(t, "2026-12-28T12:00:00Z"))
 	f.expect("2026-12-28T08:00:00Z 2026-12-29T08:00:00Z 2026-12-30T08:00:00Z",
@@ -153,7 +153,7 @@ func TestDecide_RestartsAfterScheduleChange(t *testing.T) {
 	f.run("2026-12-01T00:00:00Z", "2026-12-12T00:00:00Z") // The 20th, ahead.
 	f.Spec.Schedule = "0 9 5,18,20,21 * *"
 	f.run("2026-12-12T00:00:00Z", "2026-12-25T00:00:00Z")
-	// Nobody wants one for the 5th; the 18th is not hidden by the 20th, which does not come again.
+	// The 5th is not backfilled. The 20th does not hide the 18th, and is not created again.
 	f.expect("2026-12-20T08:00:00Z 2026-12-18T08:00:00Z 2026-12-21T08:00:00Z", "")
 }
 
@@ -161,7 +161,7 @@ func TestDecide_CatchesUpOnThePreviousSchedule(t *testing.T) {
 	t.Parallel()
 	f := newSimulation(t, "2026-12-01T00:00:00Z", "0 9 5 * *")
 	f.reconcile(mustParseTime(t, "2026-12-01T00:00:00Z"))
-	f.Spec.Schedule = "0 10 5 * *" // While no operator runs.
+	f.Spec.Schedule = "0 10 5 * *" // Changed while the operator is down.
 	f.run("2026-12-07T00:00:00Z", "2027-01-06T00:00:00Z")
 	f.expect("2026-12-05T08:00:00Z 2027-01-05T09:00:00Z", "")
 }
@@ -195,7 +195,7 @@ func TestDecide_HandlesDSTAndAnOutageOverTwoYears(t *testing.T) {
 	}
 	got := slices.Concat(f.created, f.missed)
 	slices.Sort(got)
-	if len(got) != len(sundays) || len(f.missed) != 3 { // Of four in June, the last one has its item.
+	if len(got) != len(sundays) || len(f.missed) != 3 { // Only the last of the four in June gets an item.
 		t.Fatalf("there are %d items and %d missed times, want %d", len(f.created), len(f.missed), len(sundays))
 	}
 	for i, sunday := range sundays {

@@ -21,13 +21,12 @@ import (
 const (
 	maxNameLength  = 253
 	maxLabelLength = 63
-	// nameTimeLayout is how a due time stands at the end of an item's name, in UTC.
+	// nameTimeLayout formats the UTC due time at the end of an item's name.
 	nameTimeLayout = "20060102t1504"
 )
 
-// ItemName is the name of the item of a schedule for a due time, and for one of those in each; an empty
-// name is for a schedule without each. Two controllers that make the same item give it the same name, and
-// the API server accepts that only once.
+// ItemName returns the name of a schedule's item for a due time and an entry of spec.each, which is empty if the
+// schedule has no entries. The name is deterministic, so the API server rejects a duplicate from another replica.
 func ItemName(schedule, each string, due time.Time) string {
 	name := schedule
 	if each != "" {
@@ -36,11 +35,10 @@ func ItemName(schedule, each string, due time.Time) string {
 	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
 }
 
-// LabelOf is the value of the label v1alpha1.LabelSchedule of the items of a schedule: its name, or what
-// is left of a long one.
+// LabelOf returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
 func LabelOf(schedule string) string { return shortenName(schedule, maxLabelLength) }
 
-// shortenName cuts a name that is too long. A digest of it keeps it unique.
+// shortenName truncates a name that exceeds limit, and appends a digest to keep it unique.
 func shortenName(name string, limit int) string {
 	if len(name) <= limit {
 		return name
@@ -50,7 +48,7 @@ func shortenName(name string, limit int) string {
 	return strings.TrimRight(name[:limit-len(digest)], "-.") + digest
 }
 
-// Entries are those for whom a schedule makes items; one without a name if it does not say.
+// Entries returns spec.each, or a single unnamed entry if that is empty.
 func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
 	if len(s.Spec.Each) == 0 {
 		return []v1alpha1.ScheduledFor{{}}
@@ -58,8 +56,8 @@ func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
 	return s.Spec.Each
 }
 
-// Owed are those of the Entries whose items for a due time were not made yet, according to the status. Some may
-// exist all the same: whoever made them ended before the status was written.
+// Owed returns the entries whose items for a due time have not been created, according to the status. Some may exist
+// anyway, if a replica stopped before it wrote the status.
 func Owed(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
 	entries := Entries(s)
 	for _, started := range s.Status.StartedDueTimes {
@@ -72,8 +70,8 @@ func Owed(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
 	return entries
 }
 
-// Item is the item of a schedule for a due time and one of its Entries. Nobody owns it: it is the evidence
-// that something was done, and outlives the schedule.
+// Item builds a schedule's item for a due time and an entry. The item has no owner reference: it is the record that the
+// work was done, and outlives the schedule.
 func Item(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	from := s.Spec.Template.DeepCopy()
 	meta := from.Metadata.ObjectMeta()
@@ -90,7 +88,8 @@ func Item(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Ti
 	}
 }
 
-// Made tells whether an item is one of a schedule: it has its label, and a name that the schedule gives.
+// Made reports whether an item belongs to a schedule: it has the schedule's label and a name that ItemName could
+// return.
 func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	end := len(item.Name) - len("-"+nameTimeLayout)
 	if end < 1 || item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelOf(s.Name) || item.Name[end] != '-' {
@@ -99,14 +98,14 @@ func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	if _, err := time.Parse(nameTimeLayout, item.Name[end+1:]); err != nil {
 		return false
 	}
-	// What follows the schedule's name is one of each, perhaps one that it does not have any more.
+	// The schedule's name may be followed by an entry name, including one that was since removed from spec.each.
 	name := item.Name[:end]
 	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") ||
 		len(s.Name) > maxNameLength-2*maxLabelLength && strings.HasPrefix(name, s.Name[:maxNameLength-2*maxLabelLength])
 }
 
-// Expires is when an item is deleted that the schedule has made; zero if it is kept. It has to be done,
-// and everybody who has to hear of that must have heard.
+// Expires returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
+// finished and its notifications are delivered.
 func Expires(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 	keep, err := period.Of(s.Spec.KeepFinished)
 	if err != nil || !Made(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package recurrence has the rules for work that comes back: when it is due, which items a
-// WorkItemSchedule makes of that, and which of them are not kept any longer.
+// Package recurrence implements the rules of WorkItemSchedules: when work is due, which items to create for it, and
+// when finished items expire.
 //
-// It is a rule package: its functions take objects and the time, and return values. They never
-// change their arguments.
+// Its functions are pure: they take objects and the current time, and never modify their arguments.
 package recurrence
 
 import (
@@ -19,17 +18,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// Rule says when something is due, again and again. Its zero value says never.
+// Rule is a cron schedule in a time zone. The zero value is never due.
 //
-// The fields of cron are about the clocks on the wall. An hour that these skip gives one due time,
-// the first moment after it. In an hour that they show twice, only the first time counts.
+// Cron fields match the local wall-clock time. Due times in an hour that a DST change skips collapse into one, at the
+// first instant after the gap. In a repeated hour, only the first instance is due.
 type Rule struct {
 	spec *cron.SpecSchedule
 	zone *time.Location
 }
 
-// Parse reads the five fields of cron and the name of a time zone; an empty name is UTC. An error
-// says what to write instead.
+// Parse parses a five-field cron expression and a time zone name, which defaults to UTC. Errors suggest a fix.
 func Parse(schedule, timeZone string) (Rule, error) {
 	if timeZone == "Local" {
 		return Rule{}, errors.New("timeZone is Local, which is another one on each machine: write its name, for example Europe/Berlin")
@@ -43,14 +41,14 @@ func Parse(schedule, timeZone string) (Rule, error) {
 		return Rule{}, err
 	}
 	spec.Location = time.UTC
-	// The year 2000 has every day that there is.
+	// 2000 is a leap year, so it contains every possible day.
 	if spec.Next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC).Add(-time.Second)).IsZero() {
 		return Rule{}, fmt.Errorf("schedule %q never comes, because no month that it names has that day: write a day that exists, for example 28", schedule)
 	}
 	return Rule{spec: spec, zone: zone}, nil
 }
 
-// cronFields are those of cron, with what may stand in them.
+// cronFields lists the cron fields and their allowed values, for error messages.
 var cronFields = [...]struct{ name, write string }{
 	{"minute", "0 to 59"},
 	{"hour", "0 to 23"},
@@ -61,7 +59,7 @@ var cronFields = [...]struct{ name, write string }{
 
 func parseCron(schedule string) (*cron.SpecSchedule, error) {
 	parts := strings.Fields(schedule)
-	if strings.Contains(schedule, "TZ=") { // The parser would take it, and panics where nothing follows.
+	if strings.Contains(schedule, "TZ=") { // The parser accepts this prefix, and panics if nothing follows it.
 		return nil, errors.New("schedule must have no time zone: set timeZone instead")
 	}
 	if len(parts) != len(cronFields) && !strings.HasPrefix(schedule, "@") {
@@ -84,7 +82,7 @@ func parseCron(schedule string) (*cron.SpecSchedule, error) {
 	return nil, fmt.Errorf("schedule %q cannot be read: %w", schedule, err)
 }
 
-// Next is the first due time after a time; zero if there is none.
+// Next returns the first due time after the given time, or zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
 	if r.spec == nil {
 		return time.Time{}
@@ -94,19 +92,19 @@ func (r Rule) Next(after time.Time) time.Time {
 		if wall = r.spec.Next(wall); wall.IsZero() {
 			return time.Time{}
 		}
-		// In an hour that comes twice, the clocks have shown it before.
+		// In a repeated hour, the first instance of this local time may already have passed.
 		if at := r.resolveLocalTime(wall); at.After(after) {
 			return at
 		}
 	}
 }
 
-// isDueTime tells whether a time is a due time.
+// isDueTime reports whether at is one of the rule's due times.
 func (r Rule) isDueTime(at time.Time) bool { return r.Next(at.Add(-time.Nanosecond)).Equal(at) }
 
-// Latest is the last due time after one time and not after another; zero if there is none.
+// Latest returns the last due time in (after, until], or zero if there is none.
 func (r Rule) Latest(after, until time.Time) time.Time {
-	// Years may lie between them, and a due time in each minute. So the search begins near the end.
+	// The interval may span years with a due time every minute, so search backwards in growing windows.
 	for back := time.Hour; ; back *= 4 {
 		from := until.Add(-back)
 		if !from.After(after) {

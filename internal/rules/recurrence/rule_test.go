@@ -82,16 +82,16 @@ func TestParse_SuggestsAFix(t *testing.T) {
 	}
 }
 
-// minute is one that the clocks on the wall reach for the first time, or skip, and when they do.
+// minute is a wall-clock minute, with the instant at which the local time first reaches or skips it.
 type minute struct {
 	fields [5]int
 	at     time.Time
 }
 
-// listWallClockMinutes looks at every minute of some years, and at what the clocks show.
+// listWallClockMinutes returns every local minute in an interval.
 func listWallClockMinutes(zone *time.Location, from, until time.Time) []minute {
 	all := make([]minute, 0, int(until.Sub(from)/time.Minute))
-	start := from.Add(-24 * time.Hour) // The change of the clocks may just have been.
+	start := from.Add(-24 * time.Hour) // An offset change may have just occurred.
 	_, offset := start.In(zone).Zone()
 	latest := start.Add(time.Duration(offset) * time.Second)
 	shows := minute{fields: [5]int{latest.Minute(), latest.Hour(), latest.Day(), int(latest.Month()), int(latest.Weekday())}}
@@ -108,7 +108,7 @@ func listWallClockMinutes(zone *time.Location, from, until time.Time) []minute {
 	return all
 }
 
-// tick has the clocks show the next minute, which is this one.
+// tick advances the cron fields by one minute, to now.
 func (m *minute) tick(now time.Time) {
 	if m.fields[0]++; m.fields[0] < 60 {
 		return
@@ -120,7 +120,7 @@ func (m *minute) tick(now time.Time) {
 	m.fields = [5]int{0, 0, now.Day(), int(now.Month()), int(now.Weekday())}
 }
 
-// bruteForceDueTimes are the due times of an expression.
+// bruteForceDueTimes returns the instants of the minutes that match a cron expression.
 func bruteForceDueTimes(all []minute, schedule string) []time.Time {
 	matches := newCronMatcher(schedule)
 	var out []time.Time
@@ -132,7 +132,7 @@ func bruteForceDueTimes(all []minute, schedule string) []time.Time {
 	return out
 }
 
-// newCronMatcher is a second reading of cron: if both days are given, one is enough.
+// newCronMatcher is an independent cron implementation. If both day fields are restricted, either may match.
 func newCronMatcher(schedule string) func([5]int) bool {
 	parts := strings.Fields(schedule)
 	var sets [5][60]bool
@@ -167,7 +167,7 @@ func newCronMatcher(schedule string) func([5]int) bool {
 	}
 }
 
-// randomCronExpression is mostly about hours in which clocks change.
+// randomCronExpression generates an expression that favours the hours of DST changes.
 func randomCronExpression(random *rand.Rand) string {
 	minutes := []string{"0", "30", "*/10", "15,45", "59", "7-9", "*/10"}
 	hours := []string{"*", "0", "1", "2", "3", "2,3", "*/2", "9", "1-3"}
@@ -188,7 +188,7 @@ func TestNext_MatchesBruteForce(t *testing.T) {
 			t.Parallel()
 			from := time.Date(2026, 12, 24, 0, 0, 0, 0, time.UTC)
 			if zone == "Pacific/Apia" {
-				from = time.Date(2011, 1, 1, 0, 0, 0, 0, time.UTC) // It left out a day that year.
+				from = time.Date(2011, 1, 1, 0, 0, 0, 0, time.UTC) // This zone skipped a day in 2011.
 			}
 			location, err := time.LoadLocation(zone)
 			if err != nil {

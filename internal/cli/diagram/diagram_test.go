@@ -59,7 +59,7 @@ func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 			}
 			for i, h := range strip.Holds {
 				end := parsePercent(t, h.X) + parsePercent(t, h.Width)
-				if end > 100 || i+1 < len(strip.Holds) && end > parsePercent(t, strip.Holds[i+1].X)+.01 {
+				if end > 100 || (i+1 < len(strip.Holds) && end > parsePercent(t, strip.Holds[i+1].X)+.01) {
 					t.Errorf("the claims %v are not one after the other", strip.Holds)
 				}
 			}

@@ -88,7 +88,7 @@ func (t *builder) wasFinishedBefore(at time.Time) bool {
 	}
 	since := t.Item.Status.TransitionTime
 	committed := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
-	return at.After(snapshot.SpecWritten(t.Item)) || committed && at.After(since.Time)
+	return at.After(snapshot.SpecWritten(t.Item)) || (committed && at.After(since.Time))
 }
 
 // addUserActions adds the snooze and the completion.

@@ -18,7 +18,7 @@ import (
 // addAcknowledgement adds the item's acknowledgement. It ignores one that was copied from another item.
 func (t *builder) addAcknowledgement() {
 	ack := t.Item.Spec.Acknowledgement
-	if ack == nil || ack.Time == nil || ack.UID != "" && ack.UID != t.Item.UID {
+	if ack == nil || ack.Time == nil || (ack.UID != "" && ack.UID != t.Item.UID) {
 		return
 	}
 	until := ""

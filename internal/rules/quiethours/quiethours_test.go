@@ -224,7 +224,7 @@ func isQuietByBruteForce(q *v1alpha1.QuietHours, now time.Time) bool {
 			if begins(today) && w.From <= clock && clock < w.To {
 				return true
 			}
-		} else if begins(today) && w.From <= clock || begins(yesterday) && clock < w.To {
+		} else if (begins(today) && w.From <= clock) || (begins(yesterday) && clock < w.To) {
 			return true
 		}
 	}

@@ -203,7 +203,7 @@ func TestDecide_HandlesDSTAndAnOutageOverTwoYears(t *testing.T) {
 		switch moment := mustParseTime(t, sunday+"T12:00:00Z"); {
 		case sunday == "2027-03-28" || sunday == "2028-03-26":
 			want = "T01:00:00Z"
-		case moment.Month() >= 4 && moment.Month() < 10 || moment.Month() == 10 || moment.Month() == 3 && moment.Day() > 28:
+		case (moment.Month() >= 4 && moment.Month() < 10) || moment.Month() == 10 || (moment.Month() == 3 && moment.Day() > 28):
 			want = "T00:30:00Z"
 		}
 		if got[i] != sunday+want {

@@ -100,16 +100,17 @@ func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	}
 	// The schedule's name may be followed by an entry name, including one that was since removed from spec.each.
 	name := item.Name[:end]
-	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") ||
-		len(s.Name) > maxNameLength-2*maxLabelLength && strings.HasPrefix(name, s.Name[:maxNameLength-2*maxLabelLength])
+	hasTruncatedPrefix := len(s.Name) > maxNameLength-2*maxLabelLength && strings.HasPrefix(name, s.Name[:maxNameLength-2*maxLabelLength])
+	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") || hasTruncatedPrefix
 }
 
 // Expires returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
 // finished and its notifications are delivered.
 func Expires(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 	keep, err := period.Of(s.Spec.KeepFinished)
+	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
 	if err != nil || !Made(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||
-		item.Status.Phase != v1alpha1.PhaseCompleted && item.Status.Phase != v1alpha1.PhaseCancelled || !lifecycle.IsFullyDelivered(&item.Status) {
+		!isTerminal || !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}
 	}
 	finished := item.CreationTimestamp.Time

@@ -163,7 +163,7 @@ func newCronMatcher(schedule string) func([5]int) bool {
 			return false
 		}
 		day, weekday := sets[2][is[2]], sets[4][is[4]]
-		return day && weekday || eitherDay && (day || weekday)
+		return (day && weekday) || (eitherDay && (day || weekday))
 	}
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Roots returns the certificate authorities in a bundle in PEM, for a receiver that is
-// trusted if one of them says so; nil, which stands for the system's, if it is empty.
+// Roots parses a PEM bundle of CA certificates for verifying a receiver. For an empty bundle it returns nil, which
+// selects the system roots.
 func Roots(bundle []byte) (*x509.CertPool, error) {
 	if len(bundle) == 0 {
 		return nil, nil
@@ -25,8 +25,8 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 	return pool, nil
 }
 
-// Unconnected returns the reason for an error with which no connection came about. It does not
-// tell errors of TLS from others: whoever shakes hands knows.
+// Unconnected returns the outcome reason for a failure to connect. It does not recognize TLS errors; the caller that
+// performs the handshake classifies those.
 func Unconnected(err error) string {
 	_, unresolved := errors.AsType[*net.DNSError](err)
 	switch {

@@ -13,11 +13,11 @@ import (
 	"strings"
 )
 
-// minPart is the shortest part of a secret URL, in bytes, that is a secret of
-// its own. Shorter ones ("v1", "api") are words of every error message.
+// minPart is the minimum length, in bytes, at which a component of a secret URL is redacted on its own. Shorter ones
+// ("v1", "api") are common in error messages.
 const minPart = 6
 
-// formsOf gives the spellings in which a secret may come back.
+// formsOf returns the encodings in which a secret may be echoed back.
 func formsOf(secret string) []string {
 	if len(secret) < minSecret {
 		return []string{secret}
@@ -51,16 +51,14 @@ func jsonForms(secret string) []string {
 	return forms
 }
 
-// base64Forms gives the part of the encoding that does not depend on what
-// stands before and after the secret, for each of the three ways in which it
-// can lie in a longer text ("user:secret").
+// base64Forms returns the part of the secret's base64 encoding that is independent of the surrounding bytes, for each
+// of the three possible alignments within a longer text ("user:secret").
 func base64Forms(secret string) []string {
 	var forms []string
 	for _, encoding := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 		for before := range 3 {
 			encoded := encoding.EncodeToString(append(make([]byte, before), secret...))
-			// A character holds six bits: those that reach into the bytes
-			// before, or lack bits of the bytes after, may differ.
+			// A character encodes six bits. Drop the characters that include bits of the neighbouring bytes.
 			begin := (before*8 + 5) / 6
 			end := (before + len(secret)) * 8 / 6
 			if form := encoded[begin:end]; len(form) >= 2*minSecret {
@@ -71,9 +69,8 @@ func base64Forms(secret string) []string {
 	return forms
 }
 
-// URLSecrets gives the parts of u that would give it away: the whole, without
-// its scheme, the host, path and query, each longer part of these, and what
-// UserSecrets gives. Use it for a URL that is itself a secret.
+// URLSecrets returns the strings to redact for a URL that is itself a secret: the whole URL with and without its
+// scheme, the host, path and query, their longer components, and the result of UserSecrets.
 func URLSecrets(u *url.URL) []string {
 	plain := *u
 	plain.User = nil
@@ -92,10 +89,9 @@ func URLSecrets(u *url.URL) []string {
 	return append(secrets, UserSecrets(u)...)
 }
 
-// UserSecrets gives what is secret in the user information of u, whether u
-// itself is a secret or not: the password, or a user without a password, which
-// then is the credential; each as it stands in u, plain, and as it stands in an
-// Authorization header. It is empty for a URL without a user.
+// UserSecrets returns the strings to redact for the user information of any URL. The credential is the password, or
+// the username if there is no password. It is returned as it appears in u, in plain text, and as encoded in an
+// Authorization header. The result is empty for a URL without user information.
 func UserSecrets(u *url.URL) []string {
 	if u.User == nil {
 		return nil
@@ -113,7 +109,7 @@ func UserSecrets(u *url.URL) []string {
 	return []string{u.User.String(), pair, secret, base64.StdEncoding.EncodeToString([]byte(pair))}
 }
 
-// atLeast leaves out what is shorter than least bytes.
+// atLeast removes the strings that are shorter than the given number of bytes.
 func atLeast(least int, list []string) []string {
 	return slices.DeleteFunc(list, func(s string) bool { return len(s) < least })
 }

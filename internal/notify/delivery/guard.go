@@ -12,42 +12,34 @@ import (
 	"syscall"
 )
 
-// ErrAddressForbidden is what errors.Is finds in an error of Guard.
+// ErrAddressForbidden is wrapped by every error that a Guard returns.
 var ErrAddressForbidden = errors.New("providers may not reach this address")
 
-// onlyByName is the remedy for an address that no wider range opens.
+// onlyByName is the remedy for an address that cannot be allowed as part of a wider range.
 const onlyByName = "only --allow-provider-cidr with this very address, as a /32 or /128, opens it"
 
-// Guard decides which addresses a provider may reach. It is asked when a
-// connection is dialled, after the name was resolved, about the address that is
-// really used: whatever a URL looks like and whatever a name server says, there
-// is no later moment at which the address could change.
+// Guard restricts the addresses that providers may connect to (SSRF protection). It runs at dial time, after name
+// resolution, on the address that is actually used, so neither a crafted URL nor DNS rebinding can bypass it.
 //
-// Denied are loopback, unspecified, link-local, shared (carrier-grade NAT),
-// multicast, reserved, broadcast, unique-local and site-local addresses, the
-// metadata services of the clouds, the API server, and all of these within an
-// IPv6 address that stands for an IPv4 one. The private ranges of RFC 1918 are
-// not denied: the Services of a cluster live there.
+// It blocks loopback, unspecified, link-local, shared (carrier-grade NAT), multicast, reserved, broadcast,
+// unique-local and site-local addresses, cloud metadata services, the API server, and IPv6 addresses that embed any
+// of these. The RFC 1918 private ranges are allowed because cluster Services use them.
 //
-// A range that is opened leaves the metadata services within the unique-local and shared
-// ranges closed: they are opened as the API server is.
+// Allowing a range does not allow the metadata services within the unique-local and shared ranges. Like the API
+// server, they must be allowed individually.
 //
-// The zero Guard denies all that and opens nothing. A Guard is safe for
-// concurrent use.
+// The zero Guard applies the default blocks without exceptions. A Guard is safe for concurrent use.
 //
-// It is written here, and code.dny.dev/ssrf is not used, because that denies
-// the RFC 1918 ranges and can only open them again by the list that opens
-// ranges for the user, has no rule for one address and port such as the API
-// server's, and takes NAT64 addresses all or none.
+// code.dny.dev/ssrf is not used because it blocks the RFC 1918 ranges and can only allow them through the same list
+// as the user's exceptions, has no rule for a single address and port such as the API server's, and allows either all
+// NAT64 addresses or none.
 type Guard struct {
 	allowed   []netip.Prefix
 	apiServer atomic.Pointer[[]netip.AddrPort]
 }
 
-// NewGuard returns a Guard that opens the prefixes in allowed, except for the
-// addresses in apiServer, which are those of the API server that this process
-// talks to. Such an address is opened only by a prefix that names it alone: a
-// /32, or a /128.
+// NewGuard returns a Guard that allows the given prefixes. apiServer lists the addresses of this process's API
+// server, which stay blocked unless allowed by an exact /32 or /128 prefix.
 func NewGuard(allowed []netip.Prefix, apiServer []netip.AddrPort) *Guard {
 	g := &Guard{}
 	for _, prefix := range allowed {
@@ -59,8 +51,7 @@ func NewGuard(allowed []netip.Prefix, apiServer []netip.AddrPort) *Guard {
 	return g
 }
 
-// SetAPIServer closes these addresses of the API server, in the place of those that were
-// closed for it before. Connections that exist stay.
+// SetAPIServer replaces the blocked API server addresses. Existing connections are not affected.
 func (g *Guard) SetAPIServer(apiServer []netip.AddrPort) {
 	closed := make([]netip.AddrPort, 0, len(apiServer))
 	for _, server := range apiServer {
@@ -69,24 +60,22 @@ func (g *Guard) SetAPIServer(apiServer []netip.AddrPort) {
 	g.apiServer.Store(&closed)
 }
 
-// Control has the signature of net.Dialer.Control, which is called with every
-// address that is about to be connected to. Its error is that of Check.
+// Control runs Check on an address that is about to be dialled. Use it as net.Dialer.Control.
 func (g *Guard) Control(_, address string, _ syscall.RawConn) error {
 	addrPort, err := netip.ParseAddrPort(address)
 	if err != nil {
-		// Not a TCP address: nothing a provider has any business with.
+		// Providers only need TCP addresses.
 		return fmt.Errorf("%w: it is not an IP address and a port", ErrAddressForbidden)
 	}
 	return g.Check(addrPort)
 }
 
-// Check returns nil if a provider may reach addr. Otherwise the error, in which
-// errors.Is finds ErrAddressForbidden, names the class of the address and what
-// to do about it; the address is not in its text, so that it may be shown for a
-// provider whose URL is a secret.
+// Check returns nil if providers may connect to addr. Otherwise it returns an error that wraps ErrAddressForbidden
+// and gives the address class and the remedy. The error omits the address, so it is safe to show for a provider whose
+// URL is a secret.
 func (g *Guard) Check(addr netip.AddrPort) error {
 	outer := plain(addr.Addr())
-	// forms are the addresses that a packet to outer may end up at.
+	// forms lists the addresses that a packet sent to outer may reach.
 	forms := []netip.Addr{outer}
 	if inner, ok := embedded(outer); ok {
 		forms = append(forms, inner)
@@ -138,14 +127,13 @@ func (g *Guard) isAPIServer(forms []netip.Addr, port uint16) bool {
 	})
 }
 
-// isThisHost tells addresses that all reach the same listener: a server on any
-// loopback or unspecified address may be met at every other.
+// isThisHost reports whether addr is a loopback or unspecified address. These are treated as equivalent, because a
+// listener on one may be reachable through any other.
 func isThisHost(addr netip.Addr) bool {
 	return addr.IsLoopback() || addr.IsUnspecified()
 }
 
-// plain removes what does not change where a packet goes: the form of an IPv4
-// address mapped into IPv6, and the zone.
+// plain removes the IPv4-in-IPv6 mapping and the zone, neither of which changes the destination.
 func plain(addr netip.Addr) netip.Addr {
 	return addr.Unmap().WithZone("")
 }

@@ -123,8 +123,7 @@ func TestGuardOpensPrefixes(t *testing.T) {
 	}
 }
 
-// Whose Services have such addresses reads what to open; whose URL leads to a metadata
-// service, that a range does not do.
+// The error explains how to allow a Service range, and that a range does not allow a metadata service.
 func TestGuardSaysWhatOpensServices(t *testing.T) {
 	t.Parallel()
 	for addr, words := range map[string]string{
@@ -196,8 +195,8 @@ func TestGuardRefusesWhatIsNoAddress(t *testing.T) {
 	}
 }
 
-// The dialer asks about the address that is dialled. Names, and unusual spellings of
-// numbers, are tested in package webhook, which has a name server of its own.
+// The guard checks the dialled address. Host names and unusual numeric forms are tested in package webhook, which has
+// its own DNS server.
 func TestGuardAtTheDialer(t *testing.T) {
 	t.Parallel()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")

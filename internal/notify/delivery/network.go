@@ -5,17 +5,15 @@ package delivery
 
 import "net/url"
 
-// Network is how the senders of a process reach their receivers. The zero Network is direct,
-// and closes what a Guard closes by default.
+// Network configures how senders connect to receivers. The zero value uses no proxy and the default Guard.
 type Network struct {
-	// Guard decides which addresses may be reached; nil denies all that a Guard denies by
-	// default.
+	// Guard restricts the reachable addresses. If nil, the zero Guard is used.
 	Guard *Guard
-	// Proxy stands before receivers that are called by HTTP; nil stands before none.
+	// Proxy selects the proxy for HTTP receivers. If nil, connections are direct.
 	Proxy Proxy
-	// UserAgent is the product that calls.
+	// UserAgent identifies the operator in HTTP requests.
 	UserAgent string
 }
 
-// Proxy gives the HTTP proxy through which a URL is called; nil if it is called directly.
+// Proxy returns the HTTP proxy to use for a URL, or nil for a direct connection.
 type Proxy func(target *url.URL) *url.URL

@@ -5,9 +5,8 @@ package delivery
 
 import "net/netip"
 
-// denied holds the ranges that providers may not reach, from the IANA special
-// purpose address registries, with the words an error uses for them. The first
-// that contains an address gives its class.
+// denied lists the blocked ranges, taken from the IANA special-purpose address registries, with their descriptions
+// for error messages. The first match determines the class of an address.
 var denied = []struct {
 	prefix netip.Prefix
 	class  string
@@ -28,19 +27,17 @@ var denied = []struct {
 	{netip.MustParsePrefix("ff00::/8"), "a multicast address"},
 	{netip.MustParsePrefix("255.255.255.255/32"), "the broadcast address"},
 	{netip.MustParsePrefix("240.0.0.0/4"), "a reserved address"},
-	// Ways through which an IPv4 address is reached that cannot be read off
-	// with certainty: how long the prefix of a local NAT64 is nobody knows, and
-	// in a Teredo address it is obfuscated.
+	// Translation ranges whose embedded IPv4 address cannot be extracted reliably: the prefix length of a local NAT64
+	// is unknown, and Teredo obfuscates the address.
 	{netip.MustParsePrefix("64:ff9b:1::/48"), "a local NAT64 address"},
 	{netip.MustParsePrefix("2001::/32"), "a Teredo address"},
 }
 
-// services are the closed ranges that some clusters take for their Services, and with them
-// every receiver inside.
+// services lists the blocked ranges that some clusters use for Services, and therefore for all in-cluster receivers.
 var services = []netip.Prefix{netip.MustParsePrefix("fc00::/7"), netip.MustParsePrefix("100.64.0.0/10")}
 
-// metadata are the addresses within these at which clouds hand out the credentials of
-// a machine or a pod. Who opens a range for its Services does not mean them.
+// metadata lists the cloud metadata endpoints within those ranges. They serve node or pod credentials, so allowing a
+// Service range must not allow them.
 var metadata = []netip.Addr{
 	netip.MustParseAddr("fd00:ec2::254"),      // Amazon
 	netip.MustParseAddr("fd00:ec2::23"),       // Amazon, for pods
@@ -59,7 +56,7 @@ var (
 	v4Translatable = netip.MustParsePrefix("::ffff:0:0:0/96")
 )
 
-// deniedClass gives the class of an address that is denied, or nothing.
+// deniedClass returns the class of a blocked address, or "" if the address is not blocked.
 func deniedClass(addr netip.Addr) string {
 	if !addr.IsValid() {
 		return "not an address"
@@ -72,8 +69,7 @@ func deniedClass(addr netip.Addr) string {
 	return ""
 }
 
-// embedded gives the IPv4 address to which a packet for addr may be translated
-// or tunnelled.
+// embedded returns the IPv4 address to which a packet for addr may be translated or tunnelled.
 func embedded(addr netip.Addr) (netip.Addr, bool) {
 	// ::1 and :: look like IPv4-compatible addresses, but are not.
 	if !addr.Is6() || isThisHost(addr) {

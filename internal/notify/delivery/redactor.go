@@ -14,34 +14,31 @@ import (
 )
 
 const (
-	// MaxText is the longest text, in bytes, that a Redactor gives.
+	// MaxText is the maximum length, in bytes, of sanitized text.
 	MaxText = 1024
-	// Redacted stands where a secret was.
+	// Redacted is the placeholder for a secret.
 	Redacted = "[REDACTED]"
 
-	// readLimit is how much of an answer's body is looked at. It is more than
-	// MaxText, so that a secret that begins within what is kept is seen whole.
+	// readLimit is how much of a response body is read. It exceeds MaxText so that a secret that starts within the
+	// retained text is matched in full.
 	readLimit = 16 << 10
-	// minSecret is the shortest secret, in bytes, that is cut out of a text. A
-	// shorter one would leave shreds that show by their gaps what it was; a
-	// text that has it is withheld as a whole.
+	// minSecret is the minimum length, in bytes, of a secret that is replaced in place. A shorter one could be
+	// guessed from the gaps it leaves, so text that contains one is redacted entirely.
 	minSecret = 4
 )
 
-// Redactor makes text from outside fit to be kept and printed: it takes out
-// secrets, control characters and invalid UTF-8, and bounds the length. It
-// finds a secret in any case of ASCII letters, and also when it is escaped for
-// a URL, JSON or HTML, or in base64 alone or within something longer.
+// Redactor sanitizes untrusted text for storage and display. It removes secrets, control characters and invalid
+// UTF-8, and limits the length. Matching ignores ASCII case and covers secrets that are URL-, JSON- or HTML-escaped,
+// or base64-encoded alone or within longer text.
 //
-// A nil Redactor knows no secrets. A Redactor is safe for concurrent use.
+// A nil Redactor has no secrets. A Redactor is safe for concurrent use.
 type Redactor struct {
-	// forms are what is cut out, normalised; short is what withholds a text.
+	// forms holds the normalised strings to replace. A match in short redacts the entire text.
 	forms []string
 	short []string
 }
 
-// NewRedactor returns a Redactor for the secrets given. Empty ones, and white
-// space around them, are ignored.
+// NewRedactor returns a Redactor for the given secrets. It trims white space and ignores empty secrets.
 func NewRedactor(secrets ...string) *Redactor {
 	r := &Redactor{}
 	for _, secret := range secrets {
@@ -79,13 +76,11 @@ func (r *Redactor) Text(s string) string {
 	return r.Excerpt(strings.NewReader(s))
 }
 
-// Hide returns s without secrets, and otherwise as it is, whatever its length. It is for
-// text of our own.
+// Hide redacts secrets without otherwise sanitizing or truncating s. Use it for text that the operator generates.
 func (r *Redactor) Hide(s string) string { return r.redact(s) }
 
-// Error returns what err says, as Text does. The request line with which
-// net/url.Error begins is left out: it holds the URL. A nil error
-// says nothing.
+// Error sanitizes the message of err like Text. It drops the prefix added by net/url.Error, which contains the URL.
+// It returns "" for a nil error.
 func (r *Redactor) Error(err error) string {
 	if err == nil {
 		return ""
@@ -100,9 +95,8 @@ func (r *Redactor) Error(err error) string {
 	return r.Text(err.Error())
 }
 
-// Excerpt reads the beginning of body and returns it as Text does. It reads a
-// few KiB at most and leaves the rest. Where the text is cut, by that limit or
-// because reading failed, the beginning of a secret is taken away too.
+// Excerpt sanitizes the first few KiB of body like Text and leaves the rest unread. If the limit or a read error
+// truncates the text, a trailing partial secret is removed as well.
 func (r *Redactor) Excerpt(body io.Reader) string {
 	read, err := io.ReadAll(io.LimitReader(body, readLimit))
 	text := normalise(string(read))
@@ -112,9 +106,8 @@ func (r *Redactor) Excerpt(body io.Reader) string {
 	return bound(r.redact(text))
 }
 
-// redact works on intervals of the text and not by one replacement after the
-// other: of two secrets that overlap, the first replacement would leave a piece
-// of the second.
+// redact replaces merged intervals rather than one secret at a time. If two secrets overlapped, replacing the first
+// would leave part of the second.
 func (r *Redactor) redact(text string) string {
 	if r == nil {
 		return text
@@ -153,7 +146,7 @@ func (r *Redactor) find(folded string) []interval {
 	return hits
 }
 
-// merge sorts the intervals and joins those that touch.
+// merge sorts the intervals and joins those that overlap or are adjacent.
 func merge(hits []interval) []interval {
 	slices.SortFunc(hits, func(a, b interval) int { return a.start - b.start })
 	var out []interval
@@ -167,7 +160,7 @@ func merge(hits []interval) []interval {
 	return out
 }
 
-// trimPartial takes away the longest end of the text that begins a secret.
+// trimPartial removes the longest suffix of text that is a prefix of a secret.
 func (r *Redactor) trimPartial(text string) string {
 	if r == nil {
 		return text
@@ -183,8 +176,8 @@ func (r *Redactor) trimPartial(text string) string {
 	return text[:len(text)-longest]
 }
 
-// normalise makes s printable. It comes before the search for secrets, as it
-// might otherwise put together one that something unprintable had split.
+// normalise makes s printable. It must run before redaction, because removing an unprintable character could
+// reassemble a secret.
 func normalise(s string) string {
 	return strings.Map(func(c rune) rune {
 		switch {
@@ -207,7 +200,7 @@ func lower(s string) string {
 	}, s)
 }
 
-// bound cuts s, which is valid UTF-8, between two characters.
+// bound truncates s, which must be valid UTF-8, to MaxText bytes at a rune boundary.
 func bound(s string) string {
 	if len(s) <= MaxText {
 		return s

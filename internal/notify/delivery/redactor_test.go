@@ -97,8 +97,7 @@ func TestRedactor(t *testing.T) {
 	}
 }
 
-// The length is bounded after the redaction: cut before it, a secret would
-// leave its beginning.
+// Truncation must follow redaction. Otherwise a truncated secret would leave its prefix.
 func TestRedactorBounds(t *testing.T) {
 	t.Parallel()
 	redactor := delivery.NewRedactor("0123456789abcdef")
@@ -123,8 +122,7 @@ func TestRedactorExcerpt(t *testing.T) {
 	if got := redactor.Excerpt(strings.NewReader("a " + token + " b")); got != "a [REDACTED] b" {
 		t.Errorf("short: %q", got)
 	}
-	// Everything before the secret vanishes, so that what the read limit cuts
-	// would come within the length that is kept.
+	// The padding is stripped, so the secret that the read limit truncates ends up in the retained text.
 	const limit = 16 << 10
 	for cut := range token {
 		body := strings.Repeat("\x00", limit-cut) + token
@@ -238,8 +236,8 @@ func FuzzRedactor(f *testing.F) {
 			if len(got) > delivery.MaxText || !utf8.ValidString(got) || strings.ContainsFunc(got, func(c rune) bool { return !unicode.IsPrint(c) }) {
 				t.Errorf("not fit to print: %q", got)
 			}
-			// What replaces it must not join what stood before and after, and may
-			// itself be cut.
+			// Substitute a separator for the placeholder so that the surrounding text is not joined. The placeholder
+			// itself may be truncated.
 			left := strings.ReplaceAll(got, delivery.Redacted, "\x00")
 			want := strings.TrimSpace(secret)
 			if len(want) >= 4 && strings.Trim(want, "[REDACT]") != "" && strings.Contains(left, want) {

@@ -11,24 +11,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Message is one notification as it goes to a provider. Key and Body are the
-// same in every attempt; Time is not.
+// Message is a notification as passed to a Sender. Key and Body are identical in every attempt; Time is not.
 type Message struct {
-	// Key identifies the notification. A provider that keeps keys has the
-	// effect of all messages with one key once.
+	// Key is the idempotency key. A provider that supports such keys processes messages with the same key once.
 	Key string
-	// Body is the request's body, sent byte for byte. It is not modified, and
-	// must not be while a Send runs.
+	// Body is the request body, sent verbatim. Send does not modify it, and the caller must not while Send runs.
 	Body []byte
-	// ContentType is the media type of Body; empty if the sender has to know it.
+	// ContentType is the media type of Body. If empty, the sender determines it.
 	ContentType string
-	// Thread is what the provider called an earlier message to which this one belongs, as
-	// outcome.Result.Receipt told it; empty if there is none.
+	// Thread is the outcome.Result.Receipt of an earlier message that this one follows up on, if any.
 	Thread string
-	// Recipient is who gets the message in place of the provider's usual recipient, in the form of
-	// the provider's type; empty for the usual one.
+	// Recipient, if set, overrides the provider's default recipient. Its format depends on the provider type.
 	Recipient string
-	// Time is when this attempt is made. It is sent in whole seconds.
+	// Time is the time of this attempt. It is sent in whole seconds.
 	Time time.Time
 	// FirstAttemptTime is for timestamps that must not differ between attempts; zero in the first one.
 	FirstAttemptTime time.Time
@@ -37,36 +32,33 @@ type Message struct {
 	Progress []outcome.Recipient
 }
 
-// Sender makes one call to a provider. The package comment states its contract.
+// Sender delivers messages to a provider. See the package documentation for its contract.
 type Sender interface {
-	// Send makes at most one network request and says how it ended. It has no
-	// error beside the Result: every failure is an outcome.
+	// Send makes at most one network request. All failures are reported in the Result.
 	Send(ctx context.Context, msg Message) outcome.Result
-	// Close lets go of what is kept for further calls, such as connections. Calls
-	// in flight go on, and so may new ones.
+	// Close releases reusable resources, such as connections. Requests in flight continue, and new ones are still
+	// allowed.
 	Close()
 }
 
 // Previewer is a Sender that can also show what it would send.
 type Previewer interface {
 	Sender
-	// Preview is what Send would send for msg, as text, with secrets redacted. Nothing is
-	// sent. An error is safe to print.
+	// Preview returns what Send would send for msg, as text with secrets redacted, without sending it. Errors are
+	// safe to print.
 	Preview(msg Message) (string, error)
 }
 
-// StoppedBefore is the result of a call whose context ended before the request
-// was begun to be written: Rejected, to be retried. The reason is Timeout if
-// the context's cause is context.DeadlineExceeded, and Cancelled for any other
-// cause. The message shows the cause, redacted by redactor, which may be nil.
+// StoppedBefore returns the result for a context that was done before writing the request started: Rejected and
+// retryable. The reason is Timeout if the context's cause is context.DeadlineExceeded, and Cancelled otherwise. The
+// message includes the cause, sanitized by redactor, which may be nil.
 func StoppedBefore(ctx context.Context, redactor *Redactor) outcome.Result {
 	reason, why := stopped(ctx, redactor)
 	return outcome.NotSent(reason, "stopped before the request was written: "+why)
 }
 
-// StoppedInFlight is the result of a call whose context ended after the request
-// was begun to be written and before there was an answer: Ambiguous. Reason and
-// message are as for StoppedBefore.
+// StoppedInFlight returns the result for a context that was done after writing the request started but before a
+// response arrived: Ambiguous. The reason and message are as for StoppedBefore.
 func StoppedInFlight(ctx context.Context, redactor *Redactor) outcome.Result {
 	reason, why := stopped(ctx, redactor)
 	return outcome.Unanswered(reason, "stopped while waiting for the answer: "+why)
@@ -75,7 +67,7 @@ func StoppedInFlight(ctx context.Context, redactor *Redactor) outcome.Result {
 func stopped(ctx context.Context, redactor *Redactor) (reason, why string) {
 	cause := context.Cause(ctx)
 	if cause == nil {
-		// The caller is told by something else that the context has ended.
+		// The caller observed the cancellation through something other than ctx.
 		cause = context.Canceled
 	}
 	reason = outcome.ReasonCancelled

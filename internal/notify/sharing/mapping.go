@@ -16,10 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// anyShared is what an index has for an object that names a provider with its namespace.
+// anyShared is the index value shared by all objects that have a namespace-qualified provider reference.
 const anyShared = "/"
 
-// Indexed returns what an index of objects by the providers that they name has for one of them.
+// Indexed returns the field index values for an object that references the given providers.
 func Indexed(providers []string) []string {
 	if slices.ContainsFunc(providers, func(name string) bool { return strings.Contains(name, "/") }) {
 		return append(slices.Clip(providers), anyShared)
@@ -27,8 +27,8 @@ func Indexed(providers []string) []string {
 	return providers
 }
 
-// Users maps a provider to the objects that an index has under one of its names: pager in its own
-// namespace, and platform/pager in all.
+// Users returns a MapFunc from a provider to the objects that reference it, either as "pager" in its own namespace or
+// as "platform/pager" in any namespace.
 func (p *Providers) Users(newList func() client.ObjectList, index string) handler.MapFunc {
 	return func(ctx context.Context, provider client.Object) []reconcile.Request {
 		var out []reconcile.Request
@@ -39,7 +39,8 @@ func (p *Providers) Users(newList func() client.ObjectList, index string) handle
 	}
 }
 
-// Named returns how to list the objects that an index has under the names of a provider.
+// Named returns the list options that select the objects referencing a provider: one set for its plain name and one
+// for its namespace-qualified name.
 func Named(provider client.Object, index string) [][]client.ListOption {
 	return [][]client.ListOption{
 		{client.InNamespace(provider.GetNamespace()), client.MatchingFields{index: provider.GetName()}},
@@ -47,8 +48,8 @@ func Named(provider client.Object, index string) [][]client.ListOption {
 	}
 }
 
-// Borrowers has those objects that name a provider with its namespace, whenever the labels of their own
-// namespace change.
+// Borrowers returns a source that enqueues objects with a namespace-qualified provider reference whenever the labels
+// of their own namespace change.
 func (p *Providers) Borrowers(newList func() client.ObjectList, index string) source.Source {
 	return p.changes(func(ctx context.Context, namespace client.Object) []reconcile.Request {
 		if !p.watches(namespace.GetName()) {

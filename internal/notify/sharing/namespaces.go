@@ -27,24 +27,24 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=list;watch
 
-// patience is how long the first lookups wait for the namespaces.
+// patience is how long lookups wait for the initial cache sync, counted from the first lookup.
 const patience = 5 * time.Second
 
-// ErrNotYet means that no namespace is known yet, because the API server has not listed them.
+// ErrNotYet is returned while the namespace cache has not synced.
 var ErrNotYet = errors.New("the labels of namespaces are not known yet")
 
-// Namespaces knows the labels of all namespaces, if this process may read them. It begins to watch them
-// when somebody asks for the first time: where no provider is shared, nobody does.
+// Namespaces caches the labels of all namespaces, if RBAC permits. The watch starts on the first lookup, so it never
+// runs in installations without cross-namespace references.
 type Namespaces struct {
 	informer cache.SharedIndexInformer
-	// wanted is closed by the first question, and late some time after that.
+	// wanted is closed by the first lookup, and late when the sync timeout expires.
 	wanted, late chan struct{}
 	once         sync.Once
 }
 
 var _ manager.LeaderElectionRunnable = (*Namespaces)(nil)
 
-// NewNamespaces returns a Namespaces that has to be added to a manager.
+// NewNamespaces returns a Namespaces, which the caller must add to a manager.
 func NewNamespaces(c metadata.Interface) *Namespaces {
 	objects := c.Resource(corev1.SchemeGroupVersion.WithResource("namespaces"))
 	informer := kube.NewPatientInformer(&cache.ListWatch{
@@ -69,8 +69,8 @@ func (n *Namespaces) Start(ctx context.Context) error {
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
 func (*Namespaces) NeedLeaderElection() bool { return false }
 
-// labels returns the labels of a namespace. It is not known if this process may not read it, or if it has just
-// been made.
+// labels returns the labels of a namespace. known is false if the process may not read namespaces, or if the
+// namespace is too new to be in the cache.
 func (n *Namespaces) labels(ctx context.Context, namespace string) (labels map[string]string, known bool, err error) {
 	n.once.Do(func() {
 		close(n.wanted)
@@ -98,14 +98,14 @@ func (n *Namespaces) find(namespace string) (labels map[string]string, ok bool) 
 	return ns.Labels, true
 }
 
-// Unreadable tells whether this process may not read the labels of a namespace. Then nothing is shared with
-// it.
+// Unreadable reports whether the process cannot read the labels of a namespace. No provider is shared with such a
+// namespace.
 func (n *Namespaces) Unreadable(namespace string) bool {
 	_, known := n.find(namespace)
 	return n.informer.HasSynced() && !known
 }
 
-// changes has each namespace that comes, or whose labels change.
+// changes returns a source that fires when a namespace is created or its labels change.
 func (n *Namespaces) changes(who handler.MapFunc) source.Source {
 	return &source.Informer{
 		Informer: n.informer, Handler: handler.EnqueueRequestsFromMapFunc(who),

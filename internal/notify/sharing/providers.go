@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sharing finds the providers that items name: those of their own namespace, and those that
-// another namespace shares with it.
+// Package sharing resolves the provider references of items, both within a namespace and to providers that another
+// namespace shares.
 //
-// A provider that does not exist and one that is not shared are the same to whoever asks. So nobody learns
-// from a name what another namespace has.
+// Callers cannot distinguish a missing provider from one that is not shared, so references cannot be used to discover
+// the providers of another namespace.
 package sharing
 
 import (
@@ -20,23 +20,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// Providers finds providers in the cache. It is safe for concurrent use.
+// Providers looks up providers in the cache. It is safe for concurrent use.
 type Providers struct {
 	*Namespaces
 
 	reader client.Reader
-	// watched are the namespaces that the cache has; empty for all.
+	// watched lists the cached namespaces. Empty means all.
 	watched []string
 }
 
-// New returns a Providers that reads from the cache of a manager. watched are the namespaces that the
-// cache has; empty for all.
+// New returns a Providers that reads from a manager's cache. watched lists the cached namespaces; empty means all.
 func New(reader client.Reader, namespaces *Namespaces, watched []string) *Providers {
 	return &Providers{Namespaces: namespaces, reader: reader, watched: watched}
 }
 
-// Find returns the provider that the items of a namespace mean by a name; nil if there is none that they
-// may use. The error is ErrNotYet as long as it is not known with whom others share.
+// Find resolves a provider reference made from a namespace. It returns nil if the provider does not exist or is not
+// shared with that namespace. A cross-namespace reference fails with ErrNotYet until the namespace cache has synced.
 func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
 	key := apiutil.ProviderKey(namespace, name)
 	borrowed := key.Namespace != namespace
@@ -44,11 +43,11 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 	if borrowed {
 		var known bool
 		var err error
-		// This comes first, so that the answer takes as long for a provider that does not exist.
+		// Read the labels first, so that timing does not reveal whether the provider exists.
 		if labels, known, err = p.labels(ctx, namespace); err != nil {
 			return nil, fmt.Errorf("looking for provider %s: %w", name, err)
 		}
-		if !known { // Without labels, a selector that excludes some would select all.
+		if !known { // A selector that only excludes labels would match the empty set.
 			return nil, nil
 		}
 	}
@@ -59,8 +58,8 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 	return provider, nil
 }
 
-// Lent returns the provider that has been notified of an item of a namespace under a name, whether or not it is
-// still shared; nil if it does not exist.
+// Lent resolves a provider reference without checking that the provider is still shared. Use it for a provider that
+// was already notified about the item. It returns nil if the provider does not exist.
 func (p *Providers) Lent(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
 	key := apiutil.ProviderKey(namespace, name)
 	if key.Namespace != namespace && !p.watches(key.Namespace) {

@@ -5,9 +5,9 @@ package message
 
 import "slices"
 
-// Fit encodes an event in at most limit bytes. The description is shortened for that, or the
-// Text that stands for it, no more than it takes. If that is not enough, links are left out, the
-// last one first. Nothing else ever is, so that what admission lets through must fit without both.
+// Fit encodes an event in at most limit bytes. It truncates the description, or Text if that is set, as little as
+// possible. If that is not enough, it drops links from the end. Nothing else is shortened, so the remaining fields
+// must fit at the maximum sizes that admission allows.
 func Fit(e Event, limit int, encode func(Event) string) string {
 	for {
 		if body := fitDescription(e, limit, encode); len(body) <= limit || len(e.Data.Links) == 0 {
@@ -17,7 +17,7 @@ func Fit(e Event, limit int, encode func(Event) string) string {
 	}
 }
 
-// fitDescription encodes an event with as much of its description, or of its Text, as fits.
+// fitDescription encodes an event with as much of its description or Text as fits.
 func fitDescription(e Event, limit int, encode func(Event) string) string {
 	body := encode(e)
 	if len(body) <= limit {
@@ -36,7 +36,7 @@ func fitDescription(e Event, limit int, encode func(Event) string) string {
 	if len(cuts) == 0 {
 		return body
 	}
-	// The first cut that does not fit; the one before it is the longest that does.
+	// Find the first cut that does not fit. The one before it is the longest that does.
 	i, _ := slices.BinarySearchFunc(cuts, limit, func(cut, limit int) int {
 		*long = full[:cut] + ellipsis
 		if len(encode(e)) <= limit {

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package message is the event that providers are told: which work item, what became of
-// it, and under which key. A type of provider turns an Event into the bytes that it sends.
+// Package message builds the event that is sent to providers: the work item, its transition and the idempotency key.
+// Each provider type renders an Event into its own payload.
 //
-// It is a rule package: it is given objects and returns values, the same for the same
-// objects.
+// This is a rule package: its functions are pure and deterministic.
 package message
 
 import (
@@ -20,26 +19,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// The types of events.
+// Event types.
 const (
-	// TypeOverdue is the type of the event for the transition Overdue.
+	// TypeOverdue is the event type for the Overdue transition.
 	TypeOverdue = "dev.workitem.overdue.v1"
-	// TypeEscalated is the type of the event for the transition Escalated.
+	// TypeEscalated is the event type for the Escalated transition.
 	TypeEscalated = "dev.workitem.escalated.v1"
-	// TypeReminder is the type of the event for the transition Reminder.
+	// TypeReminder is the event type for the Reminder transition.
 	TypeReminder = "dev.workitem.reminder.v1"
-	// TypeRepeated is the type of the event for the transition Repeated.
+	// TypeRepeated is the event type for the Repeated transition.
 	TypeRepeated = "dev.workitem.repeated.v1"
-	// TypeAcknowledged is the type of the event for the transition Acknowledged.
+	// TypeAcknowledged is the event type for the Acknowledged transition.
 	TypeAcknowledged = "dev.workitem.acknowledged.v1"
-	// TypeCleared is the type of the event for the transition Cleared.
+	// TypeCleared is the event type for the Cleared transition.
 	TypeCleared = "dev.workitem.cleared.v1"
-	// TypeTest is the type of an event that a person sends to try a provider. It is about
-	// no work item.
+	// TypeTest is the event type for a test notification that a user sends. It refers to no work item.
 	TypeTest = "dev.workitem.test.v1"
 )
 
-// Event is a CloudEvents 1.0 event, with its fields in the order in which JSON has them.
+// Event is a CloudEvents 1.0 event. The field order determines the order in the JSON.
 type Event struct {
 	SpecVersion string `json:"specversion"`
 	// ID is the idempotency key.
@@ -48,16 +46,15 @@ type Event struct {
 	// Type is one of the Type constants.
 	Type    string `json:"type"`
 	Subject string `json:"subject"`
-	// Time is when the transition was committed, in RFC 3339; empty if that is not known.
+	// Time is when the transition was committed, in RFC 3339. It is empty if unknown.
 	Time            string `json:"time,omitempty"`
 	DataContentType string `json:"datacontenttype"`
 	Data            Data   `json:"data"`
-	// Text is what people are told instead of the words that follow from Data; empty if there
-	// is no such text. Its first line is the headline. It is no part of the event's JSON.
+	// Text, if set, replaces the human-readable message generated from Data. Its first line is the headline.
 	Text string `json:"-"`
 }
 
-// Data is what an Event tells of a work item.
+// Data describes the work item of an Event.
 type Data struct {
 	Namespace   string `json:"namespace"`
 	Name        string `json:"name"`
@@ -66,41 +63,39 @@ type Data struct {
 	Description string `json:"description"`
 	Assignee    string `json:"assignee"`
 	Priority    string `json:"priority"`
-	// DueTime is the due time that was missed, in RFC 3339. In a TypeReminder it is the one to come. In a
-	// TypeCleared it is the one that the item has now, and may be empty.
+	// DueTime is the missed due time, in RFC 3339. For TypeReminder it is the upcoming due time. For TypeCleared it
+	// is the item's current due time and may be empty.
 	DueTime string `json:"dueTime"`
-	// SnoozedUntil is the end of the snooze after which the item became overdue, in RFC 3339; empty
-	// if there was none. In a TypeCleared it is the end of a snooze that goes on.
+	// SnoozedUntil is the end of the snooze after which the item became overdue, if any, in RFC 3339. For TypeCleared
+	// it is the end of the active snooze.
 	SnoozedUntil string `json:"snoozedUntil,omitempty"`
 	Transition   string `json:"transition"`
-	// Occurrence counts from 1 how often the item has become overdue. In a TypeReminder it is the
-	// occurrence to come.
+	// Occurrence counts, from 1, how often the item has become overdue. For TypeReminder it is the upcoming
+	// occurrence.
 	Occurrence int32 `json:"occurrence"`
-	// EscalationLevel is the step that fired, counted from 1; 0 if none did.
+	// EscalationLevel is the 1-based escalation step that fired, or 0 if none did.
 	EscalationLevel int32 `json:"escalationLevel"`
-	// Links are pages that help with the item.
+	// Links are the item's links.
 	Links []Link `json:"links,omitempty"`
-	// Reason says why the item is not overdue any more: Completed, Cancelled, Rescheduled or
-	// Snoozed. Clears has the IDs of the events that do not hold any more, the oldest first. Only a
-	// TypeCleared has these.
+	// Reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed. Clears lists the IDs
+	// of the events that no longer apply, oldest first. Both are set only for TypeCleared.
 	Reason string   `json:"reason,omitempty"`
 	Clears []string `json:"clears,omitempty"`
-	// Acknowledges is the ID of the event whose incident somebody has taken. Only a TypeAcknowledged has
-	// it.
+	// Acknowledges is the ID of the event whose incident was acknowledged. It is set only for TypeAcknowledged.
 	Acknowledges string `json:"acknowledges,omitempty"`
-	// AnswerURL is the page on which whoever reads this can answer; empty if there is none.
+	// AnswerURL is the answer link, on which the recipient can act on the item. It may be empty.
 	AnswerURL string `json:"answerURL,omitempty"`
 }
 
-// Link is a page that helps with a work item.
+// Link is a link to a page related to a work item.
 type Link struct {
-	// Title is what the link is called; it may be empty.
+	// Title is the optional link text.
 	Title string `json:"title,omitempty"`
 	// URL is an http or https URL.
 	URL string `json:"url"`
 }
 
-// Of is the event of an intent of an item.
+// Of builds the event for one of an item's intents.
 func Of(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	due, snoozed := missed(item, in)
 	ev := Event{
@@ -147,8 +142,8 @@ func Of(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	return ev
 }
 
-// OfTest is the event of a test: one like those that the provider will get, which says in
-// its type and in its texts that nothing is to be done.
+// OfTest builds the event for a test notification. It resembles a real event, but its type and text show that no
+// action is needed.
 func OfTest(provider *v1alpha1.NotificationProvider, key string, now time.Time) Event {
 	at := now.UTC().Format(time.RFC3339)
 	return Event{
@@ -176,9 +171,8 @@ func linksOf(item *v1alpha1.WorkItem) []Link {
 	return links
 }
 
-// missed is the due time that was missed, and the end of the snooze after which that was; nil
-// where there is none. For the current occurrence it is committed, and the user may have moved
-// dueTime since.
+// missed returns the missed due time and the end of the snooze that delayed it; either may be nil. For the current
+// occurrence it relies on the status, because the user may have changed dueTime since.
 func missed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *metav1.Time) {
 	due = item.Spec.DueTime
 	over := item.Status.OverdueTime
@@ -204,7 +198,7 @@ func stamp(t *metav1.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
-// JSON is the event in CloudEvents' JSON format. It is valid JSON whatever people wrote.
+// JSON returns the event in the CloudEvents JSON format. The result is valid JSON for any user input.
 func (e Event) JSON() string {
 	encoded, err := JSON(e)
 	if err != nil {
@@ -213,8 +207,8 @@ func (e Event) JSON() string {
 	return encoded
 }
 
-// JSON is a value in JSON, on one line. Nothing is escaped for HTML: a body is no page, and escapes
-// would make a readable title unreadable.
+// JSON encodes a value as single-line JSON. HTML escaping is disabled, because payloads are not embedded in pages and
+// escapes would make titles hard to read.
 func JSON(value any) (string, error) {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
@@ -225,7 +219,7 @@ func JSON(value any) (string, error) {
 	return string(bytes.TrimRight(b.Bytes(), "\n")), nil
 }
 
-// TimeIn is the time of the event whose JSON a body is; ok is false if it has none.
+// TimeIn returns the time of a JSON-encoded event. ok is false if body has no valid time.
 func TimeIn(body string) (at time.Time, ok bool) {
 	var e Event
 	if json.Unmarshal([]byte(body), &e) != nil {

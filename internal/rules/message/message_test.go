@@ -28,10 +28,10 @@ var update = flag.Bool("update", false, "write the golden files anew")
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// maxBody is the limit that bodies are fitted into here.
+// maxBody is the payload size limit in these tests.
 const maxBody = 20000
 
-// overdue is an item that is overdue for the second time, with its intent.
+// overdue returns an item that is overdue for the second time, and its intent.
 func overdue() (*v1alpha1.WorkItem, *v1alpha1.Intent) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
@@ -45,7 +45,7 @@ func render(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 	return message.Fit(message.Of(item, in), maxBody, message.Event.JSON)
 }
 
-// body is what a receiver reads.
+// body is the payload as a receiver decodes it.
 type body struct {
 	SpecVersion, ID, Source, Type, Subject, Time, DataContentType string
 	Data                                                          struct {
@@ -115,7 +115,7 @@ func TestRenderFields(t *testing.T) {
 			t.Errorf("%s is %q, want %q", what, pair[0], pair[1])
 		}
 	}
-	// The due time that was missed stays, wherever the user moves the next one.
+	// The event keeps the missed due time when the user changes dueTime.
 	item.Spec.DueTime = &metav1.Time{Time: noon.Add(48 * time.Hour)}
 	if _, b := rendered(t, item, in); b.Data.DueTime != "2026-12-01T11:00:00Z" {
 		t.Errorf("dueTime is %s once the user has moved it", b.Data.DueTime)
@@ -126,7 +126,7 @@ func TestRenderFields(t *testing.T) {
 	}
 }
 
-// After a snooze people hear of the date that was missed, not only of when the snooze ended.
+// After a snooze, the event reports the missed due time as well as the end of the snooze.
 func TestRender_ASnoozeHidesNoDueTime(t *testing.T) {
 	t.Parallel()
 	item, in := overdue()
@@ -137,7 +137,7 @@ func TestRender_ASnoozeHidesNoDueTime(t *testing.T) {
 	}
 }
 
-// Whatever people write, the body is JSON that says the same.
+// Any user input survives a JSON round trip.
 func TestAnyTextIsValidJSON(t *testing.T) {
 	t.Parallel()
 	texts := map[string]string{
@@ -170,7 +170,7 @@ func TestAnyTextIsValidJSON(t *testing.T) {
 	}
 }
 
-// Only the description is shortened, no more than it takes, and at a rune.
+// Only the description is truncated, as little as possible and at a rune boundary.
 func TestRenderShortensTheDescription(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
@@ -197,8 +197,7 @@ func TestRenderShortensTheDescription(t *testing.T) {
 	}
 }
 
-// A title beyond what admission allows has nothing to be shortened for. It must not
-// take the process with it.
+// A title longer than admission allows cannot be made to fit, but must not cause a panic.
 func TestAHugeTitleDoesNotPanic(t *testing.T) {
 	t.Parallel()
 	for name, description := range map[string]string{"without a description": "", "with one": "short"} {
@@ -218,8 +217,7 @@ func TestAHugeTitleDoesNotPanic(t *testing.T) {
 	}
 }
 
-// Any two renders of one occurrence are the same bytes, and so the
-// same digest.
+// Rendering the same occurrence twice yields the same bytes and digest.
 func TestSameInputSameBytes(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -245,7 +243,7 @@ func FuzzRender(f *testing.F) {
 	f.Add(`"{{`, "\x00\x1f\u2028", "\xff", int32(2147483647), int32(8))
 	f.Add(strings.Repeat("😀", 256), strings.Repeat("\u2028", 4096), "\u202e", int32(0), int32(-1))
 	f.Fuzz(func(t *testing.T, title, description, assignee string, occurrence, level int32) {
-		// Admission bounds what is longer.
+		// Admission rejects longer values.
 		title, assignee = firstRunes(title, 256), firstRunes(assignee, 253)
 		item := wrappers.MakeWorkItem("renew", "ops").Title(title).Description(description).Assignee(assignee).Due(noon).Obj()
 		in := intent.New(intent.Identity{
@@ -277,7 +275,7 @@ func firstRunes(s string, n int) string {
 	return s
 }
 
-// A text of the user's own is all that people are told, besides the links.
+// Custom text replaces everything but the links.
 func TestTextReplacesTheWords(t *testing.T) {
 	t.Parallel()
 	item, in := overdue()

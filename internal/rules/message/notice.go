@@ -10,46 +10,46 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Notice is an event in words for people, for types of providers that people read. All of it
-// is text: a type puts it into the form of its service, so that nothing in it is markup there.
+// Notice is the human-readable form of an event. All fields are plain text; each provider type must encode them so
+// that its service does not interpret them as markup.
 type Notice struct {
-	// Headline says in one line what has happened to which item.
+	// Headline is a one-line summary of the item and its transition.
 	Headline string
-	// Due is the due time that was missed or is to come, or the new one of an item that was rescheduled;
-	// zero if the event has none.
+	// Due is the missed or upcoming due time, or the new one of a rescheduled item. It is zero if the event has none.
 	Due time.Time
-	// Facts are what else is known in a word or two, in the order in which people need it.
+	// Facts are short name-value pairs, most important first.
 	Facts []Fact
-	// Description has the details, with the line breaks of whoever wrote them; it may be empty.
+	// Description is the optional detail text, with its original line breaks.
 	Description string
-	// Links are pages that help with the item. All have a title.
+	// Links are the item's links. Each has a title.
 	Links []Link
-	// Answers are what a person can do about it; none for a test.
+	// Answers are the actions that the recipient can take. A test notification has none.
 	Answers []Answer
-	// AnswerURL is the page on which they can do it without a shell; empty if there is none.
+	// AnswerURL is the answer link, which offers the actions in a browser. It may be empty.
 	AnswerURL string
 }
 
-// AnswerTitle is what the link to AnswerURL is called.
+// AnswerTitle is the link text for AnswerURL.
 const AnswerTitle = "Answer"
 
-// Fact is one thing that is known of an item.
+// Fact is a labelled property of an item.
 type Fact struct {
-	// Name is what it is, such as Assignee.
+	// Name is the label, such as Assignee.
 	Name string
 	// Value is never empty.
 	Value string
 }
 
-// Answer is something that a person can do about an item.
+// Answer is an action that a recipient can take on an item.
 type Answer struct {
-	// Does says what it is for, such as "It is done".
+	// Does is the label of the action.
 	Does string
-	// Command is a line for a shell.
+	// Command is the shell command that performs the action.
 	Command string
 }
 
-// Notice is the event in words. If it has a Text, the words are that alone, besides the links.
+// Notice returns the human-readable form of the event. If Text is set, the result contains only that text and the
+// links.
 func (e Event) Notice() Notice {
 	if e.Text != "" {
 		headline, rest, _ := strings.Cut(strings.TrimSpace(e.Text), "\n")
@@ -87,7 +87,8 @@ func (e Event) Notice() Notice {
 	return n
 }
 
-// lastWords tell that an item is not overdue any more. People know the rest already.
+// lastWords returns the notice for an item that is no longer overdue. It omits the details, which the recipients
+// already have.
 func (e Event) lastWords() Notice {
 	words := map[v1alpha1.ClearReason]string{
 		v1alpha1.ClearCompleted: "Done: ", v1alpha1.ClearCancelled: "Cancelled: ",
@@ -104,7 +105,7 @@ func (e Event) lastWords() Notice {
 	return n
 }
 
-// links are those of the event, all with a title.
+// links returns the event's links, using the URL where the title is empty.
 func (e Event) links() []Link {
 	var links []Link
 	for _, link := range e.Data.Links {
@@ -133,7 +134,7 @@ func (e Event) headline() string {
 	return "Overdue: " + title
 }
 
-// DueText is the due time as it reads in a time zone that is named; empty if there is none.
+// DueText returns the formatted due time with its time zone, or "" if there is none.
 func (n Notice) DueText() string {
 	if n.Due.IsZero() {
 		return ""
@@ -141,8 +142,8 @@ func (n Notice) DueText() string {
 	return written(n.Due)
 }
 
-// written is a time for people, with its zone.
+// written formats a time for display, including its time zone.
 func written(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
-// oneLine is a text on one line: people save titles with line breaks.
+// oneLine collapses white space, because titles may contain line breaks.
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }

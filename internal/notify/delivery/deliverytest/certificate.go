@@ -17,8 +17,8 @@ import (
 	"time"
 )
 
-// newCertificate makes a certificate that signs itself, for localhost, hooks.test and the
-// loopback addresses, and gives it in PEM too, as what a client has to trust.
+// newCertificate creates a self-signed certificate for localhost, hooks.test and the loopback addresses. It also
+// returns the certificate in PEM, for use as a CA bundle.
 func newCertificate(now time.Time) (tls.Certificate, []byte, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -48,15 +48,15 @@ func newCertificate(now time.Time) (tls.Certificate, []byte, error) {
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, bundle, nil
 }
 
-// Identity is what a client proves with who it is, in PEM. Certificate is its own authority,
-// for ServerOptions.ClientCABundle.
+// Identity is a PEM-encoded client certificate and key. The certificate is self-signed, so it also serves as
+// ServerOptions.ClientCABundle.
 type Identity struct {
 	Certificate, PrivateKey []byte
 }
 
-// NewIdentity makes an Identity that is good for a month.
+// NewIdentity creates an Identity that is valid for 30 days.
 func NewIdentity() (Identity, error) {
-	cert, bundle, err := newCertificate(time.Now()) //nolint:forbidigo // as NewServer, but nobody injects a clock here
+	cert, bundle, err := newCertificate(time.Now()) //nolint:forbidigo // real clock, as in NewServer; no caller needs to inject one
 	if err != nil {
 		return Identity{}, fmt.Errorf("making a certificate: %w", err)
 	}

@@ -1,11 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package deliverytest is a receiver for tests: a real HTTP server on loopback
-// whose endpoints keep idempotency keys in one of four ways, do what a script
-// says, and write down every call and every effect. It knows nothing of package
-// testing but StartServer, so that a command can serve one as well.
+// Package deliverytest provides a mock receiver: a real HTTP server on loopback whose endpoints handle idempotency
+// keys in one of four ways, return scripted responses, and record every request and side effect. Only StartServer
+// depends on package testing, so commands can run the server too.
 //
-// It is test support: it reads the clock, and nothing that the manager is built
-// from imports it.
+// This is test support code. It reads the real clock, and the manager does not import it.
 package deliverytest

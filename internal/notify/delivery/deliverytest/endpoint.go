@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// Endpoint is one path of a Server, with a store of keys and a ledger of its
-// own. All its methods are safe for concurrent use.
+// Endpoint is one path of a Server, with its own idempotency key store and request log. It is safe for concurrent
+// use.
 type Endpoint struct {
 	url  string
 	now  func() time.Time
@@ -31,7 +31,7 @@ type Endpoint struct {
 	open     int
 	peakKey  int
 	peakAll  int
-	// changed is closed, and replaced, whenever the ledger changes.
+	// changed is closed and replaced whenever the request log changes.
 	changed chan struct{}
 }
 
@@ -46,29 +46,29 @@ func newEndpoint(url string, dialect Dialect, script Script, now func() time.Tim
 // URL returns the full URL of the endpoint.
 func (e *Endpoint) URL() string { return e.url }
 
-// SetScript replaces the script for the calls that arrive from now on; nil
-// answers 200. Keys and ledger stay.
+// SetScript replaces the script for subsequent requests. A nil script responds with 200. Stored keys and the request
+// log are kept.
 func (e *Endpoint) SetScript(script Script) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.script = script
 }
 
-// Calls returns a copy of the ledger, in the order of arrival.
+// Calls returns a copy of the request log in order of arrival.
 func (e *Endpoint) Calls() []Call {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.snapshot()
 }
 
-// EffectsByKey returns how many effects the calls with each key had.
+// EffectsByKey returns the number of side effects per idempotency key.
 func (e *Endpoint) EffectsByKey() map[string]int {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return maps.Clone(e.effects)
 }
 
-// Effects returns the number of effects of all calls.
+// Effects returns the total number of side effects.
 func (e *Endpoint) Effects() int {
 	total := 0
 	for _, n := range e.EffectsByKey() {
@@ -77,16 +77,16 @@ func (e *Endpoint) Effects() int {
 	return total
 }
 
-// Peak returns the most calls that were open at once with one key, and in all.
-// A call is open from its arrival until it was answered or its client left.
+// Peak returns the highest number of concurrent requests for a single key and overall. A request counts from its
+// arrival until the response is sent or the client disconnects.
 func (e *Endpoint) Peak() (perKey, all int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.peakKey, e.peakAll
 }
 
-// WaitFor returns as soon as the ledger is as reached wants it, or with an
-// error when ctx ends. It asks whenever the ledger has changed.
+// WaitFor blocks until reached returns true, evaluating it whenever the request log changes. It returns an error if
+// ctx is done first.
 func (e *Endpoint) WaitFor(ctx context.Context, reached func(calls []Call) bool) error {
 	for {
 		e.mu.Lock()
@@ -103,13 +103,12 @@ func (e *Endpoint) WaitFor(ctx context.Context, reached func(calls []Call) bool)
 	}
 }
 
-// WaitForCalls returns as soon as n calls have arrived, or with an error when
-// ctx ends.
+// WaitForCalls blocks until n requests have arrived. It returns an error if ctx is done first.
 func (e *Endpoint) WaitForCalls(ctx context.Context, n int) error {
 	return e.WaitFor(ctx, func(calls []Call) bool { return len(calls) >= n })
 }
 
-// snapshot copies the ledger. The caller holds the mutex.
+// snapshot copies the request log. The caller must hold the mutex.
 func (e *Endpoint) snapshot() []Call {
 	calls := make([]Call, len(e.calls))
 	for i, call := range e.calls {
@@ -125,13 +124,13 @@ func (c *Call) clone() Call {
 	return out
 }
 
-// notify wakes those who wait. The caller holds the mutex.
+// notify unblocks WaitFor. The caller must hold the mutex.
 func (e *Endpoint) notify() {
 	close(e.changed)
 	e.changed = make(chan struct{})
 }
 
-// serve handles one request whose body was read.
+// serve handles a request whose body has already been read.
 func (e *Endpoint) serve(w http.ResponseWriter, req *http.Request, body []byte) {
 	call, admitted, script := e.arrive(req, body)
 	stop := context.AfterFunc(req.Context(), func() { e.clientGone(call) })
@@ -157,7 +156,7 @@ func (e *Endpoint) serve(w http.ResponseWriter, req *http.Request, body []byte) 
 	e.write(w, req, answer)
 }
 
-// arrive enters the call into the ledger and asks the store of keys.
+// arrive logs the request and looks up its idempotency key.
 func (e *Endpoint) arrive(req *http.Request, body []byte) (*Call, admission, Script) {
 	call := &Call{
 		Time: e.now(), Method: req.Method, Path: req.URL.Path, Query: req.URL.RawQuery, Proto: req.Proto,
@@ -182,7 +181,7 @@ func (e *Endpoint) arrive(req *http.Request, body []byte) (*Call, admission, Scr
 	return call, admitted, e.script
 }
 
-// answered ends a call from this side: with a status, or with 0 for none.
+// answered records that the server finished a request. status is 0 if it sent no response.
 func (e *Endpoint) answered(call *Call, status int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -191,15 +190,15 @@ func (e *Endpoint) answered(call *Call, status int) {
 	}
 }
 
-// clientGone ends a call that its client gave up.
+// clientGone records that the client abandoned a request.
 func (e *Endpoint) clientGone(call *Call) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	call.ClientGone = e.end(call) || call.ClientGone
 }
 
-// end takes a call off those that are open; false if it was off already. The
-// caller holds the mutex.
+// end marks a request as no longer in flight. It returns false if the request had already ended. The caller must hold
+// the mutex.
 func (e *Endpoint) end(call *Call) bool {
 	if !call.EndTime.IsZero() {
 		return false
@@ -213,8 +212,7 @@ func (e *Endpoint) end(call *Call) bool {
 	return true
 }
 
-// execute lets the effect happen, before or after the call is held, and has the
-// store remember the end.
+// execute applies the side effect, before or after any Hold, and records the result in the key store.
 func (e *Endpoint) execute(call *Call, answer Answer) {
 	if answer.Effect {
 		e.count(call)
@@ -260,7 +258,7 @@ func (e *Endpoint) write(w http.ResponseWriter, req *http.Request, answer Answer
 	}
 }
 
-// drop closes the connection below HTTP and does not return.
+// drop closes the underlying connection and aborts the handler. It does not return.
 func drop(req *http.Request) {
 	if conn, ok := req.Context().Value(connKey{}).(net.Conn); ok {
 		_ = conn.Close()

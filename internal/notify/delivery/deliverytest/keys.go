@@ -11,7 +11,7 @@ import (
 	"github.com/dunglas/httpsfv"
 )
 
-// entry is what a store of keys knows of one key.
+// entry is the stored state of one idempotency key.
 type entry struct {
 	fingerprint [sha256.Size]byte
 	finished    bool
@@ -19,15 +19,14 @@ type entry struct {
 	body        string
 }
 
-// keyStore is an endpoint's memory of idempotency keys. The endpoint's mutex
-// guards it.
+// keyStore holds an endpoint's idempotency keys. It is guarded by the endpoint's mutex.
 type keyStore struct {
 	dialect Dialect
 	entries map[string]*entry
 }
 
-// admission is what the store says of a call: to be executed, or answered with
-// status and body without the script being asked.
+// admission is the key store's decision on a request: execute it, or respond with status and body without running the
+// script.
 type admission struct {
 	execute  bool
 	replayed bool
@@ -35,7 +34,7 @@ type admission struct {
 	body     string
 }
 
-// admit looks a call up, and takes its key if it is to be executed.
+// admit looks up the request's key and reserves it if the request is to be executed.
 func (s *keyStore) admit(call *Call) admission {
 	if s.dialect == None {
 		return admission{execute: true}
@@ -50,8 +49,8 @@ func (s *keyStore) admit(call *Call) admission {
 		s.entries[key] = &entry{fingerprint: fingerprint}
 		return admission{execute: true}
 	}
-	// The payload is compared before anything is said about progress: a client
-	// that waits for a call that was never its own would wait in vain.
+	// Check for a payload mismatch before reporting "in progress". Otherwise the client would wait for a request that
+	// is not its own.
 	if conflict := s.conflict(); conflict != 0 && known.fingerprint != fingerprint {
 		return admission{status: conflict, body: "the idempotency key was used with another payload"}
 	}
@@ -61,7 +60,7 @@ func (s *keyStore) admit(call *Call) admission {
 	return admission{replayed: true, status: known.status, body: known.body}
 }
 
-// settle records how an executed call ended.
+// settle records the result of an executed request.
 func (s *keyStore) settle(call *Call, answer Answer) {
 	key, ok := s.keyOf(call)
 	known := s.entries[key]
@@ -75,22 +74,21 @@ func (s *keyStore) settle(call *Call, answer Answer) {
 	case answer.hasEffect() && isSuccess(status):
 		known.finished, known.status, known.body = true, status, answer.Body
 	case answer.hasEffect():
-		// The effect stands although its answer was lost or was a failure:
-		// what is kept is that it happened.
+		// The side effect happened even though the response was lost or was an error, so store a success.
 		known.finished, known.status = true, http.StatusOK
 	default:
 		delete(s.entries, key)
 	}
 }
 
-// abandon forgets a call that ended with neither effect nor answer.
+// abandon releases the key of a request that ended without a side effect or a response.
 func (s *keyStore) abandon(call *Call) {
 	if key, ok := s.keyOf(call); ok && s.dialect != None {
 		delete(s.entries, key)
 	}
 }
 
-// keyOf gives the key in the form that the dialect wants, if it is there.
+// keyOf returns the request's key if it is present in the format that the dialect requires.
 func (s *keyStore) keyOf(call *Call) (string, bool) {
 	switch s.dialect {
 	case IETF:
@@ -104,8 +102,8 @@ func (s *keyStore) keyOf(call *Call) (string, bool) {
 	return "", false
 }
 
-// conflict is the answer to a known key with another payload; 0 if it is not
-// compared.
+// conflict returns the status for a key that is reused with a different payload, or 0 if the dialect does not compare
+// payloads.
 func (s *keyStore) conflict() int {
 	switch s.dialect {
 	case IETF:
@@ -117,14 +115,14 @@ func (s *keyStore) conflict() int {
 	return 0
 }
 
-// wasExecuted tells whether a server of the Raw dialect had begun to execute
-// the call: not if it refused it or had no room for it.
+// wasExecuted reports whether a Raw server started executing the request. A 4xx or 503 without a side effect means
+// that it did not.
 func wasExecuted(answer Answer) bool {
 	status := answer.status()
 	return answer.Effect || (status != http.StatusServiceUnavailable && (status < 400 || status > 499))
 }
 
-// unquote reads a structured-field string, RFC 9651 section 3.3.3.
+// unquote parses a structured-field string (RFC 9651 section 3.3.3).
 func unquote(wire string) (string, bool) {
 	item, err := httpsfv.UnmarshalItem([]string{wire})
 	if err != nil {
@@ -134,7 +132,7 @@ func unquote(wire string) (string, bool) {
 	return key, ok && key != ""
 }
 
-// keyIn gives the key of a call, however the client wrote it.
+// keyIn returns the idempotency key from whichever header the client used.
 func keyIn(header http.Header) string {
 	if id := header.Get("Webhook-Id"); id != "" {
 		return id

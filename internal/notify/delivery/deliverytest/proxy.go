@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// Proxy is an HTTP proxy for tests. It connects to the Servers that it was told of and to
-// nothing else, whatever it is asked for. All its methods are safe for concurrent use.
+// Proxy is an HTTP proxy for tests. It only connects to addresses registered with Route. It is safe for concurrent
+// use.
 type Proxy struct {
 	server  *http.Server
 	serving sync.WaitGroup
@@ -28,17 +28,17 @@ type Proxy struct {
 	asked   []ProxyRequest
 }
 
-// ProxyRequest is what a Proxy was asked for.
+// ProxyRequest is a request received by a Proxy.
 type ProxyRequest struct {
 	// Method is CONNECT for a tunnel.
 	Method string
 	// Target is the host and the port.
 	Target string
-	// Authorization is the header Proxy-Authorization.
+	// Authorization is the Proxy-Authorization header.
 	Authorization string
 }
 
-// NewProxy starts a Proxy on a free port of 127.0.0.1. Close ends it.
+// NewProxy starts a Proxy on a free port of 127.0.0.1. Call Close to stop it.
 func NewProxy() (*Proxy, error) {
 	listener, err := (&net.ListenConfig{}).Listen(context.Background(), "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -50,39 +50,38 @@ func NewProxy() (*Proxy, error) {
 	return p, nil
 }
 
-// Close stops the Proxy. Tunnels end with their ends.
+// Close stops the Proxy. Established tunnels stay open until either side disconnects.
 func (p *Proxy) Close() {
 	_ = p.server.Close()
 	// If Serve has not started yet, the listener stays open until it does.
 	p.serving.Wait()
 }
 
-// URL is where the Proxy listens.
+// URL returns the URL of the Proxy.
 func (p *Proxy) URL() string { return p.base }
 
-// Route has the Proxy lead a target, such as hooks.test:443, to where a Server listens,
-// such as 127.0.0.1:34567.
+// Route forwards a target, such as hooks.test:443, to the address of a Server, such as 127.0.0.1:34567.
 func (p *Proxy) Route(target, address string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.routes[target] = address
 }
 
-// Refuse has the Proxy answer every request with a status of its own; 0 ends that.
+// Refuse makes the Proxy respond to every request with the given status. 0 restores forwarding.
 func (p *Proxy) Refuse(status int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.refusal = status
 }
 
-// Asked lists what the Proxy was asked for, in the order of arrival.
+// Asked returns the requests that the Proxy received, in order of arrival.
 func (p *Proxy) Asked() []ProxyRequest {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.asked)
 }
 
-// ServeHTTP implements http.Handler. It is exported for that alone.
+// ServeHTTP implements http.Handler.
 func (p *Proxy) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	address, refusal := p.arrive(req)
 	switch {

@@ -8,102 +8,94 @@ import (
 	"time"
 )
 
-// Dialect is how an endpoint treats idempotency keys.
+// Dialect selects how an endpoint handles idempotency keys.
 type Dialect string
 
 const (
-	// IETF follows draft-ietf-httpapi-idempotency-key-header-07. The header
-	// Idempotency-Key is a structured-field string, in quotes; a call without
-	// one is answered 400. A known key with another payload is answered 422,
-	// and that is looked at first; one whose first call has not ended, 409. A
-	// call that had its effect is replayed; one without may be made again.
+	// IETF follows draft-ietf-httpapi-idempotency-key-header-07. The Idempotency-Key header is a quoted
+	// structured-field string, and a request without it gets 400. A known key gets 422 if the payload differs, and
+	// otherwise 409 while the first request is in progress. The response to a request that had a side effect is
+	// replayed; a request without one may be retried.
 	IETF Dialect = "IETF"
-	// Raw does as Stripe does. The key is the header's value as it stands. The
-	// first status and body are kept and replayed, failures included, once the
-	// script has begun to execute the call, which a 4xx and a 503 deny. Another
-	// payload is answered 400, a call in progress 409.
+	// Raw behaves like Stripe. The key is the verbatim header value. Once execution has started, which a 4xx or 503
+	// rules out, the first status and body are stored and replayed, even for failures. A different payload gets 400,
+	// and a key that is in progress gets 409.
 	Raw Dialect = "Raw"
-	// SilentReplay replays what the first successful call with the key was
-	// answered, whatever the payload is. A call in progress is answered 409.
+	// SilentReplay replays the first successful response for a key, regardless of the payload. A key that is in
+	// progress gets 409.
 	SilentReplay Dialect = "SilentReplay"
-	// None keeps no keys: each call that is accepted has its effect.
+	// None ignores idempotency keys: every accepted request has a side effect.
 	None Dialect = "None"
 )
 
-// Call is one call as it arrived, and what became of it.
+// Call records a received request and its result.
 type Call struct {
-	// Time is when the call had arrived in full.
+	// Time is when the request was fully received.
 	Time time.Time
-	// Method, Path, Query and Proto are those of the request, Header and Body
-	// are complete.
+	// Method, Path, Query, Proto, Header and Body are copied in full from the request.
 	Method string
 	Path   string
 	Query  string
 	Proto  string
 	Header http.Header
 	Body   []byte
-	// Key is what identifies the notification: the header webhook-id, or else
-	// Idempotency-Key without its quotes.
+	// Key identifies the notification. It is the webhook-id header, or else the unquoted Idempotency-Key header.
 	Key string
-	// WireKey is the header Idempotency-Key as it was sent.
+	// WireKey is the verbatim Idempotency-Key header.
 	WireKey string
-	// NthForKey and Nth count from 1 the calls with this key, and all calls,
-	// at this endpoint.
+	// NthForKey and Nth are the 1-based position of the request at this endpoint, among those with the same key and
+	// among all requests.
 	NthForKey int
 	Nth       int
-	// Replayed tells that the call was answered from the store of keys.
+	// Replayed reports whether the response came from the key store.
 	Replayed bool
-	// Status is the status that was answered; 0 while there is no answer.
+	// Status is the response status, or 0 if no response has been sent.
 	Status int
-	// EndTime is when the call was answered, dropped or given up by the
-	// client; zero while it is open.
+	// EndTime is when the request was completed, dropped or abandoned by the client. It is zero while in flight.
 	EndTime time.Time
-	// ClientGone tells that the client left before it was answered.
+	// ClientGone reports whether the client disconnected before the response.
 	ClientGone bool
 }
 
-// Answer is what becomes of a call. The zero Answer is a 200 with an effect.
+// Answer is a scripted response. The zero value is a 200 with a side effect.
 type Answer struct {
-	// Status is the status to answer; 0 stands for 200.
+	// Status is the response status. 0 means 200.
 	Status int
-	// Header and Body are sent with it.
+	// Header and Body are the response headers and body.
 	Header http.Header
 	Body   string
-	// Effect makes the effect happen whatever the status is, and even if the
-	// connection is dropped; it then happens before Hold. Without Effect, a
-	// status of 2xx has its effect after Hold and no other answer has one.
+	// Effect forces the side effect before Hold, regardless of the status and even if the connection is dropped.
+	// Without it, only a 2xx has a side effect, after Hold.
 	Effect bool
-	// Drop closes the connection without an answer. Status counts for nothing
-	// then.
+	// Drop closes the connection without a response. Status is ignored.
 	Drop bool
-	// Hold delays the answer until it is closed. The effect of a held 2xx
-	// happens even when the client has left meanwhile.
+	// Hold delays the response until the channel is closed. A held 2xx has its side effect even if the client has
+	// disconnected.
 	Hold <-chan struct{}
-	// HoldBody delays the end of the body, after Header and Body were sent,
-	// until it is closed or the client leaves.
+	// HoldBody keeps the response open after Header and Body are sent, until the channel is closed or the client
+	// disconnects.
 	HoldBody <-chan struct{}
 }
 
-// Script decides on a call. It is called by several goroutines at once and gets
-// a copy of the ledger's entry, which it may keep.
+// Script returns the response to a request. It is called concurrently, with a copy of the log entry that it may keep.
 type Script func(call Call) Answer
 
-// Always gives the same answer to every call.
+// Always returns a Script that gives the same response to every request.
 func Always(answer Answer) Script {
 	return func(Call) Answer { return answer }
 }
 
-// AlwaysStatus answers every call with a status and nothing else.
+// AlwaysStatus returns a Script that responds to every request with only a status.
 func AlwaysStatus(status int) Script { return Always(Answer{Status: status}) }
 
-// Unavailable is a 503 that asks for a pause of a second. So it is a definite no; a 503
-// alone leaves open whether there was an effect.
+// Unavailable returns a 503 with a Retry-After of one second, which is a definite rejection. A 503 without that
+// header is ambiguous.
 func Unavailable() Answer {
 	return Answer{Status: http.StatusServiceUnavailable, Header: http.Header{"Retry-After": {"1"}}}
 }
 
-// Sequence gives the n-th answer to the n-th call with a key, and the last to
-// all that follow. Without answers it gives the zero Answer.
+// Sequence returns a Script that gives the nth response to the nth request for each key, and then repeats the last
+// one. Without arguments it gives the zero value.
 func Sequence(answers ...Answer) Script {
 	return func(call Call) Answer {
 		if len(answers) == 0 {
@@ -113,7 +105,7 @@ func Sequence(answers ...Answer) Script {
 	}
 }
 
-// status is what the answer says to the client, 0 for nothing.
+// status returns the status sent to the client, or 0 if the connection is dropped.
 func (a Answer) status() int {
 	switch {
 	case a.Drop:
@@ -124,7 +116,7 @@ func (a Answer) status() int {
 	return a.Status
 }
 
-// hasEffect tells whether the call has an effect at all.
+// hasEffect reports whether the request has a side effect.
 func (a Answer) hasEffect() bool {
 	return a.Effect || isSuccess(a.status())
 }

@@ -18,31 +18,27 @@ import (
 	"time"
 )
 
-// maxBody is the longest request body, in bytes, that a Server takes.
+// maxBody is the request body size limit in bytes.
 const maxBody = 1 << 20
 
-// ServerOptions says how a Server listens. The zero value is plain HTTP/1.1 on
-// a free port of 127.0.0.1.
+// ServerOptions configures a Server. The zero value serves plain HTTP/1.1 on a free port of 127.0.0.1.
 type ServerOptions struct {
 	// Addr is the address to listen on, host:port; 127.0.0.1:0 if empty.
 	Addr string
-	// TLS serves HTTPS, with a certificate made for the occasion, for localhost,
-	// the loopback addresses, and hooks.test, which is for a Proxy. CABundle gives
-	// what trusts it.
+	// TLS serves HTTPS with a generated certificate for localhost, the loopback addresses and hooks.test (for use
+	// with a Proxy). Server.CABundle returns the certificate to trust.
 	TLS bool
-	// HTTP2 offers HTTP/2 beside HTTP/1.1. It needs TLS.
+	// HTTP2 offers HTTP/2 in addition to HTTP/1.1. It requires TLS.
 	HTTP2 bool
-	// ClientCABundle holds the authorities, in PEM, of which one has to have signed
-	// the certificate that each client then needs. It needs TLS.
+	// ClientCABundle, if set, requires client certificates signed by one of these PEM-encoded CAs. It requires TLS.
 	ClientCABundle []byte
-	// MaxTLS is the latest version of TLS that is spoken, such as tls.VersionTLS12; the
-	// latest of all if 0.
+	// MaxTLS is the maximum TLS version, such as tls.VersionTLS12. 0 means the latest.
 	MaxTLS uint16
-	// Now is the clock of the ledger; time.Now if nil.
+	// Now is the clock for the request log. It defaults to time.Now.
 	Now func() time.Time
 }
 
-// Server is a scripted provider. All its methods are safe for concurrent use.
+// Server is a scripted mock receiver. It is safe for concurrent use.
 type Server struct {
 	base     string
 	caBundle []byte
@@ -59,10 +55,10 @@ type Server struct {
 	connections int
 }
 
-// connKey is the key under which a request's context holds its connection.
+// connKey is the context key for a request's connection.
 type connKey struct{}
 
-// NewServer starts a Server. Close ends it.
+// NewServer starts a Server. Call Close to stop it.
 func NewServer(opts ServerOptions) (*Server, error) {
 	if (opts.HTTP2 || opts.ClientCABundle != nil) && !opts.TLS {
 		return nil, errors.New("starting a provider: HTTP/2 and client certificates need TLS")
@@ -73,7 +69,7 @@ func NewServer(opts ServerOptions) (*Server, error) {
 	}
 	s := &Server{now: opts.Now, done: make(chan struct{}), endpoints: map[string]*Endpoint{}}
 	if s.now == nil {
-		s.now = time.Now //nolint:forbidigo // this is the clock that others inject
+		s.now = time.Now //nolint:forbidigo // default for the injectable clock
 	}
 	s.server = &http.Server{
 		Handler:           s,
@@ -122,8 +118,7 @@ func (s *Server) serve(listener net.Listener) {
 	s.serving.Go(func() { _ = s.server.ServeTLS(listener, "", "") })
 }
 
-// Close stops the Server at once. Calls that are held end without an answer and
-// without an effect.
+// Close stops the Server immediately. Held requests end without a response or a side effect.
 func (s *Server) Close() {
 	s.closing.Do(func() {
 		close(s.done)
@@ -133,15 +128,14 @@ func (s *Server) Close() {
 	})
 }
 
-// URL returns where the Server listens: scheme, host and port, no path.
+// URL returns the base URL of the Server, without a path.
 func (s *Server) URL() string { return s.base }
 
-// CABundle returns the certificate, in PEM, that a client has to trust. It is
-// nil without TLS.
+// CABundle returns the PEM-encoded certificate that clients must trust, or nil without TLS.
 func (s *Server) CABundle() []byte { return slices.Clone(s.caBundle) }
 
-// TLSConfig is for another server that is to be trusted as this one is: it has this
-// one's certificate, and offers the application protocols given. It is nil without TLS.
+// TLSConfig returns a configuration that lets another server use this Server's certificate, with the given ALPN
+// protocols. It returns nil without TLS.
 func (s *Server) TLSConfig(protocols ...string) *tls.Config {
 	if s.identity == nil {
 		return nil
@@ -149,24 +143,23 @@ func (s *Server) TLSConfig(protocols ...string) *tls.Config {
 	return &tls.Config{Certificates: []tls.Certificate{*s.identity}, MinVersion: tls.VersionTLS12, NextProtos: protocols}
 }
 
-// Strays lists the requests, as "METHOD path", to paths without an endpoint.
-// They were answered 404.
+// Strays returns the requests to paths without an endpoint, as "METHOD path". They received a 404.
 func (s *Server) Strays() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.strays)
 }
 
-// Connections is the number of connections that clients have opened.
+// Connections returns the number of connections that clients have opened.
 func (s *Server) Connections() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.connections
 }
 
-// Endpoint opens path, which begins with a slash, for calls. The script decides
-// on every call that the dialect lets through; nil answers 200. An endpoint
-// that was there before is replaced, along with its ledger and its keys.
+// Endpoint registers an endpoint at path, which must start with a slash. The script handles every request that the
+// dialect admits; a nil script responds with 200. An existing endpoint at that path is replaced, along with its
+// request log and keys.
 func (s *Server) Endpoint(path string, dialect Dialect, script Script) *Endpoint {
 	e := newEndpoint(s.base+path, dialect, script, s.now, s.done)
 	s.mu.Lock()
@@ -175,7 +168,7 @@ func (s *Server) Endpoint(path string, dialect Dialect, script Script) *Endpoint
 	return e
 }
 
-// ServeHTTP implements http.Handler. It is exported for that alone.
+// ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	s.mu.Lock()
 	e := s.endpoints[req.URL.Path]

@@ -21,13 +21,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// reply is what a client sees; status 0 stands for no answer.
+// reply is the response that a client sees. Status 0 means no response.
 type reply struct {
 	Status int
 	Body   string
 }
 
-// post makes one call with a key as it goes on the wire.
+// post sends one request with key as the verbatim header value.
 func post(ctx context.Context, client *http.Client, url, key, body string) reply {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, url, strings.NewReader(body))
 	if err != nil {
@@ -123,7 +123,7 @@ func TestDialects(t *testing.T) {
 	}
 }
 
-// Another payload is a conflict even while the first call is in progress.
+// A different payload is a conflict even while the first request is in progress.
 func TestConflictComesBeforeProgress(t *testing.T) {
 	t.Parallel()
 	for dialect, want := range map[deliverytest.Dialect][2]int{
@@ -166,7 +166,7 @@ func TestLedger(t *testing.T) {
 	}
 	post(t.Context(), &http.Client{}, server.URL()+"/stray", "", "")
 	calls := endpoint.Calls()
-	calls[0].Body[0], calls[0].Header = 'x', nil // a copy
+	calls[0].Body[0], calls[0].Header = 'x', nil // Must not affect the log.
 	var got []deliverytest.Call
 	for _, call := range endpoint.Calls() {
 		if call.Header.Get("Idempotency-Key") != call.WireKey {
@@ -196,7 +196,7 @@ func TestLedger(t *testing.T) {
 	}
 }
 
-// A client that leaves is seen, and what it asked for happens all the same.
+// A client disconnect is recorded, and the side effect still happens.
 func TestClientGone(t *testing.T) {
 	t.Parallel()
 	server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})
@@ -251,7 +251,7 @@ func TestWaitEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// Close lets go of everything that is held.
+// Close releases all held requests.
 func TestClose(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})

@@ -5,8 +5,7 @@ package deliverytest
 
 import "testing"
 
-// StartServer starts a Server that is closed at the end of the test. The test fails at once
-// if it cannot be started.
+// StartServer starts a Server and closes it when the test ends. It fails the test if the Server cannot start.
 func StartServer(t *testing.T, opts ServerOptions) *Server {
 	t.Helper()
 	server, err := NewServer(opts)

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/net/idna"
 )
 
-// parseAddress returns an address whose domain is in ASCII, so that every server takes it.
+// parseAddress parses an address and converts its domain to ASCII, which every server accepts.
 func parseAddress(text string) (*mail.Address, error) {
 	address, err := parseLeniently(text)
 	if err != nil {
@@ -39,7 +39,7 @@ func isASCII(s string) bool {
 	return !strings.ContainsFunc(s, func(c rune) bool { return c > '~' })
 }
 
-// path is an address as commands have it: in angle brackets, and quoted if it has to be.
+// path formats an address for MAIL and RCPT commands: in angle brackets, and quoted if necessary.
 func path(address string) string { return (&mail.Address{Address: address}).String() }
 
 // parseLeniently also accepts what admission allows but RFC 5322 does not: a domain with a trailing dot, and

@@ -19,10 +19,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// network opens what the tests listen on.
+// network allows the loopback addresses of the test servers.
 var network = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
-// start starts a mail server. How changes it before.
+// start starts a mock SMTP server after applying the options.
 func start(t *testing.T, mode email.TLSMode, how ...func(*channels.MailServer)) *channels.MailServer {
 	t.Helper()
 	server, err := channels.StartMailServer(t.Context(), string(mode), how...)
@@ -33,7 +33,7 @@ func start(t *testing.T, mode email.TLSMode, how ...func(*channels.MailServer)) 
 	return server
 }
 
-// mailAt is the only e-mail that has arrived.
+// mailAt returns the only message that the server received.
 func mailAt(t *testing.T, server *channels.MailServer) *mail.Message {
 	t.Helper()
 	mails := server.Mails()
@@ -47,7 +47,7 @@ func mailAt(t *testing.T, server *channels.MailServer) *mail.Message {
 	return m
 }
 
-// configFor is for the server at a target.
+// configFor returns a Config for the target server.
 func configFor(t *testing.T, target providertest.Target) email.Config {
 	t.Helper()
 	mode, address, _ := strings.Cut(target.URL, "://")

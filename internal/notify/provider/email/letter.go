@@ -21,18 +21,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 )
 
-// letter is an e-mail as it is sent.
+// letter is an encoded email message with its envelope recipients.
 type letter struct {
 	text       []byte
 	recipients recipientList
-	// thread is the Message-ID of the first e-mail of its thread, which may be this one.
+	// thread is the Message-ID of the first message in the thread, which may be this one.
 	thread string
 }
 
-// crlf gives lines the ends that they have in an e-mail.
+// crlf converts line endings to CRLF.
 var crlf = strings.NewReplacer("\n", "\r\n")
 
-// letterOf returns the e-mail for a message. It is the same in every attempt.
+// letterOf builds the email for msg. The encoded message is identical in every attempt.
 func (s *Sender) letterOf(msg delivery.Message) (letter, error) {
 	var c content
 	if err := json.Unmarshal(msg.Body, &c); err != nil || c.Subject == "" {
@@ -49,9 +49,9 @@ func (s *Sender) letterOf(msg delivery.Message) (letter, error) {
 		}
 		to = []*mail.Address{own}
 	}
-	// A colon may not stand there.
+	// A Message-ID must not contain a colon.
 	id := "<" + strings.ReplaceAll(msg.Key, ":", ".") + "@" + s.domain + ">"
-	// Nobody can write a text that has its own hash, and so pass a part of it off as another.
+	// Derive the MIME boundary from the content. A body cannot contain its own hash, so it cannot inject a part.
 	digest := sha256.Sum256(append([]byte(msg.Key), msg.Body...))
 	m := gomail.NewMsg(gomail.WithNoDefaultUserAgent(), gomail.WithBoundary(hex.EncodeToString(digest[:16])))
 	m.FromMailAddress(s.from)
@@ -91,8 +91,8 @@ func escapeEncodedWords(subject string) string {
 	return strings.Join(encoded, " ")
 }
 
-// encodingFor returns the shorter encoding. Quoted-printable triples what is not ASCII, and base64
-// adds a third to everything.
+// encodingFor returns the transfer encoding with the shorter output. Quoted-printable triples non-ASCII bytes, while
+// base64 adds a third to everything.
 func encodingFor(text string) gomail.PartOption {
 	others := 0
 	for _, c := range []byte(text) {
@@ -106,7 +106,7 @@ func encodingFor(text string) gomail.PartOption {
 	return gomail.WithPartEncoding(gomail.EncodingQP)
 }
 
-// validKey tells whether a key can be a part of a Message-ID.
+// validKey reports whether an idempotency key can be used in a Message-ID.
 func validKey(key string) bool {
 	for _, c := range []byte(key) {
 		if c <= ' ' || c > '~' || strings.IndexByte(`()<>[]\,;@"`, c) >= 0 {

@@ -19,7 +19,7 @@ const xoauth2 = "XOAUTH2"
 
 var errNoXOAuth2 = errors.New("oauth2 needs the mechanism " + xoauth2)
 
-// authenticate logs in, if the provider has an account.
+// authenticate runs SMTP AUTH if a username is configured.
 func (s *Sender) authenticate(client *smtp.Client, mechanisms []string) error {
 	switch {
 	case s.cfg.Username == "":
@@ -47,9 +47,9 @@ func (s *Sender) addLoginAdvice(result outcome.Result, mechanisms []string) outc
 	return result
 }
 
-// login returns the way to log in to a server that offers these mechanisms. The connection is
-// encrypted and the server is known, so that the password itself comes first: servers can check
-// it for every account. If none is known, the server has to say why.
+// login selects a password mechanism from those the server offers. The connection is encrypted and the server
+// verified, so PLAIN and LOGIN come first: servers can check them for every account. If no offered mechanism is
+// supported, it falls back to PLAIN so that the server's reply explains the failure.
 func (s *Sender) login(mechanisms []string) smtp.Auth {
 	user, password, host := s.cfg.Username, s.cfg.Password, s.cfg.Host
 	for _, way := range []struct {
@@ -69,10 +69,10 @@ func (s *Sender) login(mechanisms []string) smtp.Auth {
 	return smtp.PlainAuth("", user, password, host, false)
 }
 
-// maxRounds is how often a server may have a password hashed, which takes about 0.1 s.
+// maxRounds is the highest accepted SCRAM iteration count. Hashing that often takes about 0.1 s.
 const maxRounds = 1 << 18
 
-// scram refuses servers that keep a processor busy: they say how often the password is hashed.
+// scram limits the iteration count, which the server chooses and could use to exhaust the CPU.
 type scram struct{ smtp.Auth }
 
 // Next implements smtp.Auth.

@@ -19,13 +19,13 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// ask gives a client a challenge and returns what it says.
+// ask sends a challenge to the client and returns its response.
 func ask(text *textproto.Conn, challenge string) string {
 	_ = text.PrintfLine("334 %s", base64.StdEncoding.EncodeToString([]byte(challenge)))
 	line, _ := text.ReadLine()
@@ -37,14 +37,14 @@ func decoded(line string) string {
 	return string(words)
 }
 
-// scramServer is the server's part of RFC 5802 with SHA-256, for the account operator.
+// scramServer implements the server side of SCRAM-SHA-256 (RFC 5802) for the user "operator".
 func scramServer(text *textproto.Conn, rounds int) bool {
 	_, bare, _ := strings.Cut(ask(text, ""), "n,,")
 	_, nonce, _ := strings.Cut(bare, ",r=")
 	first := fmt.Sprintf("r=%sserver,s=%s,i=%d", nonce, base64.StdEncoding.EncodeToString([]byte("salt")), rounds)
 	final := ask(text, first)
 	if rounds > 10_000 {
-		return false // Nobody has answered.
+		return false // The client did not respond.
 	}
 	plain, proof, _ := strings.Cut(final, ",p=")
 	sum := func(key []byte, words string) []byte {
@@ -97,7 +97,7 @@ func TestLogins(t *testing.T) {
 			cfg.Password = "wr0ng-one"
 			got := newSender(t, cfg).Send(t.Context(), overdueMessage())
 			expect(t, offered, got, parked(outcome.ReasonUnauthorized), "535 5.7.8", "spec.email.auth")
-			// The server shows what it was given.
+			// The server echoes the credentials it received.
 			for _, secret := range []string{cfg.Password, base64.StdEncoding.EncodeToString([]byte("\x00operator\x00" + cfg.Password))} {
 				if strings.Contains(got.Message, secret) {
 					t.Errorf("%s: %q shows the password", offered, got.Message)
@@ -115,7 +115,7 @@ func TestNoPasswordWithoutTLS(t *testing.T) {
 	if _, err := email.New(cfg); err == nil {
 		t.Error("an account is taken without TLS")
 	}
-	// A server that hides STARTTLS, or somebody between, hears no password.
+	// The password is not sent if the server, or a man in the middle, hides STARTTLS.
 	server = start(t, email.StartTLS, func(s *channels.MailServer) { s.Replies["EHLO"] = "250-mail.test\r\n250 AUTH PLAIN" })
 	cfg = configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"

@@ -19,13 +19,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
-// mailpit starts Mailpit, a mail server with an API that tells what a reader sees. It listens on
-// sockets, so that it needs no free port.
+// mailpit starts Mailpit, an SMTP server whose API returns messages as a recipient sees them. It listens on Unix
+// sockets, so it needs no free port.
 func mailpit(t *testing.T) (smtp string, api *http.Client) {
 	t.Helper()
 	const binary = "../../../../bin/mailpit"
@@ -66,7 +66,7 @@ func mailpit(t *testing.T) (smtp string, api *http.Client) {
 	}}}
 }
 
-// bridge listens for a connection by TCP and passes it on to a socket.
+// bridge forwards one TCP connection to a Unix socket and returns the TCP address.
 func bridge(t *testing.T, socket string) string {
 	t.Helper()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -94,7 +94,7 @@ func bridge(t *testing.T, socket string) string {
 	return listener.Addr().String()
 }
 
-// askAPI reads JSON from Mailpit's API.
+// askAPI decodes a JSON response from Mailpit's API.
 func askAPI(t *testing.T, api *http.Client, path string, into any) {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://localhost/api/v1/"+path, http.NoBody)

@@ -11,20 +11,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// maxBody is the longest body in bytes.
+// maxBody is the payload size limit in bytes.
 const maxBody = 20000
 
-// content is what an e-mail says, as the outbox freezes it.
+// content is the payload that is frozen in the outbox.
 type content struct {
 	Subject string `json:"subject"`
-	// Importance is high, or empty.
+	// Importance is "high" or empty.
 	Importance string `json:"importance,omitempty"`
-	// Text and HTML say the same.
+	// Text and HTML are alternative forms of the same body.
 	Text string `json:"text"`
 	HTML string `json:"html"`
 }
 
-// bodyOf is the body that tells of an event.
+// bodyOf renders the payload for an event within maxBody.
 func bodyOf(event message.Event) string { return message.Fit(event, maxBody, render) }
 
 func render(event message.Event) string {
@@ -68,9 +68,9 @@ func textOf(notice message.Notice) string {
 	return b.String()
 }
 
-// page names no colours, so that a mail program's own are used, light or dark. Line breaks are
-// elements, as some programs ignore the style. Each text of a user has a block of its own,
-// beyond which marks of its direction have no effect.
+// page is the HTML body. It sets no text or background colours, so the mail client's light or dark theme applies.
+// Line breaks are <br> elements because some clients ignore styles. Each user-supplied text has its own block, which
+// confines bidirectional control characters.
 var page = template.Must(template.New("").Funcs(template.FuncMap{
 	"lines": func(s string) []string { return strings.Split(s, "\n") },
 	"title": func() string { return message.AnswerTitle },

@@ -14,9 +14,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -55,7 +55,7 @@ func testEvent() message.Event {
 	return message.OfTest(wrappers.MakeProvider("mail", "ops").Obj(), key, noon)
 }
 
-// The golden files are e-mails as they are sent.
+// The golden files contain the messages as sent.
 func TestGoldenEmails(t *testing.T) {
 	t.Parallel()
 	sender := newSender(t, email.Config{Host: "smtp.example.com", Port: 587, TLS: email.StartTLS, From: "Work items <work@example.com>", To: []string{"ops@example.com", "Zoë <zoe@example.com>"}})
@@ -76,7 +76,7 @@ func TestGoldenEmails(t *testing.T) {
 	}
 }
 
-// awkward are texts that have a meaning elsewhere. In an e-mail they read as they are.
+// awkward holds strings with a special meaning in some format. An email must show them literally.
 var awkward = []string{
 	"<!channel> @everyone *bold* [a](http://b)", "{{DATE(2026-12-01T09:00:00Z, SHORT)}} {{.Headline}}", "x\r\nBcc: x@example.com\r\n\r\nhello",
 	"\u202eright to left\u202c עברית", strings.Repeat("🎉", 256), "<script>alert(1)</script><b>&amp;", ".\r\n.\r\nQUIT",
@@ -115,7 +115,7 @@ func TestUsersTextsReadAsTheyAre(t *testing.T) {
 	}
 }
 
-// seen is the text of a page, and fails the test if the page has what a user may have brought in.
+// seen returns the text of an HTML page. It fails the test if the page contains an injected element.
 func seen(t *testing.T, page string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
@@ -31,7 +31,7 @@ func TestARecipientOfItsOwn(t *testing.T) {
 	}
 }
 
-// Only what a server says of the recipient concerns nobody else.
+// Only replies about the recipient are kept from affecting other recipients.
 func TestWhoseFaultARefusalIs(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {

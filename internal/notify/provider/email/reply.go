@@ -15,12 +15,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// step is a part of the conversation up to the end of an e-mail. What it is about is the same for
-// all e-mails of a provider, so that the provider is at fault if the server refuses it for good.
+// step is a stage of the SMTP session before the terminating dot. These stages depend on provider settings rather
+// than on the message, so a permanent rejection is attributed to the provider.
 type step struct {
-	// failed says that it did not succeed.
+	// failed describes a failure of this step.
 	failed string
-	// reason is the one of a refusal for good.
+	// reason is the outcome reason for a permanent rejection.
 	reason string
 }
 
@@ -34,7 +34,7 @@ var (
 	writing    = step{"the mail server did not want the e-mail", outcome.ReasonForbidden}
 )
 
-// failure is an error at a step.
+// failure is an error annotated with the step at which it occurred.
 type failure struct {
 	step
 	err error
@@ -48,13 +48,13 @@ func (f *failure) Error() string {
 	return f.failed + ": " + f.err.Error()
 }
 
-// words are a reply as it was received.
+// words formats a reply as its code and text.
 func words(reply *textproto.Error) string { return strconv.Itoa(reply.Code) + " " + reply.Msg }
 
 // Unwrap returns the cause.
 func (f *failure) Unwrap() error { return f.err }
 
-// failed returns the failure of a step; nil if there is no error.
+// failed annotates err with a step. It returns nil if err is nil.
 func failed(at step, err error) error {
 	if err == nil {
 		return nil
@@ -62,8 +62,8 @@ func failed(at step, err error) error {
 	return &failure{at, err}
 }
 
-// notSent is the outcome of a call that failed before the e-mail had ended. A reply counts, even
-// if the context has ended meanwhile.
+// notSent classifies a failure before the terminating dot. A server reply takes precedence over a context that has
+// been cancelled since.
 func (s *Sender) notSent(ctx context.Context, err error) outcome.Result {
 	at := writing
 	if f, ok := errors.AsType[*failure](err); ok {
@@ -92,7 +92,7 @@ func (s *Sender) notSent(ctx context.Context, err error) outcome.Result {
 	return outcome.NotSent(delivery.Unconnected(err), text)
 }
 
-// beforeEnd is what a refusal means that comes before the end of an e-mail.
+// beforeEnd classifies a negative reply received before the terminating dot.
 func beforeEnd(reply *textproto.Error, at step) outcome.Result {
 	switch {
 	case reply.Code < 500:
@@ -105,7 +105,7 @@ func beforeEnd(reply *textproto.Error, at step) outcome.Result {
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: at.reason}
 }
 
-// afterEnd is what the reply to a whole e-mail means.
+// afterEnd classifies the reply to the terminating dot.
 func afterEnd(reply *textproto.Error) outcome.Result {
 	switch reply.Code / 100 {
 	case 2:
@@ -113,7 +113,7 @@ func afterEnd(reply *textproto.Error) outcome.Result {
 	case 4:
 		return later(reply)
 	case 5:
-		if strings.Contains(reply.Msg, "SendAsDenied") { // Exchange looks at the sender last.
+		if strings.Contains(reply.Msg, "SendAsDenied") { // Exchange checks the sender last.
 			return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonForbidden}
 		}
 		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
@@ -121,11 +121,11 @@ func afterEnd(reply *textproto.Error) outcome.Result {
 	return outcome.Unanswered(outcome.ReasonUnclearAnswer, "")
 }
 
-// limited has the words with which servers say that they get too much. Most refusals with the same
-// codes have other causes.
+// limited matches replies that indicate rate limiting. The reply code is not enough, because most replies with the
+// same codes have other causes.
 var limited = regexp.MustCompile(`(?i)\brate[- ]limit|\bthrottl|too quickly|too many (concurrent )?(connections|sessions|messages|e?mails)|(connections?|thread|sending|relay) limit`)
 
-// later is the outcome for a server that wants the e-mail at another time.
+// later classifies a transient negative reply.
 func later(reply *textproto.Error) outcome.Result {
 	reason := outcome.ReasonUnavailable
 	if limited.MatchString(reply.Msg) {

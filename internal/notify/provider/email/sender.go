@@ -22,51 +22,49 @@ import (
 	"github.com/wneessen/go-mail/smtp"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// TLSMode says when a connection is encrypted.
+// TLSMode selects how the SMTP connection is encrypted.
 type TLSMode string
 
-// The modes.
+// The supported TLS modes.
 const (
-	// StartTLS encrypts after a first exchange in the clear.
+	// StartTLS connects in plaintext and upgrades with STARTTLS.
 	StartTLS TLSMode = "StartTLS"
-	// Implicit encrypts from the first byte.
+	// Implicit uses TLS from the start of the connection.
 	Implicit TLSMode = "Implicit"
-	// None never encrypts.
+	// None disables TLS.
 	None TLSMode = "None"
 )
 
-// Config is what a Sender needs to know of a mail server, and of who writes to whom.
+// Config configures the SMTP server, the sender address and the default recipients.
 type Config struct {
-	// Host is the name or the address of the server.
+	// Host is the server's host name or IP address.
 	Host string
 	Port int
 	TLS  TLSMode
-	// CABundle holds the only certificate authorities that are trusted, in PEM. If empty, those
-	// of the system are.
+	// CABundle holds PEM-encoded CA certificates that replace the system roots. If empty, the system roots are used.
 	CABundle []byte
-	// Username and Password are the account; an empty name stands for none.
+	// Username and Password are the SMTP credentials. An empty Username disables authentication.
 	Username, Password string
-	// OAuth2 replaces Password with an access token; nil for none.
+	// OAuth2, if set, authenticates with an access token instead of Password.
 	OAuth2 *oauth.Config
 	// Hello is the name sent in EHLO; the domain of From if empty.
 	Hello string
 	// ServerName overrides Host for SNI and certificate verification.
 	ServerName string
-	// From and To are addresses, with or without a name.
+	// From and To are addresses with an optional display name.
 	From string
 	To   []string
-	// Timeout is for everything up to the end of the e-mail, and ReplyTimeout for the reply to
-	// that.
+	// Timeout limits the session up to the terminating dot. ReplyTimeout limits the wait for the final reply.
 	Timeout, ReplyTimeout time.Duration
-	// Network is how the server is reached. Its proxy is used only for OAuth2 token requests.
+	// Network configures outbound connections. Its proxy is used only for OAuth2 token requests.
 	Network delivery.Network
 }
 
-// secrets are the password, and the forms in which it is sent.
+// secrets returns the password and its wire encodings, for redaction.
 func (c *Config) secrets() []string {
 	if c.Password == "" {
 		return nil
@@ -75,15 +73,14 @@ func (c *Config) secrets() []string {
 	return []string{c.Password, encoded([]byte(c.Password)), encoded([]byte("\x00" + c.Username + "\x00" + c.Password))}
 }
 
-// Sender sends notifications by one mail server, each on a connection of its own. It is safe for
-// concurrent use.
+// Sender sends notifications through one SMTP server, using a new connection for each. It is safe for concurrent use.
 type Sender struct {
 	cfg  Config
 	from *mail.Address
-	// to are those who get what has no recipient of its own.
+	// to holds the default recipients, used unless a message specifies its own.
 	to []*mail.Address
-	// domain is the sender's. The operator introduces itself with it: servers refuse names
-	// that are not known outside of a cluster.
+	// domain is the domain of the sender address. It is the default EHLO name, because servers reject
+	// cluster-internal host names.
 	domain   string
 	tls      *tls.Config
 	dialer   net.Dialer
@@ -95,8 +92,7 @@ type Sender struct {
 
 var _ delivery.Previewer = (*Sender)(nil)
 
-// New returns a Sender, or an error that says what is wrong with the configuration, without
-// showing the password.
+// New validates cfg and returns a Sender. Errors never contain the password.
 func New(cfg Config) (*Sender, error) {
 	if cfg.TLS == None && cfg.Username != "" {
 		return nil, errors.New("an account needs TLS: anybody on the way could read the password")
@@ -141,7 +137,7 @@ func (s *Sender) Close() { s.tokens.Close() }
 
 func (s *Sender) address() string { return net.JoinHostPort(s.cfg.Host, strconv.Itoa(s.cfg.Port)) }
 
-// Preview implements delivery.Previewer. It is the part of the conversation that has the e-mail.
+// Preview implements delivery.Previewer. It returns the MAIL, RCPT and DATA commands with the message.
 func (s *Sender) Preview(msg delivery.Message) (string, error) {
 	l, err := s.letterOf(msg)
 	if err != nil {
@@ -211,7 +207,7 @@ func (s *Sender) transmit(ctx, early context.Context, l letter) outcome.Result {
 	return s.end(late, t, l)
 }
 
-// transfer is an e-mail that a server has but for its end.
+// transfer is a session in which everything but the terminating dot has been written.
 type transfer struct {
 	client *smtp.Client
 	data   io.WriteCloser
@@ -219,7 +215,7 @@ type transfer struct {
 	mechanisms []string
 }
 
-// end ends an e-mail, and waits for what becomes of it.
+// end sends the terminating dot and waits for the final reply.
 func (s *Sender) end(ctx context.Context, t transfer, l letter) outcome.Result {
 	err := t.data.Close()
 	reply, replied := errors.AsType[*textproto.Error](err)
@@ -263,8 +259,8 @@ func (s *Sender) summarizeUnsent(l letter) outcome.Result {
 	return result
 }
 
-// leave says good-bye and does not wait for the answer. It must not be called while an e-mail is
-// under way: whatever is written then ends the e-mail first.
+// leave sends QUIT and closes the connection without waiting for the reply. It must not be called during DATA,
+// because writing any command terminates the message first.
 func leave(client *smtp.Client) {
 	_, _ = client.Text.Cmd("QUIT")
 	_ = client.Close()

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
@@ -24,7 +24,7 @@ func overdueMessage() delivery.Message {
 	return delivery.Message{Key: key, Body: []byte(body), ContentType: contentType, Time: noon}
 }
 
-// expect compares an outcome, whose message has to have some words.
+// expect checks the classification of a result and that its message contains the given strings.
 func expect(t *testing.T, what string, got, want outcome.Result, words ...string) {
 	t.Helper()
 	if got.Class != want.Class || got.Follow != want.Follow || got.Reason != want.Reason || got.HTTPStatus != 0 {
@@ -127,10 +127,10 @@ func TestThreads(t *testing.T) {
 	}
 }
 
-// The time before the end of an e-mail is short, and the time after it is not.
+// spec.timeout applies before the terminating dot, and replyTimeout after it.
 func TestTimeouts(t *testing.T) {
 	t.Parallel()
-	silent, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0") // It takes connections and says nothing.
+	silent, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0") // Accepts connections but never greets.
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestTimeouts(t *testing.T) {
 	expect(t, "no reply", newSender(t, cfg).Send(t.Context(), overdueMessage()), outcome.Unanswered(outcome.ReasonTimeout, ""), "spec.email.replyTimeout (100ms)")
 }
 
-// A server must not be able to fill the memory, or to keep a processor busy.
+// A server must not be able to exhaust memory or CPU.
 func TestServersThatGoOnForEver(t *testing.T) {
 	t.Parallel()
 	server := start(t, email.None, func(s *channels.MailServer) { s.Replies[""] = strings.Repeat("220-and so on\r\n", 1<<16) })

@@ -16,10 +16,10 @@ import (
 	"github.com/wneessen/go-mail/smtp"
 )
 
-// maxHeard is how many bytes of a server are read for one e-mail. It could go on for ever.
+// maxHeard limits the bytes read from the server in one session, which would otherwise be unbounded.
 const maxHeard = 256 << 10
 
-// heard is a connection of which only so much is read.
+// heard is a connection with a read limit.
 type heard struct {
 	net.Conn
 	reader io.Reader
@@ -28,7 +28,7 @@ type heard struct {
 // Read implements net.Conn.
 func (h heard) Read(p []byte) (int, error) { return h.reader.Read(p) }
 
-// begin gives a server an e-mail but for its end. Its errors are failures.
+// begin runs the session up to, but not including, the terminating dot. Its errors are annotated with the step.
 func (s *Sender) begin(ctx context.Context, conn net.Conn, l letter) (transfer, error) {
 	conn = heard{conn, io.LimitReader(conn, maxHeard)}
 	if s.cfg.TLS == Implicit {
@@ -79,8 +79,8 @@ func (s *Sender) introduce(client *smtp.Client) error {
 	return nil
 }
 
-// envelope says from whom and to whom an e-mail is. It records the recipients that the server does not
-// accept; if it accepts none, that is an error.
+// envelope sends the MAIL and RCPT commands. It records the recipients that the server does not accept, and returns
+// an error if it accepts none.
 func (s *Sender) envelope(client *smtp.Client, recipients recipientList) error {
 	client.SkipSMTPUTF8(true)
 	if err := client.Mail(path(s.from.Address)); err != nil {
@@ -97,7 +97,7 @@ func (s *Sender) envelope(client *smtp.Client, recipients recipientList) error {
 			return &failure{addressing, err}
 		}
 		to.State, to.Message = classifyRecipientError(reply), s.redactor.Text(words(reply))
-		// Of several refusals one that may pass counts.
+		// Report the lowest code, so that a transient failure takes precedence over a permanent one.
 		if worst == nil || reply.Code < worst.Code {
 			worst = reply
 		}

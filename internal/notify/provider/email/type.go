@@ -11,17 +11,17 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// ports are those of the modes of TLS.
+// ports maps each TLS mode to its default port.
 var ports = map[TLSMode]int{StartTLS: 587, Implicit: 465, None: 25}
 
-// Type is the type Email, as package provider describes types.
+// Type implements the Email provider type. See package provider.
 type Type struct{}
 
-// Secrets are those of the certificate authorities and of the account.
+// Secrets returns the references to the CA bundle and the credentials.
 func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
 	var refs []v1alpha1.SecretKeyReference
 	spec := p.Spec.Email
@@ -37,10 +37,10 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return append(refs, spec.Auth.PasswordFrom.SecretKeyRef)
 }
 
-// KeepsKeys is 0: no server looks whether it had an e-mail before.
+// KeepsKeys returns 0 because SMTP servers do not deduplicate messages.
 func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
-// Timeout is spec.timeout, which ends with the e-mail, and the wait for the reply to it.
+// Timeout returns spec.timeout, which covers sending the message, plus the timeout for the final reply.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration {
 	return p.Spec.Timeout.Duration + replyTimeout(p)
 }
@@ -50,7 +50,7 @@ func replyTimeout(p *v1alpha1.NotificationProvider) time.Duration {
 	return limit
 }
 
-// Render is the subject and the text of the e-mail, in both forms.
+// Render returns the subject and the plain-text and HTML bodies as JSON.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
 	return bodyOf(event), "application/json"
 }
@@ -87,7 +87,7 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	}
 	sender, err := New(cfg)
 	if err != nil {
-		return nil, err // Not the Sender: it would be an interface that is not nil.
+		return nil, err // Returning the nil *Sender would produce a non-nil interface.
 	}
 	return sender, nil
 }
@@ -99,7 +99,7 @@ func (c *Config) loadAccount(auth *v1alpha1.EmailAuth, secret func(v1alpha1.Secr
 		return err
 	}
 	password, err := secret(auth.PasswordFrom.SecretKeyRef)
-	// A file, and so a Secret, often ends with a line break.
+	// Secrets created from files often end with a newline.
 	c.Password = strings.TrimRight(password, "\r\n")
 	return err
 }

@@ -15,12 +15,12 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// provider is one as a user writes it.
+// provider returns a provider parsed from a typical manifest.
 func provider(t *testing.T) *v1alpha1.NotificationProvider {
 	t.Helper()
 	p := &v1alpha1.NotificationProvider{}

@@ -10,22 +10,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// reply is what Slack says in the body of an answer.
+// reply is a parsed Slack response body.
 type reply struct {
-	// ok tells that Slack has posted the message.
+	// ok reports whether Slack posted the message.
 	ok bool
-	// err is the code of an error; empty if there is none.
+	// err is Slack's error code, if any.
 	err string
-	// channel and time are the ID of the channel, and what Slack knows the message by there.
+	// channel is the channel ID, and time is the timestamp ("ts") that identifies the message in that channel.
 	channel, time string
 }
 
-// read understands both ways: an incoming webhook answers a word, the Web API a JSON object. The
-// end of the latter may be missing, as it repeats the message.
+// read parses both response formats: a single word from an incoming webhook, or a JSON object from the Web API. The
+// object echoes the message, so it may be truncated.
 func read(answer []byte) reply {
 	word := strings.TrimSpace(string(answer))
 	if word == "ok" {
@@ -64,7 +64,7 @@ func isSuccessValue(value string) bool {
 	return slices.Contains([]string{"ok", "success", "accepted", "true"}, strings.ToLower(value))
 }
 
-// membersOf are the members of a JSON object, as far as they are complete.
+// membersOf returns the complete members of a possibly truncated JSON object.
 func membersOf(object []byte) map[any]any {
 	members := map[any]any{}
 	decoder := json.NewDecoder(bytes.NewReader(object))
@@ -82,7 +82,7 @@ func membersOf(object []byte) map[any]any {
 	return members
 }
 
-// judge gives the meaning of an answer. The Web API says with 200 that it failed, too.
+// judge classifies a response. It has to inspect the body, because the Web API also reports errors with status 200.
 func (s *Sender) judge(answer httpcall.Answer) outcome.Result {
 	result, said := httpcall.ByStatus(answer), read(answer.Body)
 	refusal, known := refusals[said.err]
@@ -109,14 +109,14 @@ func (s *Sender) judge(answer httpcall.Answer) outcome.Result {
 }
 
 var (
-	// unknown is the meaning of an error that is not among refusals. Slack says of those that may
-	// come after an effect that they do, so this one had none. Whether the message or the provider
-	// is at fault is open: to give up could lose the message, and to park the provider all others.
+	// unknown is the result for an unrecognized error code. Slack documents the errors that can follow a successful
+	// post, so this one had no effect. It is retried because either the message or the provider may be at fault:
+	// dead-lettering could lose this message, and pausing the provider could lose all others.
 	unknown = outcome.Result{
 		Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonNotProcessed,
 		Message: "Slack refused the message for a reason that this version of the operator does not know",
 	}
-	// unclear is the meaning of a 2xx without a word of Slack's.
+	// unclear is the result for a 2xx response that contains neither a confirmation nor an error code.
 	unclear = outcome.Result{
 		Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer,
 		Message: "the answer does not say whether Slack has posted the message",

@@ -1,13 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package slack sends notifications to a channel in Slack, as messages that people read.
+// Package slack sends human-readable notifications to a Slack channel.
 //
-// An incoming webhook and the Web API's method chat.postMessage take the same message. For the
-// latter the channel is put around it with each call, and the thread of an earlier message: so a
-// corrected channel counts for notifications that wait.
+// Incoming webhooks and the Web API method chat.postMessage accept the same payload. For the Web API, the channel and
+// thread are added on each attempt, so a channel change also applies to pending notifications.
 //
-// The message is made of rich text, whose texts are values. Slack looks for markup, mentions and
-// links in none of them. The one mention is that of a message's recipient, in a block that is put
-// before them with each call.
+// The payload uses rich text blocks, in whose text Slack does not interpret markup, mentions or links. The only
+// mention is that of the recipient, in a block that is prepended on each attempt.
 package slack

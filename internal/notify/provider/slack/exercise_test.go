@@ -11,13 +11,13 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// local opens what the tests listen on.
+// local allows the loopback addresses of the test servers.
 var local = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
 func newSender(t *testing.T, cfg slack.Config) *slack.Sender {

@@ -11,34 +11,34 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// maxBody is the longest body, as weight gives it. Slack refuses blocks of more than about
-// 13,200 characters as msg_blocks_too_long. It does not say how it counts them, and they grow when
-// it stores them.
+// maxBody is the payload size limit, measured with non-ASCII characters escaped. Slack rejects blocks longer than
+// about 13,200 characters with msg_blocks_too_long. It does not document how it counts, and blocks grow when Slack
+// stores them.
 const maxBody = 10000
 
-// body is what both ways of posting take.
+// body is the payload for both incoming webhooks and the Web API.
 type body struct {
-	// Text is what a phone's notification shows.
+	// Text is shown in push notifications.
 	Text string `json:"text"`
-	// Mrkdwn is false: Text has no markup.
+	// Mrkdwn is always false, so that Text is not parsed as markup.
 	Mrkdwn bool `json:"mrkdwn"`
-	// UnfurlLinks and UnfurlMedia are false: Slack shows no previews of links.
+	// UnfurlLinks and UnfurlMedia are always false, which disables link previews.
 	UnfurlLinks bool `json:"unfurl_links"`
 	UnfurlMedia bool `json:"unfurl_media"`
-	// Blocks are what people see in the channel, in place of Text.
+	// Blocks are shown in the channel instead of Text.
 	Blocks []part `json:"blocks"`
-	// Attachments have the button. One in a block tells its app of each click, and shows people a warning
-	// if that does not answer.
+	// Attachments holds the button. A button in a block sends each click to the Slack app, and shows the user a
+	// warning if the app does not respond.
 	Attachments []attachment `json:"attachments,omitempty"`
 }
 
-// attachment is shown below the blocks. Fallback stands for it where it cannot be shown.
+// attachment is shown below the blocks. Clients that cannot display it show Fallback.
 type attachment struct {
 	Fallback string   `json:"fallback"`
 	Actions  []button `json:"actions"`
 }
 
-// button opens a page.
+// button is a link button.
 type button struct {
 	Type  string `json:"type"`
 	Text  string `json:"text"`
@@ -46,7 +46,7 @@ type button struct {
 	Style string `json:"style"`
 }
 
-// part is a block of rich text, or an element within one. Type says which fields it has.
+// part is a rich text block or one of its elements. Type determines which fields apply.
 type part struct {
 	Type      string          `json:"type"`
 	Text      string          `json:"text,omitempty"`
@@ -65,8 +65,8 @@ func preformatted(elements ...part) part {
 	return part{Type: "rich_text_preformatted", Elements: elements}
 }
 
-// bodyOf is the message that tells of an event. Spaces stand for what its characters weigh more
-// than their bytes, until it fits.
+// bodyOf renders the payload for an event within maxBody. Fit measures bytes, so each candidate is temporarily padded
+// with spaces to its escaped length.
 func bodyOf(event message.Event) string {
 	fitted := message.Fit(event, maxBody, func(e message.Event) string {
 		encoded := encode(e.Notice())
@@ -75,8 +75,8 @@ func bodyOf(event message.Event) string {
 	return strings.TrimRight(fitted, " ")
 }
 
-// weight is the length of JSON in which everything beyond ASCII is escaped: the longest form in
-// which Slack may count it.
+// weight returns the length of the JSON with all non-ASCII characters escaped, which is the most that Slack could
+// count.
 func weight(encoded string) int {
 	total := 0
 	for _, c := range encoded {
@@ -90,7 +90,7 @@ func weight(encoded string) int {
 }
 
 func encode(n message.Notice) string {
-	// These three are control characters in a text, whether it has markup or not.
+	// Slack treats these three as control characters even when markup is disabled.
 	escaped := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(n.Headline)
 	out := body{Text: escaped, Blocks: []part{block(summary(n))}}
 	if n.Description != "" {
@@ -120,8 +120,7 @@ func encode(n message.Notice) string {
 	return encoded
 }
 
-// summary is the headline with what is known in a word or two. Slack shows the due time in the
-// reader's time zone.
+// summary renders the headline, the due time and the facts. Slack shows the due time in the reader's time zone.
 func summary(n message.Notice) part {
 	headline := text(n.Headline)
 	headline.Style = map[string]bool{"bold": true}
@@ -140,7 +139,7 @@ func summary(n message.Notice) part {
 	return section(elements...)
 }
 
-// links has each link on a line of its own.
+// links renders one link per line.
 func links(pages []message.Link) part {
 	var elements []part
 	for i, page := range pages {

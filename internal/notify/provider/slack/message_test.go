@@ -12,9 +12,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -56,7 +56,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// Whatever people write reads as they wrote it: nothing is markup, and nobody is mentioned.
+// User text is shown literally, without markup or mentions.
 func TestTextsReadAsTheyWereWritten(t *testing.T) {
 	t.Parallel()
 	for _, words := range []string{
@@ -66,7 +66,7 @@ func TestTextsReadAsTheyWereWritten(t *testing.T) {
 	} {
 		event := overdue()
 		event.Data.Title = words
-		if utf8.RuneCountInString(words) < 256 { // More than one text of that length would be shortened.
+		if utf8.RuneCountInString(words) < 256 { // Several fields of that length would be truncated.
 			event.Data.Assignee = words
 			event.Data.Description = words + "\r\nBcc: x\n\n> " + words
 			event.Data.Links = []message.Link{{Title: words, URL: "https://example.com/"}}
@@ -92,7 +92,7 @@ func TestTextsReadAsTheyWereWritten(t *testing.T) {
 	}
 }
 
-// Slack counts in a way that it does not publish, so even the longest way of counting must do.
+// Slack does not document how it counts, so the payload must fit by the most conservative measure.
 func TestLongTextsFit(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]string{"ASCII": "a", "quotes": `"`, "two bytes": "ü", "three bytes": "証", "emoji": "🎉", "line separators": "\u2028"} {

@@ -11,11 +11,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// memberID is the form of the ID of a person.
+// memberID matches a Slack member ID.
 var memberID = regexp.MustCompile(`^[UW][A-Z0-9]+$`)
 
-// addressees are the channel that a message goes to, and the person whom it mentions. The channel is
-// empty for that of an incoming webhook, and the person for nobody.
+// addressees returns the channel to post to and the member to mention. The channel is empty for an incoming webhook's
+// own channel, and the member is empty if there is no mention.
 func (s *Sender) addressees(msg delivery.Message) (channel, person string) {
 	switch {
 	case memberID.MatchString(msg.Recipient):
@@ -26,15 +26,15 @@ func (s *Sender) addressees(msg delivery.Message) (channel, person string) {
 	return s.channel, ""
 }
 
-// mention puts a person before the blocks of a body, so that Slack notifies them. The list of blocks
-// begins where it seems to: within a text, a quotation mark is escaped.
+// mention prepends a block that mentions a member, so that Slack notifies them. The byte search cannot match user
+// text, because quotation marks in JSON strings are escaped.
 func mention(body []byte, person string) []byte {
 	const blocks = `"blocks":[`
 	return bytes.Replace(body, []byte(blocks), []byte(blocks+`{"type":"section","text":{"type":"mrkdwn","text":"<@`+person+`>"}},`), 1)
 }
 
-// aboutChannel tells whether an answer may be about the channel of a message, as opposed to the
-// credential or the moment.
+// aboutChannel reports whether a result may be specific to the message's channel, rather than caused by the
+// credentials or a transient failure.
 func aboutChannel(result outcome.Result) bool {
 	switch result.Reason {
 	case outcome.ReasonAccepted, outcome.ReasonEndpointNotFound, outcome.ReasonForbidden, outcome.ReasonInvalidMessage:

@@ -32,7 +32,7 @@ func TestAChannelOfItsOwn(t *testing.T) {
 		if len(ops.Posts) != 0 || len(payments.Posts) != 2 || payments.Posts[1].Thread != payments.Posts[0].Time {
 			t.Errorf("%s: got %+v and %+v", own, ops.Posts, payments.Posts)
 		}
-		// People in the usual channel know nothing of that thread.
+		// The thread does not exist in the default channel.
 		accepted(t, send(t, w, sender, rendered(escalated(), receipt)))
 		if len(ops.Posts) != 1 || ops.Posts[0].Thread != "" {
 			t.Errorf("%s: the usual channel has %+v", own, ops.Posts)
@@ -46,7 +46,7 @@ func TestAChannelOfItsOwn(t *testing.T) {
 	}
 }
 
-// The answers about a credential concern everybody.
+// A credential error affects all recipients.
 func TestAWrongTokenIsNotTheRecipientsFault(t *testing.T) {
 	t.Parallel()
 	w := startWorkspace(t, &channels.Channel{ID: "C0PAY", Name: "payments"})
@@ -70,7 +70,7 @@ func TestAPersonIsMentioned(t *testing.T) {
 		t.Fatal(err)
 	}
 	event := overdue()
-	// What people write mentions nobody, and is not taken for the place of the mention.
+	// User text must not create a mention or be mistaken for the insertion point.
 	event.Data.Title = `"blocks":[ <@U0EVE>`
 	event.Data.Assignee, event.Data.Description = event.Data.Title, `{"type":"section","text":{"type":"mrkdwn","text":"<@U0EVE>"}}`
 	receipt := ""
@@ -97,7 +97,7 @@ func TestAnIncomingWebhookHasOneChannel(t *testing.T) {
 		t.Fatal(err)
 	}
 	msg := rendered(overdue(), "")
-	msg.Recipient = "#payments" // A bot has written there before.
+	msg.Recipient = "#payments" // Left over from when the provider used a bot token.
 	if got := send(t, w, hook, msg); got.Class != outcome.Rejected || !got.Apart || len(ops.Posts) > 0 {
 		t.Errorf("got %+v, %+v", got, ops.Posts)
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// refusals are the errors that Slack answers, with their meaning. The messages say what to do.
+// refusals maps Slack's error codes to results. The messages give the remedy.
 var refusals = byCode(map[string]outcome.Result{
-	// The credential.
+	// Credentials and permissions.
 	"not_authed invalid_auth account_inactive token_revoked not_allowed_token_type": park(outcome.ReasonUnauthorized,
 		"put the token of an installed bot (xoxb-…) into the Secret; if the app is limited to some addresses, allow the operator's"),
 	"token_expired": park(outcome.ReasonUnauthorized, "put the token of an app without token rotation into the Secret"),
@@ -22,22 +22,22 @@ var refusals = byCode(map[string]outcome.Result{
 	"restricted_action restricted_action_read_only_channel restricted_action_thread_only_channel posting_to_general_channel_denied " +
 		"action_prohibited access_denied accesslimited app_access_restricted ekm_access_denied enterprise_is_restricted " +
 		"team_access_not_granted": park(outcome.ReasonForbidden, "have an administrator allow the app to post there, or choose another channel"),
-	// The channel.
+	// Missing or archived channel.
 	"channel_not_found user_not_found": park(outcome.ReasonEndpointNotFound, "choose a channel that exists; if it is private, invite the bot"),
 	"team_not_found":                   park(outcome.ReasonEndpointNotFound, "give the ID of the channel in place of its name"),
 	"is_archived channel_is_archived":  park(outcome.ReasonEndpointNotFound, "restore the channel from the archive, or choose another one"),
-	// The message.
+	// Invalid message.
 	"invalid_blocks invalid_blocks_format invalid_arguments invalid_payload no_text": refuse(outcome.FollowDeadLetter, outcome.ReasonRefused, "it does not take this message"),
 	"msg_blocks_too_long msg_too_long":                                               refuse(outcome.FollowDeadLetter, outcome.ReasonRefused, "shorten the texts of the item, or leave out links"),
-	// The moment.
+	// Transient failures.
 	"ratelimited rate_limited message_limit_exceeded":          refuse(outcome.FollowRetry, outcome.ReasonRateLimited, "it gets too many messages"),
 	"service_unavailable org_login_required team_added_to_org": refuse(outcome.FollowRetry, outcome.ReasonUnavailable, "it is not available"),
-	// Slack failed, perhaps after it had posted the message.
+	// Server errors, which may occur after the message was posted.
 	"fatal_error internal_error": perhaps(outcome.ReasonServerError),
 	"request_timeout":            perhaps(outcome.ReasonRequestTimeout),
 })
 
-// byCode has an entry for each of the codes that share a meaning.
+// byCode expands keys that list several space-separated codes into one entry per code.
 func byCode(shared map[string]outcome.Result) map[string]outcome.Result {
 	out := map[string]outcome.Result{}
 	for codes, result := range shared {

@@ -13,38 +13,36 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// mediaType is that of every body.
+// mediaType is the content type of all requests.
 const mediaType = "application/json; charset=utf-8"
 
-// Config is what a Sender needs to know of a channel.
+// Config configures the Slack endpoint and channel.
 type Config struct {
-	// HTTP says how Slack is called. The URL is that of an incoming webhook or of the method
-	// chat.postMessage.
+	// HTTP configures the client. Its URL is that of an incoming webhook or of chat.postMessage.
 	HTTP httpcall.Config
-	// Token is that of a bot; empty for an incoming webhook.
+	// Token is the bot token. It is empty for an incoming webhook.
 	Token string
-	// Channel is the name or the ID of the channel that the bot usually writes to; empty for an
-	// incoming webhook, which has a channel of its own.
+	// Channel is the name or ID of the bot's default channel. It is empty for an incoming webhook, which is bound to
+	// a channel.
 	Channel string
 }
 
-// Sender sends notifications to a channel, unless they have one of their own. It is safe for
+// Sender sends notifications to the configured channel, unless a message specifies another one. It is safe for
 // concurrent use.
 type Sender struct {
 	httpcall.Sender
 	channel string
-	// left has the receipts of threads that refused a message.
+	// left holds the receipts of threads in which Slack rejected a message.
 	left sync.Map
 }
 
 var _ delivery.Previewer = (*Sender)(nil)
 
-// New returns a Sender, or an error that says what is wrong with the configuration, without
-// showing the token or the URL of an incoming webhook.
+// New validates cfg and returns a Sender. Errors never contain the token or the webhook URL.
 func New(cfg Config) (*Sender, error) {
 	if cfg.Token != "" {
 		if !httpguts.ValidHeaderFieldValue(cfg.Token) {
@@ -62,8 +60,8 @@ func New(cfg Config) (*Sender, error) {
 	return s, nil
 }
 
-// Send implements delivery.Sender. Once Slack has refused a message in a thread, the next attempt
-// goes to the channel: people have to be told.
+// Send implements delivery.Sender. If Slack rejects a reply in a thread, the next attempt posts directly to the
+// channel, so that the recipients are still notified.
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	if _, refused := s.left.Load(msg.Thread); refused {
 		msg.Thread = ""
@@ -74,21 +72,21 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	switch {
 	case result.Receipt == "":
 	case threaded:
-		result.Receipt = msg.Thread // A thread is known by its first message.
+		result.Receipt = msg.Thread // A thread is identified by its first message.
 	case !strings.HasPrefix(result.Receipt, channel+"/"):
 		result.Receipt += "/" + channel
 	}
 	result.Apart = channel != s.channel && aboutChannel(result)
 	if threaded && leaves(result) {
 		s.left.Store(msg.Thread, true)
-		// Neither the provider nor the message is at fault so far.
+		// The thread may be the cause, so do not attribute the failure to the provider or the message yet.
 		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
 		result.Message = s.Client.Redactor().Text("the next attempt leaves the thread, in which " + result.Message)
 	}
 	return result
 }
 
-// request returns the request for msg.
+// request builds the HTTP request for msg.
 func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
 	req := httpcall.Request{Header: http.Header{"Content-Type": {mediaType}}, Body: msg.Body, Time: msg.Time}
 	channel, person := s.addressees(msg)
@@ -103,8 +101,8 @@ func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
 	}
 	around := []httpcall.Member{{Name: "channel", Value: channel}}
 	if t, ok := threadOf(msg.Thread, channel); ok {
-		// Slack notifies only those of a reply who follow the thread, and nobody follows that of a
-		// bot. So the channel is shown the reply too.
+		// Slack notifies only a thread's followers of a reply, and a bot's thread has none, so broadcast the reply to
+		// the channel.
 		around = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: true}}
 	}
 	var err error

@@ -10,14 +10,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// receiptForm is the form of receipts: the ID of the channel, the time by which Slack knows the
-// first message of the thread, and the channel as it is configured, unless that is the ID.
+// receiptForm matches a receipt: the channel ID, the timestamp of the thread's first message and, unless it equals
+// the ID, the configured channel.
 var receiptForm = regexp.MustCompile(`^([A-Z][A-Z0-9]{1,31})/([0-9]{1,20}\.[0-9]{1,10})(?:/(.+))?$`)
 
-// thread is a thread that a message can go into.
+// thread identifies a Slack thread by its channel ID and the timestamp of its first message.
 type thread struct{ channel, first string }
 
-// receipt is the receipt of a message in a channel, whose ID this is; empty if Slack did not say it.
+// receipt builds a receipt from a channel ID and a message timestamp. It returns "" if Slack's response lacked valid
+// ones.
 func receipt(channel, first string) string {
 	receipt := channel + "/" + first
 	if !receiptForm.MatchString(receipt) {
@@ -26,8 +27,8 @@ func receipt(channel, first string) string {
 	return receipt
 }
 
-// threadOf is the thread that a receipt names. There is none if the message goes to another
-// channel: people there know nothing of the thread.
+// threadOf returns the thread that a receipt refers to. ok is false if the message goes to a different channel, where
+// that thread is not visible.
 func threadOf(receipt, channel string) (t thread, ok bool) {
 	found := receiptForm.FindStringSubmatch(receipt)
 	if found == nil || cmp.Or(found[3], found[1]) != channel {
@@ -36,8 +37,8 @@ func threadOf(receipt, channel string) (t thread, ok bool) {
 	return thread{channel: found[1], first: found[2]}, true
 }
 
-// leaves tells whether a message that was refused in a thread may be taken outside of it. A thread
-// can be locked, and its channel archived while another one has got its name.
+// leaves reports whether a message that was rejected in a thread might be accepted outside it. The thread may be
+// locked, or its channel archived and the name reused for another.
 func leaves(result outcome.Result) bool {
 	if result.Class != outcome.Rejected || result.HTTPStatus == 0 {
 		return false

@@ -14,17 +14,17 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// defaultAPI is where Slack's Web API is for most workspaces.
+// defaultAPI is the Web API base URL for most workspaces.
 const defaultAPI = "https://slack.com/api/"
 
-// Type is the type Slack, as package provider describes types.
+// Type implements the Slack provider type. See package provider.
 type Type struct{}
 
-// Secrets are the URL of an incoming webhook, or the token of a bot.
+// Secrets returns the reference to the incoming webhook URL or the bot token.
 func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
 	switch slack := p.Spec.Slack; {
 	case slack == nil:
@@ -37,10 +37,10 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return nil
 }
 
-// KeepsKeys is 0: Slack knows no idempotency keys.
+// KeepsKeys returns 0 because Slack does not support idempotency keys.
 func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
-// Timeout is what the spec says.
+// Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
 
 // DefaultRateLimit returns Slack's limit for a channel and for an incoming webhook.
@@ -48,7 +48,7 @@ func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
 	return &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Second}, Burst: 1}
 }
 
-// Render is the same message for both ways.
+// Render returns the payload, which is the same for incoming webhooks and the Web API.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
 	return bodyOf(event), mediaType
 }
@@ -79,8 +79,8 @@ func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.Secret
 	return sender, nil
 }
 
-// mistaken says what a credential is that belongs elsewhere: Slack has several that look alike to
-// who sees them for the first time.
+// mistaken returns an error if value is the wrong kind of credential. Slack has several kinds that new users easily
+// confuse.
 func mistaken(value string, wantsToken bool) error {
 	isURL := strings.HasPrefix(value, "http")
 	switch {

@@ -15,13 +15,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// workspace has a clock that goes by what happens in it.
+// workspace is a mock Slack workspace with a fake clock.
 type workspace struct {
 	*channels.Workspace
 	now time.Time
@@ -34,7 +34,7 @@ func startWorkspace(t *testing.T, has ...*channels.Channel) *workspace {
 	return w
 }
 
-// change lets something happen, and a minute pass.
+// change modifies the workspace and advances the clock by a minute.
 func (w *workspace) change(how func()) {
 	w.Change(func() {
 		how()
@@ -42,7 +42,7 @@ func (w *workspace) change(how func()) {
 	})
 }
 
-// open opens the provider that a user describes with the member slack of its spec.
+// open opens a provider with the given spec.slack.
 func open(t *testing.T, secrets map[string]string, spec string) (delivery.Previewer, error) {
 	t.Helper()
 	p := &v1alpha1.NotificationProvider{}
@@ -65,7 +65,7 @@ func open(t *testing.T, secrets map[string]string, spec string) (delivery.Previe
 	return sender.(delivery.Previewer), nil
 }
 
-// bot opens a provider with a token.
+// bot opens a provider that uses a bot token.
 func bot(t *testing.T, w *workspace, channel string) delivery.Previewer {
 	t.Helper()
 	sender, err := open(t, map[string]string{"slack/token": channels.Token + "\n"},
@@ -81,7 +81,7 @@ func rendered(event message.Event, thread string) delivery.Message {
 	return delivery.Message{Key: "key", Body: []byte(body), ContentType: contentType, Thread: thread, Time: time.Unix(1796115600, 0)}
 }
 
-// send sends a message, a minute after the last.
+// send advances the clock by a minute and sends a message.
 func send(t *testing.T, w *workspace, sender delivery.Sender, msg delivery.Message) outcome.Result {
 	t.Helper()
 	w.change(func() {})
@@ -110,7 +110,7 @@ func TestWhatFollowsGoesIntoTheThreadAndTheChannel(t *testing.T) {
 			t.Errorf("%s: got %+v", configured, reply)
 		}
 
-		// Whoever deletes a message does not silence the ones after it.
+		// Deleting the first message does not hide later ones.
 		w.change(func() { ops.Posts = nil })
 		accepted(t, send(t, w, sender, rendered(escalated(), receipt)))
 		if got := ops.Posts[0]; got.Thread != "" || !got.Shown {
@@ -197,7 +197,7 @@ func TestAnIncomingWebhookOfAUser(t *testing.T) {
 	}
 }
 
-// Nothing is sent here.
+// This test only previews the request and sends nothing.
 func TestTheUsualAPI(t *testing.T) {
 	t.Parallel()
 	sender, err := open(t, map[string]string{"slack/token": channels.Token}, `{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "#ops"}`)

@@ -1,10 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package teams posts cards to a channel or chat in Microsoft Teams, through a workflow that
-// begins when its URL is called.
+// Package teams posts Adaptive Cards to a Microsoft Teams channel or chat through a webhook-triggered workflow.
 //
-// The workflow answers before it has posted, so that an acceptance does not prove that
-// somebody can read the card. What Teams would refuse afterwards must therefore not be sent:
-// a card that is too long, or more cards than it takes.
+// The workflow responds before it posts, so Accepted does not prove that the card is visible. The operator must
+// therefore avoid sending what Teams would reject later: oversized cards, or cards above the rate limit.
 package teams

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
 )
 
-// loopback opens what the tests listen on.
+// loopback allows the addresses of the test servers.
 var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
 func TestSenderKeepsTheContract(t *testing.T) {

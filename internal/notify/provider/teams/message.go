@@ -11,19 +11,19 @@ import (
 )
 
 const (
-	// mediaType is that of every body. Without the charset, Teams may damage emoji.
+	// mediaType is the content type of all requests. Without the charset, Teams may corrupt emoji.
 	mediaType = "application/json; charset=utf-8"
-	// maxBody is the longest body in bytes. Teams takes about 28 KB and counts in UTF-16, in
-	// which a text may have twice as many bytes.
+	// maxBody is the payload size limit in bytes. Teams accepts about 28 KB measured in UTF-16, which can double the
+	// size of the text.
 	maxBody = 14000
-	// maxActions is how many buttons Teams shows of a set.
+	// maxActions is the number of buttons that Teams shows per ActionSet.
 	maxActions = 6
 )
 
-// post is the message that a workflow is given.
+// post is the request body sent to the workflow.
 type post struct {
 	Type string `json:"type"`
-	// Summary is the text of the notification on a phone, if the workflow passes it on.
+	// Summary is shown in push notifications if the workflow forwards it.
 	Summary     string       `json:"summary"`
 	Attachments []attachment `json:"attachments"`
 }
@@ -38,9 +38,9 @@ type attachment struct {
 type card struct {
 	Schema string `json:"$schema"`
 	Type   string `json:"type"`
-	// Version is the first that has all that is used here. Every client knows it.
+	// Version is the lowest schema version with all the features used here. Every client supports it.
 	Version string `json:"version"`
-	// FallbackText is what previews of the card may show.
+	// FallbackText may be shown in previews of the card.
 	FallbackText string    `json:"fallbackText"`
 	Teams        layout    `json:"msteams"`
 	Body         []element `json:"body"`
@@ -50,8 +50,8 @@ type layout struct {
 	Width string `json:"width"`
 }
 
-// element is a RichTextBlock with inlines, or an ActionSet with actions. The elements TextBlock
-// and FactSet are not used: they read texts as Markdown.
+// element is a RichTextBlock with inlines or an ActionSet with actions. TextBlock and FactSet are avoided because
+// they interpret text as Markdown.
 type element struct {
 	Type    string   `json:"type"`
 	Spacing string   `json:"spacing,omitempty"`
@@ -75,7 +75,7 @@ type action struct {
 	URL   string `json:"url"`
 }
 
-// bodyOf is the body that tells of an event.
+// bodyOf renders the payload for an event within maxBody.
 func bodyOf(event message.Event) string {
 	return message.Fit(event, maxBody, func(event message.Event) string {
 		notice := event.Notice()
@@ -96,7 +96,7 @@ func bodyOf(event message.Event) string {
 func elementsOf(notice message.Notice) []element {
 	elements := []element{paragraph("", run{Text: notice.Headline, Size: "Medium", Weight: "Bolder"})}
 	if due := notice.DueText(); due != "" {
-		// Teams does not support the formulas by which cards show a time in the reader's time zone.
+		// Teams does not support the card functions that format a time in the reader's time zone.
 		elements = append(elements, labelled("Due", run{Text: due}))
 	}
 	for _, fact := range notice.Facts {
@@ -121,7 +121,7 @@ func elementsOf(notice message.Notice) []element {
 	return elements
 }
 
-// labelled is a line that says what it is about.
+// labelled returns a line with a bold label.
 func labelled(label string, text run) element {
 	return paragraph("Small", run{Text: label + ": ", Weight: "Bolder"}, text)
 }
@@ -134,10 +134,10 @@ func paragraph(spacing string, texts ...run) element {
 	return block
 }
 
-// formula is the beginning of what some clients replace in a run: {{DATE(…)}} and {{TIME(…)}}.
+// formula matches the start of {{DATE(…)}} and {{TIME(…)}}, which some clients expand in a TextRun.
 var formula = regexp.MustCompile(`\{\{(DATE|TIME)\(`)
 
-// plain divides a run between the braces of formulas, so that its text reads as it is.
+// plain splits a run between the opening braces of each formula, so that the text is displayed literally.
 func plain(text run) []run {
 	text.Type = "TextRun"
 	var runs []run

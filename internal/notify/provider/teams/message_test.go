@@ -13,13 +13,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// overdue is the event of an item that has all that an item can have.
+// overdue returns an event for an item with all fields set.
 func overdue() message.Event {
 	return message.Event{
 		ID: "work-item:5d0c3a52:status:Overdue:1:chat", Type: message.TypeOverdue, Subject: "renew", Time: "2026-12-01T11:00:02Z",
@@ -53,7 +53,7 @@ func render(event message.Event) string {
 	return body
 }
 
-// post is what a workflow is given, as far as it shows.
+// post holds the user-visible parts of a workflow request.
 type post struct {
 	Type, Summary string
 	Attachments   []struct {
@@ -69,10 +69,10 @@ type post struct {
 	}
 }
 
-// replaced is what clients replace in a run by a date or a time.
+// replaced matches the formulas that clients expand to a date or time in a TextRun.
 var replaced = regexp.MustCompile(`\{\{(DATE|TIME)\([^)]*\)\}\}`)
 
-// read is the text of each element of the card in a body. Buttons have theirs in brackets.
+// read decodes a payload and returns the text of each card element, with button titles in brackets.
 func read(t *testing.T, raw string) (post, []string) {
 	t.Helper()
 	var p post
@@ -151,7 +151,7 @@ func TestUsersTextsReadAsTheyAre(t *testing.T) {
 	}
 }
 
-// Teams shows six buttons of a set, and counts a message in UTF-16.
+// Teams shows six buttons per ActionSet and measures messages in UTF-16.
 func TestAllLinksAreShownAndLongTextsFit(t *testing.T) {
 	t.Parallel()
 	event := overdue()

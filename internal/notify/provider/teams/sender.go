@@ -12,11 +12,11 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// New returns a Sender to a workflow. Its URL is a secret, and errors do not show it.
+// New returns a Sender for a workflow. The workflow URL is a secret and never appears in errors.
 func New(workflow httpcall.Config) (delivery.Sender, error) {
 	if isConnector(workflow.URL) {
 		return nil, errors.New("it has the URL of a connector, and these no longer work; in Teams, create a workflow that posts when it " +
@@ -31,7 +31,7 @@ func New(workflow httpcall.Config) (delivery.Sender, error) {
 	return httpcall.Sender{Client: client, Request: request, Judge: judge}, nil
 }
 
-// isConnector tells whether a URL is one of the connectors that Teams had before workflows.
+// isConnector reports whether a URL belongs to a legacy connector, which workflows replaced.
 func isConnector(raw string) bool {
 	u, err := url.Parse(strings.TrimSpace(raw))
 	if err != nil {
@@ -45,8 +45,8 @@ func request(msg delivery.Message) (httpcall.Request, error) {
 	return httpcall.Request{Body: msg.Body, Time: msg.Time}, nil
 }
 
-// faults are the codes of refusals that are the workflow's fault, and what to do. The words must
-// not have those that are in every URL of a workflow, such as "workflows": they are secret.
+// faults maps the error codes of a misconfigured workflow to their remedies. The remedies must avoid words that occur
+// in every workflow URL, such as "workflows", because those are redacted.
 var faults = map[string]string{
 	"WorkflowTriggerIsNotEnabled": "the workflow is turned off or deleted; turn it on in Teams, or create another one and use its URL",
 	"TriggerInputSchemaMismatch":  "the workflow expects another message; create one that posts when it receives a webhook request, and use its URL",
@@ -59,7 +59,7 @@ func judge(answer httpcall.Answer) outcome.Result {
 			Code string `json:"code"`
 		} `json:"error"`
 	}
-	_ = json.Unmarshal(answer.Body, &said) // What is no JSON has no code.
+	_ = json.Unmarshal(answer.Body, &said) // A non-JSON body leaves the code empty.
 	advice, faulty := faults[said.Error.Code]
 	switch {
 	case result.Class != outcome.Rejected || result.Follow == outcome.FollowRetry:

@@ -12,14 +12,14 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// Type is the type MicrosoftTeams, as package provider describes types.
+// Type implements the MicrosoftTeams provider type. See package provider.
 type Type struct{}
 
-// Secrets is that of the URL.
+// Secrets returns the reference to the workflow URL.
 func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
 	if p.Spec.MicrosoftTeams == nil {
 		return nil
@@ -27,10 +27,10 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return []v1alpha1.SecretKeyReference{p.Spec.MicrosoftTeams.URLFrom.SecretKeyRef}
 }
 
-// KeepsKeys is 0: each call posts a card.
+// KeepsKeys returns 0 because every request posts a new card.
 func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
-// Timeout is what the spec says.
+// Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
 
 // DefaultRateLimit returns the limit for posts by the Flow bot. The workflow is throttled after its
@@ -39,7 +39,7 @@ func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
 	return &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}, Burst: 5}
 }
 
-// Render is a message with one card.
+// Render returns a message with one Adaptive Card.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
 	return bodyOf(event), mediaType
 }

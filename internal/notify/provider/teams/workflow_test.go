@@ -20,25 +20,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 const (
-	// path is that of a workflow's URL, which has a query with a signature.
+	// path is the path of a workflow URL. The query carries the signature.
 	path      = "/powerautomate/automations/direct/workflows/4f1c9d2e8a7b/triggers/manual/paths/invoke"
 	signature = "tFs9LpcdsN1pG3OGt8lUzSvoT9b3kU9ttXVmxiETPXE"
 )
 
-// workflow keeps to what is known of workflows that post when their URL is called.
+// workflow mocks the known behaviour of a webhook-triggered workflow.
 type workflow struct {
 	mu sync.Mutex
 	// state is Started, Disabled or Deleted.
 	state string
-	// expects is a property that a message must have.
+	// expects is a required property of the request body.
 	expects string
 	busy    bool
-	// posted are the summaries of the messages that Teams shows.
+	// posted holds the summaries of the messages that Teams shows.
 	posted []string
 }
 
@@ -70,7 +70,7 @@ func refusal(status int, code, text string) deliverytest.Answer {
 	return deliverytest.Answer{Status: status, Body: fmt.Sprintf(`{"error":{"code":%q,"message":%q}}`, code, text)}
 }
 
-// run posts what Teams takes. Nobody is told of anything else.
+// run posts the cards that Teams accepts and silently drops the rest.
 func (w *workflow) run(body []byte) {
 	var p post
 	if json.Unmarshal(body, &p) != nil || p.Type != "message" || 2*len(utf16.Encode([]rune(string(body)))) > 28000 {
@@ -83,7 +83,7 @@ func (w *workflow) run(body []byte) {
 	}
 }
 
-// open opens a provider as users write it. Its Secret has this URL.
+// open opens a provider from a typical manifest, with url in its Secret.
 func open(t *testing.T, url string) (delivery.Sender, error) {
 	t.Helper()
 	p := &v1alpha1.NotificationProvider{}
@@ -107,7 +107,7 @@ spec:
 	}, loopback)
 }
 
-// start starts a workflow, and opens a provider for it. The URL lacks what cut gives.
+// start starts a workflow and opens a provider for it. The suffix cut is removed from the URL.
 func start(t *testing.T, w *workflow, cut string) delivery.Sender {
 	t.Helper()
 	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint(path, deliverytest.None, w.answer)

@@ -15,8 +15,8 @@ import (
 // ErrAddressForbidden is wrapped by every error that a Guard returns.
 var ErrAddressForbidden = errors.New("providers may not reach this address")
 
-// onlyByName is the remedy for an address that cannot be allowed as part of a wider range.
-const onlyByName = "only --allow-provider-cidr with this very address, as a /32 or /128, opens it"
+// exactPrefixRemedy is the remedy for an address that cannot be allowed as part of a wider range.
+const exactPrefixRemedy = "only --allow-provider-cidr with this very address, as a /32 or /128, opens it"
 
 // Guard restricts the addresses that providers may connect to (SSRF protection). It runs at dial time, after name
 // resolution, on the address that is actually used, so neither a crafted URL nor DNS rebinding can bypass it.
@@ -53,11 +53,11 @@ func NewGuard(allowed []netip.Prefix, apiServer []netip.AddrPort) *Guard {
 
 // SetAPIServer replaces the blocked API server addresses. Existing connections are not affected.
 func (g *Guard) SetAPIServer(apiServer []netip.AddrPort) {
-	closed := make([]netip.AddrPort, 0, len(apiServer))
+	blocked := make([]netip.AddrPort, 0, len(apiServer))
 	for _, server := range apiServer {
-		closed = append(closed, netip.AddrPortFrom(plain(server.Addr()), server.Port()))
+		blocked = append(blocked, netip.AddrPortFrom(canonicalAddr(server.Addr()), server.Port()))
 	}
-	g.apiServer.Store(&closed)
+	g.apiServer.Store(&blocked)
 }
 
 // Control runs Check on an address that is about to be dialled. Use it as net.Dialer.Control.
@@ -74,31 +74,31 @@ func (g *Guard) Control(_, address string, _ syscall.RawConn) error {
 // and gives the address class and the remedy. The error omits the address, so it is safe to show for a provider whose
 // URL is a secret.
 func (g *Guard) Check(addr netip.AddrPort) error {
-	outer := plain(addr.Addr())
+	outer := canonicalAddr(addr.Addr())
 	// forms lists the addresses that a packet sent to outer may reach.
 	forms := []netip.Addr{outer}
-	if inner, ok := embedded(outer); ok {
+	if inner, ok := embeddedIPv4(outer); ok {
 		forms = append(forms, inner)
 	}
 	if g.isAPIServer(forms, addr.Port()) {
-		if g.named(forms) {
+		if g.isAllowedExactly(forms) {
 			return nil
 		}
-		return fmt.Errorf("%w: it is the API server's own; %s", ErrAddressForbidden, onlyByName)
+		return fmt.Errorf("%w: it is the API server's own; %s", ErrAddressForbidden, exactPrefixRemedy)
 	}
 	for _, form := range forms {
-		class := deniedClass(form)
+		class := blockedClass(form)
 		if class == "" {
 			continue
 		}
 		switch {
-		case g.named(forms):
+		case g.isAllowedExactly(forms):
 			return nil
-		case slices.Contains(metadata, form):
-			return fmt.Errorf("%w: it is %s, and a cloud's metadata service; %s", ErrAddressForbidden, class, onlyByName)
-		case g.opened(forms):
+		case slices.Contains(metadataAddrs, form):
+			return fmt.Errorf("%w: it is %s, and a cloud's metadata service; %s", ErrAddressForbidden, class, exactPrefixRemedy)
+		case g.isAllowed(forms):
 			return nil
-		case slices.ContainsFunc(services, func(p netip.Prefix) bool { return p.Contains(form) }):
+		case slices.ContainsFunc(serviceRanges, func(p netip.Prefix) bool { return p.Contains(form) }):
 			class += ", as the Services of some clusters have"
 		}
 		return fmt.Errorf("%w: it is %s; the manager's flag --allow-provider-cidr opens what is needed", ErrAddressForbidden, class)
@@ -106,21 +106,21 @@ func (g *Guard) Check(addr netip.AddrPort) error {
 	return nil
 }
 
-func (g *Guard) opened(forms []netip.Addr) bool {
+func (g *Guard) isAllowed(forms []netip.Addr) bool {
 	return slices.ContainsFunc(forms, func(form netip.Addr) bool {
 		return slices.ContainsFunc(g.allowed, func(p netip.Prefix) bool { return p.Contains(form) })
 	})
 }
 
-func (g *Guard) named(forms []netip.Addr) bool {
+func (g *Guard) isAllowedExactly(forms []netip.Addr) bool {
 	return slices.ContainsFunc(forms, func(form netip.Addr) bool {
 		return slices.ContainsFunc(g.allowed, func(p netip.Prefix) bool { return p.IsSingleIP() && p.Addr() == form })
 	})
 }
 
 func (g *Guard) isAPIServer(forms []netip.Addr, port uint16) bool {
-	closed := g.apiServer.Load()
-	return closed != nil && slices.ContainsFunc(*closed, func(server netip.AddrPort) bool {
+	blocked := g.apiServer.Load()
+	return blocked != nil && slices.ContainsFunc(*blocked, func(server netip.AddrPort) bool {
 		return server.Port() == port && slices.ContainsFunc(forms, func(form netip.Addr) bool {
 			return form == server.Addr() || (isThisHost(form) && isThisHost(server.Addr()))
 		})
@@ -133,8 +133,8 @@ func isThisHost(addr netip.Addr) bool {
 	return addr.IsLoopback() || addr.IsUnspecified()
 }
 
-// plain removes the IPv4-in-IPv6 mapping and the zone, neither of which changes the destination.
-func plain(addr netip.Addr) netip.Addr {
+// canonicalAddr removes the IPv4-in-IPv6 mapping and the zone, neither of which changes the destination.
+func canonicalAddr(addr netip.Addr) netip.Addr {
 	return addr.Unmap().WithZone("")
 }
 

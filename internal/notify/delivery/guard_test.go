@@ -82,7 +82,7 @@ func TestGuardAllowsOrdinaryAddresses(t *testing.T) {
 	}
 }
 
-func TestGuardOpensPrefixes(t *testing.T) {
+func TestGuardAllowsConfiguredPrefixes(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		allowed []string
@@ -124,7 +124,7 @@ func TestGuardOpensPrefixes(t *testing.T) {
 }
 
 // The error explains how to allow a Service range, and that a range does not allow a metadata service.
-func TestGuardSaysWhatOpensServices(t *testing.T) {
+func TestGuardErrorGivesRemedy(t *testing.T) {
 	t.Parallel()
 	for addr, words := range map[string]string{
 		"fd00:10:96::a":   "a unique-local address, as the Services of some clusters have; the manager's flag --allow-provider-cidr",
@@ -182,7 +182,7 @@ func TestGuardProtectsTheAPIServer(t *testing.T) {
 	}
 }
 
-func TestGuardRefusesWhatIsNoAddress(t *testing.T) {
+func TestGuardRejectsInvalidAddresses(t *testing.T) {
 	t.Parallel()
 	guard := delivery.NewGuard(prefixes("0.0.0.0/0", "::/0"), nil)
 	for _, address := range []string{"", "/run/docker.sock", "localhost:80", "127.0.0.1", ":80"} {

@@ -5,9 +5,9 @@ package delivery
 
 import "net/netip"
 
-// denied lists the blocked ranges, taken from the IANA special-purpose address registries, with their descriptions
-// for error messages. The first match determines the class of an address.
-var denied = []struct {
+// blockedRanges lists the blocked ranges, taken from the IANA special-purpose address registries, with their
+// descriptions for error messages. The first match determines the class of an address.
+var blockedRanges = []struct {
 	prefix netip.Prefix
 	class  string
 }{
@@ -33,12 +33,13 @@ var denied = []struct {
 	{netip.MustParsePrefix("2001::/32"), "a Teredo address"},
 }
 
-// services lists the blocked ranges that some clusters use for Services, and therefore for all in-cluster receivers.
-var services = []netip.Prefix{netip.MustParsePrefix("fc00::/7"), netip.MustParsePrefix("100.64.0.0/10")}
+// serviceRanges lists the blocked ranges that some clusters use for Services, and therefore for all in-cluster
+// receivers.
+var serviceRanges = []netip.Prefix{netip.MustParsePrefix("fc00::/7"), netip.MustParsePrefix("100.64.0.0/10")}
 
-// metadata lists the cloud metadata endpoints within those ranges. They serve node or pod credentials, so allowing a
-// Service range must not allow them.
-var metadata = []netip.Addr{
+// metadataAddrs lists the cloud metadata endpoints within those ranges. They serve node or pod credentials, so
+// allowing a Service range must not allow them.
+var metadataAddrs = []netip.Addr{
 	netip.MustParseAddr("fd00:ec2::254"),      // Amazon
 	netip.MustParseAddr("fd00:ec2::23"),       // Amazon, for pods
 	netip.MustParseAddr("fd20:ce::254"),       // Google
@@ -56,12 +57,12 @@ var (
 	v4Translatable = netip.MustParsePrefix("::ffff:0:0:0/96")
 )
 
-// deniedClass returns the class of a blocked address, or "" if the address is not blocked.
-func deniedClass(addr netip.Addr) string {
+// blockedClass returns the class of a blocked address, or "" if the address is not blocked.
+func blockedClass(addr netip.Addr) string {
 	if !addr.IsValid() {
 		return "not an address"
 	}
-	for _, d := range denied {
+	for _, d := range blockedRanges {
 		if d.prefix.Contains(addr) {
 			return d.class
 		}
@@ -69,8 +70,8 @@ func deniedClass(addr netip.Addr) string {
 	return ""
 }
 
-// embedded returns the IPv4 address to which a packet for addr may be translated or tunnelled.
-func embedded(addr netip.Addr) (netip.Addr, bool) {
+// embeddedIPv4 returns the IPv4 address to which a packet for addr may be translated or tunnelled.
+func embeddedIPv4(addr netip.Addr) (netip.Addr, bool) {
 	// ::1 and :: look like IPv4-compatible addresses, but are not.
 	if !addr.Is6() || isThisHost(addr) {
 		return netip.Addr{}, false

@@ -43,7 +43,7 @@ func NewRedactor(secrets ...string) *Redactor {
 	r := &Redactor{}
 	for _, secret := range secrets {
 		secret = strings.TrimSpace(secret)
-		for _, form := range formsOf(secret) {
+		for _, form := range listEncodings(secret) {
 			r.add(form)
 		}
 	}
@@ -60,7 +60,7 @@ func (r *Redactor) With(secrets ...string) *Redactor {
 }
 
 func (r *Redactor) add(form string) {
-	form = lower(normalise(form))
+	form = lowerASCII(normalise(form))
 	switch {
 	case form == "":
 	case len(form) < minSecret:
@@ -112,7 +112,7 @@ func (r *Redactor) redact(text string) string {
 	if r == nil {
 		return text
 	}
-	folded := lower(text)
+	folded := lowerASCII(text)
 	for _, short := range r.short {
 		if strings.Contains(folded, short) {
 			return Redacted
@@ -120,7 +120,7 @@ func (r *Redactor) redact(text string) string {
 	}
 	var out strings.Builder
 	from := 0
-	for _, hit := range merge(r.find(folded)) {
+	for _, hit := range mergeIntervals(r.find(folded)) {
 		out.WriteString(text[from:hit.start])
 		out.WriteString(Redacted)
 		from = hit.end
@@ -146,8 +146,8 @@ func (r *Redactor) find(folded string) []interval {
 	return hits
 }
 
-// merge sorts the intervals and joins those that overlap or are adjacent.
-func merge(hits []interval) []interval {
+// mergeIntervals sorts the intervals and joins those that overlap or are adjacent.
+func mergeIntervals(hits []interval) []interval {
 	slices.SortFunc(hits, func(a, b interval) int { return a.start - b.start })
 	var out []interval
 	for _, hit := range hits {
@@ -165,7 +165,7 @@ func (r *Redactor) trimPartial(text string) string {
 	if r == nil {
 		return text
 	}
-	folded, longest := lower(text), 0
+	folded, longest := lowerASCII(text), 0
 	for _, form := range slices.Concat(r.forms, r.short) {
 		for n := min(len(form)-1, len(folded)); n > longest; n-- {
 			if strings.HasSuffix(folded, form[:n]) {
@@ -190,8 +190,8 @@ func normalise(s string) string {
 	}, s)
 }
 
-// lower folds ASCII letters only, so that offsets stay the same.
-func lower(s string) string {
+// lowerASCII folds ASCII letters only, so that offsets stay the same.
+func lowerASCII(s string) string {
 	return strings.Map(func(c rune) rune {
 		if 'A' <= c && c <= 'Z' {
 			return c + ('a' - 'A')

@@ -22,7 +22,7 @@ import (
 
 const secret = `s3cr3t/<Pa+ss>&"w ö\rd"==`
 
-func TestRedactorFindsEverySpelling(t *testing.T) {
+func TestRedactorFindsEveryEncoding(t *testing.T) {
 	t.Parallel()
 	marshalled, err := json.Marshal(secret)
 	if err != nil {
@@ -98,7 +98,7 @@ func TestRedactor(t *testing.T) {
 }
 
 // Truncation must follow redaction. Otherwise a truncated secret would leave its prefix.
-func TestRedactorBounds(t *testing.T) {
+func TestRedactorTruncatesAfterRedacting(t *testing.T) {
 	t.Parallel()
 	redactor := delivery.NewRedactor("0123456789abcdef")
 	for pad := delivery.MaxText - 20; pad <= delivery.MaxText; pad++ {

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-func TestStopped(t *testing.T) {
+func TestCancellationResults(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		cause  error

@@ -27,8 +27,8 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=list;watch
 
-// patience is how long lookups wait for the initial cache sync, counted from the first lookup.
-const patience = 5 * time.Second
+// syncTimeout is how long lookups wait for the initial cache sync, counted from the first lookup.
+const syncTimeout = 5 * time.Second
 
 // ErrNotYet is returned while the namespace cache has not synced.
 var ErrNotYet = errors.New("the labels of namespaces are not known yet")
@@ -37,9 +37,9 @@ var ErrNotYet = errors.New("the labels of namespaces are not known yet")
 // runs in installations without cross-namespace references.
 type Namespaces struct {
 	informer cache.SharedIndexInformer
-	// wanted is closed by the first lookup, and late when the sync timeout expires.
-	wanted, late chan struct{}
-	once         sync.Once
+	// requested is closed by the first lookup, and late when the sync timeout expires.
+	requested, syncTimedOut chan struct{}
+	once                    sync.Once
 }
 
 var _ manager.LeaderElectionRunnable = (*Namespaces)(nil)
@@ -53,13 +53,13 @@ func NewNamespaces(c metadata.Interface) *Namespaces {
 			return objects.Watch(ctx, o)
 		},
 	}, &metav1.PartialObjectMetadata{}, 0, cache.Indexers{})
-	return &Namespaces{informer: informer, wanted: make(chan struct{}), late: make(chan struct{})}
+	return &Namespaces{informer: informer, requested: make(chan struct{}), syncTimedOut: make(chan struct{})}
 }
 
 // Start implements manager.Runnable.
 func (n *Namespaces) Start(ctx context.Context) error {
 	select {
-	case <-n.wanted:
+	case <-n.requested:
 		n.informer.RunWithContext(ctx)
 	case <-ctx.Done():
 	}
@@ -69,30 +69,30 @@ func (n *Namespaces) Start(ctx context.Context) error {
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
 func (*Namespaces) NeedLeaderElection() bool { return false }
 
-// labels returns the labels of a namespace. known is false if the process may not read namespaces, or if the
+// getLabels returns the labels of a namespace. known is false if the process may not read namespaces, or if the
 // namespace is too new to be in the cache.
-func (n *Namespaces) labels(ctx context.Context, namespace string) (labels map[string]string, known bool, err error) {
+func (n *Namespaces) getLabels(ctx context.Context, namespace string) (labels map[string]string, known bool, err error) {
 	n.once.Do(func() {
-		close(n.wanted)
-		time.AfterFunc(patience, func() { close(n.late) })
+		close(n.requested)
+		time.AfterFunc(syncTimeout, func() { close(n.syncTimedOut) })
 	})
 	select {
 	case <-n.informer.HasSyncedChecker().Done():
 	case <-ctx.Done():
 		return nil, false, ctx.Err()
-	case <-n.late:
+	case <-n.syncTimedOut:
 		if !n.informer.HasSynced() {
 			return nil, false, ErrNotYet
 		}
 	}
-	labels, known = n.find(namespace)
+	labels, known = n.getCachedLabels(namespace)
 	return labels, known, nil
 }
 
-func (n *Namespaces) find(namespace string) (labels map[string]string, ok bool) {
+func (n *Namespaces) getCachedLabels(namespace string) (labels map[string]string, ok bool) {
 	obj, found, err := n.informer.GetStore().GetByKey(namespace)
-	ns, is := obj.(*metav1.PartialObjectMetadata)
-	if err != nil || !found || !is {
+	ns, isMetadata := obj.(*metav1.PartialObjectMetadata)
+	if err != nil || !found || !isMetadata {
 		return nil, false
 	}
 	return ns.Labels, true
@@ -101,14 +101,14 @@ func (n *Namespaces) find(namespace string) (labels map[string]string, ok bool) 
 // Unreadable reports whether the process cannot read the labels of a namespace. No provider is shared with such a
 // namespace.
 func (n *Namespaces) Unreadable(namespace string) bool {
-	_, known := n.find(namespace)
+	_, known := n.getCachedLabels(namespace)
 	return n.informer.HasSynced() && !known
 }
 
-// changes returns a source that fires when a namespace is created or its labels change.
-func (n *Namespaces) changes(who handler.MapFunc) source.Source {
+// watchLabels returns a source that fires when a namespace is created or its labels change.
+func (n *Namespaces) watchLabels(mapFunc handler.MapFunc) source.Source {
 	return &source.Informer{
-		Informer: n.informer, Handler: handler.EnqueueRequestsFromMapFunc(who),
+		Informer: n.informer, Handler: handler.EnqueueRequestsFromMapFunc(mapFunc),
 		Predicates: []predicate.Predicate{predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool { return !maps.Equal(e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()) },
 			DeleteFunc: func(event.DeleteEvent) bool { return false },

@@ -38,13 +38,13 @@ func New(reader client.Reader, namespaces *Namespaces, watched []string) *Provid
 // shared with that namespace. A cross-namespace reference fails with ErrNotYet until the namespace cache has synced.
 func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
 	key := apiutil.ProviderKey(namespace, name)
-	borrowed := key.Namespace != namespace
+	isCrossNamespace := key.Namespace != namespace
 	var labels map[string]string
-	if borrowed {
+	if isCrossNamespace {
 		var known bool
 		var err error
 		// Read the labels first, so that timing does not reveal whether the provider exists.
-		if labels, known, err = p.labels(ctx, namespace); err != nil {
+		if labels, known, err = p.getLabels(ctx, namespace); err != nil {
 			return nil, fmt.Errorf("looking for provider %s: %w", name, err)
 		}
 		if !known { // A selector that only excludes labels would match the empty set.
@@ -52,7 +52,7 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 		}
 	}
 	provider, err := p.Lent(ctx, namespace, name)
-	if err != nil || provider == nil || borrowed && !apiutil.IsSharedWith(provider, labels) {
+	if err != nil || provider == nil || isCrossNamespace && !apiutil.IsSharedWith(provider, labels) {
 		return nil, err
 	}
 	return provider, nil
@@ -62,7 +62,7 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 // was already notified about the item. It returns nil if the provider does not exist.
 func (p *Providers) Lent(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
 	key := apiutil.ProviderKey(namespace, name)
-	if key.Namespace != namespace && !p.watches(key.Namespace) {
+	if key.Namespace != namespace && !p.isWatched(key.Namespace) {
 		return nil, nil
 	}
 	provider := &v1alpha1.NotificationProvider{}
@@ -74,6 +74,6 @@ func (p *Providers) Lent(ctx context.Context, namespace, name string) (*v1alpha1
 	return provider, nil
 }
 
-func (p *Providers) watches(namespace string) bool {
+func (p *Providers) isWatched(namespace string) bool {
 	return len(p.watched) == 0 || slices.Contains(p.watched, namespace)
 }

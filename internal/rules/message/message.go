@@ -97,7 +97,7 @@ type Link struct {
 
 // Of builds the event for one of an item's intents.
 func Of(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
-	due, snoozed := missed(item, in)
+	due, snoozed := missedDueTime(item, in)
 	ev := Event{
 		SpecVersion:     "1.0",
 		ID:              in.IdempotencyKey,
@@ -109,16 +109,16 @@ func Of(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			Namespace:       item.Namespace,
 			Name:            item.Name,
 			UID:             string(item.UID),
-			Title:           valid(item.Spec.Title),
-			Description:     valid(item.Spec.Description),
-			Assignee:        valid(item.Spec.Assignee),
+			Title:           toValidUTF8(item.Spec.Title),
+			Description:     toValidUTF8(item.Spec.Description),
+			Assignee:        toValidUTF8(item.Spec.Assignee),
 			Priority:        string(item.Spec.Priority),
-			DueTime:         stamp(due),
-			SnoozedUntil:    stamp(snoozed),
+			DueTime:         formatRFC3339(due),
+			SnoozedUntil:    formatRFC3339(snoozed),
 			Transition:      string(in.Transition),
 			Occurrence:      in.Occurrence,
 			EscalationLevel: in.EscalationLevel,
-			Links:           linksOf(item),
+			Links:           convertLinks(item),
 		},
 	}
 	switch in.Transition {
@@ -163,35 +163,35 @@ func OfTest(provider *v1alpha1.NotificationProvider, key string, now time.Time) 
 	}
 }
 
-func linksOf(item *v1alpha1.WorkItem) []Link {
+func convertLinks(item *v1alpha1.WorkItem) []Link {
 	var links []Link
 	for _, link := range item.Spec.Links {
-		links = append(links, Link{Title: valid(link.Title), URL: valid(link.URL)})
+		links = append(links, Link{Title: toValidUTF8(link.Title), URL: toValidUTF8(link.URL)})
 	}
 	return links
 }
 
-// missed returns the missed due time and the end of the snooze that delayed it; either may be nil. For the current
-// occurrence it relies on the status, because the user may have changed dueTime since.
-func missed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *metav1.Time) {
+// missedDueTime returns the missed due time and the end of the snooze that delayed it; either may be nil. For the
+// current occurrence it relies on the status, because the user may have changed dueTime since.
+func missedDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *metav1.Time) {
 	due = item.Spec.DueTime
-	over := item.Status.OverdueTime
+	overdueTime := item.Status.OverdueTime
 	switch {
 	case in.Transition == v1alpha1.TransitionReminder:
 	case in.Transition == v1alpha1.TransitionCleared:
 		if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearSnoozed {
 			snoozed = item.Spec.SnoozedUntil
 		}
-	case in.Occurrence != item.Status.Occurrence || over == nil:
-	case due != nil && due.Before(over) && over.Equal(item.Spec.SnoozedUntil):
-		snoozed = over
+	case in.Occurrence != item.Status.Occurrence || overdueTime == nil:
+	case due != nil && due.Before(overdueTime) && overdueTime.Equal(item.Spec.SnoozedUntil):
+		snoozed = overdueTime
 	default:
-		due = over
+		due = overdueTime
 	}
 	return due, snoozed
 }
 
-func stamp(t *metav1.Time) string {
+func formatRFC3339(t *metav1.Time) string {
 	if t == nil {
 		return ""
 	}
@@ -229,7 +229,7 @@ func TimeIn(body string) (at time.Time, ok bool) {
 	return at, err == nil
 }
 
-func valid(s string) string {
+func toValidUTF8(s string) string {
 	if utf8.ValidString(s) {
 		return s
 	}

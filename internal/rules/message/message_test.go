@@ -31,8 +31,8 @@ var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 // maxBody is the payload size limit in these tests.
 const maxBody = 20000
 
-// overdue returns an item that is overdue for the second time, and its intent.
-func overdue() (*v1alpha1.WorkItem, *v1alpha1.Intent) {
+// newOverdueItem returns an item that is overdue for the second time, and its intent.
+func newOverdueItem() (*v1alpha1.WorkItem, *v1alpha1.Intent) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
 	in := intent.New(intent.Identity{
@@ -54,7 +54,7 @@ type body struct {
 	}
 }
 
-func rendered(t interface {
+func renderAndDecode(t interface {
 	Helper()
 	Fatalf(string, ...any)
 }, item *v1alpha1.WorkItem, in *v1alpha1.Intent,
@@ -76,7 +76,7 @@ func rendered(t interface {
 
 func TestRenderGolden(t *testing.T) {
 	t.Parallel()
-	item, in := overdue()
+	item, in := newOverdueItem()
 	item.UID = "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10"
 	item.Spec.Title = `Renew "ingress" <certificate> & {{ .Values }}`
 	item.Spec.Description = "It expires.\nSee \\wiki\t– 😀 שלום\u2028end"
@@ -84,7 +84,7 @@ func TestRenderGolden(t *testing.T) {
 	item.Spec.Priority = v1alpha1.PriorityCritical
 	in.IdempotencyKey = "work-item:5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10:status:Escalated-1:2:hook"
 	in.Transition, in.EscalationLevel = v1alpha1.TransitionEscalated, 1
-	got, _ := rendered(t, item, in)
+	got, _ := renderAndDecode(t, item, in)
 	path := filepath.Join("testdata", "escalated.json")
 	if *update {
 		if err := os.WriteFile(path, []byte(got+"\n"), 0o600); err != nil {
@@ -102,8 +102,8 @@ func TestRenderGolden(t *testing.T) {
 
 func TestRenderFields(t *testing.T) {
 	t.Parallel()
-	item, in := overdue()
-	_, b := rendered(t, item, in)
+	item, in := newOverdueItem()
+	_, b := renderAndDecode(t, item, in)
 	for what, pair := range map[string][2]string{
 		"specversion": {b.SpecVersion, "1.0"}, "id": {b.ID, in.IdempotencyKey},
 		"source": {b.Source, "/namespaces/ops/workitems/renew"}, "subject": {b.Subject, "renew"},
@@ -117,19 +117,19 @@ func TestRenderFields(t *testing.T) {
 	}
 	// The event keeps the missed due time when the user changes dueTime.
 	item.Spec.DueTime = &metav1.Time{Time: noon.Add(48 * time.Hour)}
-	if _, b := rendered(t, item, in); b.Data.DueTime != "2026-12-01T11:00:00Z" {
+	if _, b := renderAndDecode(t, item, in); b.Data.DueTime != "2026-12-01T11:00:00Z" {
 		t.Errorf("dueTime is %s once the user has moved it", b.Data.DueTime)
 	}
 	item.Spec.DueTime = nil
-	if _, b := rendered(t, item, in); b.Data.DueTime != "2026-12-01T11:00:00Z" {
+	if _, b := renderAndDecode(t, item, in); b.Data.DueTime != "2026-12-01T11:00:00Z" {
 		t.Errorf("dueTime is %s once the user has removed it", b.Data.DueTime)
 	}
 }
 
 // After a snooze, the event reports the missed due time as well as the end of the snooze.
-func TestRender_ASnoozeHidesNoDueTime(t *testing.T) {
+func TestRender_KeepsDueTimeAfterSnooze(t *testing.T) {
 	t.Parallel()
-	item, in := overdue()
+	item, in := newOverdueItem()
 	item.Spec.DueTime = &metav1.Time{Time: noon.Add(-48 * time.Hour)}
 	item.Spec.SnoozedUntil = item.Status.OverdueTime
 	if data := message.Of(item, in).Data; data.DueTime != "2026-11-29T12:00:00Z" || data.SnoozedUntil != "2026-12-01T11:00:00Z" {
@@ -156,10 +156,10 @@ func TestAnyTextIsValidJSON(t *testing.T) {
 	for name, text := range texts {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			item, in := overdue()
+			item, in := newOverdueItem()
 			item.Spec.Title = string([]rune(text)[:min(256, len([]rune(text)))])
 			item.Spec.Description, item.Spec.Assignee = text, item.Spec.Title
-			raw, b := rendered(t, item, in)
+			raw, b := renderAndDecode(t, item, in)
 			if b.Data.Title != item.Spec.Title || b.Data.Description != text || b.Data.Assignee != item.Spec.Assignee {
 				t.Errorf("the text changed:\n%s", cmp.Diff(text, b.Data.Description))
 			}
@@ -180,9 +180,9 @@ func TestRenderShortensTheDescription(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			item, in := overdue()
+			item, in := newOverdueItem()
 			item.Spec.Title, item.Spec.Description = strings.Repeat("\u2028", 256), text
-			raw, b := rendered(t, item, in)
+			raw, b := renderAndDecode(t, item, in)
 			if len(raw) > maxBody || len(raw) < maxBody-16 {
 				t.Errorf("%d bytes, want as many of %d as fit", len(raw), maxBody)
 			}
@@ -208,9 +208,9 @@ func TestAHugeTitleDoesNotPanic(t *testing.T) {
 					t.Errorf("Render panics: %v", p)
 				}
 			}()
-			item, in := overdue()
+			item, in := newOverdueItem()
 			item.Spec.Title, item.Spec.Description = strings.Repeat("x", 1<<20), description
-			if _, b := rendered(t, item, in); b.Data.Title != item.Spec.Title {
+			if _, b := renderAndDecode(t, item, in); b.Data.Title != item.Spec.Title {
 				t.Error("the title was shortened")
 			}
 		})
@@ -221,11 +221,11 @@ func TestAHugeTitleDoesNotPanic(t *testing.T) {
 func TestSameInputSameBytes(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		item, in := overdue()
+		item, in := newOverdueItem()
 		item.Spec.Title = rapid.StringN(1, 256, -1).Draw(t, "title")
 		item.Spec.Description = rapid.StringN(0, 4096, -1).Draw(t, "description")
-		first, b := rendered(t, item, in)
-		second, _ := rendered(t, item.DeepCopy(), in.DeepCopy())
+		first, b := renderAndDecode(t, item, in)
+		second, _ := renderAndDecode(t, item.DeepCopy(), in.DeepCopy())
 		if first != second || apiutil.Digest(first) != apiutil.Digest(second) {
 			t.Fatal("two renders differ")
 		}
@@ -249,7 +249,7 @@ func FuzzRender(f *testing.F) {
 		in := intent.New(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionEscalated, Level: level, Occurrence: occurrence, Provider: "p",
 		}, noon)
-		raw, b := rendered(t, item, &in)
+		raw, b := renderAndDecode(t, item, &in)
 		if len(raw) > maxBody {
 			t.Errorf("%d bytes", len(raw))
 		}
@@ -276,9 +276,9 @@ func firstRunes(s string, n int) string {
 }
 
 // Custom text replaces everything but the links.
-func TestTextReplacesTheWords(t *testing.T) {
+func TestCustomTextReplacesGeneratedMessage(t *testing.T) {
 	t.Parallel()
-	item, in := overdue()
+	item, in := newOverdueItem()
 	event := message.Of(item, in)
 	event.Data.Links = []message.Link{{URL: "https://wiki.example.com"}}
 	event.Text = "\n Renew is\tdue \r\n\r\nAsk Ada.\nSoon.\n"

@@ -56,7 +56,7 @@ func (e Event) Notice() Notice {
 		return Notice{Headline: oneLine(headline), Description: strings.TrimSpace(rest), Links: e.links(), AnswerURL: e.Data.AnswerURL}
 	}
 	if e.Type == TypeCleared {
-		return e.lastWords()
+		return e.clearedNotice()
 	}
 	n := Notice{Headline: e.headline(), Description: strings.TrimSpace(e.Data.Description), Links: e.links(), AnswerURL: e.Data.AnswerURL}
 	if due, err := time.Parse(time.RFC3339, e.Data.DueTime); err == nil {
@@ -68,7 +68,7 @@ func (e Event) Notice() Notice {
 	}
 	snoozed := ""
 	if until, err := time.Parse(time.RFC3339, e.Data.SnoozedUntil); err == nil {
-		snoozed = written(until.UTC())
+		snoozed = formatForDisplay(until.UTC())
 	}
 	for _, fact := range []Fact{
 		{"Snoozed until", snoozed}, {"Assignee", oneLine(e.Data.Assignee)}, {"Priority", e.Data.Priority}, {about, e.Data.Namespace + "/" + e.Data.Name},
@@ -87,20 +87,20 @@ func (e Event) Notice() Notice {
 	return n
 }
 
-// lastWords returns the notice for an item that is no longer overdue. It omits the details, which the recipients
+// clearedNotice returns the notice for an item that is no longer overdue. It omits the details, which the recipients
 // already have.
-func (e Event) lastWords() Notice {
-	words := map[v1alpha1.ClearReason]string{
+func (e Event) clearedNotice() Notice {
+	prefixes := map[v1alpha1.ClearReason]string{
 		v1alpha1.ClearCompleted: "Done: ", v1alpha1.ClearCancelled: "Cancelled: ",
 		v1alpha1.ClearRescheduled: "Rescheduled: ", v1alpha1.ClearSnoozed: "Snoozed: ",
 	}
 	reason := v1alpha1.ClearReason(e.Data.Reason)
-	n := Notice{Headline: words[reason] + oneLine(e.Data.Title), Facts: []Fact{{"Work item", e.Data.Namespace + "/" + e.Data.Name}}}
+	n := Notice{Headline: prefixes[reason] + oneLine(e.Data.Title), Facts: []Fact{{"Work item", e.Data.Namespace + "/" + e.Data.Name}}}
 	if due, err := time.Parse(time.RFC3339, e.Data.DueTime); err == nil && reason == v1alpha1.ClearRescheduled {
 		n.Due = due.UTC()
 	}
 	if until, err := time.Parse(time.RFC3339, e.Data.SnoozedUntil); err == nil {
-		n.Facts = append([]Fact{{"Snoozed until", written(until.UTC())}}, n.Facts...)
+		n.Facts = append([]Fact{{"Snoozed until", formatForDisplay(until.UTC())}}, n.Facts...)
 	}
 	return n
 }
@@ -139,11 +139,11 @@ func (n Notice) DueText() string {
 	if n.Due.IsZero() {
 		return ""
 	}
-	return written(n.Due)
+	return formatForDisplay(n.Due)
 }
 
-// written formats a time for display, including its time zone.
-func written(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
+// formatForDisplay formats a time for display, including its time zone.
+func formatForDisplay(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
 // oneLine collapses white space, because titles may contain line breaks.
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }

@@ -132,11 +132,11 @@ func (e *Endpoint) notify() {
 
 // serve handles a request whose body has already been read.
 func (e *Endpoint) serve(w http.ResponseWriter, req *http.Request, body []byte) {
-	call, admitted, script := e.arrive(req, body)
-	stop := context.AfterFunc(req.Context(), func() { e.clientGone(call) })
+	call, admitted, script := e.recordArrival(req, body)
+	stop := context.AfterFunc(req.Context(), func() { e.recordDisconnect(call) })
 	defer stop()
 	if !admitted.execute {
-		e.answered(call, admitted.status)
+		e.recordResponse(call, admitted.status)
 		w.WriteHeader(admitted.status)
 		_, _ = io.WriteString(w, admitted.body)
 		return
@@ -144,24 +144,24 @@ func (e *Endpoint) serve(w http.ResponseWriter, req *http.Request, body []byte) 
 	e.mu.Lock()
 	copied := call.clone()
 	e.mu.Unlock()
-	answer := Answer{}
+	response := Answer{}
 	if script != nil {
-		answer = script(copied)
+		response = script(copied)
 	}
-	e.execute(call, answer)
-	e.answered(call, answer.status())
-	if answer.Drop {
-		drop(req)
+	e.execute(call, response)
+	e.recordResponse(call, response.status())
+	if response.Drop {
+		dropConnection(req)
 	}
-	e.write(w, req, answer)
+	e.writeResponse(w, req, response)
 }
 
-// arrive logs the request and looks up its idempotency key.
-func (e *Endpoint) arrive(req *http.Request, body []byte) (*Call, admission, Script) {
+// recordArrival logs the request and looks up its idempotency key.
+func (e *Endpoint) recordArrival(req *http.Request, body []byte) (*Call, admission, Script) {
 	call := &Call{
 		Time: e.now(), Method: req.Method, Path: req.URL.Path, Query: req.URL.RawQuery, Proto: req.Proto,
 		Header: req.Header.Clone(), Body: body,
-		Key: keyIn(req.Header), WireKey: req.Header.Get("Idempotency-Key"), NthForKey: 1,
+		Key: extractKey(req.Header), WireKey: req.Header.Get("Idempotency-Key"), NthForKey: 1,
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -181,25 +181,25 @@ func (e *Endpoint) arrive(req *http.Request, body []byte) (*Call, admission, Scr
 	return call, admitted, e.script
 }
 
-// answered records that the server finished a request. status is 0 if it sent no response.
-func (e *Endpoint) answered(call *Call, status int) {
+// recordResponse records that the server finished a request. status is 0 if it sent no response.
+func (e *Endpoint) recordResponse(call *Call, status int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.end(call) {
+	if e.endCall(call) {
 		call.Status = status
 	}
 }
 
-// clientGone records that the client abandoned a request.
-func (e *Endpoint) clientGone(call *Call) {
+// recordDisconnect records that the client abandoned a request.
+func (e *Endpoint) recordDisconnect(call *Call) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	call.ClientGone = e.end(call) || call.ClientGone
+	call.ClientGone = e.endCall(call) || call.ClientGone
 }
 
-// end marks a request as no longer in flight. It returns false if the request had already ended. The caller must hold
-// the mutex.
-func (e *Endpoint) end(call *Call) bool {
+// endCall marks a request as no longer in flight. It returns false if the request had already ended. The caller must
+// hold the mutex.
+func (e *Endpoint) endCall(call *Call) bool {
 	if !call.EndTime.IsZero() {
 		return false
 	}
@@ -213,53 +213,53 @@ func (e *Endpoint) end(call *Call) bool {
 }
 
 // execute applies the side effect, before or after any Hold, and records the result in the key store.
-func (e *Endpoint) execute(call *Call, answer Answer) {
-	if answer.Effect {
-		e.count(call)
+func (e *Endpoint) execute(call *Call, response Answer) {
+	if response.Effect {
+		e.recordEffect(call)
 	}
-	if answer.Hold != nil {
+	if response.Hold != nil {
 		select {
-		case <-answer.Hold:
+		case <-response.Hold:
 		case <-e.done:
 			e.mu.Lock()
 			e.keys.abandon(call)
 			e.mu.Unlock()
-			e.answered(call, 0)
+			e.recordResponse(call, 0)
 			panic(http.ErrAbortHandler)
 		}
 	}
-	if answer.hasEffect() && !answer.Effect {
-		e.count(call)
+	if response.hasEffect() && !response.Effect {
+		e.recordEffect(call)
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.keys.settle(call, answer)
+	e.keys.recordResult(call, response)
 }
 
-func (e *Endpoint) count(call *Call) {
+func (e *Endpoint) recordEffect(call *Call) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.effects[call.Key]++
 	e.notify()
 }
 
-func (e *Endpoint) write(w http.ResponseWriter, req *http.Request, answer Answer) {
-	maps.Copy(w.Header(), answer.Header)
-	w.WriteHeader(answer.status())
-	_, _ = io.WriteString(w, answer.Body)
-	if answer.HoldBody == nil {
+func (e *Endpoint) writeResponse(w http.ResponseWriter, req *http.Request, response Answer) {
+	maps.Copy(w.Header(), response.Header)
+	w.WriteHeader(response.status())
+	_, _ = io.WriteString(w, response.Body)
+	if response.HoldBody == nil {
 		return
 	}
 	_ = http.NewResponseController(w).Flush()
 	select {
-	case <-answer.HoldBody:
+	case <-response.HoldBody:
 	case <-req.Context().Done():
 	case <-e.done:
 	}
 }
 
-// drop closes the underlying connection and aborts the handler. It does not return.
-func drop(req *http.Request) {
+// dropConnection closes the underlying connection and aborts the handler. It does not return.
+func dropConnection(req *http.Request) {
 	if conn, ok := req.Context().Value(connKey{}).(net.Conn); ok {
 		_ = conn.Close()
 	}

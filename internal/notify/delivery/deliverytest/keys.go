@@ -51,7 +51,7 @@ func (s *keyStore) admit(call *Call) admission {
 	}
 	// Check for a payload mismatch before reporting "in progress". Otherwise the client would wait for a request that
 	// is not its own.
-	if conflict := s.conflict(); conflict != 0 && known.fingerprint != fingerprint {
+	if conflict := s.conflictStatus(); conflict != 0 && known.fingerprint != fingerprint {
 		return admission{status: conflict, body: "the idempotency key was used with another payload"}
 	}
 	if !known.finished {
@@ -60,20 +60,20 @@ func (s *keyStore) admit(call *Call) admission {
 	return admission{replayed: true, status: known.status, body: known.body}
 }
 
-// settle records the result of an executed request.
-func (s *keyStore) settle(call *Call, answer Answer) {
+// recordResult records the result of an executed request.
+func (s *keyStore) recordResult(call *Call, response Answer) {
 	key, ok := s.keyOf(call)
 	known := s.entries[key]
 	if !ok || known == nil {
 		return
 	}
-	status := answer.status()
+	status := response.status()
 	switch {
-	case s.dialect == Raw && status != 0 && wasExecuted(answer):
-		known.finished, known.status, known.body = true, status, answer.Body
-	case answer.hasEffect() && isSuccess(status):
-		known.finished, known.status, known.body = true, status, answer.Body
-	case answer.hasEffect():
+	case s.dialect == Raw && status != 0 && wasExecuted(response):
+		known.finished, known.status, known.body = true, status, response.Body
+	case response.hasEffect() && isSuccess(status):
+		known.finished, known.status, known.body = true, status, response.Body
+	case response.hasEffect():
 		// The side effect happened even though the response was lost or was an error, so store a success.
 		known.finished, known.status = true, http.StatusOK
 	default:
@@ -102,9 +102,9 @@ func (s *keyStore) keyOf(call *Call) (string, bool) {
 	return "", false
 }
 
-// conflict returns the status for a key that is reused with a different payload, or 0 if the dialect does not compare
-// payloads.
-func (s *keyStore) conflict() int {
+// conflictStatus returns the status for a key that is reused with a different payload, or 0 if the dialect does not
+// compare payloads.
+func (s *keyStore) conflictStatus() int {
 	switch s.dialect {
 	case IETF:
 		return http.StatusUnprocessableEntity
@@ -117,9 +117,9 @@ func (s *keyStore) conflict() int {
 
 // wasExecuted reports whether a Raw server started executing the request. A 4xx or 503 without a side effect means
 // that it did not.
-func wasExecuted(answer Answer) bool {
-	status := answer.status()
-	return answer.Effect || (status != http.StatusServiceUnavailable && (status < 400 || status > 499))
+func wasExecuted(response Answer) bool {
+	status := response.status()
+	return response.Effect || (status != http.StatusServiceUnavailable && (status < 400 || status > 499))
 }
 
 // unquote parses a structured-field string (RFC 9651 section 3.3.3).
@@ -132,8 +132,8 @@ func unquote(wire string) (string, bool) {
 	return key, ok && key != ""
 }
 
-// keyIn returns the idempotency key from whichever header the client used.
-func keyIn(header http.Header) string {
+// extractKey returns the idempotency key from whichever header the client used.
+func extractKey(header http.Header) string {
 	if id := header.Get("Webhook-Id"); id != "" {
 		return id
 	}

@@ -22,10 +22,10 @@ type Proxy struct {
 	serving sync.WaitGroup
 	base    string
 
-	mu      sync.Mutex
-	routes  map[string]string
-	refusal int
-	asked   []ProxyRequest
+	mu           sync.Mutex
+	routes       map[string]string
+	rejectStatus int
+	requests     []ProxyRequest
 }
 
 // ProxyRequest is a request received by a Proxy.
@@ -71,22 +71,22 @@ func (p *Proxy) Route(target, address string) {
 func (p *Proxy) Refuse(status int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.refusal = status
+	p.rejectStatus = status
 }
 
 // Asked returns the requests that the Proxy received, in order of arrival.
 func (p *Proxy) Asked() []ProxyRequest {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return slices.Clone(p.asked)
+	return slices.Clone(p.requests)
 }
 
 // ServeHTTP implements http.Handler.
 func (p *Proxy) ServeHTTP(w http.ResponseWriter, req *http.Request) {
-	address, refusal := p.arrive(req)
+	address, rejectStatus := p.recordRequest(req)
 	switch {
-	case refusal != 0:
-		w.WriteHeader(refusal)
+	case rejectStatus != 0:
+		w.WriteHeader(rejectStatus)
 	case address == "":
 		w.WriteHeader(http.StatusBadGateway)
 	case req.Method == http.MethodConnect:
@@ -97,31 +97,31 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	}
 }
 
-func (p *Proxy) arrive(req *http.Request) (address string, refusal int) {
+func (p *Proxy) recordRequest(req *http.Request) (address string, rejectStatus int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.asked = append(p.asked, ProxyRequest{req.Method, req.Host, req.Header.Get("Proxy-Authorization")})
-	return p.routes[req.Host], p.refusal
+	p.requests = append(p.requests, ProxyRequest{req.Method, req.Host, req.Header.Get("Proxy-Authorization")})
+	return p.routes[req.Host], p.rejectStatus
 }
 
 func (p *Proxy) tunnel(w http.ResponseWriter, req *http.Request, address string) {
-	far, err := (&net.Dialer{}).DialContext(req.Context(), "tcp", address)
+	upstream, err := (&net.Dialer{}).DialContext(req.Context(), "tcp", address)
 	if err != nil {
 		w.WriteHeader(http.StatusBadGateway)
 		return
 	}
-	defer func() { _ = far.Close() }()
-	near, _, err := http.NewResponseController(w).Hijack()
+	defer func() { _ = upstream.Close() }()
+	downstream, _, err := http.NewResponseController(w).Hijack()
 	if err != nil {
 		return
 	}
-	defer func() { _ = near.Close() }()
-	if _, err := io.WriteString(near, "HTTP/1.1 200 Connection established\r\n\r\n"); err != nil {
+	defer func() { _ = downstream.Close() }()
+	if _, err := io.WriteString(downstream, "HTTP/1.1 200 Connection established\r\n\r\n"); err != nil {
 		return
 	}
 	go func() {
-		_, _ = io.Copy(far, near)
-		_ = far.Close()
+		_, _ = io.Copy(upstream, downstream)
+		_ = upstream.Close()
 	}()
-	_, _ = io.Copy(near, far)
+	_, _ = io.Copy(downstream, upstream)
 }

@@ -81,8 +81,8 @@ type Answer struct {
 type Script func(call Call) Answer
 
 // Always returns a Script that gives the same response to every request.
-func Always(answer Answer) Script {
-	return func(Call) Answer { return answer }
+func Always(response Answer) Script {
+	return func(Call) Answer { return response }
 }
 
 // AlwaysStatus returns a Script that responds to every request with only a status.
@@ -96,12 +96,12 @@ func Unavailable() Answer {
 
 // Sequence returns a Script that gives the nth response to the nth request for each key, and then repeats the last
 // one. Without arguments it gives the zero value.
-func Sequence(answers ...Answer) Script {
+func Sequence(responses ...Answer) Script {
 	return func(call Call) Answer {
-		if len(answers) == 0 {
+		if len(responses) == 0 {
 			return Answer{}
 		}
-		return answers[min(call.NthForKey, len(answers))-1]
+		return responses[min(call.NthForKey, len(responses))-1]
 	}
 }
 

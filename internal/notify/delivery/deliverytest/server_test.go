@@ -152,7 +152,7 @@ func TestConflictComesBeforeProgress(t *testing.T) {
 	}
 }
 
-func TestLedger(t *testing.T) {
+func TestRequestLog(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, time.December, 1, 9, 0, 0, 0, time.UTC)
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{Now: func() time.Time { return now }})

@@ -39,8 +39,8 @@ func isASCII(s string) bool {
 	return !strings.ContainsFunc(s, func(c rune) bool { return c > '~' })
 }
 
-// path formats an address for MAIL and RCPT commands: in angle brackets, and quoted if necessary.
-func path(address string) string { return (&mail.Address{Address: address}).String() }
+// formatPath formats an address for MAIL and RCPT commands: in angle brackets, and quoted if necessary.
+func formatPath(address string) string { return (&mail.Address{Address: address}).String() }
 
 // parseLeniently also accepts what admission allows but RFC 5322 does not: a domain with a trailing dot, and
 // an unquoted display name with special characters. Parentheses are part of the name, not a comment.
@@ -53,7 +53,7 @@ func parseLeniently(text string) (*mail.Address, error) {
 	if err != nil || name == "" {
 		return address, err
 	}
-	if strict, err := mail.ParseAddress(name + " " + path(address.Address)); err == nil && !strings.Contains(name, "(") {
+	if strict, err := mail.ParseAddress(name + " " + formatPath(address.Address)); err == nil && !strings.Contains(name, "(") {
 		return strict, nil
 	}
 	address.Name = strings.Trim(name, `"`)

@@ -21,11 +21,11 @@ func TestAdmittedSenderAddressesWork(t *testing.T) {
 		`"A <b>, (c)" <w@x.test>`:      "A <b>, (c)",
 		"w@x.test.":                    "",
 	} {
-		server := start(t, email.None)
+		server := startServer(t, email.None)
 		cfg := configFor(t, server.Target())
 		cfg.From = text
 		newSender(t, cfg).Send(t.Context(), overdueMessage())
-		if got, err := mail.ParseAddress(mailAt(t, server).Header.Get("From")); err != nil || got.Name != name || got.Address != "w@x.test" {
+		if got, err := mail.ParseAddress(readSingleMessage(t, server).Header.Get("From")); err != nil || got.Name != name || got.Address != "w@x.test" {
 			t.Errorf("%s: got %v, %v", text, got, err)
 		}
 	}

@@ -24,9 +24,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
-// mailpit starts Mailpit, an SMTP server whose API returns messages as a recipient sees them. It listens on Unix
+// startMailpit starts Mailpit, an SMTP server whose API returns messages as a recipient sees them. It listens on Unix
 // sockets, so it needs no free port.
-func mailpit(t *testing.T) (smtp string, api *http.Client) {
+func startMailpit(t *testing.T) (smtp string, api *http.Client) {
 	t.Helper()
 	const binary = "../../../../bin/mailpit"
 	if _, err := os.Stat(binary); err != nil {
@@ -66,8 +66,8 @@ func mailpit(t *testing.T) (smtp string, api *http.Client) {
 	}}}
 }
 
-// bridge forwards one TCP connection to a Unix socket and returns the TCP address.
-func bridge(t *testing.T, socket string) string {
+// startBridge forwards one TCP connection to a Unix socket and returns the TCP address.
+func startBridge(t *testing.T, socket string) string {
 	t.Helper()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -94,8 +94,8 @@ func bridge(t *testing.T, socket string) string {
 	return listener.Addr().String()
 }
 
-// askAPI decodes a JSON response from Mailpit's API.
-func askAPI(t *testing.T, api *http.Client, path string, into any) {
+// getJSON decodes a JSON response from Mailpit's API.
+func getJSON(t *testing.T, api *http.Client, path string, into any) {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://localhost/api/v1/"+path, http.NoBody)
 	if err != nil {
@@ -111,10 +111,10 @@ func askAPI(t *testing.T, api *http.Client, path string, into any) {
 	}
 }
 
-func TestWhatAMailProgramShows(t *testing.T) {
+func TestMailpitParsesMessage(t *testing.T) {
 	t.Parallel()
-	socket, api := mailpit(t)
-	cfg, msg := configFor(t, providertest.Target{URL: "None://" + bridge(t, socket)}), overdueMessage()
+	socket, api := startMailpit(t)
+	cfg, msg := configFor(t, providertest.Target{URL: "None://" + startBridge(t, socket)}), overdueMessage()
 	cfg.To = []string{"Zoë <zoe@example.com>", "ops@example.com"}
 	msg.Thread = "<first@example.com>"
 	if got := newSender(t, cfg).Send(t.Context(), msg); got.Class != outcome.Accepted {
@@ -127,7 +127,7 @@ func TestWhatAMailProgramShows(t *testing.T) {
 		To                             []address
 		Date                           time.Time
 	}
-	askAPI(t, api, "message/latest", &got)
+	getJSON(t, api, "message/latest", &got)
 	var want struct{ Subject, Text, HTML string }
 	if err := json.Unmarshal(msg.Body, &want); err != nil {
 		t.Fatal(err)
@@ -143,7 +143,7 @@ func TestWhatAMailProgramShows(t *testing.T) {
 		t.Errorf("date %s, ID %s", got.Date, got.MessageID)
 	}
 	var headers map[string][]string
-	askAPI(t, api, "message/latest/headers", &headers)
+	getJSON(t, api, "message/latest/headers", &headers)
 	for name, want := range map[string]string{
 		"Importance": "high", "Auto-Submitted": "auto-generated", "References": "<first@example.com>", "In-Reply-To": "<first@example.com>",
 	} {

@@ -24,16 +24,16 @@ type content struct {
 	HTML string `json:"html"`
 }
 
-// bodyOf renders the payload for an event within maxBody.
-func bodyOf(event message.Event) string { return message.Fit(event, maxBody, render) }
+// renderPayload renders the payload for an event within maxBody.
+func renderPayload(event message.Event) string { return message.Fit(event, maxBody, encodePayload) }
 
-func render(event message.Event) string {
+func encodePayload(event message.Event) string {
 	notice := event.Notice()
 	if due := notice.DueText(); due != "" {
 		notice.Facts = append([]message.Fact{{Name: "Due", Value: due}}, notice.Facts...)
 	}
 	notice.Description = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice.Description)
-	c := content{Subject: notice.Headline, Text: textOf(notice), HTML: htmlOf(notice)}
+	c := content{Subject: notice.Headline, Text: renderText(notice), HTML: renderHTML(notice)}
 	if urgent := event.Data.Priority == "High" || event.Data.Priority == "Critical"; urgent && event.Type != message.TypeCleared {
 		c.Importance = "high"
 	}
@@ -44,7 +44,7 @@ func render(event message.Event) string {
 	return body
 }
 
-func textOf(notice message.Notice) string {
+func renderText(notice message.Notice) string {
 	var b strings.Builder
 	for _, fact := range notice.Facts {
 		fmt.Fprintf(&b, "%s: %s\n", fact.Name, fact.Value)
@@ -62,16 +62,16 @@ func textOf(notice message.Notice) string {
 		}
 		fmt.Fprintf(&b, "\n%s:\n%s\n", link.Title, link.URL)
 	}
-	for _, answer := range notice.Answers {
-		fmt.Fprintf(&b, "\n%s:\n%s\n", answer.Does, answer.Command)
+	for _, action := range notice.Answers {
+		fmt.Fprintf(&b, "\n%s:\n%s\n", action.Does, action.Command)
 	}
 	return b.String()
 }
 
-// page is the HTML body. It sets no text or background colours, so the mail client's light or dark theme applies.
-// Line breaks are <br> elements because some clients ignore styles. Each user-supplied text has its own block, which
-// confines bidirectional control characters.
-var page = template.Must(template.New("").Funcs(template.FuncMap{
+// htmlTemplate is the HTML body. It sets no text or background colours, so the mail client's light or dark theme
+// applies. Line breaks are <br> elements because some clients ignore styles. Each user-supplied text has its own
+// block, which confines bidirectional control characters.
+var htmlTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 	"lines": func(s string) []string { return strings.Split(s, "\n") },
 	"title": func() string { return message.AnswerTitle },
 }).Parse(`<!doctype html>
@@ -107,9 +107,9 @@ var page = template.Must(template.New("").Funcs(template.FuncMap{
 </html>
 `))
 
-func htmlOf(notice message.Notice) string {
+func renderHTML(notice message.Notice) string {
 	var b strings.Builder
-	if err := page.Execute(&b, notice); err != nil {
+	if err := htmlTemplate.Execute(&b, notice); err != nil {
 		panic("filling a page with strings cannot fail: " + err.Error())
 	}
 	return b.String()

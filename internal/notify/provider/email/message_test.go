@@ -76,17 +76,17 @@ func TestGoldenEmails(t *testing.T) {
 	}
 }
 
-// awkward holds strings with a special meaning in some format. An email must show them literally.
-var awkward = []string{
+// specialTexts holds strings with a special meaning in some format. An email must show them literally.
+var specialTexts = []string{
 	"<!channel> @everyone *bold* [a](http://b)", "{{DATE(2026-12-01T09:00:00Z, SHORT)}} {{.Headline}}", "x\r\nBcc: x@example.com\r\n\r\nhello",
 	"\u202eright to left\u202c עברית", strings.Repeat("🎉", 256), "<script>alert(1)</script><b>&amp;", ".\r\n.\r\nQUIT",
 	strings.Repeat("long", 60), "tab\tand  two spaces",
 }
 
-func TestUsersTextsReadAsTheyAre(t *testing.T) {
+func TestUserTextIsShownLiterally(t *testing.T) {
 	t.Parallel()
-	for _, text := range awkward {
-		server := start(t, email.None)
+	for _, text := range specialTexts {
+		server := startServer(t, email.None)
 		event := overdue()
 		event.Data.Title, event.Data.Assignee, event.Data.Description = text, text, text
 		event.Data.Links = []message.Link{{Title: text, URL: "https://example.com/" + strings.Repeat("x", 900)}}
@@ -95,7 +95,7 @@ func TestUsersTextsReadAsTheyAre(t *testing.T) {
 		if result.Reason != "Accepted" {
 			t.Fatalf("%q: %+v", text, result)
 		}
-		m, line := mailAt(t, server), strings.Join(strings.Fields(text), " ")
+		m, line := readSingleMessage(t, server), strings.Join(strings.Fields(text), " ")
 		if len(m.Header) != 9 || m.Header.Get("Bcc") != "" {
 			t.Errorf("%q: headers %v", text, m.Header)
 		}
@@ -108,15 +108,15 @@ func TestUsersTextsReadAsTheyAre(t *testing.T) {
 				t.Errorf("%q is not in the text:\n%s", want, plain)
 			}
 		}
-		shown := seen(t, page)
+		shown := extractText(t, page)
 		if strings.Count(shown, line) < 3 || !strings.Contains(shown, strings.ReplaceAll(strings.TrimSpace(text), "\r\n", "")) {
 			t.Errorf("%q is not in the page as it is:\n%s", text, shown)
 		}
 	}
 }
 
-// seen returns the text of an HTML page. It fails the test if the page contains an injected element.
-func seen(t *testing.T, page string) string {
+// extractText returns the text of an HTML page. It fails the test if the page contains an injected element.
+func extractText(t *testing.T, page string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))
 	if err != nil {
@@ -134,7 +134,7 @@ func seen(t *testing.T, page string) string {
 	return text.String()
 }
 
-func TestBodiesFit(t *testing.T) {
+func TestPayloadFitsSizeLimit(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"x", "\"", "&", "é", "語", "🎉", "\n"} {
 		event := overdue()
@@ -150,7 +150,7 @@ func TestBodiesFit(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatMattersIsImportant(t *testing.T) {
+func TestImportanceFollowsPriority(t *testing.T) {
 	t.Parallel()
 	for priority, want := range map[v1alpha1.WorkItemPriority]bool{
 		v1alpha1.PriorityLow: false, v1alpha1.PriorityNormal: false, v1alpha1.PriorityHigh: true, v1alpha1.PriorityCritical: true,

@@ -16,23 +16,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-func TestARecipientOfItsOwn(t *testing.T) {
+func TestRecipientOverride(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.None)
+	server := startServer(t, email.None)
 	msg := overdueMessage()
 	msg.Recipient = "ada@example.com"
 	got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg)
 	if got.Class != outcome.Accepted || !got.Apart {
 		t.Errorf("got %+v", got)
 	}
-	said := slices.DeleteFunc(server.Heard(), func(line string) bool { return !strings.HasPrefix(line, "RCPT") })
-	if header := mailAt(t, server).Header.Get("To"); header != "<ada@example.com>" || !slices.Equal(said, []string{"RCPT TO:<ada@example.com>"}) {
-		t.Errorf("sent to %q, for %q", said, header)
+	commands := slices.DeleteFunc(server.Heard(), func(line string) bool { return !strings.HasPrefix(line, "RCPT") })
+	if header := readSingleMessage(t, server).Header.Get("To"); header != "<ada@example.com>" || !slices.Equal(commands, []string{"RCPT TO:<ada@example.com>"}) {
+		t.Errorf("sent to %q, for %q", commands, header)
 	}
 }
 
 // Only replies about the recipient are kept from affecting other recipients.
-func TestWhoseFaultARefusalIs(t *testing.T) {
+func TestRejectionAttribution(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
 		command, reply, recipient string
@@ -46,7 +46,7 @@ func TestWhoseFaultARefusalIs(t *testing.T) {
 		{".", "", "ada@example.com", false},
 		{"RCPT", "250 fine", "ada@exa..mple.com", true},
 	} {
-		server := start(t, email.None, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
+		server := startServer(t, email.None, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
 		msg := overdueMessage()
 		msg.Recipient = tc.recipient
 		if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Class == outcome.Accepted || got.Apart != tc.apart {
@@ -58,7 +58,7 @@ func TestWhoseFaultARefusalIs(t *testing.T) {
 func TestResumedDeliverySkipsSettledRecipients(t *testing.T) {
 	t.Parallel()
 	const ada, bob, gone = "ada@x.test", "bob@x.test", "gone@x.test"
-	first := start(t, email.None, func(s *channels.MailServer) {
+	first := startServer(t, email.None, func(s *channels.MailServer) {
 		s.Replies["RCPT TO:<"+bob], s.Replies["RCPT TO:<"+gone] = "552 5.5.3 Too many recipients", "550 unknown"
 	})
 	cfg, msg := configFor(t, first.Target()), overdueMessage()
@@ -79,7 +79,7 @@ func TestResumedDeliverySkipsSettledRecipients(t *testing.T) {
 		"bad address removed":  {[]string{bob, "Ada <" + ada + ">"}, "RCPT", "250 ok", "Accepted None Accepted"},
 		"no recipient remains": {[]string{ada}, "", "", "Accepted None Accepted"},
 	} {
-		server := start(t, email.None, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
+		server := startServer(t, email.None, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
 		retry := configFor(t, server.Target())
 		retry.To = tc.to
 		got := newSender(t, retry).Send(t.Context(), msg)

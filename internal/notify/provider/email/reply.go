@@ -18,100 +18,100 @@ import (
 // step is a stage of the SMTP session before the terminating dot. These stages depend on provider settings rather
 // than on the message, so a permanent rejection is attributed to the provider.
 type step struct {
-	// failed describes a failure of this step.
-	failed string
+	// description describes a failure of this step.
+	description string
 	// reason is the outcome reason for a permanent rejection.
 	reason string
 }
 
 var (
-	connecting = step{"no connection to the mail server", outcome.ReasonForbidden}
-	greeting   = step{"the mail server did not welcome the operator", outcome.ReasonForbidden}
-	encrypting = step{"no TLS with the mail server (spec.email.tls)", outcome.ReasonTLSFailed}
-	loggingIn  = step{"the mail server did not accept the account (spec.email.auth)", outcome.ReasonUnauthorized}
-	naming     = step{"the mail server did not accept the sender (spec.email.from)", outcome.ReasonForbidden}
-	addressing = step{"the mail server accepted no recipient (spec.email.to or spec.recipients)", outcome.ReasonEndpointNotFound}
-	writing    = step{"the mail server did not want the e-mail", outcome.ReasonForbidden}
+	stepConnect  = step{"no connection to the mail server", outcome.ReasonForbidden}
+	stepGreeting = step{"the mail server did not welcome the operator", outcome.ReasonForbidden}
+	stepTLS      = step{"no TLS with the mail server (spec.email.tls)", outcome.ReasonTLSFailed}
+	stepAuth     = step{"the mail server did not accept the account (spec.email.auth)", outcome.ReasonUnauthorized}
+	stepMail     = step{"the mail server did not accept the sender (spec.email.from)", outcome.ReasonForbidden}
+	stepRcpt     = step{"the mail server accepted no recipient (spec.email.to or spec.recipients)", outcome.ReasonEndpointNotFound}
+	stepData     = step{"the mail server did not want the e-mail", outcome.ReasonForbidden}
 )
 
-// failure is an error annotated with the step at which it occurred.
-type failure struct {
+// stepError is an error annotated with the step at which it occurred.
+type stepError struct {
 	step
 	err error
 }
 
 // Error implements error.
-func (f *failure) Error() string {
+func (f *stepError) Error() string {
 	if reply, ok := errors.AsType[*textproto.Error](f.err); ok {
-		return f.failed + ": " + words(reply)
+		return f.description + ": " + formatReply(reply)
 	}
-	return f.failed + ": " + f.err.Error()
+	return f.description + ": " + f.err.Error()
 }
 
-// words formats a reply as its code and text.
-func words(reply *textproto.Error) string { return strconv.Itoa(reply.Code) + " " + reply.Msg }
+// formatReply formats a reply as its code and text.
+func formatReply(reply *textproto.Error) string { return strconv.Itoa(reply.Code) + " " + reply.Msg }
 
 // Unwrap returns the cause.
-func (f *failure) Unwrap() error { return f.err }
+func (f *stepError) Unwrap() error { return f.err }
 
-// failed annotates err with a step. It returns nil if err is nil.
-func failed(at step, err error) error {
+// wrapStepError annotates err with a step. It returns nil if err is nil.
+func wrapStepError(at step, err error) error {
 	if err == nil {
 		return nil
 	}
-	return &failure{at, err}
+	return &stepError{at, err}
 }
 
-// notSent classifies a failure before the terminating dot. A server reply takes precedence over a context that has
-// been cancelled since.
-func (s *Sender) notSent(ctx context.Context, err error) outcome.Result {
-	at := writing
-	if f, ok := errors.AsType[*failure](err); ok {
+// classifyUnsent classifies a failure before the terminating dot. A server reply takes precedence over a context that
+// has been cancelled since.
+func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
+	at := stepData
+	if f, ok := errors.AsType[*stepError](err); ok {
 		at = f.step
 	}
 	text := s.redactor.Error(err)
 	reply, replied := errors.AsType[*textproto.Error](err)
 	switch {
-	case replied && at != encrypting:
-		result := beforeEnd(reply, at)
+	case replied && at != stepTLS:
+		result := classifyCommandReply(reply, at)
 		result.Message = text
 		return result
 	case errors.Is(err, errNoXOAuth2):
 		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized, Message: text}
 	case ctx.Err() != nil:
 		result := delivery.StoppedBefore(ctx, s.redactor)
-		result.Message += "; " + at.failed
-		if at == greeting && s.cfg.TLS != Implicit {
+		result.Message += "; " + at.description
+		if at == stepGreeting && s.cfg.TLS != Implicit {
 			result.Message += ", as one does that expects TLS from the beginning (spec.email.tls.mode: Implicit)"
 		}
 		result.Message = s.redactor.Text(result.Message)
 		return result
-	case at == encrypting:
+	case at == stepTLS:
 		return outcome.NotSent(outcome.ReasonTLSFailed, text)
 	}
 	return outcome.NotSent(delivery.Unconnected(err), text)
 }
 
-// beforeEnd classifies a negative reply received before the terminating dot.
-func beforeEnd(reply *textproto.Error, at step) outcome.Result {
+// classifyCommandReply classifies a negative reply received before the terminating dot.
+func classifyCommandReply(reply *textproto.Error, at step) outcome.Result {
 	switch {
 	case reply.Code < 500:
-		return later(reply)
+		return classifyTransientReply(reply)
 	case reply.Code == 530 || reply.Code == 534 || reply.Code == 535 || reply.Code == 538: // RFC 4954 section 6.
-		at = loggingIn
+		at = stepAuth
 	case strings.HasPrefix(reply.Msg, "5.7.30 Basic auth"): // Exchange Online has disabled passwords.
-		at = loggingIn
+		at = stepAuth
 	}
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: at.reason}
 }
 
-// afterEnd classifies the reply to the terminating dot.
-func afterEnd(reply *textproto.Error) outcome.Result {
+// classifyDataReply classifies the reply to the terminating dot.
+func classifyDataReply(reply *textproto.Error) outcome.Result {
 	switch reply.Code / 100 {
 	case 2:
 		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
 	case 4:
-		return later(reply)
+		return classifyTransientReply(reply)
 	case 5:
 		if strings.Contains(reply.Msg, "SendAsDenied") { // Exchange checks the sender last.
 			return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonForbidden}
@@ -121,14 +121,14 @@ func afterEnd(reply *textproto.Error) outcome.Result {
 	return outcome.Unanswered(outcome.ReasonUnclearAnswer, "")
 }
 
-// limited matches replies that indicate rate limiting. The reply code is not enough, because most replies with the
-// same codes have other causes.
-var limited = regexp.MustCompile(`(?i)\brate[- ]limit|\bthrottl|too quickly|too many (concurrent )?(connections|sessions|messages|e?mails)|(connections?|thread|sending|relay) limit`)
+// rateLimitPattern matches replies that indicate rate limiting. The reply code is not enough, because most replies
+// with the same codes have other causes.
+var rateLimitPattern = regexp.MustCompile(`(?i)\brate[- ]limit|\bthrottl|too quickly|too many (concurrent )?(connections|sessions|messages|e?mails)|(connections?|thread|sending|relay) limit`)
 
-// later classifies a transient negative reply.
-func later(reply *textproto.Error) outcome.Result {
+// classifyTransientReply classifies a transient negative reply.
+func classifyTransientReply(reply *textproto.Error) outcome.Result {
 	reason := outcome.ReasonUnavailable
-	if limited.MatchString(reply.Msg) {
+	if rateLimitPattern.MatchString(reply.Msg) {
 		reason = outcome.ReasonRateLimited
 	}
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: reason}

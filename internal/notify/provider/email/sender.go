@@ -139,16 +139,16 @@ func (s *Sender) address() string { return net.JoinHostPort(s.cfg.Host, strconv.
 
 // Preview implements delivery.Previewer. It returns the MAIL, RCPT and DATA commands with the message.
 func (s *Sender) Preview(msg delivery.Message) (string, error) {
-	l, err := s.letterOf(msg)
+	out, err := s.buildMessage(msg)
 	if err != nil {
 		return "", err
 	}
-	said := []string{fmt.Sprintf("To the mail server %s (TLS: %s)", s.address(), s.cfg.TLS), "", "MAIL FROM:" + path(s.from.Address)}
-	for _, to := range l.recipients.listPending() {
-		said = append(said, "RCPT TO:"+path(to.Address))
+	commands := []string{fmt.Sprintf("To the mail server %s (TLS: %s)", s.address(), s.cfg.TLS), "", "MAIL FROM:" + formatPath(s.from.Address)}
+	for _, to := range out.recipients.listPending() {
+		commands = append(commands, "RCPT TO:"+formatPath(to.Address))
 	}
-	said = append(said, "DATA", strings.ReplaceAll(string(l.text), "\r\n", "\n")+".")
-	return strings.Join(said, "\n"), nil
+	commands = append(commands, "DATA", strings.ReplaceAll(string(out.text), "\r\n", "\n")+".")
+	return strings.Join(commands, "\n"), nil
 }
 
 // Send implements delivery.Sender.
@@ -162,49 +162,49 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 }
 
 func (s *Sender) send(ctx context.Context, msg delivery.Message) outcome.Result {
-	l, err := s.letterOf(msg)
+	out, err := s.buildMessage(msg)
 	if err != nil {
 		return outcome.Unsendable(s.redactor.Error(err))
 	}
-	if l.recipients.hasNothingToResend() {
-		return s.summarizeUnsent(l) // The outstanding recipients were removed from the provider.
+	if out.recipients.hasNothingToResend() {
+		return s.summarizeUnsent(out) // The outstanding recipients were removed from the provider.
 	}
-	early, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, fmt.Errorf("spec.timeout (%s) is over: %w", s.cfg.Timeout, context.DeadlineExceeded))
+	sendCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, fmt.Errorf("spec.timeout (%s) is over: %w", s.cfg.Timeout, context.DeadlineExceeded))
 	defer cancel()
-	if early.Err() != nil {
-		return delivery.StoppedBefore(early, s.redactor)
+	if sendCtx.Err() != nil {
+		return delivery.StoppedBefore(sendCtx, s.redactor)
 	}
 	if s.tokens == nil {
-		return s.transmit(ctx, early, l)
+		return s.transmit(ctx, sendCtx, out)
 	}
-	return s.tokens.Authorize(early, func(token string) outcome.Result {
+	return s.tokens.Authorize(sendCtx, func(token string) outcome.Result {
 		authorized := *s
 		authorized.token, authorized.redactor = token, s.redactor.With(token)
-		return authorized.transmit(ctx, early, l)
+		return authorized.transmit(ctx, sendCtx, out)
 	})
 }
 
 // transmit runs one SMTP session. early limits everything before the end of the message.
-func (s *Sender) transmit(ctx, early context.Context, l letter) outcome.Result {
-	conn, err := s.dialer.DialContext(early, "tcp", s.address())
+func (s *Sender) transmit(ctx, sendCtx context.Context, out outgoingMessage) outcome.Result {
+	conn, err := s.dialer.DialContext(sendCtx, "tcp", s.address())
 	if err != nil {
-		return s.notSent(early, &failure{connecting, err})
+		return s.classifyUnsent(sendCtx, &stepError{stepConnect, err})
 	}
 	defer func() { _ = conn.Close() }()
-	goOn := context.AfterFunc(early, func() { _ = conn.Close() })
-	t, err := s.begin(early, conn, l)
+	stopCloseOnCancel := context.AfterFunc(sendCtx, func() { _ = conn.Close() })
+	t, err := s.beginTransfer(sendCtx, conn, out)
 	switch {
-	case l.recipients.hasNothingToResend():
-		return s.summarizeUnsent(l)
+	case out.recipients.hasNothingToResend():
+		return s.summarizeUnsent(out)
 	case err != nil:
-		return s.addLoginAdvice(s.notSent(early, err), t.mechanisms)
-	case !goOn():
-		return delivery.StoppedBefore(early, s.redactor)
+		return s.addLoginAdvice(s.classifyUnsent(sendCtx, err), t.mechanisms)
+	case !stopCloseOnCancel():
+		return delivery.StoppedBefore(sendCtx, s.redactor)
 	}
-	late, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, fmt.Errorf("spec.email.replyTimeout (%s) is over: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded))
+	replyCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, fmt.Errorf("spec.email.replyTimeout (%s) is over: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded))
 	defer cancel()
-	defer context.AfterFunc(late, func() { _ = conn.Close() })()
-	return s.end(late, t, l)
+	defer context.AfterFunc(replyCtx, func() { _ = conn.Close() })()
+	return s.finishTransfer(replyCtx, t, out)
 }
 
 // transfer is a session in which everything but the terminating dot has been written.
@@ -215,8 +215,8 @@ type transfer struct {
 	mechanisms []string
 }
 
-// end sends the terminating dot and waits for the final reply.
-func (s *Sender) end(ctx context.Context, t transfer, l letter) outcome.Result {
+// finishTransfer sends the terminating dot and waits for the final reply.
+func (s *Sender) finishTransfer(ctx context.Context, t transfer, out outgoingMessage) outcome.Result {
 	err := t.data.Close()
 	reply, replied := errors.AsType[*textproto.Error](err)
 	switch {
@@ -230,38 +230,38 @@ func (s *Sender) end(ctx context.Context, t transfer, l letter) outcome.Result {
 	case !replied:
 		return outcome.Unanswered(outcome.ReasonConnectionLost, "the mail server has the e-mail, and did not reply: "+s.redactor.Error(err))
 	}
-	leave(t.client)
-	return s.classifyFinalReply(reply, l)
+	sendQuit(t.client)
+	return s.classifyFinalReply(reply, out)
 }
 
 // classifyFinalReply applies the reply to the whole message to the recipients that passed RCPT.
-func (s *Sender) classifyFinalReply(reply *textproto.Error, l letter) outcome.Result {
-	result, text := afterEnd(reply), "the mail server answered "+words(reply)
+func (s *Sender) classifyFinalReply(reply *textproto.Error, out outgoingMessage) outcome.Result {
+	result, text := classifyDataReply(reply), "the mail server answered "+formatReply(reply)
 	switch {
 	case result.Class == outcome.Accepted:
-		l.recipients.setPendingState(outcome.RecipientAccepted, "")
-		if summary := l.recipients.summarize(outcome.Accepted); l.recipients.isResumed || !summary.IsComplete() {
+		out.recipients.setPendingState(outcome.RecipientAccepted, "")
+		if summary := out.recipients.summarize(outcome.Accepted); out.recipients.isResumed || !summary.IsComplete() {
 			result, text = summary, summary.Message+"; "+text
 		}
-		result.Receipt = l.thread
-	case result.Follow == outcome.FollowDeadLetter && l.recipients.isResumed:
-		l.recipients.setPendingState(outcome.RecipientRejected, s.redactor.Text(words(reply)))
-		return s.summarizeUnsent(l)
+		result.Receipt = out.thread
+	case result.Follow == outcome.FollowDeadLetter && out.recipients.isResumed:
+		out.recipients.setPendingState(outcome.RecipientRejected, s.redactor.Text(formatReply(reply)))
+		return s.summarizeUnsent(out)
 	}
 	result.Message = s.redactor.Text(text)
 	return result
 }
 
 // summarizeUnsent returns the result of a resumed delivery that delivered no further copy.
-func (s *Sender) summarizeUnsent(l letter) outcome.Result {
-	result := l.recipients.summarize(outcome.Rejected)
-	result.Message, result.Receipt = s.redactor.Text(result.Message), l.thread
+func (s *Sender) summarizeUnsent(out outgoingMessage) outcome.Result {
+	result := out.recipients.summarize(outcome.Rejected)
+	result.Message, result.Receipt = s.redactor.Text(result.Message), out.thread
 	return result
 }
 
-// leave sends QUIT and closes the connection without waiting for the reply. It must not be called during DATA,
+// sendQuit sends QUIT and closes the connection without waiting for the reply. It must not be called during DATA,
 // because writing any command terminates the message first.
-func leave(client *smtp.Client) {
+func sendQuit(client *smtp.Client) {
 	_, _ = client.Text.Cmd("QUIT")
 	_ = client.Close()
 }

@@ -24,8 +24,8 @@ func overdueMessage() delivery.Message {
 	return delivery.Message{Key: key, Body: []byte(body), ContentType: contentType, Time: noon}
 }
 
-// expect checks the classification of a result and that its message contains the given strings.
-func expect(t *testing.T, what string, got, want outcome.Result, words ...string) {
+// expectResult checks the classification of a result and that its message contains the given strings.
+func expectResult(t *testing.T, what string, got, want outcome.Result, words ...string) {
 	t.Helper()
 	if got.Class != want.Class || got.Follow != want.Follow || got.Reason != want.Reason || got.HTTPStatus != 0 {
 		t.Errorf("%s: got %+v, want %+v", what, got, want)
@@ -37,13 +37,13 @@ func expect(t *testing.T, what string, got, want outcome.Result, words ...string
 	}
 }
 
-func parked(reason string) outcome.Result {
+func pauseResult(reason string) outcome.Result {
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: reason}
 }
 
-func retried(reason string) outcome.Result { return outcome.NotSent(reason, "") }
+func retryResult(reason string) outcome.Result { return outcome.NotSent(reason, "") }
 
-func TestEveryReplyHasItsOutcome(t *testing.T) {
+func TestReplyClassification(t *testing.T) {
 	t.Parallel()
 	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
 	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
@@ -51,34 +51,34 @@ func TestEveryReplyHasItsOutcome(t *testing.T) {
 		command, reply string
 		want           outcome.Result
 	}{
-		{"", "554 5.7.1 blocked by a list", parked(outcome.ReasonForbidden)},
-		{"", "421 4.7.0 too many connections from you", retried(outcome.ReasonRateLimited)},
-		{"", "", retried(outcome.ReasonConnectionFailed)},
-		{"", "HTTP/1.1 400 Bad Request", retried(outcome.ReasonConnectionFailed)},
-		{"STARTTLS", "454 4.7.0 no TLS today", retried(outcome.ReasonTLSFailed)},
-		{"EHLO", "250 mail.test", retried(outcome.ReasonTLSFailed)},
-		{"AUTH", "535 5.7.8 wrong password", parked(outcome.ReasonUnauthorized)},
-		{"AUTH", "454 4.7.0 the directory is away", retried(outcome.ReasonUnavailable)},
-		{"MAIL", "530 5.7.0 log in first", parked(outcome.ReasonUnauthorized)},
-		{"MAIL", "553 5.7.1 not your address", parked(outcome.ReasonForbidden)},
-		{"MAIL", "452 4.3.1 the disk is full", retried(outcome.ReasonUnavailable)},
-		{"RCPT", "550 5.1.1 nobody of that name", parked(outcome.ReasonEndpointNotFound)},
-		{"RCPT", "450 4.2.0 greylisted, operating as usual", retried(outcome.ReasonUnavailable)},
-		{"RCPT", "450 4.2.1 receives mail too quickly", retried(outcome.ReasonRateLimited)},
-		{"AUTH", "432 4.3.2 STOREDRV.ClientSubmit; sender thread limit exceeded", retried(outcome.ReasonRateLimited)},
-		{"RCPT", "", retried(outcome.ReasonConnectionFailed)},
-		{"DATA", "554 5.5.1 not now and never", parked(outcome.ReasonForbidden)},
-		{"DATA", "", retried(outcome.ReasonConnectionFailed)},
+		{"", "554 5.7.1 blocked by a list", pauseResult(outcome.ReasonForbidden)},
+		{"", "421 4.7.0 too many connections from you", retryResult(outcome.ReasonRateLimited)},
+		{"", "", retryResult(outcome.ReasonConnectionFailed)},
+		{"", "HTTP/1.1 400 Bad Request", retryResult(outcome.ReasonConnectionFailed)},
+		{"STARTTLS", "454 4.7.0 no TLS today", retryResult(outcome.ReasonTLSFailed)},
+		{"EHLO", "250 mail.test", retryResult(outcome.ReasonTLSFailed)},
+		{"AUTH", "535 5.7.8 wrong password", pauseResult(outcome.ReasonUnauthorized)},
+		{"AUTH", "454 4.7.0 the directory is away", retryResult(outcome.ReasonUnavailable)},
+		{"MAIL", "530 5.7.0 log in first", pauseResult(outcome.ReasonUnauthorized)},
+		{"MAIL", "553 5.7.1 not your address", pauseResult(outcome.ReasonForbidden)},
+		{"MAIL", "452 4.3.1 the disk is full", retryResult(outcome.ReasonUnavailable)},
+		{"RCPT", "550 5.1.1 nobody of that name", pauseResult(outcome.ReasonEndpointNotFound)},
+		{"RCPT", "450 4.2.0 greylisted, operating as usual", retryResult(outcome.ReasonUnavailable)},
+		{"RCPT", "450 4.2.1 receives mail too quickly", retryResult(outcome.ReasonRateLimited)},
+		{"AUTH", "432 4.3.2 STOREDRV.ClientSubmit; sender thread limit exceeded", retryResult(outcome.ReasonRateLimited)},
+		{"RCPT", "", retryResult(outcome.ReasonConnectionFailed)},
+		{"DATA", "554 5.5.1 not now and never", pauseResult(outcome.ReasonForbidden)},
+		{"DATA", "", retryResult(outcome.ReasonConnectionFailed)},
 		{".", "250 2.0.0 queued as 4711", accepted},
 		{".", "251 it moved on", accepted},
-		{".", "451 4.3.0 try again", retried(outcome.ReasonUnavailable)},
-		{".", "450 4.7.1 rate limit exceeded", retried(outcome.ReasonRateLimited)},
+		{".", "451 4.3.0 try again", retryResult(outcome.ReasonUnavailable)},
+		{".", "450 4.7.1 rate limit exceeded", retryResult(outcome.ReasonRateLimited)},
 		{".", "552 5.3.4 too large", refused},
 		{".", "354 what", outcome.Unanswered(outcome.ReasonUnclearAnswer, "")},
 		{".", "well", outcome.Unanswered(outcome.ReasonConnectionLost, "")},
 		{".", "", outcome.Unanswered(outcome.ReasonConnectionLost, "")},
 	} {
-		server := start(t, email.StartTLS, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
+		server := startServer(t, email.StartTLS, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
 		cfg := configFor(t, server.Target())
 		cfg.Username, cfg.Password = "operator", "s3cret"
 		got := newSender(t, cfg).Send(t.Context(), overdueMessage())
@@ -88,41 +88,41 @@ func TestEveryReplyHasItsOutcome(t *testing.T) {
 		} else if got.Reason == outcome.ReasonConnectionFailed || got.Reason == outcome.ReasonConnectionLost {
 			word = "the mail server"
 		}
-		expect(t, tc.command+" "+tc.reply, got, tc.want, word)
+		expectResult(t, tc.command+" "+tc.reply, got, tc.want, word)
 		if sent := len(server.Arrived()) > 0; sent != (tc.command == ".") {
 			t.Errorf("%s %s: sent is %t", tc.command, tc.reply, sent)
 		}
-		if said := server.Heard(); tc.want.Reason == outcome.ReasonTLSFailed && len(said) > 2 {
-			t.Errorf("%s: went on without TLS: %q", tc.reply, said)
+		if commands := server.Heard(); tc.want.Reason == outcome.ReasonTLSFailed && len(commands) > 2 {
+			t.Errorf("%s: went on without TLS: %q", tc.reply, commands)
 		}
 	}
 }
 
-func TestSomeRecipientsAreRefused(t *testing.T) {
+func TestPartialRecipientRejection(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.None, func(s *channels.MailServer) {
+	server := startServer(t, email.None, func(s *channels.MailServer) {
 		s.Replies["RCPT TO:<gone@example.com>"], s.Replies["RCPT TO:<full@example.com>"] = "550 5.1.1 unknown", "452 4.2.2 full"
 	})
 	cfg := configFor(t, server.Target())
 	cfg.To = []string{"gone@example.com", "Ann <ann@example.com>", "full@example.com"}
 	got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-	expect(t, "one is left", got, outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientsDeferred},
+	expectResult(t, "one is left", got, outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientsDeferred},
 		"not sent to gone@example.com: 550 5.1.1 unknown", "not sent to full@example.com: 452 4.2.2 full", "queued as 4711")
 	cfg.To = []string{"gone@example.com", "full@example.com"}
 	got = newSender(t, cfg).Send(t.Context(), overdueMessage())
-	expect(t, "one may be there later", got, retried(outcome.ReasonUnavailable), "452 4.2.2 full")
+	expectResult(t, "one may be there later", got, retryResult(outcome.ReasonUnavailable), "452 4.2.2 full")
 }
 
 func TestThreads(t *testing.T) {
 	t.Parallel()
 	const first = "<work-item.5d0c3f8e-6f0a-4a5e-9c60-0e2f1b7a9d11.status.Overdue.1.mail@example.com>"
-	server, msg := start(t, email.None), overdueMessage()
-	if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Receipt != first || mailAt(t, server).Header.Get("Message-ID") != first {
+	server, msg := startServer(t, email.None), overdueMessage()
+	if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Receipt != first || readSingleMessage(t, server).Header.Get("Message-ID") != first {
 		t.Errorf("the receipt of the first is %q", got.Receipt)
 	}
-	server, msg.Key, msg.Thread = start(t, email.None), key+"-2", first
+	server, msg.Key, msg.Thread = startServer(t, email.None), key+"-2", first
 	got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg)
-	if header := mailAt(t, server).Header; got.Receipt != first || header.Get("References") != first || header.Get("In-Reply-To") != first {
+	if header := readSingleMessage(t, server).Header; got.Receipt != first || header.Get("References") != first || header.Get("In-Reply-To") != first {
 		t.Errorf("the receipt of the second is %q, its headers are %v", got.Receipt, header)
 	}
 }
@@ -137,34 +137,34 @@ func TestTimeouts(t *testing.T) {
 	t.Cleanup(func() { _ = silent.Close() })
 	cfg := configFor(t, providertest.Target{URL: "StartTLS://" + silent.Addr().String()})
 	cfg.Timeout = 100 * time.Millisecond
-	expect(t, "no greeting", newSender(t, cfg).Send(t.Context(), overdueMessage()), retried(outcome.ReasonTimeout), "spec.timeout (100ms)", "Implicit")
+	expectResult(t, "no greeting", newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonTimeout), "spec.timeout (100ms)", "Implicit")
 
-	server := start(t, email.None)
+	server := startServer(t, email.None)
 	server.Do(providertest.Wait)
 	cfg = configFor(t, server.Target())
 	cfg.ReplyTimeout = 100 * time.Millisecond
-	expect(t, "no reply", newSender(t, cfg).Send(t.Context(), overdueMessage()), outcome.Unanswered(outcome.ReasonTimeout, ""), "spec.email.replyTimeout (100ms)")
+	expectResult(t, "no reply", newSender(t, cfg).Send(t.Context(), overdueMessage()), outcome.Unanswered(outcome.ReasonTimeout, ""), "spec.email.replyTimeout (100ms)")
 }
 
 // A server must not be able to exhaust memory or CPU.
-func TestServersThatGoOnForEver(t *testing.T) {
+func TestServerCannotExhaustResources(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.None, func(s *channels.MailServer) { s.Replies[""] = strings.Repeat("220-and so on\r\n", 1<<16) })
-	expect(t, "an endless greeting", newSender(t, configFor(t, server.Target())).Send(t.Context(), overdueMessage()), retried(outcome.ReasonConnectionFailed))
+	server := startServer(t, email.None, func(s *channels.MailServer) { s.Replies[""] = strings.Repeat("220-and so on\r\n", 1<<16) })
+	expectResult(t, "an endless greeting", newSender(t, configFor(t, server.Target())).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonConnectionFailed))
 
-	server = start(t, email.StartTLS, func(s *channels.MailServer) {
+	server = startServer(t, email.StartTLS, func(s *channels.MailServer) {
 		s.Replies["EHLO"] = "250-mail.test\r\n250-STARTTLS\r\n250 AUTH SCRAM-SHA-256"
 		s.Login = func(text *textproto.Conn, _, _ string) bool { return scramServer(text, 2_000_000_000) }
 	})
 	cfg := configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-	expect(t, "an endless login", got, retried(outcome.ReasonConnectionFailed), "hashed too often")
+	expectResult(t, "an endless login", got, retryResult(outcome.ReasonConnectionFailed), "hashed too often")
 }
 
-func TestWrongAndClosedAddresses(t *testing.T) {
+func TestConnectionFailureReasons(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.StartTLS)
+	server := startServer(t, email.StartTLS)
 	good := configFor(t, server.Target())
 	for name, tc := range map[string]struct {
 		change func(*email.Config)
@@ -177,23 +177,23 @@ func TestWrongAndClosedAddresses(t *testing.T) {
 	} {
 		cfg := good
 		tc.change(&cfg)
-		expect(t, name, newSender(t, cfg).Send(t.Context(), overdueMessage()), retried(tc.reason))
+		expectResult(t, name, newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(tc.reason))
 	}
 	server.Leave()
-	expect(t, "nobody there", newSender(t, good).Send(t.Context(), overdueMessage()), retried(outcome.ReasonConnectionRefused))
+	expectResult(t, "nobody there", newSender(t, good).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonConnectionRefused))
 }
 
 func TestAddresses(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.None)
+	server := startServer(t, email.None)
 	cfg := configFor(t, server.Target())
 	cfg.From, cfg.To = `"Zoë, ops" <zoe@müller.example>`, []string{`"a b"@example.com`, "<c@example.com>"}
 	newSender(t, cfg).Send(t.Context(), overdueMessage())
 	want := []string{"EHLO xn--mller-kva.example", "MAIL FROM:<zoe@xn--mller-kva.example> BODY=8BITMIME", `RCPT TO:<"a b"@example.com>`, "RCPT TO:<c@example.com>", "DATA"}
-	if said := server.Heard(); !slices.Equal(said[:min(5, len(said))], want) {
-		t.Errorf("said %q, want %q", said, want)
+	if commands := server.Heard(); !slices.Equal(commands[:min(5, len(commands))], want) {
+		t.Errorf("said %q, want %q", commands, want)
 	}
-	from, err := mailAt(t, server).Header.AddressList("From")
+	from, err := readSingleMessage(t, server).Header.AddressList("From")
 	if err != nil || from[0].Name != "Zoë, ops" {
 		t.Errorf("from %v, %v", from, err)
 	}
@@ -205,9 +205,9 @@ func TestAddresses(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoEmailIsNotSent(t *testing.T) {
+func TestInvalidMessageIsNotSent(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.None)
+	server := startServer(t, email.None)
 	for name, change := range map[string]func(*delivery.Message){
 		"no JSON":     func(m *delivery.Message) { m.Body = []byte("hello") },
 		"another":     func(m *delivery.Message) { m.Body = []byte(`{"title":"Renew"}`) },
@@ -216,9 +216,9 @@ func TestWhatIsNoEmailIsNotSent(t *testing.T) {
 	} {
 		msg := overdueMessage()
 		change(&msg)
-		expect(t, name, newSender(t, configFor(t, server.Target())).Send(context.WithoutCancel(t.Context()), msg), outcome.Unsendable(""))
+		expectResult(t, name, newSender(t, configFor(t, server.Target())).Send(context.WithoutCancel(t.Context()), msg), outcome.Unsendable(""))
 	}
-	if said := server.Heard(); len(said) > 0 {
-		t.Errorf("said %q", said)
+	if commands := server.Heard(); len(commands) > 0 {
+		t.Errorf("said %q", commands)
 	}
 }

@@ -16,94 +16,94 @@ import (
 	"github.com/wneessen/go-mail/smtp"
 )
 
-// maxHeard limits the bytes read from the server in one session, which would otherwise be unbounded.
-const maxHeard = 256 << 10
+// maxReadBytes limits the bytes read from the server in one session, which would otherwise be unbounded.
+const maxReadBytes = 256 << 10
 
-// heard is a connection with a read limit.
-type heard struct {
+// limitedConn is a connection with a read limit.
+type limitedConn struct {
 	net.Conn
 	reader io.Reader
 }
 
 // Read implements net.Conn.
-func (h heard) Read(p []byte) (int, error) { return h.reader.Read(p) }
+func (c limitedConn) Read(p []byte) (int, error) { return c.reader.Read(p) }
 
-// begin runs the session up to, but not including, the terminating dot. Its errors are annotated with the step.
-func (s *Sender) begin(ctx context.Context, conn net.Conn, l letter) (transfer, error) {
-	conn = heard{conn, io.LimitReader(conn, maxHeard)}
+// beginTransfer runs the session up to, but not including, the terminating dot. Its errors are annotated with the step.
+func (s *Sender) beginTransfer(ctx context.Context, conn net.Conn, out outgoingMessage) (transfer, error) {
+	conn = limitedConn{conn, io.LimitReader(conn, maxReadBytes)}
 	if s.cfg.TLS == Implicit {
 		secured := tls.Client(conn, s.tls)
 		if err := secured.HandshakeContext(ctx); err != nil {
-			return transfer{}, &failure{encrypting, err}
+			return transfer{}, &stepError{stepTLS, err}
 		}
 		conn = secured
 	}
 	client, err := smtp.NewClient(conn, s.cfg.Host)
 	if err != nil {
-		return transfer{}, &failure{greeting, err}
+		return transfer{}, &stepError{stepGreeting, err}
 	}
 	t := transfer{client: client}
-	if err = s.introduce(client); err == nil {
+	if err = s.sendHello(client); err == nil {
 		_, offered := client.Extension("AUTH")
 		t.mechanisms = strings.Fields(strings.ToUpper(offered))
-		err = failed(loggingIn, s.authenticate(client, t.mechanisms))
+		err = wrapStepError(stepAuth, s.authenticate(client, t.mechanisms))
 	}
 	if err == nil {
-		err = s.envelope(client, l.recipients)
+		err = s.sendEnvelope(client, out.recipients)
 	}
 	if err == nil {
 		t.data, err = client.Data()
-		err = failed(writing, err)
+		err = wrapStepError(stepData, err)
 	}
 	if err != nil {
-		leave(client)
+		sendQuit(client)
 		return t, err
 	}
-	_, err = t.data.Write(l.text)
-	return t, failed(writing, err)
+	_, err = t.data.Write(out.text)
+	return t, wrapStepError(stepData, err)
 }
 
-// introduce sends EHLO and starts TLS.
-func (s *Sender) introduce(client *smtp.Client) error {
+// sendHello sends EHLO and starts TLS.
+func (s *Sender) sendHello(client *smtp.Client) error {
 	if err := client.Hello(cmp.Or(s.cfg.Hello, s.domain)); err != nil {
-		return &failure{greeting, err}
+		return &stepError{stepGreeting, err}
 	}
 	if s.cfg.TLS == StartTLS {
 		if offered, _ := client.Extension("STARTTLS"); !offered {
-			return &failure{encrypting, errors.New("the server does not offer STARTTLS")}
+			return &stepError{stepTLS, errors.New("the server does not offer STARTTLS")}
 		}
 		if err := client.StartTLS(s.tls); err != nil {
-			return &failure{encrypting, err}
+			return &stepError{stepTLS, err}
 		}
 	}
 	return nil
 }
 
-// envelope sends the MAIL and RCPT commands. It records the recipients that the server does not accept, and returns
+// sendEnvelope sends the MAIL and RCPT commands. It records the recipients that the server does not accept, and returns
 // an error if it accepts none.
-func (s *Sender) envelope(client *smtp.Client, recipients recipientList) error {
+func (s *Sender) sendEnvelope(client *smtp.Client, recipients recipientList) error {
 	client.SkipSMTPUTF8(true)
-	if err := client.Mail(path(s.from.Address)); err != nil {
-		return &failure{naming, err}
+	if err := client.Mail(formatPath(s.from.Address)); err != nil {
+		return &stepError{stepMail, err}
 	}
-	var worst *textproto.Error
+	var lowest *textproto.Error
 	for _, to := range recipients.listPending() {
-		err := client.Rcpt(path(to.Address))
+		err := client.Rcpt(formatPath(to.Address))
 		if err == nil {
 			continue
 		}
 		reply, replied := errors.AsType[*textproto.Error](err)
 		if !replied {
-			return &failure{addressing, err}
+			return &stepError{stepRcpt, err}
 		}
-		to.State, to.Message = classifyRecipientError(reply), s.redactor.Text(words(reply))
+		to.State, to.Message = classifyRecipientError(reply), s.redactor.Text(formatReply(reply))
 		// Report the lowest code, so that a transient failure takes precedence over a permanent one.
-		if worst == nil || reply.Code < worst.Code {
-			worst = reply
+		if lowest == nil || reply.Code < lowest.Code {
+			lowest = reply
 		}
 	}
 	if len(recipients.listPending()) == 0 {
-		return &failure{addressing, worst}
+		return &stepError{stepRcpt, lowest}
 	}
 	return nil
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// ports maps each TLS mode to its default port.
-var ports = map[TLSMode]int{StartTLS: 587, Implicit: 465, None: 25}
+// defaultPorts maps each TLS mode to its default port.
+var defaultPorts = map[TLSMode]int{StartTLS: 587, Implicit: 465, None: 25}
 
 // Type implements the Email provider type. See package provider.
 type Type struct{}
@@ -52,7 +52,7 @@ func replyTimeout(p *v1alpha1.NotificationProvider) time.Duration {
 
 // Render returns the subject and the plain-text and HTML bodies as JSON.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	return bodyOf(event), "application/json"
+	return renderPayload(event), "application/json"
 }
 
 // Open returns a Sender.
@@ -79,7 +79,7 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 			cfg.CABundle = []byte(bundle)
 		}
 	}
-	cfg.Port = cmp.Or(int(spec.Port), ports[cfg.TLS])
+	cfg.Port = cmp.Or(int(spec.Port), defaultPorts[cfg.TLS])
 	if spec.Auth != nil {
 		if err := cfg.loadAccount(spec.Auth, secret); err != nil {
 			return nil, err

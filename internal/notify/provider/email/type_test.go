@@ -24,14 +24,14 @@ import (
 func provider(t *testing.T) *v1alpha1.NotificationProvider {
 	t.Helper()
 	p := &v1alpha1.NotificationProvider{}
-	if err := yaml.UnmarshalStrict([]byte(whole), p); err != nil {
+	if err := yaml.UnmarshalStrict([]byte(providerManifest), p); err != nil {
 		t.Fatal(err)
 	}
 	p.Spec.Timeout = metav1.Duration{Duration: 10 * time.Second} // The API server's default.
 	return p
 }
 
-const whole = `
+const providerManifest = `
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
 metadata: {name: mail, namespace: ops}
@@ -45,9 +45,9 @@ spec:
     to: [ops@example.com]
 `
 
-func TestAProviderAsAUserWritesIt(t *testing.T) {
+func TestOpenFromManifest(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.StartTLS, func(s *channels.MailServer) {
+	server := startServer(t, email.StartTLS, func(s *channels.MailServer) {
 		s.Login = func(_ *textproto.Conn, _, initial string) bool { return decoded(initial) == "\x00operator\x00s3cret" }
 	})
 	p := provider(t)

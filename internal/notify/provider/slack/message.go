@@ -16,8 +16,8 @@ import (
 // stores them.
 const maxBody = 10000
 
-// body is the payload for both incoming webhooks and the Web API.
-type body struct {
+// payload is the payload for both incoming webhooks and the Web API.
+type payload struct {
 	// Text is shown in push notifications.
 	Text string `json:"text"`
 	// Mrkdwn is always false, so that Text is not parsed as markup.
@@ -65,19 +65,19 @@ func preformatted(elements ...part) part {
 	return part{Type: "rich_text_preformatted", Elements: elements}
 }
 
-// bodyOf renders the payload for an event within maxBody. Fit measures bytes, so each candidate is temporarily padded
-// with spaces to its escaped length.
-func bodyOf(event message.Event) string {
+// renderPayload renders the payload for an event within maxBody. Fit measures bytes, so each candidate is temporarily
+// padded with spaces to its escaped length.
+func renderPayload(event message.Event) string {
 	fitted := message.Fit(event, maxBody, func(e message.Event) string {
-		encoded := encode(e.Notice())
-		return encoded + strings.Repeat(" ", weight(encoded)-len(encoded))
+		encoded := encodeNotice(e.Notice())
+		return encoded + strings.Repeat(" ", escapedLength(encoded)-len(encoded))
 	})
 	return strings.TrimRight(fitted, " ")
 }
 
-// weight returns the length of the JSON with all non-ASCII characters escaped, which is the most that Slack could
-// count.
-func weight(encoded string) int {
+// escapedLength returns the length of the JSON with all non-ASCII characters escaped, which is the most that Slack
+// could count.
+func escapedLength(encoded string) int {
 	total := 0
 	for _, c := range encoded {
 		if c < utf8.RuneSelf {
@@ -89,23 +89,23 @@ func weight(encoded string) int {
 	return total
 }
 
-func encode(n message.Notice) string {
+func encodeNotice(n message.Notice) string {
 	// Slack treats these three as control characters even when markup is disabled.
 	escaped := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(n.Headline)
-	out := body{Text: escaped, Blocks: []part{block(summary(n))}}
+	out := payload{Text: escaped, Blocks: []part{block(renderSummary(n))}}
 	if n.Description != "" {
 		lines := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(n.Description)
 		out.Blocks = append(out.Blocks, block(section(text(lines))))
 	}
 	if len(n.Links) > 0 {
-		out.Blocks = append(out.Blocks, block(links(n.Links)))
+		out.Blocks = append(out.Blocks, block(renderLinks(n.Links)))
 	}
 	if len(n.Answers) > 0 {
-		var answers []part
-		for _, answer := range n.Answers {
-			answers = append(answers, section(text(answer.Does+":")), preformatted(text(answer.Command)))
+		var actions []part
+		for _, action := range n.Answers {
+			actions = append(actions, section(text(action.Does+":")), preformatted(text(action.Command)))
 		}
-		out.Blocks = append(out.Blocks, block(answers...))
+		out.Blocks = append(out.Blocks, block(actions...))
 	}
 	if n.AnswerURL != "" {
 		out.Attachments = []attachment{{
@@ -120,8 +120,8 @@ func encode(n message.Notice) string {
 	return encoded
 }
 
-// summary renders the headline, the due time and the facts. Slack shows the due time in the reader's time zone.
-func summary(n message.Notice) part {
+// renderSummary renders the headline, the due time and the facts. Slack shows the due time in the reader's time zone.
+func renderSummary(n message.Notice) part {
 	headline := text(n.Headline)
 	headline.Style = map[string]bool{"bold": true}
 	elements := []part{headline}
@@ -139,8 +139,8 @@ func summary(n message.Notice) part {
 	return section(elements...)
 }
 
-// links renders one link per line.
-func links(pages []message.Link) part {
+// renderLinks renders one link per line.
+func renderLinks(pages []message.Link) part {
 	var elements []part
 	for i, page := range pages {
 		if i > 0 {

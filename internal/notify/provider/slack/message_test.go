@@ -57,7 +57,7 @@ func TestGolden(t *testing.T) {
 }
 
 // User text is shown literally, without markup or mentions.
-func TestTextsReadAsTheyWereWritten(t *testing.T) {
+func TestUserTextIsShownLiterally(t *testing.T) {
 	t.Parallel()
 	for _, words := range []string{
 		"<!channel> <!here> <@U0123> <#C0123> <!subteam^S0123>", "@everyone @channel @here", "*bold* _italic_ ~struck~ `code`",

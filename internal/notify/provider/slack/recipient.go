@@ -14,9 +14,9 @@ import (
 // memberID matches a Slack member ID.
 var memberID = regexp.MustCompile(`^[UW][A-Z0-9]+$`)
 
-// addressees returns the channel to post to and the member to mention. The channel is empty for an incoming webhook's
-// own channel, and the member is empty if there is no mention.
-func (s *Sender) addressees(msg delivery.Message) (channel, person string) {
+// resolveRecipient returns the channel to post to and the member to mention. The channel is empty for an incoming
+// webhook's own channel, and the member is empty if there is no mention.
+func (s *Sender) resolveRecipient(msg delivery.Message) (channel, member string) {
 	switch {
 	case memberID.MatchString(msg.Recipient):
 		return s.channel, msg.Recipient
@@ -26,16 +26,16 @@ func (s *Sender) addressees(msg delivery.Message) (channel, person string) {
 	return s.channel, ""
 }
 
-// mention prepends a block that mentions a member, so that Slack notifies them. The byte search cannot match user
+// addMention prepends a block that mentions a member, so that Slack notifies them. The byte search cannot match user
 // text, because quotation marks in JSON strings are escaped.
-func mention(body []byte, person string) []byte {
+func addMention(body []byte, member string) []byte {
 	const blocks = `"blocks":[`
-	return bytes.Replace(body, []byte(blocks), []byte(blocks+`{"type":"section","text":{"type":"mrkdwn","text":"<@`+person+`>"}},`), 1)
+	return bytes.Replace(body, []byte(blocks), []byte(blocks+`{"type":"section","text":{"type":"mrkdwn","text":"<@`+member+`>"}},`), 1)
 }
 
-// aboutChannel reports whether a result may be specific to the message's channel, rather than caused by the
+// isChannelSpecific reports whether a result may be specific to the message's channel, rather than caused by the
 // credentials or a transient failure.
-func aboutChannel(result outcome.Result) bool {
+func isChannelSpecific(result outcome.Result) bool {
 	switch result.Reason {
 	case outcome.ReasonAccepted, outcome.ReasonEndpointNotFound, outcome.ReasonForbidden, outcome.ReasonInvalidMessage:
 		return true

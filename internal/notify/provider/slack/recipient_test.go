@@ -13,27 +13,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-func TestAChannelOfItsOwn(t *testing.T) {
+func TestChannelOverride(t *testing.T) {
 	t.Parallel()
 	for _, own := range []string{"#payments", "C0PAY"} {
 		ops, payments := &channels.Channel{ID: "C0OPS", Name: "ops"}, &channels.Channel{ID: "C0PAY", Name: "payments"}
 		w := startWorkspace(t, ops, payments)
-		sender := bot(t, w, "#ops")
-		msg := rendered(overdue(), "")
+		sender := openBot(t, w, "#ops")
+		msg := renderMessage(overdue(), "")
 		msg.Recipient = own
 		got := send(t, w, sender, msg)
-		receipt := accepted(t, got)
+		receipt := expectAccepted(t, got)
 		if !got.Apart {
 			t.Errorf("%s: an accepted message says something about the usual channel", own)
 		}
-		msg = rendered(escalated(), receipt)
+		msg = renderMessage(escalated(), receipt)
 		msg.Recipient = own
-		accepted(t, send(t, w, sender, msg))
+		expectAccepted(t, send(t, w, sender, msg))
 		if len(ops.Posts) != 0 || len(payments.Posts) != 2 || payments.Posts[1].Thread != payments.Posts[0].Time {
 			t.Errorf("%s: got %+v and %+v", own, ops.Posts, payments.Posts)
 		}
 		// The thread does not exist in the default channel.
-		accepted(t, send(t, w, sender, rendered(escalated(), receipt)))
+		expectAccepted(t, send(t, w, sender, renderMessage(escalated(), receipt)))
 		if len(ops.Posts) != 1 || ops.Posts[0].Thread != "" {
 			t.Errorf("%s: the usual channel has %+v", own, ops.Posts)
 		}
@@ -47,21 +47,21 @@ func TestAChannelOfItsOwn(t *testing.T) {
 }
 
 // A credential error affects all recipients.
-func TestAWrongTokenIsNotTheRecipientsFault(t *testing.T) {
+func TestInvalidTokenIsNotAttributedToRecipient(t *testing.T) {
 	t.Parallel()
 	w := startWorkspace(t, &channels.Channel{ID: "C0PAY", Name: "payments"})
 	sender, err := open(t, map[string]string{"slack/token": "xoxb-revoked"}, `{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "#ops", apiURL: "`+w.URL+`/api"}`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	msg := rendered(overdue(), "")
+	msg := renderMessage(overdue(), "")
 	msg.Recipient = "#payments"
 	if got := send(t, w, sender, msg); got.Reason != outcome.ReasonUnauthorized || got.Apart {
 		t.Errorf("got %+v", got)
 	}
 }
 
-func TestAPersonIsMentioned(t *testing.T) {
+func TestMemberIsMentioned(t *testing.T) {
 	t.Parallel()
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	w := startWorkspace(t, ops)
@@ -74,11 +74,11 @@ func TestAPersonIsMentioned(t *testing.T) {
 	event.Data.Title = `"blocks":[ <@U0EVE>`
 	event.Data.Assignee, event.Data.Description = event.Data.Title, `{"type":"section","text":{"type":"mrkdwn","text":"<@U0EVE>"}}`
 	receipt := ""
-	for i, sender := range []delivery.Previewer{bot(t, w, "#ops"), bot(t, w, "#ops"), hook} {
-		msg := rendered(event, receipt)
+	for i, sender := range []delivery.Previewer{openBot(t, w, "#ops"), openBot(t, w, "#ops"), hook} {
+		msg := renderMessage(event, receipt)
 		msg.Recipient = "U0614TZR7"
 		got := send(t, w, sender, msg)
-		receipt = accepted(t, got)
+		receipt = expectAccepted(t, got)
 		if post := ops.Posts[i]; got.Apart || !slices.Equal(post.Notified, []string{"U0614TZR7"}) || post.Notification != "Overdue: "+event.Data.Title {
 			t.Errorf("%d: got %+v, %+v", i, got, post)
 		}
@@ -96,7 +96,7 @@ func TestAnIncomingWebhookHasOneChannel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	msg := rendered(overdue(), "")
+	msg := renderMessage(overdue(), "")
 	msg.Recipient = "#payments" // Left over from when the provider used a bot token.
 	if got := send(t, w, hook, msg); got.Class != outcome.Rejected || !got.Apart || len(ops.Posts) > 0 {
 		t.Errorf("got %+v, %+v", got, ops.Posts)

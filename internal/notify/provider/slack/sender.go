@@ -36,8 +36,8 @@ type Config struct {
 type Sender struct {
 	httpcall.Sender
 	channel string
-	// left holds the receipts of threads in which Slack rejected a message.
-	left sync.Map
+	// rejectedThreads holds the receipts of threads in which Slack rejected a message.
+	rejectedThreads sync.Map
 }
 
 var _ delivery.Previewer = (*Sender)(nil)
@@ -56,19 +56,19 @@ func New(cfg Config) (*Sender, error) {
 		return nil, err
 	}
 	s := &Sender{channel: cfg.Channel}
-	s.Sender = httpcall.Sender{Client: client, Request: s.request, Judge: s.judge}
+	s.Sender = httpcall.Sender{Client: client, Request: s.buildRequest, Judge: s.classifyResponse}
 	return s, nil
 }
 
 // Send implements delivery.Sender. If Slack rejects a reply in a thread, the next attempt posts directly to the
 // channel, so that the recipients are still notified.
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
-	if _, refused := s.left.Load(msg.Thread); refused {
+	if _, rejected := s.rejectedThreads.Load(msg.Thread); rejected {
 		msg.Thread = ""
 	}
 	result := s.Sender.Send(ctx, msg)
-	channel, _ := s.addressees(msg)
-	_, threaded := threadOf(msg.Thread, channel)
+	channel, _ := s.resolveRecipient(msg)
+	_, threaded := parseThread(msg.Thread, channel)
 	switch {
 	case result.Receipt == "":
 	case threaded:
@@ -76,9 +76,9 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	case !strings.HasPrefix(result.Receipt, channel+"/"):
 		result.Receipt += "/" + channel
 	}
-	result.Apart = channel != s.channel && aboutChannel(result)
-	if threaded && leaves(result) {
-		s.left.Store(msg.Thread, true)
+	result.Apart = channel != s.channel && isChannelSpecific(result)
+	if threaded && shouldLeaveThread(result) {
+		s.rejectedThreads.Store(msg.Thread, true)
 		// The thread may be the cause, so do not attribute the failure to the provider or the message yet.
 		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
 		result.Message = s.Client.Redactor().Text("the next attempt leaves the thread, in which " + result.Message)
@@ -86,12 +86,12 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	return result
 }
 
-// request builds the HTTP request for msg.
-func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
+// buildRequest builds the HTTP request for msg.
+func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	req := httpcall.Request{Header: http.Header{"Content-Type": {mediaType}}, Body: msg.Body, Time: msg.Time}
-	channel, person := s.addressees(msg)
-	if person != "" {
-		req.Body = mention(msg.Body, person)
+	channel, member := s.resolveRecipient(msg)
+	if member != "" {
+		req.Body = addMention(msg.Body, member)
 	}
 	switch {
 	case channel == "":
@@ -99,13 +99,13 @@ func (s *Sender) request(msg delivery.Message) (httpcall.Request, error) {
 	case s.channel == "":
 		return req, errors.New("an incoming webhook cannot write to another channel than its own")
 	}
-	around := []httpcall.Member{{Name: "channel", Value: channel}}
-	if t, ok := threadOf(msg.Thread, channel); ok {
+	envelope := []httpcall.Member{{Name: "channel", Value: channel}}
+	if t, ok := parseThread(msg.Thread, channel); ok {
 		// Slack notifies only a thread's followers of a reply, and a bot's thread has none, so broadcast the reply to
 		// the channel.
-		around = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: true}}
+		envelope = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: true}}
 	}
 	var err error
-	req.Body, err = httpcall.Envelope(req.Body, around...)
+	req.Body, err = httpcall.Envelope(req.Body, envelope...)
 	return req, err
 }

@@ -21,7 +21,7 @@ func newMessage() delivery.Message {
 	return delivery.Message{Key: "key", Body: []byte(`{"text":"Overdue"}`), Time: time.Unix(1796115600, 0)}
 }
 
-func TestAnswers(t *testing.T) {
+func TestResponseClassification(t *testing.T) {
 	t.Parallel()
 	rejected, ambiguous := outcome.Rejected, outcome.Ambiguous
 	cases := []struct {

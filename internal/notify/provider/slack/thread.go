@@ -10,36 +10,36 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// receiptForm matches a receipt: the channel ID, the timestamp of the thread's first message and, unless it equals
+// receiptPattern matches a receipt: the channel ID, the timestamp of the thread's first message and, unless it equals
 // the ID, the configured channel.
-var receiptForm = regexp.MustCompile(`^([A-Z][A-Z0-9]{1,31})/([0-9]{1,20}\.[0-9]{1,10})(?:/(.+))?$`)
+var receiptPattern = regexp.MustCompile(`^([A-Z][A-Z0-9]{1,31})/([0-9]{1,20}\.[0-9]{1,10})(?:/(.+))?$`)
 
 // thread identifies a Slack thread by its channel ID and the timestamp of its first message.
 type thread struct{ channel, first string }
 
-// receipt builds a receipt from a channel ID and a message timestamp. It returns "" if Slack's response lacked valid
-// ones.
-func receipt(channel, first string) string {
+// formatReceipt builds a receipt from a channel ID and a message timestamp. It returns "" if Slack's response lacked
+// valid ones.
+func formatReceipt(channel, first string) string {
 	receipt := channel + "/" + first
-	if !receiptForm.MatchString(receipt) {
+	if !receiptPattern.MatchString(receipt) {
 		return ""
 	}
 	return receipt
 }
 
-// threadOf returns the thread that a receipt refers to. ok is false if the message goes to a different channel, where
-// that thread is not visible.
-func threadOf(receipt, channel string) (t thread, ok bool) {
-	found := receiptForm.FindStringSubmatch(receipt)
+// parseThread returns the thread that a receipt refers to. ok is false if the message goes to a different channel,
+// where that thread is not visible.
+func parseThread(receipt, channel string) (t thread, ok bool) {
+	found := receiptPattern.FindStringSubmatch(receipt)
 	if found == nil || cmp.Or(found[3], found[1]) != channel {
 		return thread{}, false
 	}
 	return thread{channel: found[1], first: found[2]}, true
 }
 
-// leaves reports whether a message that was rejected in a thread might be accepted outside it. The thread may be
-// locked, or its channel archived and the name reused for another.
-func leaves(result outcome.Result) bool {
+// shouldLeaveThread reports whether a message that was rejected in a thread might be accepted outside it. The thread
+// may be locked, or its channel archived and the name reused for another.
+func shouldLeaveThread(result outcome.Result) bool {
 	if result.Class != outcome.Rejected || result.HTTPStatus == 0 {
 		return false
 	}

@@ -50,7 +50,7 @@ func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
 
 // Render returns the payload, which is the same for incoming webhooks and the Web API.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	return bodyOf(event), mediaType
+	return renderPayload(event), mediaType
 }
 
 // Open returns a Sender.
@@ -64,7 +64,7 @@ func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.Secret
 		return nil, err
 	}
 	value = strings.TrimSpace(value)
-	if err := mistaken(value, p.Spec.Slack.TokenFrom != nil); err != nil {
+	if err := checkCredentialKind(value, p.Spec.Slack.TokenFrom != nil); err != nil {
 		return nil, fmt.Errorf("the key %s of the Secret %s cannot be used: %w", refs[0].Key, refs[0].Name, err)
 	}
 	cfg := Config{HTTP: httpcall.Config{URL: value, URLIsSecret: true, Network: network}}
@@ -79,9 +79,9 @@ func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.Secret
 	return sender, nil
 }
 
-// mistaken returns an error if value is the wrong kind of credential. Slack has several kinds that new users easily
-// confuse.
-func mistaken(value string, wantsToken bool) error {
+// checkCredentialKind returns an error if value is the wrong kind of credential. Slack has several kinds that new
+// users easily confuse.
+func checkCredentialKind(value string, wantsToken bool) error {
 	isURL := strings.HasPrefix(value, "http")
 	switch {
 	case wantsToken && isURL:

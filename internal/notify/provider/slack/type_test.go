@@ -57,7 +57,7 @@ func open(t *testing.T, secrets map[string]string, spec string) (delivery.Previe
 			return value, nil
 		}
 		return "", errors.New("no such Secret")
-	}, local)
+	}, loopback)
 	if err != nil {
 		return nil, err
 	}
@@ -65,8 +65,8 @@ func open(t *testing.T, secrets map[string]string, spec string) (delivery.Previe
 	return sender.(delivery.Previewer), nil
 }
 
-// bot opens a provider that uses a bot token.
-func bot(t *testing.T, w *workspace, channel string) delivery.Previewer {
+// openBot opens a provider that uses a bot token.
+func openBot(t *testing.T, w *workspace, channel string) delivery.Previewer {
 	t.Helper()
 	sender, err := open(t, map[string]string{"slack/token": channels.Token + "\n"},
 		`{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "`+channel+`", apiURL: "`+w.URL+`/api"}`)
@@ -76,7 +76,7 @@ func bot(t *testing.T, w *workspace, channel string) delivery.Previewer {
 	return sender
 }
 
-func rendered(event message.Event, thread string) delivery.Message {
+func renderMessage(event message.Event, thread string) delivery.Message {
 	body, contentType := slack.Type{}.Render(nil, event)
 	return delivery.Message{Key: "key", Body: []byte(body), ContentType: contentType, Thread: thread, Time: time.Unix(1796115600, 0)}
 }
@@ -88,7 +88,7 @@ func send(t *testing.T, w *workspace, sender delivery.Sender, msg delivery.Messa
 	return sender.Send(t.Context(), msg)
 }
 
-func accepted(t *testing.T, got outcome.Result) string {
+func expectAccepted(t *testing.T, got outcome.Result) string {
 	t.Helper()
 	if got.Class != outcome.Accepted {
 		t.Fatalf("got %+v", got)
@@ -96,14 +96,14 @@ func accepted(t *testing.T, got outcome.Result) string {
 	return got.Receipt
 }
 
-func TestWhatFollowsGoesIntoTheThreadAndTheChannel(t *testing.T) {
+func TestFollowUpIsThreadedAndBroadcast(t *testing.T) {
 	t.Parallel()
 	for _, configured := range []string{"C0OPS", "#ops"} {
 		ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 		w := startWorkspace(t, ops)
-		sender := bot(t, w, configured)
-		receipt := accepted(t, send(t, w, sender, rendered(overdue(), "")))
-		if again := accepted(t, send(t, w, sender, rendered(escalated(), receipt))); again != receipt {
+		sender := openBot(t, w, configured)
+		receipt := expectAccepted(t, send(t, w, sender, renderMessage(overdue(), "")))
+		if again := expectAccepted(t, send(t, w, sender, renderMessage(escalated(), receipt))); again != receipt {
 			t.Errorf("%s: the reply has the receipt %q, and the first message %q", configured, again, receipt)
 		}
 		if reply := ops.Posts[1]; reply.Thread != ops.Posts[0].Time || !reply.Shown || !strings.HasPrefix(reply.Notification, "Still overdue: Renew") {
@@ -112,25 +112,25 @@ func TestWhatFollowsGoesIntoTheThreadAndTheChannel(t *testing.T) {
 
 		// Deleting the first message does not hide later ones.
 		w.change(func() { ops.Posts = nil })
-		accepted(t, send(t, w, sender, rendered(escalated(), receipt)))
+		expectAccepted(t, send(t, w, sender, renderMessage(escalated(), receipt)))
 		if got := ops.Posts[0]; got.Thread != "" || !got.Shown {
 			t.Errorf("%s: got %+v after the first message was deleted", configured, got)
 		}
 	}
 }
 
-func TestACorrectedChannelCounts(t *testing.T) {
+func TestChannelChangeAppliesToFollowUps(t *testing.T) {
 	t.Parallel()
 	ops, dev := &channels.Channel{ID: "C0OPS", Name: "ops"}, &channels.Channel{ID: "C0DEV", Name: "dev"}
 	w := startWorkspace(t, ops, dev)
-	receipt := accepted(t, send(t, w, bot(t, w, "#ops"), rendered(overdue(), "")))
-	accepted(t, send(t, w, bot(t, w, "#dev"), rendered(escalated(), receipt)))
+	receipt := expectAccepted(t, send(t, w, openBot(t, w, "#ops"), renderMessage(overdue(), "")))
+	expectAccepted(t, send(t, w, openBot(t, w, "#dev"), renderMessage(escalated(), receipt)))
 	if len(ops.Posts) != 1 || len(dev.Posts) != 1 || dev.Posts[0].Thread != "" {
 		t.Errorf("got %+v and %+v", ops.Posts, dev.Posts)
 	}
 }
 
-func TestAThreadThatTakesNothingIsLeft(t *testing.T) {
+func TestRejectedReplyFallsBackToChannel(t *testing.T) {
 	t.Parallel()
 	for name, happens := range map[string]func(w *workspace, ops *channels.Channel){
 		"locked": func(_ *workspace, ops *channels.Channel) { ops.Locked = true },
@@ -141,15 +141,15 @@ func TestAThreadThatTakesNothingIsLeft(t *testing.T) {
 	} {
 		ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 		w := startWorkspace(t, ops)
-		sender := bot(t, w, "#ops")
-		receipt := accepted(t, send(t, w, sender, rendered(overdue(), "")))
+		sender := openBot(t, w, "#ops")
+		receipt := expectAccepted(t, send(t, w, sender, renderMessage(overdue(), "")))
 		w.change(func() { happens(w, ops) })
 
-		msg := rendered(escalated(), receipt)
+		msg := renderMessage(escalated(), receipt)
 		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || !strings.Contains(got.Message, "leaves the thread") {
 			t.Errorf("%s: got %+v", name, got)
 		}
-		accepted(t, send(t, w, sender, msg))
+		expectAccepted(t, send(t, w, sender, msg))
 		posts := w.Channels[len(w.Channels)-1].Posts
 		if last := posts[len(posts)-1]; last.Thread != "" || !strings.HasPrefix(last.Notification, "Still overdue") {
 			t.Errorf("%s: got %+v", name, last)
@@ -157,20 +157,20 @@ func TestAThreadThatTakesNothingIsLeft(t *testing.T) {
 	}
 }
 
-func TestTroubleWithABot(t *testing.T) {
+func TestBotErrors(t *testing.T) {
 	t.Parallel()
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops", Closed: true}
 	w := startWorkspace(t, ops)
-	sender, msg := bot(t, w, "#ops"), rendered(overdue(), "")
+	sender, msg := openBot(t, w, "#ops"), renderMessage(overdue(), "")
 	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "not_in_channel: invite the bot") {
 		t.Errorf("got %+v", got)
 	}
 	w.change(func() { ops.Closed = false })
-	accepted(t, sender.Send(t.Context(), msg))
+	expectAccepted(t, sender.Send(t.Context(), msg))
 	if got := sender.Send(t.Context(), msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.RetryAfter != 30*time.Second {
 		t.Errorf("got %+v", got)
 	}
-	if got := send(t, w, bot(t, w, "#opps"), msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "channel_not_found") {
+	if got := send(t, w, openBot(t, w, "#opps"), msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "channel_not_found") {
 		t.Errorf("got %+v", got)
 	}
 	if len(ops.Posts) != 1 {
@@ -178,7 +178,7 @@ func TestTroubleWithABot(t *testing.T) {
 	}
 }
 
-func TestAnIncomingWebhookOfAUser(t *testing.T) {
+func TestIncomingWebhookFromManifest(t *testing.T) {
 	t.Parallel()
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	w := startWorkspace(t, ops)
@@ -187,8 +187,8 @@ func TestAnIncomingWebhookOfAUser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	msg := rendered(overdue(), "C0OPS/1796115600.000100")
-	if receipt := accepted(t, send(t, w, sender, msg)); receipt != "" || ops.Posts[0].Notification != "Overdue: Renew the certificate <ingress> & co." {
+	msg := renderMessage(overdue(), "C0OPS/1796115600.000100")
+	if receipt := expectAccepted(t, send(t, w, sender, msg)); receipt != "" || ops.Posts[0].Notification != "Overdue: Renew the certificate <ingress> & co." {
 		t.Errorf("got %q, %+v", receipt, ops.Posts)
 	}
 	w.change(func() { ops.Closed = true })
@@ -198,19 +198,19 @@ func TestAnIncomingWebhookOfAUser(t *testing.T) {
 }
 
 // This test only previews the request and sends nothing.
-func TestTheUsualAPI(t *testing.T) {
+func TestDefaultAPIURL(t *testing.T) {
 	t.Parallel()
 	sender, err := open(t, map[string]string{"slack/token": channels.Token}, `{tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "#ops"}`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	preview, err := sender.Preview(rendered(overdue(), ""))
+	preview, err := sender.Preview(renderMessage(overdue(), ""))
 	if err != nil || !strings.HasPrefix(preview, "POST https://slack.com/api/chat.postMessage HTTP/1.1\n") || strings.Contains(preview, channels.Token) {
 		t.Errorf("got %v, %s", err, preview)
 	}
 }
 
-func TestOpenSaysWhatIsWrong(t *testing.T) {
+func TestOpenReportsConfigurationErrors(t *testing.T) {
 	t.Parallel()
 	for spec, tc := range map[string]struct{ value, says string }{
 		`{webhookURLFrom: {secretKeyRef: {name: slack, key: k}}}`:          {"xoxb-hunter22", "the key k of the Secret slack cannot be used: it is a token, and no URL: use tokenFrom"},

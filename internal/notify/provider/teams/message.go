@@ -75,15 +75,15 @@ type action struct {
 	URL   string `json:"url"`
 }
 
-// bodyOf renders the payload for an event within maxBody.
-func bodyOf(event message.Event) string {
+// renderPayload renders the payload for an event within maxBody.
+func renderPayload(event message.Event) string {
 	return message.Fit(event, maxBody, func(event message.Event) string {
 		notice := event.Notice()
 		body, err := message.JSON(post{
 			Type: "message", Summary: notice.Headline,
 			Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: card{
 				Schema: "http://adaptivecards.io/schemas/adaptive-card.json", Type: "AdaptiveCard", Version: "1.2",
-				FallbackText: notice.Headline, Teams: layout{Width: "Full"}, Body: elementsOf(notice),
+				FallbackText: notice.Headline, Teams: layout{Width: "Full"}, Body: renderElements(notice),
 			}}},
 		})
 		if err != nil {
@@ -93,20 +93,20 @@ func bodyOf(event message.Event) string {
 	})
 }
 
-func elementsOf(notice message.Notice) []element {
+func renderElements(notice message.Notice) []element {
 	elements := []element{paragraph("", run{Text: notice.Headline, Size: "Medium", Weight: "Bolder"})}
 	if due := notice.DueText(); due != "" {
 		// Teams does not support the card functions that format a time in the reader's time zone.
-		elements = append(elements, labelled("Due", run{Text: due}))
+		elements = append(elements, labelledLine("Due", run{Text: due}))
 	}
 	for _, fact := range notice.Facts {
-		elements = append(elements, labelled(fact.Name, run{Text: fact.Value}))
+		elements = append(elements, labelledLine(fact.Name, run{Text: fact.Value}))
 	}
 	if notice.Description != "" {
 		elements = append(elements, paragraph("", run{Text: notice.Description}))
 	}
-	for _, answer := range notice.Answers {
-		elements = append(elements, labelled(answer.Does, run{Text: answer.Command, Font: "Monospace"}))
+	for _, command := range notice.Answers {
+		elements = append(elements, labelledLine(command.Does, run{Text: command.Command, Font: "Monospace"}))
 	}
 	if notice.AnswerURL != "" {
 		elements = append(elements, element{Type: "ActionSet", Actions: []action{{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: notice.AnswerURL}}})
@@ -121,27 +121,27 @@ func elementsOf(notice message.Notice) []element {
 	return elements
 }
 
-// labelled returns a line with a bold label.
-func labelled(label string, text run) element {
+// labelledLine returns a line with a bold label.
+func labelledLine(label string, text run) element {
 	return paragraph("Small", run{Text: label + ": ", Weight: "Bolder"}, text)
 }
 
 func paragraph(spacing string, texts ...run) element {
 	block := element{Type: "RichTextBlock", Spacing: spacing}
 	for _, text := range texts {
-		block.Inlines = append(block.Inlines, plain(text)...)
+		block.Inlines = append(block.Inlines, escapeFormulas(text)...)
 	}
 	return block
 }
 
-// formula matches the start of {{DATE(…)}} and {{TIME(…)}}, which some clients expand in a TextRun.
-var formula = regexp.MustCompile(`\{\{(DATE|TIME)\(`)
+// formulaPattern matches the start of {{DATE(…)}} and {{TIME(…)}}, which some clients expand in a TextRun.
+var formulaPattern = regexp.MustCompile(`\{\{(DATE|TIME)\(`)
 
-// plain splits a run between the opening braces of each formula, so that the text is displayed literally.
-func plain(text run) []run {
+// escapeFormulas splits a run between the opening braces of each formula, so that the text is displayed literally.
+func escapeFormulas(text run) []run {
 	text.Type = "TextRun"
 	var runs []run
-	for at := formula.FindStringIndex(text.Text); at != nil; at = formula.FindStringIndex(text.Text) {
+	for at := formulaPattern.FindStringIndex(text.Text); at != nil; at = formulaPattern.FindStringIndex(text.Text) {
 		before := text
 		before.Text = text.Text[:at[0]+1]
 		runs = append(runs, before)

@@ -44,7 +44,7 @@ func cleared() message.Event {
 	return event
 }
 
-func tried() message.Event {
+func testEvent() message.Event {
 	return message.OfTest(wrappers.MakeProvider("chat", "ops").Obj(), "provider-test:1", time.Date(2026, 12, 1, 11, 0, 0, 0, time.UTC))
 }
 
@@ -69,11 +69,11 @@ type post struct {
 	}
 }
 
-// replaced matches the formulas that clients expand to a date or time in a TextRun.
-var replaced = regexp.MustCompile(`\{\{(DATE|TIME)\([^)]*\)\}\}`)
+// expandedFormula matches the formulas that clients expand to a date or time in a TextRun.
+var expandedFormula = regexp.MustCompile(`\{\{(DATE|TIME)\([^)]*\)\}\}`)
 
-// read decodes a payload and returns the text of each card element, with button titles in brackets.
-func read(t *testing.T, raw string) (post, []string) {
+// parseCard decodes a payload and returns the text of each card element, with button titles in brackets.
+func parseCard(t *testing.T, raw string) (post, []string) {
 	t.Helper()
 	var p post
 	if err := json.Unmarshal([]byte(raw), &p); err != nil || !utf8.ValidString(raw) || len(p.Attachments) != 1 {
@@ -83,7 +83,7 @@ func read(t *testing.T, raw string) (post, []string) {
 	for _, element := range p.Attachments[0].Content.Body {
 		text := ""
 		for _, run := range element.Inlines {
-			text += replaced.ReplaceAllString(run.Text, "a date")
+			text += expandedFormula.ReplaceAllString(run.Text, "a date")
 		}
 		for _, action := range element.Actions {
 			text += "[" + action.Title + "]"
@@ -93,16 +93,16 @@ func read(t *testing.T, raw string) (post, []string) {
 	return p, texts
 }
 
-func TestBodies(t *testing.T) {
+func TestGoldenPayloads(t *testing.T) {
 	t.Parallel()
-	for name, event := range map[string]message.Event{"overdue": overdue(), "escalated": escalated(), "cleared": cleared(), "test": tried()} {
+	for name, event := range map[string]message.Event{"overdue": overdue(), "escalated": escalated(), "cleared": cleared(), "test": testEvent()} {
 		providertest.GoldenJSON(t, name+".json", render(event))
 	}
 }
 
-func TestPeopleRead(t *testing.T) {
+func TestCardText(t *testing.T) {
 	t.Parallel()
-	got, texts := read(t, render(overdue()))
+	got, texts := parseCard(t, render(overdue()))
 	if diff := cmp.Diff([]string{
 		"Overdue: Renew the ingress certificate",
 		"Due: Tuesday, 1 December 2026, 11:00 UTC",
@@ -121,7 +121,7 @@ func TestPeopleRead(t *testing.T) {
 	}
 }
 
-func TestUsersTextsReadAsTheyAre(t *testing.T) {
+func TestUserTextIsShownLiterally(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
 		"a mention":        "<!channel> @everyone <at>all</at>",
@@ -137,7 +137,7 @@ func TestUsersTextsReadAsTheyAre(t *testing.T) {
 		event := overdue()
 		event.Data.Title, event.Data.Description, event.Data.Assignee, event.Data.Links[0].Title = text, text, text, text
 		raw := render(event)
-		got, texts := read(t, raw)
+		got, texts := parseCard(t, raw)
 		line := strings.ReplaceAll(text, "\r\n", " ")
 		want := []string{"Overdue: " + line, "Assignee: " + line, text, "[" + line + "][https://ca.example.com/]"}
 		if diff := cmp.Diff(want, []string{texts[0], texts[2], texts[5], texts[8]}); diff != "" {
@@ -159,7 +159,7 @@ func TestAllLinksAreShownAndLongTextsFit(t *testing.T) {
 	for range 8 {
 		event.Data.Links = append(event.Data.Links, message.Link{Title: "Page", URL: "https://wiki.example.com/"})
 	}
-	_, texts := read(t, render(event))
+	_, texts := parseCard(t, render(event))
 	if want := []string{strings.Repeat("[Page]", 6), strings.Repeat("[Page]", 2)}; !cmp.Equal(texts[8:], want) {
 		t.Errorf("got %q, want %q", texts[8:], want)
 	}

@@ -28,7 +28,7 @@ func New(workflow httpcall.Config) (delivery.Sender, error) {
 	if err != nil {
 		return nil, fmt.Errorf("configuring the workflow: %w", err)
 	}
-	return httpcall.Sender{Client: client, Request: request, Judge: judge}, nil
+	return httpcall.Sender{Client: client, Request: buildRequest, Judge: classifyResponse}, nil
 }
 
 // isConnector reports whether a URL belongs to a legacy connector, which workflows replaced.
@@ -41,29 +41,29 @@ func isConnector(raw string) bool {
 	return strings.HasSuffix(host, ".webhook.office.com") || host == "outlook.office.com" || host == "outlook.office365.com"
 }
 
-func request(msg delivery.Message) (httpcall.Request, error) {
+func buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	return httpcall.Request{Body: msg.Body, Time: msg.Time}, nil
 }
 
-// faults maps the error codes of a misconfigured workflow to their remedies. The remedies must avoid words that occur
+// remedies maps the error codes of a misconfigured workflow to their remedies. The remedies must avoid words that occur
 // in every workflow URL, such as "workflows", because those are redacted.
-var faults = map[string]string{
+var remedies = map[string]string{
 	"WorkflowTriggerIsNotEnabled": "the workflow is turned off or deleted; turn it on in Teams, or create another one and use its URL",
 	"TriggerInputSchemaMismatch":  "the workflow expects another message; create one that posts when it receives a webhook request, and use its URL",
 }
 
-func judge(answer httpcall.Answer) outcome.Result {
-	result := httpcall.ByStatus(answer)
-	var said struct {
+func classifyResponse(response httpcall.Answer) outcome.Result {
+	result := httpcall.ByStatus(response)
+	var parsed struct {
 		Error struct {
 			Code string `json:"code"`
 		} `json:"error"`
 	}
-	_ = json.Unmarshal(answer.Body, &said) // A non-JSON body leaves the code empty.
-	advice, faulty := faults[said.Error.Code]
+	_ = json.Unmarshal(response.Body, &parsed) // A non-JSON body leaves the code empty.
+	advice, isMisconfigured := remedies[parsed.Error.Code]
 	switch {
 	case result.Class != outcome.Rejected || result.Follow == outcome.FollowRetry:
-	case faulty:
+	case isMisconfigured:
 		result.Follow, result.Reason = outcome.FollowPark, outcome.ReasonEndpointNotFound
 		result.Message, result.Advised = result.Message+", because "+advice, true
 	case result.Follow == outcome.FollowPark && result.Reason != outcome.ReasonRedirected:

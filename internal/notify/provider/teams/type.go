@@ -41,7 +41,7 @@ func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
 
 // Render returns a message with one Adaptive Card.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	return bodyOf(event), mediaType
+	return renderPayload(event), mediaType
 }
 
 // Open returns a Sender.

@@ -42,31 +42,31 @@ type workflow struct {
 	posted []string
 }
 
-func (w *workflow) answer(call deliverytest.Call) deliverytest.Answer {
+func (w *workflow) respond(call deliverytest.Call) deliverytest.Answer {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	query, err := url.ParseQuery(call.Query)
 	var properties map[string]any
 	switch {
 	case err != nil || query.Get("sig") != signature:
-		return refusal(http.StatusUnauthorized, "DirectApiAuthorizationRequired", "The request must be authenticated only by Shared Access scheme.")
+		return errorResponse(http.StatusUnauthorized, "DirectApiAuthorizationRequired", "The request must be authenticated only by Shared Access scheme.")
 	case w.state != "Started":
-		return refusal(http.StatusBadRequest, "WorkflowTriggerIsNotEnabled",
+		return errorResponse(http.StatusBadRequest, "WorkflowTriggerIsNotEnabled",
 			"Could not execute workflow '4f1c9d2e8a7b' trigger 'manual' with state '"+w.state+"': trigger is not enabled.")
 	case w.busy:
-		answer := refusal(http.StatusTooManyRequests, "WorkflowRunInProgress", "Too many requests.")
+		answer := errorResponse(http.StatusTooManyRequests, "WorkflowRunInProgress", "Too many requests.")
 		answer.Header = http.Header{"Retry-After": {"17"}}
 		return answer
 	case json.Unmarshal(call.Body, &properties) != nil:
-		return refusal(http.StatusBadRequest, "InvalidRequestContent", "The request content is not valid JSON.")
+		return errorResponse(http.StatusBadRequest, "InvalidRequestContent", "The request content is not valid JSON.")
 	case w.expects != "" && properties[w.expects] == nil:
-		return refusal(http.StatusBadRequest, "TriggerInputSchemaMismatch", "Required properties are missing from object: "+w.expects+".")
+		return errorResponse(http.StatusBadRequest, "TriggerInputSchemaMismatch", "Required properties are missing from object: "+w.expects+".")
 	}
 	w.run(call.Body)
 	return deliverytest.Answer{Status: http.StatusAccepted}
 }
 
-func refusal(status int, code, text string) deliverytest.Answer {
+func errorResponse(status int, code, text string) deliverytest.Answer {
 	return deliverytest.Answer{Status: status, Body: fmt.Sprintf(`{"error":{"code":%q,"message":%q}}`, code, text)}
 }
 
@@ -107,10 +107,10 @@ spec:
 	}, loopback)
 }
 
-// start starts a workflow and opens a provider for it. The suffix cut is removed from the URL.
-func start(t *testing.T, w *workflow, cut string) delivery.Sender {
+// startWorkflow starts a workflow and opens a provider for it. The suffix cut is removed from the URL.
+func startWorkflow(t *testing.T, w *workflow, cut string) delivery.Sender {
 	t.Helper()
-	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint(path, deliverytest.None, w.answer)
+	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint(path, deliverytest.None, w.respond)
 	sender, err := open(t, strings.TrimSuffix(endpoint.URL()+"?api-version=1&sp=%2Ftriggers%2Fmanual%2Frun&sv=1.0&sig="+signature, cut))
 	if err != nil {
 		t.Fatal(err)
@@ -127,13 +127,13 @@ func send(t *testing.T, sender delivery.Sender) outcome.Result {
 func TestAWorkflowPostsTheCard(t *testing.T) {
 	t.Parallel()
 	w := &workflow{state: "Started"}
-	got := send(t, start(t, w, ""))
+	got := send(t, startWorkflow(t, w, ""))
 	if got.Class != outcome.Accepted || len(w.posted) != 1 || w.posted[0] != "Overdue: Renew the ingress certificate" {
 		t.Errorf("got %+v, and %q was posted", got, w.posted)
 	}
 }
 
-func TestWhatWorkflowsRefuse(t *testing.T) {
+func TestWorkflowErrorClassification(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		workflow *workflow
@@ -162,7 +162,7 @@ func TestWhatWorkflowsRefuse(t *testing.T) {
 			[]string{"Too many requests"},
 		},
 	} {
-		got := send(t, start(t, tc.workflow, tc.cut))
+		got := send(t, startWorkflow(t, tc.workflow, tc.cut))
 		for _, words := range tc.says {
 			if !strings.Contains(got.Message, words) {
 				t.Errorf("%s: %q does not say %q", name, got.Message, words)
@@ -183,7 +183,7 @@ func TestWhatWorkflowsRefuse(t *testing.T) {
 	}
 }
 
-func TestConnectorsAreRefused(t *testing.T) {
+func TestConnectorURLsAreRejected(t *testing.T) {
 	t.Parallel()
 	for _, url := range []string{
 		"https://example.webhook.office.com/webhookb2/1234-5678@90/IncomingWebhook/abcdef/1",
@@ -202,7 +202,7 @@ func TestConnectorsAreRefused(t *testing.T) {
 	}
 }
 
-func TestAProviderWithoutItsSettingsIsRefused(t *testing.T) {
+func TestOpenRejectsMissingSettings(t *testing.T) {
 	t.Parallel()
 	p := &v1alpha1.NotificationProvider{}
 	if sender, err := (teams.Type{}).Open(p, nil, loopback); err == nil || sender != nil || (teams.Type{}).Secrets(p) != nil {

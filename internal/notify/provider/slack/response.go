@@ -14,32 +14,32 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// reply is a parsed Slack response body.
-type reply struct {
+// responseBody is a parsed Slack response body.
+type responseBody struct {
 	// ok reports whether Slack posted the message.
 	ok bool
 	// err is Slack's error code, if any.
 	err string
 	// channel is the channel ID, and time is the timestamp ("ts") that identifies the message in that channel.
-	channel, time string
+	channel, timestamp string
 }
 
-// read parses both response formats: a single word from an incoming webhook, or a JSON object from the Web API. The
-// object echoes the message, so it may be truncated.
-func read(answer []byte) reply {
-	word := strings.TrimSpace(string(answer))
+// parseResponse parses both response formats: a single word from an incoming webhook, or a JSON object from the Web
+// API. The object echoes the message, so it may be truncated.
+func parseResponse(data []byte) responseBody {
+	word := strings.TrimSpace(string(data))
 	if word == "ok" {
-		return reply{ok: true}
+		return responseBody{ok: true}
 	}
-	if _, known := refusals[word]; known {
-		return reply{err: word}
+	if _, known := errorResults[word]; known {
+		return responseBody{err: word}
 	}
-	var r reply
-	members := membersOf(answer)
+	var r responseBody
+	members := parseMembers(data)
 	r.ok, _ = members["ok"].(bool)
 	r.err, _ = members["error"].(string)
 	r.channel, _ = members["channel"].(string)
-	r.time, _ = members["ts"].(string)
+	r.timestamp, _ = members["ts"].(string)
 	return r
 }
 
@@ -51,7 +51,7 @@ func isCompatibleSuccess(response httpcall.Answer) bool {
 	if text == "" || text == "{}" || isSuccessValue(text) {
 		return response.IsComplete
 	}
-	members := membersOf(response.Body)
+	members := parseMembers(response.Body)
 	if members["ok"] == false || members["success"] == false {
 		return false
 	}
@@ -64,8 +64,8 @@ func isSuccessValue(value string) bool {
 	return slices.Contains([]string{"ok", "success", "accepted", "true"}, strings.ToLower(value))
 }
 
-// membersOf returns the complete members of a possibly truncated JSON object.
-func membersOf(object []byte) map[any]any {
+// parseMembers returns the complete members of a possibly truncated JSON object.
+func parseMembers(object []byte) map[any]any {
 	members := map[any]any{}
 	decoder := json.NewDecoder(bytes.NewReader(object))
 	if start, err := decoder.Token(); err != nil || start != json.Delim('{') {
@@ -82,42 +82,43 @@ func membersOf(object []byte) map[any]any {
 	return members
 }
 
-// judge classifies a response. It has to inspect the body, because the Web API also reports errors with status 200.
-func (s *Sender) judge(answer httpcall.Answer) outcome.Result {
-	result, said := httpcall.ByStatus(answer), read(answer.Body)
-	refusal, known := refusals[said.err]
+// classifyResponse classifies a response. It has to inspect the body, because the Web API also reports errors with
+// status 200.
+func (s *Sender) classifyResponse(response httpcall.Answer) outcome.Result {
+	result, parsed := httpcall.ByStatus(response), parseResponse(response.Body)
+	failure, known := errorResults[parsed.err]
 	switch {
 	case known:
-		refusal.Message = "Slack answered " + said.err + ": " + refusal.Message
+		failure.Message = "Slack answered " + parsed.err + ": " + failure.Message
 	case result.Class != outcome.Accepted:
 		return result
-	case said.ok:
-		result.Receipt = receipt(said.channel, said.time)
+	case parsed.ok:
+		result.Receipt = formatReceipt(parsed.channel, parsed.timestamp)
 		return result
-	case said.err != "":
-		refusal = unknown
-	case s.channel == "" && isCompatibleSuccess(answer):
+	case parsed.err != "":
+		failure = unknownErrorResult
+	case s.channel == "" && isCompatibleSuccess(response):
 		return result
 	default:
-		refusal = unclear
+		failure = unclearResult
 	}
-	refusal.HTTPStatus = answer.Status
-	if refusal.Follow == outcome.FollowRetry {
-		refusal.RetryAfter = answer.RetryAfter
+	failure.HTTPStatus = response.Status
+	if failure.Follow == outcome.FollowRetry {
+		failure.RetryAfter = response.RetryAfter
 	}
-	return refusal
+	return failure
 }
 
 var (
-	// unknown is the result for an unrecognized error code. Slack documents the errors that can follow a successful
-	// post, so this one had no effect. It is retried because either the message or the provider may be at fault:
-	// dead-lettering could lose this message, and pausing the provider could lose all others.
-	unknown = outcome.Result{
+	// unknownErrorResult is the result for an unrecognized error code. Slack documents the errors that can follow a
+	// successful post, so this one had no effect. It is retried because either the message or the provider may be at
+	// fault: dead-lettering could lose this message, and pausing the provider could lose all others.
+	unknownErrorResult = outcome.Result{
 		Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonNotProcessed,
 		Message: "Slack refused the message for a reason that this version of the operator does not know",
 	}
-	// unclear is the result for a 2xx response that contains neither a confirmation nor an error code.
-	unclear = outcome.Result{
+	// unclearResult is the result for a 2xx response that contains neither a confirmation nor an error code.
+	unclearResult = outcome.Result{
 		Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer,
 		Message: "the answer does not say whether Slack has posted the message",
 	}

@@ -22,8 +22,8 @@ import (
 // network allows the loopback addresses of the test servers.
 var network = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
-// start starts a mock SMTP server after applying the options.
-func start(t *testing.T, mode email.TLSMode, how ...func(*channels.MailServer)) *channels.MailServer {
+// startServer starts a mock SMTP server after applying the options.
+func startServer(t *testing.T, mode email.TLSMode, how ...func(*channels.MailServer)) *channels.MailServer {
 	t.Helper()
 	server, err := channels.StartMailServer(t.Context(), string(mode), how...)
 	if err != nil {
@@ -33,8 +33,8 @@ func start(t *testing.T, mode email.TLSMode, how ...func(*channels.MailServer)) 
 	return server
 }
 
-// mailAt returns the only message that the server received.
-func mailAt(t *testing.T, server *channels.MailServer) *mail.Message {
+// readSingleMessage returns the only message that the server received.
+func readSingleMessage(t *testing.T, server *channels.MailServer) *mail.Message {
 	t.Helper()
 	mails := server.Mails()
 	if len(mails) != 1 {
@@ -75,13 +75,13 @@ func newSender(t *testing.T, cfg email.Config) *email.Sender {
 	return sender
 }
 
-func TestSenderKeepsTheContract(t *testing.T) {
+func TestSenderConformance(t *testing.T) {
 	t.Parallel()
 	receivers := map[string]func(*testing.T) providertest.Receiver{}
 	for _, mode := range []email.TLSMode{email.None, email.StartTLS, email.Implicit} {
 		receivers["TLS "+string(mode)] = func(t *testing.T) providertest.Receiver {
 			t.Helper()
-			return start(t, mode)
+			return startServer(t, mode)
 		}
 	}
 	body, _ := email.Type{}.Render(nil, overdue())

@@ -17,7 +17,7 @@ import (
 // loopback allows the addresses of the test servers.
 var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
-func TestSenderKeepsTheContract(t *testing.T) {
+func TestSenderConformance(t *testing.T) {
 	t.Parallel()
 	providertest.Exercise(t, providertest.Subject{
 		HTTP: &providertest.HTTP{Dialect: deliverytest.None},

@@ -51,8 +51,8 @@ func Named(provider client.Object, index string) [][]client.ListOption {
 // Borrowers returns a source that enqueues objects with a namespace-qualified provider reference whenever the labels
 // of their own namespace change.
 func (p *Providers) Borrowers(newList func() client.ObjectList, index string) source.Source {
-	return p.changes(func(ctx context.Context, namespace client.Object) []reconcile.Request {
-		if !p.watches(namespace.GetName()) {
+	return p.watchLabels(func(ctx context.Context, namespace client.Object) []reconcile.Request {
+		if !p.isWatched(namespace.GetName()) {
 			return nil
 		}
 		return kube.Listed(ctx, p.reader, newList(), client.InNamespace(namespace.GetName()), client.MatchingFields{index: anyShared})

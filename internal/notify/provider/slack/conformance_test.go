@@ -17,12 +17,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// local allows the loopback addresses of the test servers.
-var local = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
+// loopback allows the loopback addresses of the test servers.
+var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
 func newSender(t *testing.T, cfg slack.Config) *slack.Sender {
 	t.Helper()
-	cfg.HTTP.Network = local
+	cfg.HTTP.Network = loopback
 	sender, err := slack.New(cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -31,8 +31,8 @@ func newSender(t *testing.T, cfg slack.Config) *slack.Sender {
 	return sender
 }
 
-// only specifies the response bodies that mean that a message was posted.
-func only(yes ...string) func(int, string) outcome.Result {
+// acceptOnly specifies the response bodies that mean that a message was posted.
+func acceptOnly(yes ...string) func(int, string) outcome.Result {
 	return func(status int, body string) outcome.Result {
 		if slices.Contains(yes, body) {
 			return httpcall.FromStatus(status)
@@ -41,27 +41,27 @@ func only(yes ...string) func(int, string) outcome.Result {
 	}
 }
 
-func httpOf(target providertest.Target) httpcall.Config {
+func httpConfigFor(target providertest.Target) httpcall.Config {
 	return httpcall.Config{URL: target.URL, URLIsSecret: target.URLIsSecret, CABundle: target.CABundle}
 }
 
-func TestAnIncomingWebhookKeepsTheContract(t *testing.T) {
+func TestIncomingWebhookConformance(t *testing.T) {
 	t.Parallel()
 	providertest.Exercise(t, providertest.Subject{
-		HTTP: &providertest.HTTP{Dialect: deliverytest.None, Yes: "ok", Means: only("ok", "")},
+		HTTP: &providertest.HTTP{Dialect: deliverytest.None, Yes: "ok", Means: acceptOnly("ok", "")},
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {
 			t.Helper()
-			return newSender(t, slack.Config{HTTP: httpOf(target)})
+			return newSender(t, slack.Config{HTTP: httpConfigFor(target)})
 		},
 	})
 }
 
-func TestABotKeepsTheContract(t *testing.T) {
+func TestBotConformance(t *testing.T) {
 	t.Parallel()
 	const yes = `{"ok":true,"channel":"C0123456789","ts":"1796115600.000100"}`
 	providertest.Exercise(t, providertest.Subject{
 		HTTP: &providertest.HTTP{
-			Dialect: deliverytest.None, Yes: yes, Means: only(yes),
+			Dialect: deliverytest.None, Yes: yes, Means: acceptOnly(yes),
 			Body: func(_ providertest.Target, frozen []byte) []byte {
 				return append([]byte(`{"channel":"C0123456789",`), frozen[1:]...)
 			},
@@ -69,7 +69,7 @@ func TestABotKeepsTheContract(t *testing.T) {
 		},
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {
 			t.Helper()
-			return newSender(t, slack.Config{HTTP: httpOf(target), Token: cmp.Or(target.Credential, "xoxb-1"), Channel: "C0123456789"})
+			return newSender(t, slack.Config{HTTP: httpConfigFor(target), Token: cmp.Or(target.Credential, "xoxb-1"), Channel: "C0123456789"})
 		},
 	})
 }

@@ -17,8 +17,8 @@ import (
 // ("v1", "api") are common in error messages.
 const minPart = 6
 
-// formsOf returns the encodings in which a secret may be echoed back.
-func formsOf(secret string) []string {
+// listEncodings returns the encodings in which a secret may be echoed back.
+func listEncodings(secret string) []string {
 	if len(secret) < minSecret {
 		return []string{secret}
 	}
@@ -78,14 +78,14 @@ func URLSecrets(u *url.URL) []string {
 	secrets := []string{u.String(), whole, strings.TrimPrefix(whole, plain.Scheme+"://")}
 
 	main := []string{u.Host, u.Hostname(), u.RequestURI(), u.EscapedPath(), u.Path, u.RawQuery}
-	secrets = append(secrets, atLeast(minSecret, main)...)
+	secrets = append(secrets, dropShorterThan(minSecret, main)...)
 
 	parts := slices.Concat(strings.Split(u.EscapedPath(), "/"), strings.Split(u.Path, "/"))
 	for name, values := range u.Query() {
 		parts = append(parts, name)
 		parts = append(parts, values...)
 	}
-	secrets = append(secrets, atLeast(minPart, parts)...)
+	secrets = append(secrets, dropShorterThan(minPart, parts)...)
 	return append(secrets, UserSecrets(u)...)
 }
 
@@ -109,7 +109,7 @@ func UserSecrets(u *url.URL) []string {
 	return []string{u.User.String(), pair, secret, base64.StdEncoding.EncodeToString([]byte(pair))}
 }
 
-// atLeast removes the strings that are shorter than the given number of bytes.
-func atLeast(least int, list []string) []string {
-	return slices.DeleteFunc(list, func(s string) bool { return len(s) < least })
+// dropShorterThan removes the strings that are shorter than the given number of bytes.
+func dropShorterThan(minLength int, list []string) []string {
+	return slices.DeleteFunc(list, func(s string) bool { return len(s) < minLength })
 }

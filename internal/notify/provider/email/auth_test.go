@@ -25,8 +25,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// ask sends a challenge to the client and returns its response.
-func ask(text *textproto.Conn, challenge string) string {
+// sendChallenge sends a challenge to the client and returns its response.
+func sendChallenge(text *textproto.Conn, challenge string) string {
 	_ = text.PrintfLine("334 %s", base64.StdEncoding.EncodeToString([]byte(challenge)))
 	line, _ := text.ReadLine()
 	return decoded(line)
@@ -39,10 +39,10 @@ func decoded(line string) string {
 
 // scramServer implements the server side of SCRAM-SHA-256 (RFC 5802) for the user "operator".
 func scramServer(text *textproto.Conn, rounds int) bool {
-	_, bare, _ := strings.Cut(ask(text, ""), "n,,")
+	_, bare, _ := strings.Cut(sendChallenge(text, ""), "n,,")
 	_, nonce, _ := strings.Cut(bare, ",r=")
 	first := fmt.Sprintf("r=%sserver,s=%s,i=%d", nonce, base64.StdEncoding.EncodeToString([]byte("salt")), rounds)
-	final := ask(text, first)
+	final := sendChallenge(text, first)
 	if rounds > 10_000 {
 		return false // The client did not respond.
 	}
@@ -62,11 +62,11 @@ func scramServer(text *textproto.Conn, rounds int) bool {
 	if !strings.HasPrefix(bare, "n=operator,") || decoded(proof) != string(want) {
 		return false
 	}
-	ask(text, "v="+base64.StdEncoding.EncodeToString(sum(sum(salted, "Server Key"), auth)))
+	sendChallenge(text, "v="+base64.StdEncoding.EncodeToString(sum(sum(salted, "Server Key"), auth)))
 	return true
 }
 
-func TestLogins(t *testing.T) {
+func TestAuthenticationMechanisms(t *testing.T) {
 	t.Parallel()
 	const password = "s3cret pässword"
 	for offered, login := range map[string]func(text *textproto.Conn, mechanism, initial string) bool{
@@ -74,19 +74,19 @@ func TestLogins(t *testing.T) {
 			return mechanism == "PLAIN" && decoded(initial) == "\x00operator\x00"+password
 		},
 		"CRAM-MD5 LOGIN XOAUTH2": func(text *textproto.Conn, mechanism, _ string) bool {
-			return mechanism == "LOGIN" && ask(text, "Username:") == "operator" && ask(text, "Password:") == password
+			return mechanism == "LOGIN" && sendChallenge(text, "Username:") == "operator" && sendChallenge(text, "Password:") == password
 		},
 		"CRAM-MD5": func(text *textproto.Conn, mechanism, _ string) bool {
 			mac := hmac.New(md5.New, []byte(password))
 			mac.Write([]byte("<1@mail.test>"))
-			return mechanism == "CRAM-MD5" && ask(text, "<1@mail.test>") == "operator "+hex.EncodeToString(mac.Sum(nil))
+			return mechanism == "CRAM-MD5" && sendChallenge(text, "<1@mail.test>") == "operator "+hex.EncodeToString(mac.Sum(nil))
 		},
 		"CRAM-MD5 SCRAM-SHA-256": func(text *textproto.Conn, mechanism, _ string) bool {
 			return mechanism == "SCRAM-SHA-256" && scramServer(text, 4096)
 		},
 	} {
 		for _, mode := range []email.TLSMode{email.StartTLS, email.Implicit} {
-			server := start(t, mode, func(s *channels.MailServer) {
+			server := startServer(t, mode, func(s *channels.MailServer) {
 				s.Replies["EHLO"], s.Login = "250-mail.test\r\n250-STARTTLS\r\n250 AUTH "+offered, login
 			})
 			cfg := configFor(t, server.Target())
@@ -96,7 +96,7 @@ func TestLogins(t *testing.T) {
 			}
 			cfg.Password = "wr0ng-one"
 			got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-			expect(t, offered, got, parked(outcome.ReasonUnauthorized), "535 5.7.8", "spec.email.auth")
+			expectResult(t, offered, got, pauseResult(outcome.ReasonUnauthorized), "535 5.7.8", "spec.email.auth")
 			// The server echoes the credentials it received.
 			for _, secret := range []string{cfg.Password, base64.StdEncoding.EncodeToString([]byte("\x00operator\x00" + cfg.Password))} {
 				if strings.Contains(got.Message, secret) {
@@ -109,19 +109,19 @@ func TestLogins(t *testing.T) {
 
 func TestNoPasswordWithoutTLS(t *testing.T) {
 	t.Parallel()
-	server := start(t, email.None)
+	server := startServer(t, email.None)
 	cfg := configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	if _, err := email.New(cfg); err == nil {
 		t.Error("an account is taken without TLS")
 	}
 	// The password is not sent if the server, or a man in the middle, hides STARTTLS.
-	server = start(t, email.StartTLS, func(s *channels.MailServer) { s.Replies["EHLO"] = "250-mail.test\r\n250 AUTH PLAIN" })
+	server = startServer(t, email.StartTLS, func(s *channels.MailServer) { s.Replies["EHLO"] = "250-mail.test\r\n250 AUTH PLAIN" })
 	cfg = configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	newSender(t, cfg).Send(t.Context(), overdueMessage())
-	if said := server.Heard(); slices.ContainsFunc(said, func(line string) bool { return strings.HasPrefix(line, "AUTH") }) {
-		t.Errorf("said %q", said)
+	if commands := server.Heard(); slices.ContainsFunc(commands, func(line string) bool { return strings.HasPrefix(line, "AUTH") }) {
+		t.Errorf("said %q", commands)
 	}
 }
 
@@ -141,7 +141,7 @@ func TestAuthenticationErrorsListTheOfferedMechanisms(t *testing.T) {
 		{"LOGIN PLAIN", "AUTH", "235 ok", "needs the mechanism XOAUTH2", true},
 		{"XOAUTH2", "AUTH", "535 bad " + token, "bad " + delivery.Redacted, true},
 	} {
-		server := start(t, email.StartTLS, func(s *channels.MailServer) {
+		server := startServer(t, email.StartTLS, func(s *channels.MailServer) {
 			s.Replies["EHLO"], s.Replies[tc.command] = "250-mail.test\r\n250-STARTTLS\r\n250 AUTH "+tc.offered, tc.reply
 		})
 		cfg := configFor(t, server.Target())
@@ -150,6 +150,6 @@ func TestAuthenticationErrorsListTheOfferedMechanisms(t *testing.T) {
 			cfg.OAuth2 = &oauth.Config{TokenURL: issuer.URL()}
 		}
 		got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-		expect(t, tc.reply, got, parked(outcome.ReasonUnauthorized), tc.want, "mechanisms: "+strings.ReplaceAll(tc.offered, " ", ", "))
+		expectResult(t, tc.reply, got, pauseResult(outcome.ReasonUnauthorized), tc.want, "mechanisms: "+strings.ReplaceAll(tc.offered, " ", ", "))
 	}
 }

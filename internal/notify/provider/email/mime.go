@@ -21,8 +21,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 )
 
-// letter is an encoded email message with its envelope recipients.
-type letter struct {
+// outgoingMessage is an encoded email message with its envelope recipients.
+type outgoingMessage struct {
 	text       []byte
 	recipients recipientList
 	// thread is the Message-ID of the first message in the thread, which may be this one.
@@ -32,22 +32,22 @@ type letter struct {
 // crlf converts line endings to CRLF.
 var crlf = strings.NewReplacer("\n", "\r\n")
 
-// letterOf builds the email for msg. The encoded message is identical in every attempt.
-func (s *Sender) letterOf(msg delivery.Message) (letter, error) {
+// buildMessage builds the email for msg. The encoded message is identical in every attempt.
+func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	var c content
 	if err := json.Unmarshal(msg.Body, &c); err != nil || c.Subject == "" {
-		return letter{}, errors.New("the body is not that of an e-mail: it has no subject")
+		return outgoingMessage{}, errors.New("the body is not that of an e-mail: it has no subject")
 	}
-	if !validKey(msg.Key) {
-		return letter{}, errors.New("the idempotency key is empty, or has characters that a Message-ID cannot have")
+	if !isValidKey(msg.Key) {
+		return outgoingMessage{}, errors.New("the idempotency key is empty, or has characters that a Message-ID cannot have")
 	}
 	to := s.to
 	if msg.Recipient != "" {
-		own, err := parseAddress(msg.Recipient)
+		override, err := parseAddress(msg.Recipient)
 		if err != nil {
-			return letter{}, err
+			return outgoingMessage{}, err
 		}
-		to = []*mail.Address{own}
+		to = []*mail.Address{override}
 	}
 	// A Message-ID must not contain a colon.
 	id := "<" + strings.ReplaceAll(msg.Key, ":", ".") + "@" + s.domain + ">"
@@ -68,13 +68,13 @@ func (s *Sender) letterOf(msg delivery.Message) (letter, error) {
 		m.SetGenHeader(gomail.HeaderReferences, msg.Thread)
 		id = msg.Thread
 	}
-	m.SetBodyString(gomail.TypeTextPlain, crlf.Replace(c.Text), encodingFor(c.Text))
-	m.AddAlternativeString(gomail.TypeTextHTML, crlf.Replace(c.HTML), encodingFor(c.HTML))
+	m.SetBodyString(gomail.TypeTextPlain, crlf.Replace(c.Text), chooseEncoding(c.Text))
+	m.AddAlternativeString(gomail.TypeTextHTML, crlf.Replace(c.HTML), chooseEncoding(c.HTML))
 	var text bytes.Buffer
 	if _, err := m.WriteTo(&text); err != nil {
-		return letter{}, fmt.Errorf("writing the e-mail: %w", err)
+		return outgoingMessage{}, fmt.Errorf("writing the e-mail: %w", err)
 	}
-	return letter{text: text.Bytes(), recipients: newRecipientList(msg, to), thread: id}, nil
+	return outgoingMessage{text: text.Bytes(), recipients: newRecipientList(msg, to), thread: id}, nil
 }
 
 // escapeEncodedWords encodes an ASCII subject that a mail client would otherwise decode (RFC 2047).
@@ -91,23 +91,23 @@ func escapeEncodedWords(subject string) string {
 	return strings.Join(encoded, " ")
 }
 
-// encodingFor returns the transfer encoding with the shorter output. Quoted-printable triples non-ASCII bytes, while
+// chooseEncoding returns the transfer encoding with the shorter output. Quoted-printable triples non-ASCII bytes, while
 // base64 adds a third to everything.
-func encodingFor(text string) gomail.PartOption {
-	others := 0
+func chooseEncoding(text string) gomail.PartOption {
+	nonASCII := 0
 	for _, c := range []byte(text) {
 		if c > '~' {
-			others++
+			nonASCII++
 		}
 	}
-	if 6*others > len(text) {
+	if 6*nonASCII > len(text) {
 		return gomail.WithPartEncoding(gomail.EncodingB64)
 	}
 	return gomail.WithPartEncoding(gomail.EncodingQP)
 }
 
-// validKey reports whether an idempotency key can be used in a Message-ID.
-func validKey(key string) bool {
+// isValidKey reports whether an idempotency key can be used in a Message-ID.
+func isValidKey(key string) bool {
 	for _, c := range []byte(key) {
 		if c <= ' ' || c > '~' || strings.IndexByte(`()<>[]\,;@"`, c) >= 0 {
 			return false

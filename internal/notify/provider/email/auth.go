@@ -25,7 +25,7 @@ func (s *Sender) authenticate(client *smtp.Client, mechanisms []string) error {
 	case s.cfg.Username == "":
 		return nil
 	case s.tokens == nil:
-		return client.Auth(s.login(mechanisms))
+		return client.Auth(s.selectPasswordAuth(mechanisms))
 	case !slices.Contains(mechanisms, xoauth2):
 		return errNoXOAuth2
 	}
@@ -47,39 +47,39 @@ func (s *Sender) addLoginAdvice(result outcome.Result, mechanisms []string) outc
 	return result
 }
 
-// login selects a password mechanism from those the server offers. The connection is encrypted and the server
-// verified, so PLAIN and LOGIN come first: servers can check them for every account. If no offered mechanism is
-// supported, it falls back to PLAIN so that the server's reply explains the failure.
-func (s *Sender) login(mechanisms []string) smtp.Auth {
+// selectPasswordAuth selects a password mechanism from those the server offers. The connection is encrypted and the
+// server verified, so PLAIN and LOGIN come first: servers can check them for every account. If no offered mechanism
+// is supported, it falls back to PLAIN so that the server's reply explains the failure.
+func (s *Sender) selectPasswordAuth(mechanisms []string) smtp.Auth {
 	user, password, host := s.cfg.Username, s.cfg.Password, s.cfg.Host
-	for _, way := range []struct {
+	for _, candidate := range []struct {
 		mechanism string
 		auth      smtp.Auth
 	}{
 		{"PLAIN", smtp.PlainAuth("", user, password, host, false)},
 		{"LOGIN", smtp.LoginAuth(user, password, host, false)},
-		{"SCRAM-SHA-256", scram{smtp.ScramSHA256Auth(user, password)}},
-		{"SCRAM-SHA-1", scram{smtp.ScramSHA1Auth(user, password)}},
+		{"SCRAM-SHA-256", boundedSCRAM{smtp.ScramSHA256Auth(user, password)}},
+		{"SCRAM-SHA-1", boundedSCRAM{smtp.ScramSHA1Auth(user, password)}},
 		{"CRAM-MD5", smtp.CRAMMD5Auth(user, password)},
 	} {
-		if slices.Contains(mechanisms, way.mechanism) {
-			return way.auth
+		if slices.Contains(mechanisms, candidate.mechanism) {
+			return candidate.auth
 		}
 	}
 	return smtp.PlainAuth("", user, password, host, false)
 }
 
-// maxRounds is the highest accepted SCRAM iteration count. Hashing that often takes about 0.1 s.
-const maxRounds = 1 << 18
+// maxSCRAMIterations is the highest accepted SCRAM iteration count. Hashing that often takes about 0.1 s.
+const maxSCRAMIterations = 1 << 18
 
-// scram limits the iteration count, which the server chooses and could use to exhaust the CPU.
-type scram struct{ smtp.Auth }
+// boundedSCRAM limits the iteration count, which the server chooses and could use to exhaust the CPU.
+type boundedSCRAM struct{ smtp.Auth }
 
 // Next implements smtp.Auth.
-func (s scram) Next(challenge []byte, more bool) ([]byte, error) {
+func (s boundedSCRAM) Next(challenge []byte, more bool) ([]byte, error) {
 	if _, rest, found := strings.Cut(string(challenge), ",i="); found {
 		rounds, _, _ := strings.Cut(rest, ",")
-		if n, err := strconv.Atoi(rounds); err != nil || n > maxRounds {
+		if n, err := strconv.Atoi(rounds); err != nil || n > maxSCRAMIterations {
 			return nil, errors.New("the server wants the password hashed too often")
 		}
 	}

@@ -52,7 +52,7 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 		}
 	}
 	provider, err := p.Lent(ctx, namespace, name)
-	if err != nil || provider == nil || isCrossNamespace && !apiutil.IsSharedWith(provider, labels) {
+	if err != nil || provider == nil || (isCrossNamespace && !apiutil.IsSharedWith(provider, labels)) {
 		return nil, err
 	}
 	return provider, nil

@@ -49,42 +49,42 @@ func LoadSnapshot(ctx context.Context, f *cmdutil.Factory, c client.Client, item
 	return loader, nil
 }
 
-func (loader *SnapshotLoader) load(ctx context.Context) error {
-	d := loader.Snapshot
+func (l *SnapshotLoader) load(ctx context.Context) error {
+	d := l.Snapshot
 	ownedByItem := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
 	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
-	loader.recordError(v1alpha1.KindNotificationOutbox, loader.loadOutboxes(ctx, ownedByItem))
-	loader.recordError(snapshot.KindLease, listInNamespace(ctx, loader, &coordinationv1.LeaseList{}, func(l *coordinationv1.LeaseList) {
-		d.Leases = append(d.Leases, l.Items...)
+	l.recordError(v1alpha1.KindNotificationOutbox, l.loadOutboxes(ctx, ownedByItem))
+	l.recordError(snapshot.KindLease, listInNamespace(ctx, l, &coordinationv1.LeaseList{}, func(page *coordinationv1.LeaseList) {
+		d.Leases = append(d.Leases, page.Items...)
 	}, claims))
-	loader.recordError(v1alpha1.KindNotificationProvider, listInNamespace(ctx, loader, &v1alpha1.NotificationProviderList{}, func(l *v1alpha1.NotificationProviderList) {
-		for i := range l.Items {
-			provider.ApplyDefaults(&l.Items[i])
+	l.recordError(v1alpha1.KindNotificationProvider, listInNamespace(ctx, l, &v1alpha1.NotificationProviderList{}, func(page *v1alpha1.NotificationProviderList) {
+		for i := range page.Items {
+			provider.ApplyDefaults(&page.Items[i])
 		}
-		d.Providers = append(d.Providers, l.Items...)
+		d.Providers = append(d.Providers, page.Items...)
 	}))
-	loader.recordError(snapshot.KindEvent, loader.loadEvents(ctx))
+	l.recordError(snapshot.KindEvent, l.loadEvents(ctx))
 	return ctx.Err()
 }
 
 // recordError records why objects of a kind could not be read. It ignores a nil error.
-func (loader *SnapshotLoader) recordError(kind string, err error) {
+func (l *SnapshotLoader) recordError(kind string, err error) {
 	if err != nil {
 		cause, _ := cmdutil.ClassifyError(err, cmdutil.APIServer{}) // The server is reachable: the item was read.
-		loader.Snapshot.Unread = append(loader.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
+		l.Snapshot.Unread = append(l.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
 	}
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.
 	if !apierrors.IsForbidden(err) {
-		loader.warn(kind+" objects are left out", err)
+		l.warn(kind+" objects are left out", err)
 	}
 }
 
 // loadOutboxes loads the outboxes with the item's label, and any other outbox that has the name of one of the item's
 // pending notifications.
-func (loader *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
-	d := loader.Snapshot
-	if err := listInNamespace(ctx, loader, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
-		d.Outboxes = append(d.Outboxes, l.Items...)
+func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
+	d := l.Snapshot
+	if err := listInNamespace(ctx, l, &v1alpha1.NotificationOutboxList{}, func(page *v1alpha1.NotificationOutboxList) {
+		d.Outboxes = append(d.Outboxes, page.Items...)
 	}, ownedByItem); err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func (loader *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem clie
 			continue
 		}
 		ob := &v1alpha1.NotificationOutbox{}
-		err := loader.client.Get(ctx, client.ObjectKey{Namespace: loader.Snapshot.Item.Namespace, Name: in.OutboxName}, ob)
+		err := l.client.Get(ctx, client.ObjectKey{Namespace: l.Snapshot.Item.Namespace, Name: in.OutboxName}, ob)
 		if err == nil {
 			d.Outboxes = append(d.Outboxes, *ob)
 		} else if !apierrors.IsNotFound(err) {
@@ -104,11 +104,11 @@ func (loader *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem clie
 }
 
 // loadEvents loads the Events of the item and its outboxes.
-func (loader *SnapshotLoader) loadEvents(ctx context.Context) error {
-	d := loader.Snapshot
+func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
+	d := l.Snapshot
 	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
-		err := listInNamespace(ctx, loader, &corev1.EventList{}, func(l *corev1.EventList) {
-			d.Events = append(d.Events, slices.DeleteFunc(l.Items, func(ev corev1.Event) bool {
+		err := listInNamespace(ctx, l, &corev1.EventList{}, func(page *corev1.EventList) {
+			d.Events = append(d.Events, slices.DeleteFunc(page.Items, func(ev corev1.Event) bool {
 				about := ev.InvolvedObject
 				ob := d.Outbox(about.Name)
 				return about.UID != d.Item.UID && (ob == nil || ob.UID != about.UID)
@@ -122,16 +122,16 @@ func (loader *SnapshotLoader) loadEvents(ctx context.Context) error {
 }
 
 // loadOtherOutboxes loads the outboxes of other items, which indicate a provider's load and health.
-func (loader *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
-	err := listInNamespace(ctx, loader, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
-		for i := range l.Items {
-			if l.Items[i].Spec.WorkItemRef.UID != loader.Snapshot.Item.UID {
-				l.Items[i].Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
-				loader.Snapshot.Others = append(loader.Snapshot.Others, l.Items[i])
+func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
+	err := listInNamespace(ctx, l, &v1alpha1.NotificationOutboxList{}, func(page *v1alpha1.NotificationOutboxList) {
+		for i := range page.Items {
+			if page.Items[i].Spec.WorkItemRef.UID != l.Snapshot.Item.UID {
+				page.Items[i].Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
+				l.Snapshot.Others = append(l.Snapshot.Others, page.Items[i])
 			}
 		}
 	})
-	loader.warn("notifications of other items are left out", err)
+	l.warn("notifications of other items are left out", err)
 	return err
 }
 
@@ -141,10 +141,10 @@ func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotL
 }
 
 // Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.
-func (loader *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
-	found := explain.Of(loader.Snapshot)
-	if found.NeedsOthers() && loader.loadOtherOutboxes(ctx) == nil {
-		found = explain.Of(loader.Snapshot)
+func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
+	found := explain.Of(l.Snapshot)
+	if found.NeedsOthers() && l.loadOtherOutboxes(ctx) == nil {
+		found = explain.Of(l.Snapshot)
 	}
 	return found
 }

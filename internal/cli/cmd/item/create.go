@@ -35,7 +35,7 @@ type createOptions struct {
 
 // NewCreateCommand returns the "create" command.
 func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
-	d := &createOptions{}
+	o := &createOptions{}
 	cmd := &cobra.Command{
 		Use:        "create NAME",
 		Aliases:    []string{"add", "new"},
@@ -52,23 +52,23 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
   kubectl workitem create renew-certificate --due 14d --dry-run=client -o yaml`,
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&d.due, "due", "", "the `time` from which it is overdue: "+cmdutil.TimeExamples)
-	flags.StringVar(&d.title, "title", "", "what has to be done, in one line")
-	flags.StringVar(&d.description, "description", "", "the details")
-	flags.StringVar(&d.assignee, "assignee", "", "who has to do it")
-	flags.StringVar(&d.priority, "priority", "", "how important it is: "+strings.Join(priorities, ", "))
-	flags.StringArrayVar(&d.links, "link", nil, "a page that helps, as a `URL` or TITLE=URL; may be repeated")
-	flags.StringSliceVar(&d.notify, "notify", nil, "the `providers` that tell people when it is overdue")
-	flags.StringSliceVar(&d.remind, "remind", nil, "how long before the due time people are reminded: `periods` such as 30d,7d,1d")
-	flags.StringSliceVar(&d.escalate, "escalate", nil, "who is told if it stays undone, and how long after the due time: `steps` such as 1h=boss")
-	flags.StringVar(&d.repeat, "repeat", "", "tell people again each `period`, as long as it is overdue: 1d, 4h")
+	flags.StringVar(&o.due, "due", "", "the `time` from which it is overdue: "+cmdutil.TimeExamples)
+	flags.StringVar(&o.title, "title", "", "what has to be done, in one line")
+	flags.StringVar(&o.description, "description", "", "the details")
+	flags.StringVar(&o.assignee, "assignee", "", "who has to do it")
+	flags.StringVar(&o.priority, "priority", "", "how important it is: "+strings.Join(priorities, ", "))
+	flags.StringArrayVar(&o.links, "link", nil, "a page that helps, as a `URL` or TITLE=URL; may be repeated")
+	flags.StringSliceVar(&o.notify, "notify", nil, "the `providers` that tell people when it is overdue")
+	flags.StringSliceVar(&o.remind, "remind", nil, "how long before the due time people are reminded: `periods` such as 30d,7d,1d")
+	flags.StringSliceVar(&o.escalate, "escalate", nil, "who is told if it stays undone, and how long after the due time: `steps` such as 1h=boss")
+	flags.StringVar(&o.repeat, "repeat", "", "tell people again each `period`, as long as it is overdue: 1d, 4h")
 	dry := cmdutil.AddDryRunFlag(cmd)
 	// These fail only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("notify", cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 0))
 	output := printers.AddObjectOutput(cmd, nil)
 	cmd.Args = func(_ *cobra.Command, args []string) error {
-		if len(cmdutil.TrimKind(v1alpha1.KindWorkItem, cmdutil.RejoinTimeArg(&d.due, args))) != 1 {
+		if len(cmdutil.TrimKind(v1alpha1.KindWorkItem, cmdutil.RejoinTimeArg(&o.due, args))) != 1 {
 			return errors.New("give the work item one name, such as renew-ingress-certificate")
 		}
 		return nil
@@ -82,7 +82,7 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
 			return err
 		}
 		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
-		if err := d.fillSpec(&item.Spec, name, f.Clock.Now()); err != nil {
+		if err := o.fillSpec(&item.Spec, name, f.Clock.Now()); err != nil {
 			return err
 		}
 		return createItem(cmd.Context(), f, item, dry, output)
@@ -132,45 +132,45 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 }
 
 // fillSpec validates the flags and copies them into spec.
-func (d *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now time.Time) error {
+func (o *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now time.Time) error {
 	var err error
-	if spec.DueTime, err = cmdutil.ParseTimeFlag("due", d.due, now); err != nil {
+	if spec.DueTime, err = cmdutil.ParseTimeFlag("due", o.due, now); err != nil {
 		return err
 	}
-	if spec.DueTime == nil && (len(d.remind) > 0 || len(d.escalate) > 0 || d.repeat != "") {
+	if spec.DueTime == nil && (len(o.remind) > 0 || len(o.escalate) > 0 || o.repeat != "") {
 		return cmdutil.UsageErrorf("say when it is due, as in --due tomorrow: --remind, --escalate and --repeat count from that time")
 	}
-	spec.Title, spec.Description, spec.Assignee = d.title, d.description, d.assignee
+	spec.Title, spec.Description, spec.Assignee = o.title, o.description, o.assignee
 	if spec.Title == "" {
 		spec.Title = titleFromName(name)
 	}
-	if d.priority != "" {
-		at := slices.IndexFunc(priorities, func(p string) bool { return strings.EqualFold(p, d.priority) })
+	if o.priority != "" {
+		at := slices.IndexFunc(priorities, func(p string) bool { return strings.EqualFold(p, o.priority) })
 		if at < 0 {
-			return cmdutil.UsageErrorf("there is no priority %q: write one of %s", d.priority, strings.Join(priorities, ", "))
+			return cmdutil.UsageErrorf("there is no priority %q: write one of %s", o.priority, strings.Join(priorities, ", "))
 		}
 		spec.Priority = v1alpha1.WorkItemPriority(priorities[at])
 	}
-	for _, link := range d.links {
+	for _, link := range o.links {
 		title, url, titled := strings.Cut(link, "=")
 		if !titled || strings.Contains(title, "://") {
 			title, url = "", link
 		}
 		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
 	}
-	for _, name := range d.notify {
+	for _, name := range o.notify {
 		spec.Notify = addTarget(spec.Notify, name)
 	}
-	if d.repeat != "" {
-		if _, err := period.Of(d.repeat); err != nil {
-			return cmdutil.UsageErrorf("--repeat is %q: %w", d.repeat, err)
+	if o.repeat != "" {
+		if _, err := period.Of(o.repeat); err != nil {
+			return cmdutil.UsageErrorf("--repeat is %q: %w", o.repeat, err)
 		}
-		spec.RepeatEvery = d.repeat
+		spec.RepeatEvery = o.repeat
 	}
-	if spec.Reminders, err = parseReminders(d.remind); err != nil {
+	if spec.Reminders, err = parseReminders(o.remind); err != nil {
 		return err
 	}
-	spec.Escalations, err = parseEscalations(d.escalate)
+	spec.Escalations, err = parseEscalations(o.escalate)
 	return err
 }
 

@@ -27,13 +27,13 @@ type providerType struct {
 	// settings are the values needed besides the credential, in prompt order.
 	settings []setting
 	// credentialPrompt returns the prompt for the credential, or "" if these settings need none.
-	credentialPrompt func(answers map[string]string) string
+	credentialPrompt func(values map[string]string) string
 	// credentialKinds returns the credential kinds that are valid for these settings; nil accepts any.
-	credentialKinds func(answers map[string]string) []credentialKind
+	credentialKinds func(values map[string]string) []credentialKind
 	// secretKey is the credential's key in the Secret.
 	secretKey string
 	// spec builds the provider's spec. secret refers to the credential, and is nil if there is none.
-	spec func(answers map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec
+	spec func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec
 }
 
 // setting is a value that comes from a flag or a prompt.
@@ -44,7 +44,7 @@ type setting struct {
 	// optional allows an empty value.
 	optional bool
 	// validate checks the value; it may be nil.
-	validate func(answer string) error
+	validate func(value string) error
 }
 
 func newCreateCommand(f *cmdutil.Factory) *cobra.Command {

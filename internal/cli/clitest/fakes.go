@@ -50,20 +50,7 @@ func FakeOperator(beforeDecision func(ob *v1alpha1.NotificationOutbox)) intercep
 			if beforeDecision != nil {
 				beforeDecision(ob)
 			}
-			requested := outbox.ReadDecision(ob)
-			if validity, _ := outbox.ValidateDecision(ob, requested); validity == outbox.DecisionValid {
-				hook := wrappers.MakeProvider("hook", "ops").Obj()
-				ob.Status = outbox.RecordDecision(ob, hook, nil, requested, Now)
-				if requested.Action == v1alpha1.DecisionReplay {
-					result := httpcall.FromStatus(200)
-					if ob.Spec.ProviderName != "hook" {
-						result = httpcall.FromStatus(413)
-					}
-					var started outbox.RunningAttempt
-					ob.Status, started = outbox.BeginAttempt(ob, hook, nil, "here", Now)
-					ob.Status = outbox.RecordOutcome(ob, hook, started, result, Now, Now)
-				}
-			}
+			applyDecision(ob)
 			if err := c.Status().Update(ctx, ob); err != nil {
 				return err
 			}
@@ -75,6 +62,24 @@ func FakeOperator(beforeDecision func(ob *v1alpha1.NotificationOutbox)) intercep
 
 // WorkItemResource identifies WorkItems in API errors.
 var WorkItemResource = schema.GroupResource{Group: "workitem.dev", Resource: "workitems"}
+
+// applyDecision updates the status of ob as the operator would for its decision annotations.
+func applyDecision(ob *v1alpha1.NotificationOutbox) {
+	requested := outbox.ReadDecision(ob)
+	if validity, _ := outbox.ValidateDecision(ob, requested); validity == outbox.DecisionValid {
+		hook := wrappers.MakeProvider("hook", "ops").Obj()
+		ob.Status = outbox.RecordDecision(ob, hook, nil, requested, Now)
+		if requested.Action == v1alpha1.DecisionReplay {
+			result := httpcall.FromStatus(200)
+			if ob.Spec.ProviderName != "hook" {
+				result = httpcall.FromStatus(413)
+			}
+			var started outbox.RunningAttempt
+			ob.Status, started = outbox.BeginAttempt(ob, hook, nil, "here", Now)
+			ob.Status = outbox.RecordOutcome(ob, hook, started, result, Now, Now)
+		}
+	}
+}
 
 // StartAPIServer starts a stub API server that advertises no addresses and returns the --server flag for it. "provider
 // test" needs one to look up the addresses that are blocked for providers.

@@ -183,7 +183,9 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	age := b.Clock.Since(entry.readTime)
 	known := resource.Lookup[*v1alpha1.WorkItem](b.items, key)
 	changed := known == nil || known.ResourceVersion != entry.resourceVersion
-	return age >= idleRefreshInterval || entry.hasPending && age >= pendingRefreshInterval || changed && age >= minRefreshInterval
+	isPendingDue := entry.hasPending && age >= pendingRefreshInterval
+	isChangeDue := changed && age >= minRefreshInterval
+	return age >= idleRefreshInterval || isPendingDue || isChangeDue
 }
 
 // refreshItem reads an item and rebuilds its page.

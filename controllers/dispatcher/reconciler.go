@@ -230,9 +230,6 @@ func (r *Reconciler) noteRetry(f outbox.Facts, d outbox.Decision) {
 
 // act carries out a decision.
 func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	if outbox.Revives(f) {
-		return r.revive(ctx, f)
-	}
 	switch d.Action {
 	case outbox.Ignore:
 		return nil
@@ -248,6 +245,8 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 		return r.confirm(ctx, f)
 	case outbox.Collect:
 		return r.collect(ctx, f)
+	case outbox.Revive:
+		return r.revive(ctx, f)
 	case outbox.ApplyDecision:
 		return r.resolve(ctx, f)
 	}

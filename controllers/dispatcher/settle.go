@@ -156,7 +156,7 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 		return err
 	}
 	f.Item = item
-	if !outbox.Revives(f) {
+	if outbox.Decide(f).Action != outbox.Revive {
 		return later{staleRetry}
 	}
 	updated := f.Outbox.DeepCopy()

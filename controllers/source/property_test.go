@@ -211,7 +211,7 @@ func (s *simulation) settleAndCheck() {
 	advanceTime(3 * time.Minute)
 	for name := range s.models {
 		if item := s.getItem(name); item != nil {
-			item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: time.Now()}, lifecycle.Evaluate(item, time.Now())).Status
+			item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: time.Now()}, lifecycle.Evaluate(item, nil, time.Now())).Status
 			s.must(s.client.Status().Update(s.t.Context(), item))
 		}
 	}

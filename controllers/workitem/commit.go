@@ -46,7 +46,8 @@ func (p *pass) commit(ctx context.Context, plan lifecycle.Plan) error {
 	tracing.Committed(ctx, before, p.fired[known:], p.now, asked)
 	p.announce(ctx, before, p.decision)
 	p.facts.Item = item
-	return p.decide(ctx)
+	p.decision = lifecycle.Evaluate(item, p.facts.Providers, p.now)
+	return nil
 }
 
 // noteFired notes the intents that this pass has added to the item.
@@ -77,7 +78,7 @@ func (p *pass) materialise(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
 		if !lifecycle.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
-			p.facts.MissingProviders[in.ProviderName] || !p.wanted(in) {
+			p.facts.MissingProviders[in.ProviderName] || lifecycle.IsBlockedByTrigger(p.facts, in) || intent.IsSuppressed(p.item, in) {
 			continue
 		}
 		if err := p.create(ctx, *in); err != nil {
@@ -85,15 +86,6 @@ func (p *pass) materialise(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// wanted tells whether an open intent is to get its outbox now.
-func (p *pass) wanted(in *v1alpha1.Intent) bool {
-	if intent.IsFollowUp(in.Transition) && !lifecycle.Speakable(p.facts, in) {
-		return false
-	}
-	return in.Transition == v1alpha1.TransitionCleared ||
-		lifecycle.IsActive(p.item) && !intent.IsOvertaken(p.item, in.Occurrence) && intent.Withheld(p.item, in) == ""
 }
 
 // create makes the outbox of an intent, unless it exists.
@@ -198,10 +190,10 @@ func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkIt
 	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.item), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if live.UID != p.item.UID || live.DeletionTimestamp != nil || in.Transition != v1alpha1.TransitionCleared && !lifecycle.IsActive(live) {
+	if live.UID != p.item.UID {
 		return nil, nil
 	}
-	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.IsPending(now.Phase) || intent.Withheld(live, now) != "" {
+	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.IsPending(now.Phase) || intent.IsSuppressed(live, now) {
 		return nil, nil
 	}
 	return live, nil

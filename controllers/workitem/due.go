@@ -109,7 +109,7 @@ func (r *Reconciler) due(ctx context.Context, namespace string) ([]types.Namespa
 	var due []*v1alpha1.WorkItem
 	for i := range list.Items {
 		item := &list.Items[i]
-		if item.DeletionTimestamp == nil && len(lifecycle.Evaluate(item, now).Fired) > 0 {
+		if item.DeletionTimestamp == nil && len(lifecycle.Evaluate(item, nil, now).Fired) > 0 {
 			due = append(due, item)
 		}
 	}
@@ -142,7 +142,7 @@ func (r *Reconciler) processDue(ctx context.Context, key types.NamespacedName) (
 	}
 	for try := 1; ; try++ {
 		now := r.clock.Now()
-		if item.DeletionTimestamp != nil || len(lifecycle.Evaluate(item, now).Fired) == 0 {
+		if item.DeletionTimestamp != nil || len(lifecycle.Evaluate(item, nil, now).Fired) == 0 {
 			return nil, nil
 		}
 		p := &pass{Reconciler: r, item: item, now: now}

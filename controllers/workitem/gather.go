@@ -5,16 +5,12 @@ package workitem
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -28,21 +24,19 @@ func (p *pass) gather(ctx context.Context) error {
 		Outboxes:       map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{},
 		NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
-		Hears: map[string]lifecycle.Hearing{},
+		Providers: lifecycle.Providers{},
 	}
 	for i := range p.item.Status.Notifications {
 		if err := p.observeIntent(ctx, &p.item.Status.Notifications[i]); err != nil {
 			return err
 		}
 	}
-	if err := p.lookForProviders(ctx); err != nil {
+	if err := p.observeProviders(ctx); err != nil {
 		return err
 	}
-	if err := p.decide(ctx); err != nil {
-		return err
-	}
+	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
 	p.complain()
-	for _, in := range lifecycle.Unneeded(p.item, p.decision) {
+	for _, in := range lifecycle.FindUnverified(p.item, p.decision) {
 		if p.facts.Outboxes[in.OutboxName] != nil {
 			continue
 		}
@@ -94,34 +88,4 @@ func (p *pass) admit(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
 		return
 	}
 	p.facts.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
-}
-
-// lookForProviders finds out which providers do not exist. It looks for those that the item
-// names, and for those of open intents that still need an outbox.
-func (p *pass) lookForProviders(ctx context.Context) error {
-	wanted := map[string]bool{}
-	for i := range p.item.Status.Notifications {
-		in := &p.item.Status.Notifications[i]
-		if lifecycle.IsPending(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && intent.Withheld(p.item, in) == "" {
-			wanted[in.ProviderName] = true
-		}
-	}
-	for _, name := range named(p.item) {
-		wanted[name] = true
-	}
-	for name := range wanted {
-		provider, err := p.providers.Find(ctx, p.item.Namespace, name)
-		if errors.Is(err, sharing.ErrNotYet) {
-			p.sooner(p.now.Add(unknownRetry)) // The others that the item names are told meanwhile.
-			continue
-		}
-		if err != nil {
-			return err
-		}
-		if provider == nil {
-			p.facts.MissingProviders[name] = true
-			p.facts.CannotReadNamespaces = p.facts.CannotReadNamespaces || apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace)
-		}
-	}
-	return nil
 }

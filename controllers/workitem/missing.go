@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // missingFor is how long a provider may be missing before the operator complains. An item and
@@ -63,29 +62,6 @@ func (a *absences) look(item types.NamespacedName, missing []string, known bool,
 }
 
 func (a *absences) forget(item types.NamespacedName) { a.look(item, nil, false, time.Time{}) }
-
-// named returns the providers that an active item names, in notify, reminders and escalations.
-func named(item *v1alpha1.WorkItem) []string {
-	if !lifecycle.IsActive(item) {
-		return nil
-	}
-	var names []string
-	note := func(targets []v1alpha1.NotifyTarget) {
-		for _, target := range targets {
-			if !slices.Contains(names, target.ProviderName) {
-				names = append(names, target.ProviderName)
-			}
-		}
-	}
-	note(item.Spec.Notify)
-	for _, reminder := range item.Spec.Reminders {
-		note(reminder.Notify)
-	}
-	for _, step := range item.Spec.Escalations {
-		note(step.Notify)
-	}
-	return names
-}
 
 // complain decides which of the missing providers the status mentions.
 func (p *pass) complain() {

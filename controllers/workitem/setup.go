@@ -127,7 +127,7 @@ func waitsFor(obj client.Object) []string {
 	if !ok {
 		return nil
 	}
-	names := named(item)
+	names := lifecycle.ProviderNames(item)
 	for _, in := range item.Status.Notifications {
 		if lifecycle.IsPending(in.Phase) && !slices.Contains(names, in.ProviderName) {
 			names = append(names, in.ProviderName)

@@ -64,7 +64,7 @@ func (f *field) fourWrites(ctx context.Context, item *v1alpha1.WorkItem, provide
 
 // decide writes the status that an item has at a time.
 func (f *field) decide(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
-	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, now)).Status
+	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
 	if err := f.client.Status().Update(ctx, item); err != nil {
 		return fmt.Errorf("writing the status of an item: %w", err)
 	}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 const (
@@ -90,7 +89,7 @@ type config struct {
 	// ahead.
 	entrantSkew, dispatcherSkew [2]int
 	// hears says how the provider hears that an item is not overdue any more.
-	hears lifecycle.Hearing
+	hears intent.Capabilities
 	// providerLate tells that the provider does not exist at first.
 	providerLate bool
 	// eventsVeryLate tells that a cache may show an event later than the time for which

@@ -138,11 +138,9 @@ func (m *model) act(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	v := m.verdict(m.verdictOf(s, d, k))
 	p.aim, p.end = v.action, v.end
-	if v.revived != 0 {
-		p.pc = toRevive
-		return
-	}
 	switch v.action {
+	case outbox.Revive:
+		p.pc = toRevive
 	case outbox.Ignore:
 		p.rest(0)
 	case outbox.Wait, outbox.Block:

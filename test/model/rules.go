@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -131,7 +130,7 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	if c.hold {
 		p.With(wrappers.HoldAmbiguous)
 	}
-	if c.hears != lifecycle.HearsNothing {
+	if c.hears.SendsResolved {
 		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 	}
 	return p.Obj()

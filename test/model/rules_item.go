@@ -48,7 +48,7 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 		if lifecycle.IsPending(in.Phase) {
 			info.open |= 1 << k
 		}
-		if intent.Withheld(item, &in) != "" {
+		if intent.IsSuppressed(item, &in) {
 			info.withheld |= 1 << k
 		}
 		info.matters += "," + in.OutboxName + string(in.Phase) + in.Reason
@@ -133,10 +133,10 @@ func (r *rules) plan(q planKey) plan {
 	f := lifecycle.Facts{
 		Item: item, Now: now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
-		Hears: map[string]lifecycle.Hearing{},
+		Providers: lifecycle.Providers{},
 	}
 	for _, s := range r.slots {
-		f.Hears[s.provider] = r.hears
+		f.Providers[s.provider] = r.hears
 	}
 	var doubtful uint8
 	for i := range item.Status.Notifications {
@@ -153,10 +153,10 @@ func (r *rules) plan(q planKey) plan {
 			f.MissingProviders[s.provider] = true
 		}
 	}
-	d := lifecycle.Evaluate(item, now).Heed(item, f.Hears)
+	d := lifecycle.Evaluate(item, f.Providers, now)
 	next := lifecycle.NextStatus(f, d)
 	p := plan{changed: d.IsUrgent(item) && next.Write, write: next.Write, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
-	for _, in := range lifecycle.Unneeded(item, d) {
+	for _, in := range lifecycle.FindUnverified(item, d) {
 		if k := r.slotOf(in.OutboxName); q.boxes[k] == 0 {
 			p.unneeded |= 1 << k
 		}
@@ -195,11 +195,10 @@ func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
 		if !lifecycle.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
-			r.off != clearedLast && intent.IsFollowUp(in.Transition) && !lifecycle.Speakable(f, &in) {
+			r.off != clearedLast && lifecycle.IsBlockedByTrigger(f, &in) {
 			continue
 		}
-		if in.Transition == v1alpha1.TransitionCleared ||
-			lifecycle.IsActive(f.Item) && !intent.IsOvertaken(f.Item, in.Occurrence) && intent.Withheld(f.Item, &in) == "" {
+		if !intent.IsSuppressed(f.Item, &in) {
 			mask |= 1 << r.slotOf(in.OutboxName)
 		}
 	}

@@ -198,8 +198,7 @@ func (r *rules) verdict(q verdictKey) verdict {
 	case outbox.Wait:
 		v.put = r.differs(f.Outbox, r.waits(f, d))
 	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
-	}
-	if outbox.Revives(f) {
+	case outbox.Revive:
 		at := f.Now
 		if r.still {
 			at = local(dawn, q.skew)

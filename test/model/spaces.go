@@ -5,7 +5,7 @@ package model
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 var (
@@ -45,7 +45,7 @@ func resolved(c *config) {
 	c.decisions = []v1alpha1.DecisionAction{v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}
 }
 
-func hearing(c *config) { c.hears = lifecycle.HearsEach }
+func hearing(c *config) { c.hears = intent.Capabilities{OpensIncidents: true, SendsResolved: true} }
 
 func answering(statuses ...int) option { return func(c *config) { c.answers = statuses } }
 func editing(edits ...edit) option     { return func(c *config) { c.edits = edits } }

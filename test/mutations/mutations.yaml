@@ -680,9 +680,9 @@ mutations:
     protects: [I9]
     mechanism: a notification of an item that was completed is Superseded
     change: the notification of a completed item is sent
-    file: internal/rules/outbox/decide.go
-    old: 'case intent.TerminalReason(f.Item) != "":'
-    new: 'case intent.TerminalReason(f.Item) == "none":'
+    file: internal/rules/intent/evaluate.go
+    old: 'return v1alpha1.ReasonWorkItemCompleted'
+    new: 'return ""'
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -766,9 +766,9 @@ mutations:
     protects: [I10]
     mechanism: a reminder stays in the status as long as its due time may come back
     change: it leaves the status as soon as it does not hold
-    file: internal/rules/lifecycle/acknowledge.go
-    old: if since && ok && !other.Equal(due) {
-    new: if since || ok || !other.Equal(due) {
+    file: internal/rules/lifecycle/prune.go
+    old: 'i.desired == resolved && slices.ContainsFunc('
+    new: 'i.desired == resolved || slices.ContainsFunc('
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
 
@@ -797,8 +797,8 @@ mutations:
     mechanism: at most one reminder or repetition waits for a provider that is away
     change: it hears them all when it is back
     file: internal/rules/intent/evaluate.go
-    old: other.Phase != v1alpha1.NotificationSuperseded {
-    new: other.Phase == "" {
+    old: 'later.Phase != v1alpha1.NotificationSuperseded'
+    new: 'later.Phase == ""'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_OnlyTheNewestWaits$
 
@@ -807,8 +807,8 @@ mutations:
     mechanism: missed repetitions are one
     change: each of them is sent
     file: internal/rules/lifecycle/repeats.go
-    old: '!now.Before(nextMultiple(due, every, since)) {'
-    new: '!now.Before(due.Add(time.Duration(number+1)*every)) && !since.IsZero() {'
+    old: 'if now.Before(nextMultiple(due, every, since)) {'
+    new: 'if now.Before(due.Add(time.Duration(number+1)*every)) || since.IsZero() {'
     package: ./internal/rules/lifecycle
     tests: ^TestRepeated_MissedOnesAreOne$
 
@@ -836,9 +836,9 @@ mutations:
     protects: [I9]
     mechanism: the phase that the status keeps belongs to one acknowledgement
     change: whoever answers after somebody who had the item before it was due is ignored
-    file: internal/rules/lifecycle/acknowledgement.go
-    old: st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest {
-    new: digest != "" {
+    file: internal/rules/lifecycle/compat.go
+    old: 'st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest'
+    new: 'digest != ""'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw$
 
@@ -847,8 +847,8 @@ mutations:
     mechanism: a step that waits is not sent while somebody has the item
     change: it is sent all the same
     file: internal/rules/intent/evaluate.go
-    old: if taken && in.Occurrence == item.Status.Occurrence ||
-    new: if taken && in.Occurrence == 0 ||
+    old: 'f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence'
+    new: 'f.IsAcknowledged && in.Occurrence == 0'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_OvertakesAStepThatWaits$
 
@@ -856,9 +856,9 @@ mutations:
     protects: [I10]
     mechanism: an acknowledgement leaves alone what is cleared
     change: it goes to incidents that are resolved
-    file: internal/rules/lifecycle/acknowledge.go
-    old: '|| intent.IsCleared(intents, &in) ||'
-    new: '||'
+    file: internal/rules/lifecycle/incident.go
+    old: 'case i.has(v1alpha1.TransitionCleared):'
+    new: 'case i.has(""):'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledged_StopsWhatRings$
 
@@ -867,8 +867,8 @@ mutations:
     mechanism: a reminder that was cleared is not sent any more
     change: it is sent when its due time comes back, and nothing clears it again
     file: internal/rules/intent/evaluate.go
-    old: ', IsCleared(item.Status.Notifications, in):'
-    new: ':'
+    old: 'case isCleared, !isReminderOfDueTime'
+    new: 'case !isReminderOfDueTime'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NothingComesAfterItsCleared$
 
@@ -876,9 +876,9 @@ mutations:
     protects: [I9]
     mechanism: a Cleared waits until what it clears has ended
     change: it may come first, and the incident stays open
-    file: internal/rules/lifecycle/clear.go
-    old: return arrived && ended
-    new: return arrived || !ended
+    file: internal/rules/lifecycle/followups.go
+    old: 'return !mayHaveArrived || !isFinished'
+    new: 'return !mayHaveArrived && isFinished'
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_ComesAfterWhatItClears$
 
@@ -886,9 +886,9 @@ mutations:
     protects: [I9]
     mechanism: a reminder whose due time came back is cleared when that goes again
     change: its incident is resolved as soon as it is open
-    file: internal/rules/lifecycle/clear.go
-    old: 'case needless && arrived && wanted:'
-    new: 'case needless && arrived && (wanted || c.Phase != ""):'
+    file: internal/rules/lifecycle/followups.go
+    old: 'case isDormant && mayHaveArrived && isDesired:'
+    new: 'case isDormant && mayHaveArrived && (isDesired || in.Phase != ""):'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_OneThatWaitsComesBack$
 
@@ -896,9 +896,9 @@ mutations:
     protects: [I3, I9]
     mechanism: each Cleared of an occurrence has a number of its own
     change: a later one has the key of the first, and its incident stays open
-    file: internal/rules/lifecycle/clear.go
-    old: number = max(number, intent.SequenceNumber(other)+1)
-    new: number = max(number, 1)
+    file: internal/rules/lifecycle/followups.go
+    old: 'number = max(number, intent.SequenceNumber(other)+1)'
+    new: 'number = max(number, 1)'
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins$
 
@@ -906,9 +906,9 @@ mutations:
     protects: [I9]
     mechanism: an intent leaves the status only after its end was reported
     change: it leaves it while its notification waits
-    file: internal/rules/lifecycle/acknowledge.go
-    old: '!reported(f, in) || awaited'
-    new: awaited
+    file: internal/rules/lifecycle/prune.go
+    old: '!isReported(f, in) || isNeeded[in]'
+    new: 'isNeeded[in]'
     package: ./internal/rules/lifecycle
     tests: ^TestNotificationsStayBounded$
 

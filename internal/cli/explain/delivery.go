@@ -64,7 +64,7 @@ func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
 		return e.ending(f, d)
 	case outbox.Attempt:
 		return e.ready(f)
-	case outbox.Confirm, outbox.Collect:
+	case outbox.Confirm, outbox.Collect, outbox.Revive:
 	}
 	return e.finished(ob)
 }

@@ -511,7 +511,7 @@ func TestWhatIsAheadIsExplained(t *testing.T) {
 			if tc.at == -1 != (got.Time == nil) || got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at)) {
 				t.Errorf("the time is %v, want %s after noon", got.Time, tc.at)
 			}
-			if next, _ := rules.Outlook(tc.stage.Item, tc.stage.Now); next.Transition != tc.next {
+			if next := rules.NextNotification(tc.stage.Item, nil, tc.stage.Now); next.Transition != tc.next {
 				t.Errorf("next is %q, want %q", next.Transition, tc.next)
 			}
 		})

@@ -61,7 +61,7 @@ func (e explainer) withoutOutbox(in *v1alpha1.Intent, taken *v1alpha1.Notificati
 			Why:   "It is about " + strings.Join(e.unfinished(in), ", ") + ", and must not come first.",
 			Next:  "It is sent when that has ended, unless " + in.ProviderName + " never heard of it.", Do: "Nothing.",
 		}
-	case in.Transition != v1alpha1.TransitionCleared && !lifecycle.IsActive(e.Item) || intent.Withheld(e.Item, in) != "":
+	case intent.IsSuppressed(e.Item, in):
 		return e.withheld(in)
 	case e.lacks(in.ProviderName):
 		return e.noProvider(in.ProviderName)
@@ -122,7 +122,7 @@ func (e explainer) withheld(in *v1alpha1.Intent) Answer {
 		State: State(v1alpha1.NotificationSuperseded), Why: "The item ended before the notification had an outbox.",
 		Next: "The operator records that it is not sent.", Do: "Nothing.",
 	}
-	switch intent.Withheld(e.Item, in) {
+	switch intent.Evaluate(intent.NewFacts(e.Item, e.Now), in).Reason {
 	case v1alpha1.ReasonSnoozed:
 		a.Why = "The item was put off before the notification had an outbox."
 	case v1alpha1.ReasonNoLongerNotified:

@@ -29,7 +29,7 @@ func (e explainer) item() Answer {
 			Command: e.kubectl("get " + workItems + " " + item.Name + " -o yaml"),
 		}
 	}
-	decision := lifecycle.Evaluate(item, e.Now)
+	decision := lifecycle.Evaluate(item, nil, e.Now)
 	if decision.Changed || item.Status.ObservedGeneration != item.Generation {
 		return e.unseen()
 	}
@@ -73,7 +73,7 @@ func (e explainer) unseen() Answer {
 // its spec was written, or since the time came at which that says something else.
 func (e explainer) unseenSince() time.Time {
 	written := snapshot.SpecWritten(e.Item)
-	then := lifecycle.Evaluate(e.Item, written)
+	then := lifecycle.Evaluate(e.Item, nil, written)
 	if e.Item.Status.ObservedGeneration == e.Item.Generation && !then.Changed && !then.NextCheck.IsZero() {
 		return then.NextCheck
 	}
@@ -95,7 +95,8 @@ func (e explainer) open(taken bool) Answer {
 		Next:  "It becomes overdue then; " + e.told(e.Item.Spec.Notify, due.Time) + "." + steps(e.Item.Spec.Escalations),
 		Do:    "Complete it when it is done.", Command: e.complete(),
 	}
-	next, at := lifecycle.Outlook(e.Item, e.Now)
+	next := lifecycle.NextNotification(e.Item, e.capabilities(), e.Now)
+	at := next.At
 	if next.Transition == v1alpha1.TransitionReminder {
 		a.Next = "The next reminder is at " + e.at(at) + "; " + e.told(next.Notify, at) + ". " + strings.Replace(a.Next, "then", "when it is due", 1)
 	}
@@ -207,76 +208,61 @@ func (e explainer) overdue(d lifecycle.Decision) Answer {
 		a.State, a.Do = State(v1alpha1.ConditionAcknowledged), "Complete it when it is done."
 		a.Why += " " + e.holder() + ", so nobody is told again."
 	}
-	next, at := lifecycle.Foresee(e.Item, e.hears(), e.Now)
-	if at.IsZero() {
+	upcoming := slices.Collect(lifecycle.Forecast(e.Item, e.capabilities(), e.Now))
+	if len(upcoming) == 0 {
 		return a
 	}
-	steps := e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]
-	var words []string
-	if again := e.again(); again != "" {
-		words = append(words, again)
+	if words := e.describeUpcoming(upcoming); words != "" {
+		a.Next = words
 	}
-	if step, at := e.aheadOf(func(spec *v1alpha1.WorkItemSpec) { spec.RepeatEvery = "" }); step.Transition == v1alpha1.TransitionEscalated {
-		words = append(words, "It escalates at "+e.at(at)+"; "+e.told(step.Notify, at)+".")
-	}
-	if next.Transition == v1alpha1.TransitionEscalated {
-		slices.Reverse(words)
-	}
-	if len(words) > 0 {
-		a.Next = strings.Join(words, " ")
-	}
-	return e.misnamed(a, nil, steps).when(at)
+	return e.misnamed(a, nil, e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]).when(upcoming[0].At)
 }
 
-// aheadOf is what is ahead of an item with another spec.
-func (e explainer) aheadOf(change func(*v1alpha1.WorkItemSpec)) (lifecycle.Firing, time.Time) {
-	item := e.Item.DeepCopy()
-	change(&item.Spec)
-	return lifecycle.Foresee(item, e.hears(), e.Now)
-}
-
-// hears says which providers of the item ring by themselves until somebody answers.
-func (e explainer) hears() map[string]lifecycle.Hearing {
-	hears := map[string]lifecycle.Hearing{}
-	for _, in := range e.Item.Status.Notifications {
-		if e.typeOf(in.ProviderName) == v1alpha1.ProviderPagerDuty {
-			hears[in.ProviderName] = lifecycle.HearsEach
+// describeUpcoming describes the next repeat and the next escalation, in order.
+func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
+	var sentences []string
+	hasEscalated := false
+	for _, next := range upcoming {
+		switch {
+		case next.Transition == v1alpha1.TransitionRepeated:
+			sentences = append(sentences, e.describeRepeat(next))
+		case next.Transition == v1alpha1.TransitionEscalated && !hasEscalated:
+			hasEscalated = true
+			sentences = append(sentences, "It escalates at "+e.at(next.At)+"; "+e.told(next.Notify, next.At)+".")
 		}
 	}
-	return hears
+	return strings.Join(sentences, " ")
 }
 
-// typeOf is the type of a provider; empty if it is not known. One of another namespace is not read, but its
-// notifications are made for its type.
-func (e explainer) typeOf(name string) v1alpha1.ProviderType {
-	if p := e.Provider(name); p != nil {
-		return p.Spec.Type
-	}
-	for i := range e.Outboxes {
-		if ob := &e.Outboxes[i]; ob.Spec.ProviderName == name && ob.Spec.WorkItemRef.UID == e.Item.UID {
-			return ob.Spec.Payload.Format
-		}
-	}
-	return ""
-}
-
-// again says who hears once more that the item is overdue; empty if nobody does.
-func (e explainer) again() string {
-	next, at := e.aheadOf(func(spec *v1alpha1.WorkItemSpec) { spec.Escalations = intent.FiredSteps(e.Item) })
-	if next.Transition != v1alpha1.TransitionRepeated {
-		return ""
-	}
-	every, unless := "", ""
+func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
+	every, unless, known := "", "", e.capabilities()
 	for _, target := range next.Notify {
-		kind := e.typeOf(target.ProviderName)
-		if kind != v1alpha1.ProviderPagerDuty { // That gets one after an answer, and then rings by itself again.
+		capabilities, isKnown := known[target.ProviderName]
+		if !capabilities.OpensIncidents { // Otherwise the repeat opens an incident, and further ones are skipped.
 			every = ", and one follows every " + e.Item.Spec.RepeatEvery
 		}
-		if kind == "" && e.borrowed(target.ProviderName) {
+		if !isKnown && !e.lacks(target.ProviderName) {
 			unless = ", unless it is PagerDuty, which rings by itself"
 		}
 	}
-	return "The next repetition is at " + e.at(at) + every + "; " + e.told(next.Notify, at) + unless + "."
+	return "The next repetition is at " + e.at(next.At) + every + "; " + e.told(next.Notify, next.At) + unless + "."
+}
+
+// capabilities returns the capabilities of the providers whose type is known. A provider in another namespace is not
+// read, but its outboxes record its type.
+func (e explainer) capabilities() lifecycle.Providers {
+	known := lifecycle.Providers{}
+	for i := range e.Outboxes {
+		if ob := &e.Outboxes[i]; ob.Spec.WorkItemRef.UID == e.Item.UID {
+			known[ob.Spec.ProviderName] = e.CapabilitiesOfType(ob.Spec.Payload.Format)
+		}
+	}
+	for _, name := range lifecycle.ProviderNames(e.Item) {
+		if p := e.Provider(name); p != nil {
+			known[name] = e.CapabilitiesOfType(p.Spec.Type)
+		}
+	}
+	return known
 }
 
 // told says who is notified of something at a time, who only after quiet hours, and who of them does not

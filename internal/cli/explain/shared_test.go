@@ -70,8 +70,9 @@ func TestABorrowedPagerIsPromisedNoRepetition(t *testing.T) {
 		next  string
 		at    time.Duration
 	}{
-		"it rings":              {overdue(), "Nothing, until somebody answers.", 0},
-		"a step follows":        {overdue("hook"), "It escalates at 2026-12-01T13:30:00Z, in 90m; hook will be notified.", 90 * time.Minute},
+		"it rings": {overdue(), "Nothing, until somebody answers.", 0},
+		"a step follows": {overdue("hook"), "It escalates at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
+			"The next repetition is at 2026-12-01T14:00:00Z, in 120m, and one follows every 1h; hook will be notified.", 90 * time.Minute},
 		"somebody has answered": {answered, "The next repetition is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
 		"it is not known": {
 			collected, "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; platform/pager will be notified, unless it is PagerDuty, which rings by itself.",

@@ -41,7 +41,7 @@ func TestAWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 	if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticeSuperseded {
 		t.Errorf("NOTIFIED is %s", got)
 	}
-	if next, at := lifecycle.Outlook(s.Item, s.Now); next.Transition != v1alpha1.TransitionOverdue || !at.Equal(until) {
-		t.Errorf("NEXT is %+v at %s", next, at)
+	if next := lifecycle.NextNotification(s.Item, nil, s.Now); next.Transition != v1alpha1.TransitionOverdue || !next.At.Equal(until) {
+		t.Errorf("NEXT is %+v at %s", next, next.At)
 	}
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -89,4 +90,16 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	if p.Spec.OnEnd == "" && OpensIncidents(p) {
 		p.Spec.OnEnd = v1alpha1.EndTell
 	}
+}
+
+// CapabilitiesOf returns the capabilities of a provider whose defaults are applied.
+func CapabilitiesOf(p *v1alpha1.NotificationProvider) intent.Capabilities {
+	return intent.Capabilities{OpensIncidents: OpensIncidents(p), SendsResolved: p.Spec.OnEnd == v1alpha1.EndTell}
+}
+
+// DefaultCapabilities returns the capabilities of a provider of which only the type is known.
+func DefaultCapabilities(t v1alpha1.ProviderType) intent.Capabilities {
+	p := &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: t}}
+	ApplyDefaults(p)
+	return CapabilitiesOf(p)
 }

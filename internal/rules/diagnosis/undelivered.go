@@ -147,8 +147,7 @@ func isToBeSent(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notif
 	if intent.IsFollowUp(in.Transition) {
 		return ob != nil
 	}
-	asleep := in.Transition == v1alpha1.TransitionReminder && item.Spec.SnoozedUntil != nil && now.Before(item.Spec.SnoozedUntil.Time)
-	return lifecycle.IsActive(item) && !asleep && intent.Withheld(item, in) == ""
+	return intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Send
 }
 
 // holdUp is what an open notification waits for. What the provider is now counts more than what its outbox

@@ -4,142 +4,198 @@
 package intent
 
 import (
-	"cmp"
+	"slices"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// halted returns the reason why a notification that may come several times is not to be sent: what it
-// says is not true at the moment, somebody has the item, or a later notification says more.
-func halted(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string {
-	switch in.Transition {
-	case v1alpha1.TransitionReminder:
-		switch {
-		case taken && in.Occurrence > item.Status.Occurrence, !isReminderOfDueTime(item, in), IsCleared(item.Status.Notifications, in):
-			return v1alpha1.ReasonLapsed
-		case !isReminderTarget(item, in):
-			return v1alpha1.ReasonNoLongerNotified
-		}
-	case v1alpha1.TransitionRepeated, v1alpha1.TransitionEscalated:
-		if taken && in.Occurrence == item.Status.Occurrence || in.Transition == v1alpha1.TransitionRepeated && !IsOngoing(&item.Status, in.Occurrence) {
-			return v1alpha1.ReasonLapsed
-		}
-	case v1alpha1.TransitionOverdue:
-		// The first notification of a resumed occurrence is a repeat.
-		if taken && IsSameOverduePeriod(item, in.Occurrence-1, item.Status.Occurrence) {
-			return v1alpha1.ReasonLapsed
-		}
-	case v1alpha1.TransitionAcknowledged, v1alpha1.TransitionCleared:
+// MaxOccurrencesBehind is the number of later occurrences after which an unsent notification is suppressed. It bounds
+// status.notifications while a provider is down.
+const MaxOccurrencesBehind = 8
+
+// Capabilities describes how a provider handles the notifications of an item. The zero value also stands for a
+// provider that the caller cannot read.
+type Capabilities struct {
+	// OpensIncidents is true if each notification opens an incident, which alerts until it is acknowledged.
+	OpensIncidents bool
+	// SendsResolved is true if the provider gets a Cleared notification when its notifications no longer apply.
+	SendsResolved bool
+}
+
+// Facts is the input of Evaluate. Start from NewFacts.
+type Facts struct {
+	Item *v1alpha1.WorkItem
+	Now  time.Time
+	// Occurrence and IsAcknowledged come from the item's status, or from a status that is about to be committed.
+	Occurrence     int32
+	IsAcknowledged bool
+
+	// The remaining fields describe the delivery. Only the dispatcher sets them.
+
+	Provider Capabilities
+	// IsReplayed is true if a user has requested the delivery manually.
+	IsReplayed bool
+	// IsDelayed is true if quiet hours have delayed the delivery.
+	IsDelayed bool
+}
+
+// NewFacts returns the facts of an item's committed status.
+func NewFacts(item *v1alpha1.WorkItem, now time.Time) Facts {
+	return Facts{Item: item, Now: now, Occurrence: item.Status.Occurrence, IsAcknowledged: IsAcknowledged(item)}
+}
+
+// Action is what to do with a notification that has not been delivered.
+type Action int
+
+const (
+	// Send means that the notification is due.
+	Send Action = iota + 1
+	// Wait means that the notification is due at Verdict.Until.
+	Wait
+	// Suppress means that the notification must not be sent, for Verdict.Reason.
+	Suppress
+)
+
+// Verdict is the result of Evaluate.
+type Verdict struct {
+	Action Action
+	Until  time.Time
+	Reason string
+}
+
+// check returns a reason to suppress a notification, or "".
+type check func(Facts, *v1alpha1.Intent) string
+
+// checks lists what suppresses the notifications of each transition. The first reason is reported.
+var checks = map[v1alpha1.Transition][]check{
+	v1alpha1.TransitionReminder:     {checkActive, checkReminder, checkOvertaken},
+	v1alpha1.TransitionOverdue:      {checkActive, checkOccurrence, checkResumed, checkOvertaken},
+	v1alpha1.TransitionEscalated:    {checkActive, checkOccurrence, checkUnacknowledged, checkOvertaken},
+	v1alpha1.TransitionRepeated:     {checkActive, checkOccurrence, checkUnacknowledged, checkRepeat, checkOvertaken},
+	v1alpha1.TransitionAcknowledged: {checkActive, checkAcknowledged, checkOvertaken},
+	v1alpha1.TransitionCleared:      {}, // The incident stays open until this is sent.
+}
+
+// Evaluate decides whether a notification that has not been delivered is sent, delayed or suppressed. Suppression
+// never depends on Facts.Now, so replicas agree on it even if their clocks differ.
+func Evaluate(f Facts, in *v1alpha1.Intent) Verdict {
+	if f.Item.DeletionTimestamp != nil {
+		return Verdict{Action: Suppress, Reason: v1alpha1.ReasonWorkItemGone}
 	}
-	if IsReplaced(item.Status.Notifications, in) {
+	for _, check := range checks[in.Transition] {
+		if reason := check(f, in); reason != "" {
+			return Verdict{Action: Suppress, Reason: reason}
+		}
+	}
+	// A snooze that ends before the due time only delays a reminder.
+	if until := f.Item.Spec.SnoozedUntil; in.Transition == v1alpha1.TransitionReminder && until != nil && f.Now.Before(until.Time) {
+		return Verdict{Action: Wait, Until: until.Time}
+	}
+	return Verdict{Action: Send}
+}
+
+// IsSuppressed reports whether Evaluate suppresses a notification for the item's committed status.
+func IsSuppressed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return Evaluate(NewFacts(item, time.Time{}), in).Action == Suppress
+}
+
+func checkActive(f Facts, _ *v1alpha1.Intent) string {
+	switch f.Item.Spec.Wanted() {
+	case v1alpha1.StateCompleted:
+		return v1alpha1.ReasonWorkItemCompleted
+	case v1alpha1.StateCancelled:
+		return v1alpha1.ReasonWorkItemCancelled
+	case v1alpha1.StateActive:
+	}
+	return ""
+}
+
+func checkOvertaken(f Facts, in *v1alpha1.Intent) string {
+	if f.Occurrence-in.Occurrence >= MaxOccurrencesBehind {
+		return v1alpha1.ReasonOvertaken
+	}
+	return ""
+}
+
+func checkReminder(f Facts, in *v1alpha1.Intent) string {
+	st := &f.Item.Status
+	isCleared, isUpcoming := IsCleared(st.Notifications, in), in.Occurrence > st.Occurrence
+	strandsIncident := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, in))
+	switch {
+	case f.IsReplayed && !strandsIncident:
+		return ""
+	case isCleared, !isReminderOfDueTime(f.Item, in), f.IsAcknowledged && isUpcoming:
+		return v1alpha1.ReasonLapsed
+	case !IsTargeted(f.Item, in):
+		return v1alpha1.ReasonNoLongerNotified
+	case IsReplaced(st.Notifications, in):
 		return v1alpha1.ReasonOutdated
 	}
 	return ""
 }
 
-// IsReplaced tells whether a reminder or a repetition need not be sent, because a later notification tells
-// the same provider more. So at most one of them waits for a provider that is away.
-func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
-	if in.Transition != v1alpha1.TransitionReminder && in.Transition != v1alpha1.TransitionRepeated {
-		return false
-	}
-	later := false
-	for i := range all {
-		other := &all[i]
-		if other.OutboxName == in.OutboxName {
-			later = true
-		} else if later && other.ProviderName == in.ProviderName && !IsFollowUp(other.Transition) && other.Phase != v1alpha1.NotificationSuperseded {
-			return true
-		}
-	}
-	return false
-}
-
-// Withheld returns the reason why a notification that was not accepted yet is not to be sent,
-// because of what people did with its item. It is empty if the notification is to be sent. It
-// compares no clocks: the status says whether a snooze is over.
-func Withheld(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
-	return WithheldIf(item, in, IsAcknowledged(item))
-}
-
-// WithheldIf is Withheld for an item of which it is known, but not committed yet, whether somebody
-// has it.
-func WithheldIf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string {
-	switch in.Transition {
-	case v1alpha1.TransitionCleared:
-		return ""
-	case v1alpha1.TransitionAcknowledged:
-		if !taken {
-			return v1alpha1.ReasonLapsed
-		}
-		return ""
-	case v1alpha1.TransitionReminder:
-		return halted(item, in, taken)
-	case v1alpha1.TransitionOverdue, v1alpha1.TransitionEscalated, v1alpha1.TransitionRepeated:
-	}
-	return cmp.Or(Lapsed(item, in), Unwanted(item, in, taken))
-}
-
-// Lapsed returns the reason for which a notification was given up for good; empty if it was
-// not. When an item is completed, cancelled or snoozed, its occurrence ends with the write that
-// commits this, and the next occurrence notifies everybody again. A person may still send such
-// a notification again.
-func Lapsed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
-	current := in.Occurrence == item.Status.Occurrence
-	if (IsWithdrawn(in) || in.Reason == v1alpha1.ReasonSnoozed) && !IsOngoing(&item.Status, in.Occurrence) ||
-		in.Reason == v1alpha1.ReasonNoLongerNotified && !current {
+// checkOccurrence applies to all notifications about an overdue item.
+func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
+	st := &f.Item.Status
+	isLatest, isOngoing := in.Occurrence == st.Occurrence, IsOngoing(st, in.Occurrence)
+	// A recorded reason becomes permanent when its occurrence ends, because the next one notifies everyone again.
+	wasWithdrawn := !isOngoing && (IsTerminalReason(in.Reason) || in.Reason == v1alpha1.ReasonSnoozed)
+	wasRemoved := !isLatest && in.Reason == v1alpha1.ReasonNoLongerNotified
+	switch {
+	case (wasWithdrawn || wasRemoved) && !f.IsReplayed:
 		return in.Reason
+	case IsSnoozed(f.Item):
+		return v1alpha1.ReasonSnoozed
+	case !isOngoing && (f.Provider.SendsResolved || f.IsDelayed):
+		// It could arrive after its Cleared and leave an incident open, or be days old.
+		return v1alpha1.ReasonNotOverdue
+	case isLatest && st.NotifyOccurrence == in.Occurrence && !IsTargeted(f.Item, in):
+		return v1alpha1.ReasonNoLongerNotified
 	}
 	return ""
 }
 
-// Unwanted returns the reason why an intent is not to be sent as the item is now; empty if it
-// is to be sent. The intent is sent after all if that changes.
-func Unwanted(item *v1alpha1.WorkItem, in *v1alpha1.Intent, taken bool) string {
-	switch {
-	case IsSnoozed(item):
-		return v1alpha1.ReasonSnoozed
-	case item.Status.NotifyOccurrence == in.Occurrence && in.Occurrence == item.Status.Occurrence && !IsTargeted(item, in):
-		return v1alpha1.ReasonNoLongerNotified
+// checkResumed treats the first notification of a resumed occurrence as a repeat, which an acknowledgement stops.
+func checkResumed(f Facts, in *v1alpha1.Intent) string {
+	if f.IsAcknowledged && IsSameOverduePeriod(f.Item, in.Occurrence-1, f.Item.Status.Occurrence) {
+		return v1alpha1.ReasonLapsed
 	}
-	return halted(item, in, taken)
+	return ""
 }
 
-// CanRevive tells whether a superseded intent that cannot have arrived is to be sent after all:
-// its occurrence goes on, and the reason for superseding it no longer holds.
-func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return item.DeletionTimestamp == nil && item.Spec.Wanted() == v1alpha1.StateActive &&
-		Applies(item, in) && IsTargeted(item, in) && Withheld(item, in) == ""
+func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
+	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence {
+		return v1alpha1.ReasonLapsed
+	}
+	return ""
 }
 
-// IsReversible tells whether an outbox that was superseded for this reason may be sent after all.
-func IsReversible(reason string) bool {
-	return reason == v1alpha1.ReasonSnoozed || reason == v1alpha1.ReasonNoLongerNotified || reason == v1alpha1.ReasonLapsed || IsTerminalReason(reason)
+func checkAcknowledged(f Facts, _ *v1alpha1.Intent) string {
+	if !f.IsAcknowledged {
+		return v1alpha1.ReasonLapsed
+	}
+	return ""
 }
 
-// IsGivenUp tells whether the end of an intent is to be reported as GivenUp. That is so if its
-// outbox was superseded for a reason that may no longer hold one day, after an attempt that may
-// have arrived. Once the outbox is deleted, only the intent says so.
-// st is the status of the item.
-func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
-	return ob != nil && ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) &&
-		in.Phase == v1alpha1.NotificationSuperseded && IsReversible(in.Reason) && (!IsWithdrawn(in) || IsOngoing(st, in.Occurrence))
+func checkRepeat(f Facts, in *v1alpha1.Intent) string {
+	switch {
+	case !IsOngoing(&f.Item.Status, in.Occurrence):
+		return v1alpha1.ReasonLapsed
+	case IsReplaced(f.Item.Status.Notifications, in):
+		return v1alpha1.ReasonOutdated
+	}
+	return ""
 }
 
-// MaxOccurrencesBehind is the number of later occurrences after which a notification that could
-// not be sent is dropped. It bounds status.notifications of an item that becomes overdue again
-// and again while a provider is away.
-const MaxOccurrencesBehind = 8
-
-// IsWithdrawn tells whether an intent was open when its item was completed or cancelled. Once
-// that is committed, the intent is not sent any more, even if the item becomes active again.
-func IsWithdrawn(in *v1alpha1.Intent) bool {
-	return IsTerminalReason(in.Reason)
-}
-
-// IsOvertaken tells whether so many later occurrences have begun that nobody needs to hear of
-// this one.
-func IsOvertaken(item *v1alpha1.WorkItem, occurrence int32) bool {
-	return item.Status.Occurrence-occurrence >= MaxOccurrencesBehind
+// IsReplaced reports whether a later notification to the same provider replaces a reminder or a repeat. At most one
+// of them therefore waits for a provider that is down.
+func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
+	if in.Transition != v1alpha1.TransitionReminder && in.Transition != v1alpha1.TransitionRepeated {
+		return false
+	}
+	own := slices.IndexFunc(all, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
+	return own >= 0 && slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
+		return later.ProviderName == in.ProviderName && !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
+	})
 }

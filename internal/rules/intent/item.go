@@ -110,24 +110,6 @@ func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	return steps[:min(int(item.Status.EscalationLevel), len(steps))]
 }
 
-// TerminalReason is the reason that ends the notifications of an item that was completed or cancelled. It
-// is empty for an active item.
-func TerminalReason(item *v1alpha1.WorkItem) string {
-	switch item.Spec.Wanted() {
-	case v1alpha1.StateCompleted:
-		return v1alpha1.ReasonWorkItemCompleted
-	case v1alpha1.StateCancelled:
-		return v1alpha1.ReasonWorkItemCancelled
-	case v1alpha1.StateActive:
-	}
-	return ""
-}
-
-// IsTerminalReason tells whether a reason is one that TerminalReason gives.
-func IsTerminalReason(reason string) bool {
-	return reason == v1alpha1.ReasonWorkItemCompleted || reason == v1alpha1.ReasonWorkItemCancelled
-}
-
 // DueSince is since when an item is due that has a due time: an item that was made after that is due since
 // then.
 func DueSince(item *v1alpha1.WorkItem, due time.Time) time.Time {

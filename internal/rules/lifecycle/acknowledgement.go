@@ -48,7 +48,7 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	if ack == nil || ack.Phase != "" || st.AcknowledgedPhase == "" {
 		return
 	}
-	if digest := digestOf(ack); st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest {
+	if digest := digestOf(ack); matchesDigest(st, digest) {
 		d.AcknowledgedPhase, d.AcknowledgementDigest = st.AcknowledgedPhase, digest
 	}
 }

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -29,7 +30,7 @@ func remindedWorld(t *testing.T, notify string) *world {
 
 func aheadWorld(notify string) *world {
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Notify(notify).Obj(), notify)
-	w.hears = map[string]lifecycle.Hearing{pager: lifecycle.HearsEach}
+	w.hears = lifecycle.Providers{pager: pagerCapabilities}
 	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "1d"}}
 	return w
 }
@@ -138,7 +139,7 @@ func TestReminder_OnlyTheNewestWaits(t *testing.T) {
 func TestReminder_NothingComesAfterItsCleared(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
-	w.hears = map[string]lifecycle.Hearing{"team": lifecycle.HearsOnce}
+	w.hears = lifecycle.Providers{"team": chatCapabilities}
 	w.away = true
 	checkSaid(t, w.on(t, 39, retitled))
 	checkSaid(t, w.on(t, 39, due(90)))
@@ -297,7 +298,7 @@ func TestAcknowledgement_IsForTheDueTimeThatThePersonSaw(t *testing.T) {
 // any more, it needs one to ring again, whether or not it hears of the end.
 func TestRepeated_APagerRingsAgainAfterAnAnswer(t *testing.T) {
 	t.Parallel()
-	for name, hearing := range map[string]lifecycle.Hearing{"hears of the end": lifecycle.HearsEach, "does not": lifecycle.HearsAnswers} {
+	for name, hearing := range map[string]intent.Capabilities{"hears of the end": pagerCapabilities, "does not": neverResolvedIncident} {
 		w := aheadWorld(pager)
 		w.hears[pager] = hearing
 		w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"

@@ -77,11 +77,11 @@ func TestASnoozeBringsNoDeadlineForward(t *testing.T) {
 	due := noon.Add(24 * time.Hour)
 	obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
 	obj.Spec.SnoozedUntil = stampOf(noon.Add(time.Minute))
-	if d := lifecycle.Evaluate(obj, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.Equal(due) {
+	if d := lifecycle.Evaluate(obj, nil, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.Equal(due) {
 		t.Errorf("due at %s, snoozed for a minute: %s, next check %s", due, d.Phase, d.NextCheck)
 	}
 	obj.Spec.DueTime = nil
-	if d := lifecycle.Evaluate(obj, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.IsZero() {
+	if d := lifecycle.Evaluate(obj, nil, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.IsZero() {
 		t.Errorf("a snooze without a due time makes a deadline: %s, next check %s", d.Phase, d.NextCheck)
 	}
 }
@@ -118,7 +118,7 @@ func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 	w.item.Spec.Escalations = steps[1:]
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Open"})
-	if d := lifecycle.Evaluate(w.item, w.now); !d.NextAdded.Equal(noon.Add(time.Hour)) {
+	if d := lifecycle.Evaluate(w.item, nil, w.now); !d.NextAdded.Equal(noon.Add(time.Hour)) {
 		t.Errorf("somebody is told next at %s, want when the last step is due", d.NextAdded)
 	}
 	w.send("boss")
@@ -377,7 +377,7 @@ func TestASnoozeIsSilent(t *testing.T) {
 		}
 	}
 	// A clock that is behind does not begin the snooze again.
-	if d := lifecycle.Evaluate(w.item, until.Add(-time.Minute)); d.Changed {
+	if d := lifecycle.Evaluate(w.item, nil, until.Add(-time.Minute)); d.Changed {
 		t.Errorf("a clock that is a minute behind makes the item %s", d.Phase)
 	}
 }
@@ -437,7 +437,7 @@ func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-72*time.Hour)).Escalate(time.Hour, "boss").Obj()
 	obj.Spec.SnoozedUntil = stampOf(noon)
-	d := lifecycle.Evaluate(obj, noon)
+	d := lifecycle.Evaluate(obj, nil, noon)
 	if diff := cmp.Diff([]lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue, Notify: told("hook")}}, d.Fired, cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("fired (-want +got):\n%s", diff)
 	}
@@ -466,7 +466,7 @@ func TestACompletionHoldsForItsDueTime(t *testing.T) {
 			t.Parallel()
 			obj := item().Due(tc.due).Phase(v1alpha1.PhaseCompleted).State(v1alpha1.StateCompleted).Obj()
 			obj.Spec.Completion = tc.completion
-			if d := lifecycle.Evaluate(obj, noon); d.Phase != tc.want {
+			if d := lifecycle.Evaluate(obj, nil, noon); d.Phase != tc.want {
 				t.Errorf("the item is %s, want %s", d.Phase, tc.want)
 			}
 		})

@@ -43,11 +43,11 @@ type ends = map[string]func(*wrappers.Outbox) *wrappers.Outbox
 
 func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 	t.Parallel()
-	hears := map[string]lifecycle.Hearing{"hook": lifecycle.HearsOnce, "pager": lifecycle.HearsEach}
+	hears := lifecycle.Providers{"hook": chatCapabilities, "pager": pagerCapabilities}
 	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
 	complete := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted }
 	cases := map[string]struct {
-		hears  map[string]lifecycle.Hearing
+		hears  lifecycle.Providers
 		ends   ends
 		change func(*v1alpha1.WorkItem)
 		reason v1alpha1.ClearReason
@@ -80,14 +80,14 @@ func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			obj := overdueItem(t)
-			f := lifecycle.Facts{Outboxes: outboxesOf(obj, c.ends), Hears: c.hears}
+			f := lifecycle.Facts{Outboxes: outboxesOf(obj, c.ends), Providers: c.hears}
 			c.change(obj)
 			obj = settled(t, obj, f)
 			if diff := cmp.Diff(c.want, clearedIn(obj, c.reason)); diff != "" {
 				t.Errorf("Cleared (-want +got):\n%s", diff)
 			}
 			f.Item, f.Now = obj, noon
-			if again := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, noon)); again.Write {
+			if again := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, noon)); again.Write {
 				t.Errorf("the next pass writes again: %v", names(again.Status))
 			}
 		})
@@ -111,16 +111,16 @@ func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 func TestCleared_ComesAfterWhatItClears(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)
-	hears := map[string]lifecycle.Hearing{"pager": lifecycle.HearsEach}
+	hears := lifecycle.Providers{"pager": pagerCapabilities}
 	at := func(step func(*wrappers.Outbox) *wrappers.Outbox) lifecycle.Facts {
-		return lifecycle.Facts{Hears: hears, Outboxes: outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": unsaid})}
+		return lifecycle.Facts{Providers: hears, Outboxes: outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": unsaid})}
 	}
 	obj.Spec.State = v1alpha1.StateCompleted
 	obj = settled(t, obj, at(pending))
 	last := func() *v1alpha1.Intent { return &obj.Status.Notifications[len(obj.Status.Notifications)-1] }
 	clearable := func(f lifecycle.Facts) bool {
 		f.Item = obj
-		return lifecycle.Speakable(f, last())
+		return !lifecycle.IsBlockedByTrigger(f, last())
 	}
 	if last().Transition != v1alpha1.TransitionCleared || clearable(at(pending)) || !clearable(at(sent)) {
 		t.Errorf("%s may be sent while the notification is pending: %t, and once it is sent: %t", names(obj.Status), clearable(at(pending)), clearable(at(sent)))
@@ -141,7 +141,7 @@ func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
 	t.Parallel()
 	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
 	f := func(obj *v1alpha1.WorkItem) lifecycle.Facts {
-		return lifecycle.Facts{Outboxes: outboxesOf(obj, allSent), Hears: map[string]lifecycle.Hearing{"pager": lifecycle.HearsEach}}
+		return lifecycle.Facts{Outboxes: outboxesOf(obj, allSent), Providers: lifecycle.Providers{"pager": pagerCapabilities}}
 	}
 	want := []string{"Cleared-1/pager", "Cleared-2/pager"}
 
@@ -176,8 +176,8 @@ func TestCleared_WhenTheNextOccurrenceBeginsAtOnce(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)
 	f := lifecycle.Facts{
-		Outboxes: outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}),
-		Hears:    map[string]lifecycle.Hearing{"pager": lifecycle.HearsEach},
+		Outboxes:  outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}),
+		Providers: lifecycle.Providers{"pager": pagerCapabilities},
 	}
 	for i := range obj.Status.Notifications {
 		obj.Status.Notifications[i].Phase = v1alpha1.NotificationSent

@@ -159,7 +159,7 @@ func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	obj := settled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
 	obj.Generation++
 	later := noon.Add(time.Minute)
-	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: later}, lifecycle.Evaluate(obj, later))
+	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: later}, lifecycle.Evaluate(obj, nil, later))
 	if !plan.Write {
 		t.Fatal("a new generation is not observed")
 	}
@@ -184,11 +184,11 @@ func TestUpgradeKeepsTheWordsOfAStatusThatIsUpToDate(t *testing.T) {
 		t.Errorf("a new item says %q", ready.Message)
 	}
 	ready.Message = released
-	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, noon)); plan.Write {
+	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon)); plan.Write {
 		t.Error("an item of a released version is written")
 	}
 	base.Generation++
-	plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, noon))
+	plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon))
 	if got := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionReady).Message; got == released {
 		t.Errorf("after a change of the spec the item still says %q", got)
 	}

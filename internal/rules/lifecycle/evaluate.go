@@ -14,6 +14,7 @@ package lifecycle
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -59,6 +60,8 @@ type Decision struct {
 	Added []Firing
 	// NextAdded is when Added will have more; zero if that is not a matter of time.
 	NextAdded time.Time
+	// IsRepeatSkipped is true if a repeat is due but no provider needs it.
+	IsRepeatSkipped bool
 	// Changed tells whether phase, occurrence or level differ from the committed ones.
 	Changed bool
 	// NextCheck is when the decision will change; zero if time alone changes nothing.
@@ -78,8 +81,8 @@ func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 	return d.Changed || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item)
 }
 
-// Evaluate decides which phase an item should have at the time now.
-func Evaluate(item *v1alpha1.WorkItem, now time.Time) Decision {
+// Evaluate decides which phase an item should have at the time now. providers only affects which repeats fire.
+func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
 	st := &item.Status
 	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
 	restoreAcknowledgedPhase(&d, item)
@@ -94,7 +97,7 @@ func Evaluate(item *v1alpha1.WorkItem, now time.Time) Decision {
 	case now.Before(due.Time) && !isOverdueCommitted(item):
 		d.Phase, d.NextCheck = v1alpha1.PhaseOpen, due.Time
 	default:
-		becomeOverdue(&d, item, now)
+		becomeOverdue(&d, item, providers, now)
 	}
 	if d.Phase == v1alpha1.PhaseOpen {
 		applyAcknowledgement(&d, item, now)
@@ -106,7 +109,7 @@ func Evaluate(item *v1alpha1.WorkItem, now time.Time) Decision {
 
 // becomeOverdue begins an occurrence, unless one is going on. Unless somebody has the item, escalations
 // and repetitions follow.
-func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
+func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	due := item.Spec.DueAt().Time
 	d.Phase = v1alpha1.PhaseOverdue
 	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Occurrence < 1 || isOverdueAgain(item) {
@@ -123,7 +126,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 	if applyAcknowledgement(d, item, now); !d.IsAcknowledged {
 		applyEscalations(d, item, now)
-		applyRepeat(d, item, now)
+		applyRepeat(d, item, providers, now)
 	}
 }
 
@@ -154,4 +157,27 @@ func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, l
 		return time.Time{}, false
 	}
 	return intent.DueSince(item, due.Time), true
+}
+
+// ProviderNames returns the providers that an active item names, in notify, reminders and escalations.
+func ProviderNames(item *v1alpha1.WorkItem) []string {
+	if !IsActive(item) {
+		return nil
+	}
+	var names []string
+	note := func(targets []v1alpha1.NotifyTarget) {
+		for _, target := range targets {
+			if !slices.Contains(names, target.ProviderName) {
+				names = append(names, target.ProviderName)
+			}
+		}
+	}
+	note(item.Spec.Notify)
+	for _, reminder := range item.Spec.Reminders {
+		note(reminder.Notify)
+	}
+	for _, step := range item.Spec.Escalations {
+		note(step.Notify)
+	}
+	return names
 }

@@ -166,7 +166,7 @@ func TestEvaluate(t *testing.T) {
 			t.Parallel()
 			obj := tc.item.Obj()
 			before := obj.DeepCopy()
-			got := lifecycle.Evaluate(obj, noon)
+			got := lifecycle.Evaluate(obj, nil, noon)
 			if diff := cmp.Diff(tc.want, got, cmpopts.EquateEmpty(), cmpopts.IgnoreFields(got, "NotifyOccurrence")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
@@ -182,16 +182,16 @@ func TestEvaluate(t *testing.T) {
 func TestEvaluateFarFuture(t *testing.T) {
 	t.Parallel()
 	last := time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
-	d := lifecycle.Evaluate(item().Due(last).Escalate(87600*time.Hour, "pager").Obj(), noon)
+	d := lifecycle.Evaluate(item().Due(last).Escalate(87600*time.Hour, "pager").Obj(), nil, noon)
 	if !d.NextCheck.Equal(last) || d.Phase != v1alpha1.PhaseOpen {
 		t.Errorf("got phase %s, next check %s; want Open until %s", d.Phase, d.NextCheck, last)
 	}
-	d = lifecycle.Evaluate(item().Due(last).Escalate(87600*time.Hour, "pager").Obj(), last)
+	d = lifecycle.Evaluate(item().Due(last).Escalate(87600*time.Hour, "pager").Obj(), nil, last)
 	if want := last.Add(87600 * time.Hour); !d.NextCheck.Equal(want) {
 		t.Errorf("next check %s, want %s", d.NextCheck, want)
 	}
 	// A duration that no admission lets through must not fire a step early.
-	d = lifecycle.Evaluate(item().Due(noon).Escalate(time.Duration(math.MaxInt64), "pager").Obj(), noon)
+	d = lifecycle.Evaluate(item().Due(noon).Escalate(time.Duration(math.MaxInt64), "pager").Obj(), nil, noon)
 	if d.Level != 0 {
 		t.Errorf("a step of 292 years fired at once: level %d", d.Level)
 	}
@@ -201,7 +201,7 @@ func TestEvaluateFarFuture(t *testing.T) {
 func TestMissedTicksAreOnePass(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-365*24*time.Hour)).Escalate(time.Hour, "pager").Phase(v1alpha1.PhaseOpen).Obj()
-	d := lifecycle.Evaluate(obj, noon)
+	d := lifecycle.Evaluate(obj, nil, noon)
 	if len(d.Fired) != 2 || d.Occurrence != 1 {
 		t.Errorf("fired %d transitions in occurrence %d, want 2 in 1", len(d.Fired), d.Occurrence)
 	}
@@ -217,15 +217,15 @@ func TestAClockBehindDoesNotReopen(t *testing.T) {
 			t.Parallel()
 			due := noon
 			obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
-			ahead := lifecycle.Evaluate(obj, due)
+			ahead := lifecycle.Evaluate(obj, nil, due)
 			obj.Status = lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: due}, ahead).Status
 
-			other := lifecycle.Evaluate(obj, due.Add(-behind))
+			other := lifecycle.Evaluate(obj, nil, due.Add(-behind))
 			if other.Phase != v1alpha1.PhaseOverdue {
 				t.Errorf("a clock %s behind decides %s on an item that is overdue since %s and still due then", behind, other.Phase, due)
 			}
 			obj.Status = lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: due.Add(-behind)}, other).Status
-			if again := lifecycle.Evaluate(obj, due); again.Occurrence != 1 || len(again.Fired) > 0 {
+			if again := lifecycle.Evaluate(obj, nil, due); again.Occurrence != 1 || len(again.Fired) > 0 {
 				t.Errorf("the item is overdue for the %d. time, firing %v; its due time passed once", again.Occurrence, again.Fired)
 			}
 		})

@@ -47,7 +47,7 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 		p := &plain{wish: draw(rnd)}
 		usual := p.due
 		w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Obj(), "team", "boss", pager)
-		w.hears = map[string]lifecycle.Hearing{pager: lifecycle.HearsEach}
+		w.hears = lifecycle.Providers{pager: pagerCapabilities}
 		var story []string
 		for now := 0; now < year; now += 1 + rnd.IntN(20*day) {
 			if w.away = rnd.IntN(3) == 0; rnd.IntN(2) == 0 {

@@ -40,7 +40,7 @@ type world struct {
 	recorded  map[string]bool
 	collected map[string]bool
 	reportAt  time.Time
-	hears     map[string]lifecycle.Hearing
+	hears     lifecycle.Providers
 	// away tells that no provider can be called, and incidents are those that are open at the pager.
 	away      bool
 	incidents map[string]bool
@@ -61,20 +61,9 @@ func newWorld(obj *v1alpha1.WorkItem, providers ...string) *world {
 func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
-	}
-	for _, fired := range d.Fired {
-		for _, target := range fired.Notify {
-			if hearing, known := w.hears[target.ProviderName]; known && (d.IsAcknowledged || fired.Transition == v1alpha1.TransitionRepeated) {
-				f.Hears[target.ProviderName] = hearing
-			}
-		}
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.hears,
 	}
 	for _, in := range w.item.Status.Notifications {
-		// The reconciler asks no provider that does not have to hear anything now.
-		if hearing, known := w.hears[in.ProviderName]; known && (d.IsAcknowledged || !intent.AppliesIn(w.item, d.Phase, d.Occurrence, &in)) {
-			f.Hears[in.ProviderName] = hearing
-		}
 		if ob := w.outboxes[in.OutboxName]; ob != nil {
 			f.Outboxes[in.OutboxName] = ob
 		}
@@ -82,7 +71,7 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 			f.MissingProviders[in.ProviderName] = true
 		}
 	}
-	for _, in := range lifecycle.Unneeded(w.item, d) {
+	for _, in := range lifecycle.FindUnverified(w.item, d) {
 		f.AbsentOutboxes[in.OutboxName] = w.outboxes[in.OutboxName] == nil
 	}
 	return f
@@ -118,15 +107,13 @@ func (w *world) pass(t fataler) {
 }
 
 func (w *world) decide() lifecycle.Decision {
-	return lifecycle.Evaluate(w.item, w.now).Heed(w.item, w.hears)
+	return lifecycle.Evaluate(w.item, w.hears, w.now)
 }
 
 func (w *world) materialise(t fataler) {
 	f := w.facts(w.decide())
 	for _, in := range w.item.Status.Notifications {
-		refers := intent.IsFollowUp(in.Transition)
-		if !lifecycle.IsPending(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.Withheld(w.item, &in) != "" ||
-			refers && !lifecycle.Speakable(f, &in) || !refers && (!lifecycle.IsActive(w.item) || intent.IsOvertaken(w.item, in.Occurrence)) {
+		if !lifecycle.IsPending(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.IsSuppressed(w.item, &in) || lifecycle.IsBlockedByTrigger(f, &in) {
 			continue
 		}
 		if w.collected[in.OutboxName] {
@@ -235,7 +222,7 @@ func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
 func (w *world) collect() {
 	for name, ob := range w.outboxes {
 		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.spec(ob.Spec.ProviderName), IsItemLive: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
-		if apiutil.IsFinished(&ob.Status) && !outbox.Revives(f) && outbox.Decide(f).Action == outbox.Collect {
+		if apiutil.IsFinished(&ob.Status) && outbox.Decide(f).Action == outbox.Collect {
 			delete(w.outboxes, name)
 			w.collected[name] = !neverTried(ob)
 		}
@@ -254,9 +241,9 @@ func (w *world) dispatch() {
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
 		ob := w.outboxes[name].DeepCopy()
 		f := outbox.Facts{Outbox: ob, Item: w.item, IsItemLive: true, Now: w.now}
-		if outbox.Revives(f) {
+		if d := outbox.Decide(f); d.Action == outbox.Revive {
 			ob.Status = outbox.RecordRevival(ob, w.now)
-		} else if d := outbox.Decide(f); d.Action == outbox.Finish && d.Phase == v1alpha1.OutboxSuperseded {
+		} else if d.Action == outbox.Finish && d.Phase == v1alpha1.OutboxSuperseded {
 			ob.Status = outbox.RecordFinish(ob, nil, nil, d, w.now)
 		}
 		w.outboxes[name] = ob
@@ -288,7 +275,7 @@ func TestLifeOfAnItem(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(wrappers.MakeWorkItem("renew", "ops").Obj(), "p0", "p1")
-		w.hears = map[string]lifecycle.Hearing{"p0": lifecycle.HearsEach, "p1": lifecycle.HearsOnce}
+		w.hears = lifecycle.Providers{"p0": pagerCapabilities, "p1": chatCapabilities}
 		w.item.Spec.Notify = genTargets(t, 0)
 		w.item.Spec.Escalations = genSteps(t)
 		w.item.Spec.RepeatEvery = rapid.SampledFrom([]string{"", "5m", "1h"}).Draw(t, "repeat")
@@ -424,13 +411,13 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 			}
 		}
 		before := obj.DeepCopy()
-		first := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, f.Now))
+		first := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, f.Now))
 		if diff := cmp.Diff(before, obj); diff != "" {
 			t.Fatalf("Next changed the item:\n%s", diff)
 		}
 		f.Item = obj.DeepCopy()
 		f.Item.Status = first.Status
-		second := lifecycle.NextStatus(f, lifecycle.Evaluate(f.Item, f.Now))
+		second := lifecycle.NextStatus(f, lifecycle.Evaluate(f.Item, nil, f.Now))
 		if second.Write && first.Write {
 			t.Fatalf("the second write differs from the first:\n%s", cmp.Diff(first.Status, second.Status))
 		}
@@ -525,3 +512,10 @@ func TestEndsThatComeTogetherAreOneWrite(t *testing.T) {
 		t.Errorf("Notified is %s", got)
 	}
 }
+
+// The capabilities of the providers in these tests.
+var (
+	pagerCapabilities     = intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+	chatCapabilities      = intent.Capabilities{SendsResolved: true}
+	neverResolvedIncident = intent.Capabilities{OpensIncidents: true}
+)

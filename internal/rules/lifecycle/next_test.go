@@ -32,7 +32,7 @@ func outboxOf(obj *v1alpha1.WorkItem, in v1alpha1.Intent) *wrappers.Outbox {
 func settled(t *testing.T, obj *v1alpha1.WorkItem, f lifecycle.Facts) *v1alpha1.WorkItem {
 	t.Helper()
 	f.Item, f.Now = obj, noon
-	plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, noon))
+	plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, noon))
 	out := obj.DeepCopy()
 	out.Status = plan.Status
 	return out
@@ -50,7 +50,7 @@ func names(st v1alpha1.WorkItemStatus) []string {
 func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-time.Hour)).Notify("mail").Escalate(0, "pager").Escalate(time.Minute, "pager", "boss").Escalate(2*time.Hour, "ceo").Obj()
-	d := lifecycle.Evaluate(obj, noon)
+	d := lifecycle.Evaluate(obj, nil, noon)
 	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: noon.Add(750 * time.Millisecond)}, d)
 	if !plan.Write {
 		t.Fatal("a transition is not written")
@@ -158,7 +158,7 @@ func TestEndsAreReported(t *testing.T) {
 					f.Outboxes[in.OutboxName] = ob.Obj()
 				}
 			}
-			plan := lifecycle.NextStatus(f, lifecycle.Evaluate(base, noon))
+			plan := lifecycle.NextStatus(f, lifecycle.Evaluate(base, nil, noon))
 			if plan.Write != tc.wantWrite || !plan.ReportAt.Equal(tc.wantAt) {
 				t.Errorf("got write %t, report at %s; want %t, %s", plan.Write, plan.ReportAt, tc.wantWrite, tc.wantAt)
 			}
@@ -175,7 +175,7 @@ func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.W
 	now := noon
 	for range passes {
 		f.Item, f.Now = obj, now
-		plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, now))
+		plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, now))
 		if plan.Write {
 			out := obj.DeepCopy()
 			out.Status = plan.Status
@@ -280,8 +280,8 @@ func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 			obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, 0, 1, "hook", tc.phase)}
 			name := obj.Status.Notifications[0].OutboxName
 			f := lifecycle.Facts{Item: obj, Now: noon, AbsentOutboxes: map[string]bool{name: tc.absent}}
-			d := lifecycle.Evaluate(obj, noon)
-			if got := len(lifecycle.Unneeded(obj, d)) == 1; got != tc.listed {
+			d := lifecycle.Evaluate(obj, nil, noon)
+			if got := len(lifecycle.FindUnverified(obj, d)) == 1; got != tc.listed {
 				t.Errorf("listed as unneeded: %t, want %t", got, tc.listed)
 			}
 			in := lifecycle.NextStatus(f, d).Status.Notifications[0]
@@ -361,10 +361,10 @@ func TestWithdrawnIntentsDoNotComeBack(t *testing.T) {
 		base.Spec.State = v1alpha1.StateActive
 		base = settled(t, base, f)
 		former := base.Status.Notifications[0]
-		if former.Reason != reason || !intent.IsWithdrawn(&former) {
+		if former.Reason != reason || !intent.IsTerminalReason(former.Reason) {
 			t.Errorf("%s, then active: %+v", state, former)
 		}
-		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || intent.IsWithdrawn(&base.Status.Notifications[1]) {
+		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || intent.IsTerminalReason(base.Status.Notifications[1].Reason) {
 			t.Errorf("%s, then active: %v", state, names(base.Status))
 		}
 		f.Outboxes, f.AbsentOutboxes = nil, map[string]bool{former.OutboxName: true}

@@ -4,6 +4,7 @@
 package lifecycle
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -14,7 +15,7 @@ import (
 
 // applyRepeat notifies those again who were notified last, if the time for that has come since. Missed
 // repetitions are one.
-func applyRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
+func applyRepeat(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	if item.Spec.RepeatEvery == "" {
 		return
 	}
@@ -43,11 +44,18 @@ func applyRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 			number = max(number, intent.SequenceNumber(in))
 		}
 	}
+	if now.Before(nextMultiple(due, every, since)) {
+		return
+	}
 	targets := item.Spec.Notify
 	if steps := item.Spec.Escalations[:min(int(d.Level), len(item.Spec.Escalations))]; len(steps) > 0 {
 		targets = steps[len(steps)-1].Notify
 	}
-	if len(targets) > 0 && !now.Before(nextMultiple(due, every, since)) {
+	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
+	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
+		return view.isAlerting(item, d.Occurrence, t.ProviderName)
+	})
+	if d.IsRepeatSkipped = len(targets) == 0; !d.IsRepeatSkipped {
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number + 1), Notify: targets})
 	}
 }

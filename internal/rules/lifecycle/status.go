@@ -4,7 +4,6 @@
 package lifecycle
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -39,8 +38,8 @@ type Facts struct {
 	ReportedMissing []string
 	// NameConflicts has the names of outboxes that belong to other objects.
 	NameConflicts map[string]bool
-	// Hears says how providers hear that the item is not overdue any more, by name.
-	Hears map[string]Hearing
+	// Providers has the capabilities of the providers that the item or its intents name.
+	Providers Providers
 	// CreateErrors has the API server's messages about outboxes that it refused to create, by name.
 	CreateErrors map[string]string
 }
@@ -179,19 +178,14 @@ func buildIntents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 				in.Reason = v1alpha1.ReasonGivenUp
 			}
 		}
-		withdraw(&in, f.Item, d)
-		if reason := needless(f, d, &in); reason != "" {
-			in.Phase, in.Reason = v1alpha1.NotificationSuperseded, reason
-		} else if f.AbsentOutboxes[in.OutboxName] && ShouldRevive(f.Item, &in) {
-			in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
-		}
+		applySuppression(&in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
 		out = append(out, in)
 	}
 	out = appendFired(f, d, out)
-	outdate(out)
-	out = withAcknowledgements(f, d, withClearings(f, d, out))
+	markReplaced(out)
+	out = reconcileFollowUps(f, d, out)
 	if fold {
-		out = forget(f, d, out)
+		out = prune(f, d, out)
 	}
 	return out
 }
@@ -218,9 +212,9 @@ func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 	return out
 }
 
-// outdate sets the reason of reminders and repetitions that a notification of the same write makes
+// markReplaced sets the reason of reminders and repetitions that a notification of the same write makes
 // needless.
-func outdate(intents []v1alpha1.Intent) {
+func markReplaced(intents []v1alpha1.Intent) {
 	for i := range intents {
 		if in := &intents[i]; IsPending(in.Phase) && in.Reason == "" && intent.IsReplaced(intents, in) {
 			in.Reason = v1alpha1.ReasonOutdated
@@ -228,20 +222,24 @@ func outdate(intents []v1alpha1.Intent) {
 	}
 }
 
-// withdraw sets the reason of an open intent that must not be sent any more: the item was
-// completed, cancelled, snoozed or acknowledged, or no longer names the provider.
-func withdraw(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision) {
-	toCome := in.Occurrence > d.Occurrence
-	if !IsPending(in.Phase) || in.Transition == v1alpha1.TransitionCleared || intent.IsWithdrawn(in) && d.Phase != v1alpha1.PhaseOverdue && !toCome {
+// applySuppression records in an intent why it is suppressed. An intent without an outbox is also superseded or
+// revived here. If it has an outbox, the dispatcher does that under its claim.
+func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, isOutboxAbsent bool) {
+	if IsPending(in.Phase) && in.Transition != v1alpha1.TransitionCleared {
+		// Once a completion is committed, reopening the item does not undo it for past occurrences.
+		isWithdrawn := intent.IsTerminalReason(in.Reason) && d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
+		if !isWithdrawn {
+			in.Reason = intent.Evaluate(intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}, in).Reason
+		}
+		if in.Reason != "" && isOutboxAbsent {
+			in.Phase = v1alpha1.NotificationSuperseded
+		}
+		hideOvertaken(in)
 		return
 	}
-	in.Reason = cmp.Or(intent.TerminalReason(item), intent.WithheldIf(item, in, d.IsAcknowledged))
-}
-
-// ShouldRevive tells whether a superseded intent is to be sent after all; see intent.CanRevive. If
-// it has an outbox, the dispatcher opens that again.
-func ShouldRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in)
+	if isOutboxAbsent && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in) {
+		in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
+	}
 }
 
 func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
@@ -265,27 +263,13 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	}
 }
 
-// needless returns the reason why an open intent without an outbox does not need one any more;
-// empty if it does. If an intent has an outbox, the dispatcher ends that, under its claim.
-func needless(f Facts, d Decision, in *v1alpha1.Intent) string {
-	if !IsPending(in.Phase) || !f.AbsentOutboxes[in.OutboxName] || in.Transition == v1alpha1.TransitionCleared {
-		return ""
-	}
-	if in.Reason == "" && d.Occurrence-in.Occurrence >= intent.MaxOccurrencesBehind {
-		return v1alpha1.ReasonOvertaken
-	}
-	return in.Reason // Set by withdraw.
-}
-
-// Unneeded returns the open intents that should get no outbox any more, and the superseded ones
-// that are to be sent after all. The caller has to find out whether they have an outbox.
-func Unneeded(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
+// FindUnverified returns the intents that NextStatus supersedes or revives if they have no outbox. A cache cannot
+// prove that, so the caller asks the API server and sets Facts.AbsentOutboxes.
+func FindUnverified(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
-	for i := range item.Status.Notifications {
-		in := item.Status.Notifications[i]
-		withdraw(&in, item, d)
-		everywhere := Facts{AbsentOutboxes: map[string]bool{in.OutboxName: true}}
-		if needless(everywhere, d, &in) != "" || ShouldRevive(item, &in) {
+	for i, in := range item.Status.Notifications {
+		before := in.Phase
+		if applySuppression(&in, item, d, true); in.Phase != before {
 			out = append(out, &item.Status.Notifications[i])
 		}
 	}

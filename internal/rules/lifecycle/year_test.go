@@ -70,7 +70,7 @@ func live(t *testing.T, rnd *rand.Rand) (want, got []heard, story []string) {
 	p := &plain{wish: draw(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
 	usual := p.due
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Obj(), "team", "boss", pager)
-	w.hears = map[string]lifecycle.Hearing{pager: lifecycle.HearsEach}
+	w.hears = lifecycle.Providers{pager: pagerCapabilities}
 	if p.quiet {
 		w.spec(team).Spec.Quiet = wrappers.MakeProvider(team, "ops").With(wrappers.Quiet("20:00", "07:00")).Obj().Spec.Quiet
 	}
@@ -272,7 +272,7 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 func (w *world) spec(name string) *v1alpha1.NotificationProvider {
 	if w.specs[name] == nil {
 		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
-		if w.hears[name] == lifecycle.HearsEach {
+		if w.hears[name] == pagerCapabilities {
 			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
 		}
 	}

@@ -49,9 +49,6 @@ func decideCollection(f Facts) Decision {
 	if st.FinishedTime == nil {
 		return Decision{Action: Ignore}
 	}
-	if at, revives := revival(f); revives && f.Now.Before(at) {
-		return Decision{Action: Wait, At: at}
-	}
 	if f.Item != nil && !isReported(f.Item, f.Outbox) {
 		return Decision{Action: Ignore}
 	}

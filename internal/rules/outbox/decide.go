@@ -38,6 +38,8 @@ const (
 	Collect
 	// ApplyDecision means that a person's decision has to be carried out.
 	ApplyDecision
+	// Revive means that a superseded outbox becomes pending again; see RecordRevival.
+	Revive
 )
 
 // Facts is everything that a decision about an outbox depends on.
@@ -85,16 +87,20 @@ type Decision struct {
 // Decide says what to do about an outbox. The order of the questions is the policy: first what
 // ends an outbox, then what holds it up, then what sends it.
 func Decide(f Facts) Decision {
-	st := &f.Outbox.Status
+	isRevivable := canRevive(f)
 	switch {
 	case f.Outbox.DeletionTimestamp != nil:
 		return Decision{Action: Ignore}
+	case isRevivable && !f.Now.Before(earliestRevival(f.Outbox)):
+		return Decision{Action: Revive}
 	case f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "":
 		return Decision{Action: ApplyDecision}
-	case apiutil.IsFinished(st):
+	case isRevivable:
+		return Decision{Action: Wait, At: earliestRevival(f.Outbox)}
+	case apiutil.IsFinished(&f.Outbox.Status):
 		return decideCollection(f)
 	}
-	for _, question := range []func(Facts) (Decision, bool){checkIntent, checkSuppression, awake, checkProvider, checkDeadline, checkQuietHours, checkBackoff} {
+	for _, question := range []func(Facts) (Decision, bool){checkIntent, checkSuppression, checkProvider, checkDeadline, checkQuietHours, checkBackoff} {
 		if d, answered := question(f); answered {
 			return d
 		}
@@ -141,57 +147,24 @@ func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 
 const notRequested = "no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it"
 
-// checkSuppression asks whether the notification is still wanted.
+// checkSuppression applies intent.Evaluate.
 func checkSuppression(f Facts) (Decision, bool) {
-	switch {
-	case f.Item.DeletionTimestamp != nil:
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
-	case f.Outbox.Spec.Transition == v1alpha1.TransitionCleared:
-		return Decision{}, false // What was said before stays wrong until this is said.
-	case intent.TerminalReason(f.Item) != "":
-		return finishAs(v1alpha1.OutboxSuperseded, intent.TerminalReason(f.Item)), true
-	case intent.IsOvertaken(f.Item, f.Outbox.Spec.Occurrence):
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
-	case f.Outbox.Spec.Transition == v1alpha1.TransitionReminder, f.Outbox.Spec.Transition == v1alpha1.TransitionAcknowledged:
-		return whileItHolds(f)
-	case intent.IsSnoozed(f.Item):
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonSnoozed), true
-	case (sendsResolved(f.Provider) || apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours) && !intent.IsOngoing(&f.Item.Status, f.Outbox.Spec.Occurrence):
-		// Otherwise it might be sent after the Cleared, and its incident would stay open. What quiet hours
-		// delay may be days old.
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonNotOverdue), true
-	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	if in == nil {
-		return Decision{}, false
+	if in == nil { // It was pruned, and a user has replayed the outbox.
+		in = new(intent.New(intent.IdentityOf(f.Outbox), f.Now))
 	}
-	reason := intent.Unwanted(f.Item, in, intent.IsAcknowledged(f.Item))
-	if reason == "" && f.Outbox.Status.Decision == nil {
-		reason = intent.Lapsed(f.Item, in)
+	facts := intent.NewFacts(f.Item, f.Now)
+	facts.Provider.SendsResolved = sendsResolved(f.Provider)
+	facts.IsReplayed = f.Outbox.Status.Decision != nil
+	facts.IsDelayed = apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours
+	switch verdict := intent.Evaluate(facts, in); verdict.Action {
+	case intent.Suppress:
+		return finishAs(v1alpha1.OutboxSuperseded, verdict.Reason), true
+	case intent.Wait:
+		return Decision{Action: Wait, At: verdict.Until}, true
+	case intent.Send:
 	}
-	return finishAs(v1alpha1.OutboxSuperseded, reason), reason != ""
-}
-
-// whileItHolds asks whether a notification is still true that does not need an overdue item. A person
-// may send it again all the same, unless it would open an incident that nobody resolves, or silence one that
-// nobody has.
-func whileItHolds(f Facts) (Decision, bool) {
-	in := f.Item.Status.Notification(f.Outbox.Name)
-	if in == nil || f.Outbox.Status.Decision != nil && in.Transition == v1alpha1.TransitionReminder &&
-		(!sendsResolved(f.Provider) || intent.Applies(f.Item, in) && !intent.IsCleared(f.Item.Status.Notifications, in)) {
-		return Decision{}, false
-	}
-	reason := intent.Withheld(f.Item, in)
-	return finishAs(v1alpha1.OutboxSuperseded, reason), reason != ""
-}
-
-// awake asks whether a reminder has to wait for the end of a snooze that ends before the item is due.
-func awake(f Facts) (Decision, bool) {
-	until := f.Item.Spec.SnoozedUntil
-	if f.Outbox.Spec.Transition != v1alpha1.TransitionReminder || until == nil || !f.Now.Before(until.Time) {
-		return Decision{}, false
-	}
-	return Decision{Action: Wait, At: until.Time}, true
+	return Decision{}, false
 }
 
 // checkProvider asks whether the provider may be called at all.

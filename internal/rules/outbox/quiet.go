@@ -77,7 +77,7 @@ func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 			} else if lacks {
 				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
 			}
-			if intent.Withheld(f.Item, &in) == "" && !findSendTime(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
+			if !intent.IsSuppressed(f.Item, &in) && !findSendTime(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
 				return Decision{Action: Wait, Reason: v1alpha1.ReasonOutdated}, true
 			}
 		case v1alpha1.NotificationSuperseded, v1alpha1.NotificationDeadLettered:

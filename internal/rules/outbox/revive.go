@@ -14,35 +14,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// reviveAfter is the shortest time for which an outbox stays superseded because its item was
-// completed or cancelled. During a rolling update, a replica of an older version may see a
-// completed item where this one sees an active one. Without the delay, the two would undo each
-// other's writes all the time.
-const reviveAfter = 30 * time.Second
-
-// Revives tells whether a superseded outbox is to be sent after all, with the same key and the
-// same bytes. That is only possible if no attempt may have arrived.
-func Revives(f Facts) bool {
-	at, revives := revival(f)
-	return revives && !f.Now.Before(at)
-}
-
-// revival tells whether a superseded outbox is to be sent after all, and from what time on.
-func revival(f Facts) (at time.Time, revives bool) {
+// canRevive reports whether a superseded outbox should be sent after all, with the same key and body. That is only
+// safe if no attempt may have arrived.
+func canRevive(f Facts) bool {
 	st := &f.Outbox.Status
-	if st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil || f.Outbox.DeletionTimestamp != nil {
-		return time.Time{}, false
+	if st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil {
+		return false
 	}
-	reason := apiutil.DeliveredCondition(st).Reason
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	// GivenUp is final. An older version said so of notifications that were refused, too.
-	if !intent.IsReversible(reason) || in == nil || in.Reason == v1alpha1.ReasonGivenUp || !MatchesIntent(f.Outbox, f.Item, in) || !intent.CanRevive(f.Item, in) {
-		return time.Time{}, false
-	}
-	if st.FinishedTime != nil && intent.IsTerminalReason(reason) {
-		at = st.FinishedTime.Add(reviveAfter)
-	}
-	return at, true
+	return in != nil && MatchesIntent(f.Outbox, f.Item, in) && !wasGivenUp(in) &&
+		intent.IsReversible(apiutil.DeliveredCondition(st).Reason) && intent.CanRevive(f.Item, in)
 }
 
 // RecordRevival returns the status of a superseded outbox that is to be sent after all. It has a time

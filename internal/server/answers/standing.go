@@ -27,7 +27,7 @@ type sight struct {
 
 // sightOf goes by what the operator decides, which it may not have committed yet.
 func sightOf(item *v1alpha1.WorkItem, now time.Time) sight {
-	d := lifecycle.Evaluate(item, now)
+	d := lifecycle.Evaluate(item, nil, now)
 	s := sight{generation: item.Generation, phase: d.Phase, occurrence: d.Occurrence, taken: d.IsAcknowledged}
 	if d.Phase != v1alpha1.PhaseOverdue {
 		s.occurrence++

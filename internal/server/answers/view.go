@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -87,30 +86,22 @@ func told(item *v1alpha1.WorkItem) []ui.Event {
 	return out[:min(len(out), maxTold)]
 }
 
-// ahead says who is told what if nobody answers. The rules by which the operator decides say what comes
-// first; the steps of the escalations follow.
+// ahead lists the notifications that follow if no user acts. Of the reminders and repeats it lists only the next one.
 func ahead(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
-	next, at := lifecycle.Outlook(item, now)
-	if at.IsZero() {
-		return nil
+	var out []ui.Event
+	// This server has no permission to read providers, so it cannot know which repeats are skipped.
+	const unlessIncident = ", unless it has an unacknowledged incident"
+	for next := range lifecycle.Forecast(item, nil, now) {
+		event := upcoming(next.At, next.Transition, next.Notify)
+		if next.Transition == v1alpha1.TransitionRepeated {
+			event.What += unlessIncident
+		}
+		if len(out) == 0 || next.Transition == v1alpha1.TransitionOverdue || next.Transition == v1alpha1.TransitionEscalated {
+			out = append(out, event)
+		}
 	}
-	out := []ui.Event{upcoming(at, next.Transition, next.Notify)}
-	due := item.Spec.DueAt()
-	fired := 0 // An occurrence that is to begin fires each step.
-	switch next.Transition {
-	case v1alpha1.TransitionReminder:
-		out = append(out, upcoming(due.Time, v1alpha1.TransitionOverdue, item.Spec.Notify))
-	case v1alpha1.TransitionEscalated:
-		fired = int(next.Level)
-	case v1alpha1.TransitionRepeated:
-		fired = len(intent.FiredSteps(item))
-	case v1alpha1.TransitionOverdue, v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
-	}
-	for _, step := range item.Spec.Escalations[fired:] {
-		out = append(out, upcoming(due.Add(step.After.Duration), v1alpha1.TransitionEscalated, step.Notify))
-	}
-	if every, err := period.Of(item.Spec.RepeatEvery); err == nil && every > 0 {
-		out = append(out, ui.Event{What: "Whoever was told last is told again every " + length(every) + "."})
+	if every, err := period.Of(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
+		out = append(out, ui.Event{What: "Whoever was told last is told again every " + length(every) + unlessIncident + "."})
 	}
 	return out
 }

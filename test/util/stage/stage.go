@@ -33,7 +33,7 @@ type Stage struct{ snapshot.Dossier }
 
 // New begins with an item that kubectl creates now, and with providers.
 func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.NotificationProvider) *Stage {
-	s := &Stage{snapshot.Dossier{Item: item, Now: now}}
+	s := &Stage{snapshot.Dossier{Item: item, Now: now, CapabilitiesOfType: provider.DefaultCapabilities}}
 	item.CreationTimestamp = metav1.Time{Time: now}
 	s.Wrote(item, "kubectl-create", "", `{"f:spec":{"f:title":{},"f:dueTime":{},"f:state":{}}}`)
 	for _, p := range providers {
@@ -70,15 +70,12 @@ func (s *Stage) Change(change func(*v1alpha1.WorkItem)) *Stage {
 func (s *Stage) Pass() *Stage {
 	for range 2 {
 		f := s.facts()
-		if plan := lifecycle.NextStatus(f, lifecycle.Evaluate(s.Item, s.Now)); plan.Write {
+		if plan := lifecycle.NextStatus(f, lifecycle.Evaluate(s.Item, f.Providers, s.Now)); plan.Write {
 			s.Item.Status = plan.Status
 		}
 		for i := range s.Item.Status.Notifications {
 			in := &s.Item.Status.Notifications[i]
-			wanted := lifecycle.IsActive(s.Item) || in.Transition == v1alpha1.TransitionCleared
-			if intent.IsFollowUp(in.Transition) {
-				wanted = wanted && lifecycle.Speakable(s.facts(), in)
-			}
+			wanted := !intent.IsSuppressed(s.Item, in) && !lifecycle.IsBlockedByTrigger(s.facts(), in)
 			if p := s.Provider(in.ProviderName); p != nil && lifecycle.IsPending(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
 				ob := wrappers.OutboxFrom(wrappers.Desired(s.Item, in, p)).Obj()
 				ob.CreationTimestamp = metav1.Time{Time: s.Now}
@@ -94,16 +91,12 @@ func (s *Stage) Pass() *Stage {
 func (s *Stage) facts() lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: s.Item, Now: s.Now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, Hears: map[string]lifecycle.Hearing{},
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, Providers: lifecycle.Providers{},
 	}
 	for i := range s.Providers {
-		p := &s.Providers[i]
-		switch {
-		case provider.OpensIncidents(p):
-			f.Hears[p.Name] = lifecycle.HearsEach
-		case p.Spec.OnEnd == v1alpha1.EndTell:
-			f.Hears[p.Name] = lifecycle.HearsOnce
-		}
+		p := s.Providers[i].DeepCopy()
+		provider.ApplyDefaults(p)
+		f.Providers[p.Name] = provider.CapabilitiesOf(p)
 	}
 	for i := range s.Item.Status.Notifications {
 		in := &s.Item.Status.Notifications[i]
@@ -171,7 +164,7 @@ func (s *Stage) Dispatch(provider string) *Stage {
 		ob.Status = outbox.RecordBlocked(ob, p, d, s.Now)
 	case outbox.Finish:
 		ob.Status = outbox.RecordFinish(ob, p, nil, d, s.Now)
-	case outbox.Ignore, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
+	case outbox.Ignore, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 	}
 	return s
 }

@@ -94,7 +94,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 		return resource.ChangeResult{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", observed.phase)
 	}
 	a.seen[item.UID] = observed
-	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, a.Clock.Now()).IsAcknowledged {
+	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
 		switch mine := old.By == a.by; {
 		case mine && a.until == nil && a.note == "":
 			return resource.ChangeResult{SkipReason: "is yours already: you said so" + formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil

@@ -176,13 +176,13 @@ func formatNext(item *v1alpha1.WorkItem, now time.Time) string {
 // NextNotification returns the label and time of the next notification, assuming that no user acts on the item. The
 // time is zero if there is none. The label is empty if the next event is the item becoming due.
 func NextNotification(item *v1alpha1.WorkItem, now time.Time) (what string, at *metav1.Time) {
-	next, when := lifecycle.Outlook(item, now)
-	return transitionLabels[next.Transition], &metav1.Time{Time: when}
+	next := lifecycle.NextNotification(item, nil, now)
+	return transitionLabels[next.Transition], &metav1.Time{Time: next.At}
 }
 
 // AcknowledgedBy returns the user who acknowledged the item, or printers.None if no acknowledgement is in effect.
 func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
-	if !lifecycle.Evaluate(item, now).IsAcknowledged {
+	if !lifecycle.Evaluate(item, nil, now).IsAcknowledged {
 		return printers.None
 	}
 	return displayName(item.Spec.Acknowledgement.By)

@@ -72,7 +72,7 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	fresh := item.DeepCopy()
 	fresh.Status = v1alpha1.WorkItemStatus{} // A new occurrence has no notifications yet.
 	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
-	d := lifecycle.Evaluate(fresh, now)
+	d := lifecycle.Evaluate(fresh, nil, now)
 	var names []string
 	for _, fired := range d.Fired {
 		names = append(names, providerNames(fired.Notify)...)

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/test/legacy/intent"
 )
 
 // Heed returns a decision without the repetitions for providers that ring by themselves until somebody

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/test/legacy/intent"
 )
 
 // changes bounds how many times are tried at which a decision changes. Few of them tell nobody anything:

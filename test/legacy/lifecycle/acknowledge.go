@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/test/legacy/intent"
 )
 
 // withAcknowledgements returns the intents of a status with those of the transition Acknowledged. While

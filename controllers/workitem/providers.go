@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"context"
+	"errors"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// observeProviders records the capabilities of the item's providers, and which of the needed ones are missing.
+func (p *pass) observeProviders(ctx context.Context) error {
+	isNeeded := map[string]bool{}
+	for _, name := range lifecycle.ProviderNames(p.item) {
+		isNeeded[name] = true
+	}
+	for i := range p.item.Status.Notifications {
+		in := &p.item.Status.Notifications[i]
+		needsOutbox := lifecycle.IsPending(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && !intent.IsSuppressed(p.item, in)
+		isNeeded[in.ProviderName] = isNeeded[in.ProviderName] || needsOutbox
+	}
+	for name := range isNeeded {
+		found, err := p.providers.Find(ctx, p.item.Namespace, name)
+		switch {
+		case errors.Is(err, sharing.ErrNotYet):
+			p.sooner(p.now.Add(unknownRetry)) // The other providers are notified in the meantime.
+			found, err = p.findFormerlyShared(ctx, name)
+		case err == nil && found == nil && isNeeded[name]:
+			p.facts.MissingProviders[name] = true
+			if apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace) {
+				p.facts.CannotReadNamespaces = true
+			}
+		}
+		if err != nil {
+			return err
+		}
+		p.facts.Providers[name] = p.capabilitiesOf(name, found)
+	}
+	return nil
+}
+
+// capabilitiesOf falls back to the type that an outbox was rendered for if found is nil: the incidents of a deleted
+// provider are still open, and the provider may be recreated.
+func (p *pass) capabilitiesOf(name string, found *v1alpha1.NotificationProvider) intent.Capabilities {
+	if found != nil {
+		return provider.CapabilitiesOf(found)
+	}
+	for _, in := range p.item.Status.Notifications {
+		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil && in.ProviderName == name {
+			return provider.DefaultCapabilities(ob.Spec.Payload.Format)
+		}
+	}
+	return intent.Capabilities{}
+}
+
+// findFormerlyShared returns a provider whose sharing cannot be checked yet, if it was shared when it was notified, so
+// that its follow-ups are not lost. An intent that never got an outbox proves nothing.
+func (p *pass) findFormerlyShared(ctx context.Context, name string) (*v1alpha1.NotificationProvider, error) {
+	for _, in := range p.item.Status.Notifications {
+		if in.ProviderName == name && (in.Phase != v1alpha1.NotificationRecorded || p.facts.Outboxes[in.OutboxName] != nil) {
+			return p.providers.Lent(ctx, p.item.Namespace, name)
+		}
+	}
+	return nil, nil
+}

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package intent
+
+import (
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+// IsReversible reports whether a notification that was suppressed for this reason can be sent later.
+func IsReversible(reason string) bool {
+	return reason == v1alpha1.ReasonSnoozed || reason == v1alpha1.ReasonNoLongerNotified || reason == v1alpha1.ReasonLapsed || IsTerminalReason(reason)
+}
+
+// IsTerminalReason reports whether a reason means that the item was completed or cancelled.
+func IsTerminalReason(reason string) bool {
+	return reason == v1alpha1.ReasonWorkItemCompleted || reason == v1alpha1.ReasonWorkItemCancelled
+}
+
+// CanRevive reports whether a notification applies again and is no longer suppressed. The caller must also know that
+// it was never delivered.
+func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return Applies(item, in) && IsTargeted(item, in) && !IsSuppressed(item, in)
+}
+
+// IsGivenUp reports whether a superseded intent must be recorded as GivenUp: its reason is reversible, but an attempt
+// may have arrived. Once the outbox is deleted, only that record prevents a revival and a duplicate.
+func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
+	isSuperseded := ob != nil && ob.Status.Phase == v1alpha1.OutboxSuperseded && in.Phase == v1alpha1.NotificationSuperseded
+	mayApplyAgain := IsReversible(in.Reason) && (!IsTerminalReason(in.Reason) || IsOngoing(st, in.Occurrence))
+	return isSuperseded && mayApplyAgain && apiutil.MayHaveArrived(ob)
+}

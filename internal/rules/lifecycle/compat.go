@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// fcd4b56 has no follow-ups. If it leads during a rolling update or after a rollback, it leaves incidents open,
+// supersedes a Cleared, and drops the field that links a Cleared to its trigger. The next three functions repair that.
+// Remove them when upgrades from fcd4b56 are no longer supported.
+
+// wasLeftOpen reports whether fcd4b56 may have ended an occurrence without resolving its incident.
+func wasLeftOpen(i *incident) bool {
+	return (i.provider.OpensIncidents && i.hasOutbox) || slices.ContainsFunc(i.followUps, isDroppedClearing)
+}
+
+func isDroppedClearing(in *v1alpha1.Intent) bool {
+	return in.Transition == v1alpha1.TransitionCleared && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
+}
+
+// restoreClearings links each Cleared that lost its trigger to the first one that no other Cleared names.
+func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
+	isUnlinked := func(in *v1alpha1.Intent) bool {
+		return !intent.IsFollowUp(in.Transition) && !slices.ContainsFunc(intents, func(other v1alpha1.Intent) bool {
+			return other.Cleared != nil && other.Cleared.OutboxName == in.OutboxName
+		})
+	}
+	for i := range intents {
+		c := &intents[i]
+		if c.Transition != v1alpha1.TransitionCleared || c.Cleared != nil {
+			continue
+		}
+		c.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d)}
+		first := slices.IndexFunc(intents, func(in v1alpha1.Intent) bool { return intent.RefersTo(c, &in) && isUnlinked(&in) })
+		if provider := f.Providers[c.ProviderName]; provider.OpensIncidents && provider.SendsResolved && first >= 0 {
+			c.Cleared.OutboxName = intents[first].OutboxName
+		}
+	}
+}
+
+// hideOvertaken leaves the reason Overtaken out of a pending intent, because 0e26efe would remove it again and cause a
+// write loop. Remove it when upgrades from 0e26efe are no longer supported.
+func hideOvertaken(in *v1alpha1.Intent) {
+	if IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
+		in.Reason = ""
+	}
+}
+
+// matchesDigest reports whether the status refers to the acknowledgement with this digest. 0e26efe stored no digest.
+// Remove the special case when objects stored by 0e26efe are no longer supported.
+func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
+	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest
+}

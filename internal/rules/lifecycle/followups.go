@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// reconcileFollowUps adds the Cleared and Acknowledged intents that bring each incident to its desired state. They are
+// committed with the transition, even if it is not yet known whether the trigger arrived.
+func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
+	restoreClearings(f, d, intents)
+	view := newIncidents(f, d, intents)
+	for i := range intents {
+		if in := &intents[i]; intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] == nil {
+			updateFollowUp(in, view.referencedBy(in), clearReason(f.Item, d))
+		}
+	}
+	for _, transition := range []v1alpha1.Transition{v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged} {
+		for _, i := range view {
+			if i.needsFollowUp(transition) {
+				followUp := newFollowUp(f, d, transition, i, intents)
+				view.attach(&followUp)
+				intents = append(intents, followUp)
+			}
+		}
+	}
+	return intents
+}
+
+// needsFollowUp reports whether a new intent is needed to bring an incident to its desired state.
+func (i *incident) needsFollowUp(transition v1alpha1.Transition) bool {
+	// A superseded follow-up counts too: it is revived when needed, unless a user abandoned it.
+	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+		return in.Transition == transition && !isDroppedClearing(in)
+	})
+	switch {
+	case i.desired != stateAfter[transition] || isRecorded:
+		return false
+	case i.desired == acknowledged:
+		return i.provider.OpensIncidents && i.observed() == triggered
+	}
+	// Only a change is announced, so enabling onEnd does not clear the notifications of the past.
+	return i.provider.SendsResolved && i.observed() != notTriggered && (i.applied || wasLeftOpen(i))
+}
+
+// updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived, and revives it if one is
+// delivered later.
+func updateFollowUp(in *v1alpha1.Intent, referenced incidents, reason v1alpha1.ClearReason) {
+	mayHaveArrived, isFinished := referenced.sumDeliveries()
+	isDesired := !slices.ContainsFunc(referenced, func(i *incident) bool { return i.desired != stateAfter[in.Transition] })
+	isDormant := in.Phase == v1alpha1.NotificationSuperseded && in.Reason == v1alpha1.ReasonNothingToClear
+	switch {
+	case IsPending(in.Phase) && isFinished && !mayHaveArrived:
+		in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonNothingToClear
+	case isDormant && mayHaveArrived && isDesired:
+		in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
+		if in.Cleared != nil {
+			in.Cleared = &v1alpha1.Clearing{OutboxName: in.Cleared.OutboxName, Reason: reason}
+		}
+	}
+}
+
+// newFollowUp returns a follow-up with the next sequence number. Without incidents, one Cleared covers all of a
+// provider's notifications in the occurrence.
+func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *incident, intents []v1alpha1.Intent) v1alpha1.Intent {
+	number := 1
+	for j := range intents {
+		other := &intents[j]
+		if other.Transition == transition && other.ProviderName == i.trigger.ProviderName && other.Occurrence == i.trigger.Occurrence {
+			number = max(number, intent.SequenceNumber(other)+1)
+		}
+	}
+	out := intent.New(intent.Identity{
+		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
+		Occurrence: i.trigger.Occurrence, Provider: i.trigger.ProviderName,
+	}, f.Now)
+	switch {
+	case transition == v1alpha1.TransitionAcknowledged:
+		out.Acknowledges = i.trigger.OutboxName
+	case i.provider.OpensIncidents:
+		out.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d), OutboxName: i.trigger.OutboxName}
+	default:
+		out.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d)}
+	}
+	return out
+}
+
+// clearReason says why an item is not overdue any more.
+func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
+	switch {
+	case d.Phase == v1alpha1.PhaseCompleted:
+		return v1alpha1.ClearCompleted
+	case d.Phase == v1alpha1.PhaseCancelled:
+		return v1alpha1.ClearCancelled
+	case intent.IsSnoozed(item), item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.Spec.DueAt()):
+		return v1alpha1.ClearSnoozed
+	}
+	return v1alpha1.ClearRescheduled
+}
+
+// IsBlockedByTrigger reports whether an intent is a follow-up that must not get an outbox yet. It waits until its
+// triggers have finished and one may have arrived, so that it never overtakes them.
+func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
+	if !intent.IsFollowUp(in.Transition) {
+		return false
+	}
+	var referenced incidents
+	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, in) {
+		referenced = append(referenced, &incident{delivery: newDelivery(trigger, f.Outboxes[trigger.OutboxName])})
+	}
+	mayHaveArrived, isFinished := referenced.sumDeliveries()
+	return !mayHaveArrived || !isFinished
+}

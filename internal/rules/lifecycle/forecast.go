@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// maxForecastSteps bounds the work for a status with implausible times.
+const maxForecastSteps = 256
+
+// Upcoming is a transition that will fire.
+type Upcoming struct {
+	Firing
+	At time.Time
+}
+
+// Forecast yields the transitions that fire after now if no user acts and every notification is delivered. It runs the
+// controller's rules on a copy of the item. Only the first repeat is included.
+//
+// Repeats to a provider that is missing from providers are included, although the controller skips them if that
+// provider opens incidents.
+func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.Seq[Upcoming] {
+	return func(yield func(Upcoming) bool) {
+		item, at := item.DeepCopy(), now
+		for step := 0; step < maxForecastSteps && !at.IsZero(); step++ {
+			fired, next := simulateReconcile(item, providers, at)
+			for _, firing := range fired {
+				if step == 0 {
+					break // These are due already.
+				}
+				if !yield(Upcoming{firing, at}) {
+					return
+				}
+				if firing.Transition == v1alpha1.TransitionRepeated {
+					item.Spec.RepeatEvery = ""
+				}
+			}
+			at = next
+		}
+	}
+}
+
+// NextNotification returns the first result of Forecast. Its time is zero if there is none.
+func NextNotification(item *v1alpha1.WorkItem, providers Providers, now time.Time) Upcoming {
+	for next := range Forecast(item, providers, now) {
+		return next
+	}
+	return Upcoming{}
+}
+
+// simulateReconcile updates the status of item. It returns what fired, and the next time at which something can.
+func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing, next time.Time) {
+	d := Evaluate(item, providers, now)
+	fired, next = d.Fired, d.NextCheck
+	isDeferred := func(in v1alpha1.Intent) bool { return intent.IsDeferredByAcknowledgement(&item.Status, &in) }
+	if intent.IsAcknowledged(item) && !d.IsAcknowledged && slices.ContainsFunc(item.Status.Notifications, isDeferred) {
+		fired = append([]Firing{{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify}}, fired...)
+	}
+	if d.IsRepeatSkipped { // The following repeats are skipped too, until something else happens.
+		withoutRepeats := *item
+		withoutRepeats.Spec.RepeatEvery = ""
+		next = Evaluate(&withoutRepeats, providers, now).NextCheck
+	}
+	if d.IsUrgent(item) || item.Status.ObservedGeneration != item.Generation {
+		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, false)
+	}
+	return fired, next
+}

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// revivalDelay slows a write loop during a rolling update from fcd4b56, which can see a completed item where this
+// version sees an active one. Remove it when upgrades from fcd4b56 are no longer supported.
+const revivalDelay = 30 * time.Second
+
+// earliestRevival returns when a superseded outbox may become pending again.
+func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
+	st := &ob.Status
+	if st.FinishedTime == nil || !intent.IsTerminalReason(apiutil.DeliveredCondition(st).Reason) {
+		return time.Time{}
+	}
+	return st.FinishedTime.Add(revivalDelay)
+}
+
+// wasGivenUp reports whether the item records a notification as GivenUp, which is final. 0e26efe also did that for
+// notifications that never arrived. Remove it when objects stored by 0e26efe are no longer supported.
+func wasGivenUp(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonGivenUp }

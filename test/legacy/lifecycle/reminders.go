@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+	"github.com/workitem-operator/workitem-operator/test/legacy/intent"
+)
+
+// applyReminders fires the reminder whose time has come: of several, the one nearest to the due time. If the due
+// time was moved, only reminders count whose time comes after that.
+func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
+	if len(item.Spec.Reminders) == 0 {
+		return
+	}
+	d.ReminderDueTime, d.ReminderStartTime = item.Status.ReminderDueTime, item.Status.ReminderStartTime
+	due := intent.ReminderDueTime(item)
+	if due == nil || !IsActive(item) {
+		return
+	}
+	if !due.Equal(d.ReminderDueTime) {
+		if d.ReminderDueTime != nil {
+			d.ReminderStartTime = &metav1.Time{Time: now.UTC().Truncate(time.Second)}
+		}
+		d.ReminderDueTime = due
+	}
+	if d.Phase != v1alpha1.PhaseOpen {
+		return
+	}
+	reminder, before, next := findDueReminder(item, d, now)
+	d.checkAgainAt(next)
+	if until := item.Spec.SnoozedUntil; until != nil && now.Before(until.Time) {
+		d.checkAgainAt(until.Time)
+		return
+	}
+	if reminder == nil || d.IsAcknowledged || wasReminded(item, d, before) {
+		return
+	}
+	if targets := intent.ReminderTargets(item, reminder); len(targets) > 0 {
+		d.Fired = append(d.Fired, Firing{
+			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(before, due.Time), Notify: targets,
+		})
+	}
+}
+
+// findDueReminder returns the last reminder whose time has come, with its length; nil if there is none. next is
+// when that changes; zero if never.
+func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration, next time.Time) {
+	for i := range item.Spec.Reminders {
+		length, err := period.Of(item.Spec.Reminders[i].Before)
+		if err != nil {
+			continue // The API server refuses such a period.
+		}
+		switch at := d.ReminderDueTime.Add(-length); {
+		case now.Before(at):
+			if next.IsZero() || at.Before(next) {
+				next = at
+			}
+		case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):
+		case reminder == nil || length < before:
+			reminder, before = &item.Spec.Reminders[i], length
+		}
+	}
+	return reminder, before, next
+}
+
+// wasReminded tells whether a reminder of the same due time was sent that was at least as near to it.
+func wasReminded(item *v1alpha1.WorkItem, d *Decision, before time.Duration) bool {
+	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		length, due, ok := intent.ParseReminder(&in)
+		return ok && due.Unix() == d.ReminderDueTime.Unix() && length <= before
+	})
+}

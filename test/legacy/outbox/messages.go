@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"strconv"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// endAdvice says what to do about a notification that its provider refuses for good. It is
+// empty if the answer says enough.
+func endAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
+	if res.Reason != outcome.ReasonRefused {
+		return ""
+	}
+	shorter := ""
+	if res.HTTPStatus == outcome.StatusTooLarge {
+		shorter = "shorten the item's description and "
+	}
+	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes again, so the receiver must accept them first. To send another message, " +
+		shorter + `run "` + apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again, and everybody is notified again`
+}
+
+// slowAdvice is for a call that got no answer in time.
+func slowAdvice(provider *v1alpha1.NotificationProvider) string {
+	field, _ := provider.Spec.AnswerTimeout()
+	return "; if the receiver needs more time, set a longer " + field + ", or have it answer before it does its work"
+}

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/test/legacy/intent"
+)
+
+// New is the outbox of an intent, with what its provider is to be sent. That is
+// rendered for this outbox and never again (I4).
+func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
+	yes := true
+	return &v1alpha1.NotificationOutbox{
+		ObjectMeta: metav1.ObjectMeta{
+			Name:      in.OutboxName,
+			Namespace: item.Namespace,
+			Labels: map[string]string{
+				v1alpha1.LabelWorkItemUID: string(item.UID),
+				v1alpha1.LabelNoBackup:    v1alpha1.LabelNoBackupValue,
+			},
+			OwnerReferences: []metav1.OwnerReference{{
+				APIVersion: v1alpha1.GroupVersion.String(),
+				Kind:       v1alpha1.KindWorkItem,
+				Name:       item.Name,
+				UID:        item.UID,
+				Controller: &yes,
+			}},
+		},
+		Spec: v1alpha1.NotificationOutboxSpec{
+			WorkItemRef:     v1alpha1.WorkItemReference{Name: item.Name, UID: item.UID},
+			Transition:      in.Transition,
+			EscalationLevel: in.EscalationLevel,
+			Occurrence:      in.Occurrence,
+			ProviderName:    in.ProviderName,
+			IdempotencyKey:  in.IdempotencyKey,
+			TransitionTime:  in.TransitionTime,
+			Payload:         payload,
+			PayloadDigest:   apiutil.Digest(payload.Body),
+		},
+	}
+}
+
+// TransitionTime is when the transition was committed that an outbox tells of. Outboxes of
+// versions that did not write that have it in their body alone; ok is false if it is there
+// neither.
+func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
+	if ob.Spec.TransitionTime != nil {
+		return ob.Spec.TransitionTime.Time, true
+	}
+	return message.TimeIn(ob.Spec.Payload.Body)
+}
+
+// MatchesIntent tells whether an outbox belongs to an intent (I3): it was made for this WorkItem, has
+// this key and this name, and its bytes match their digest.
+func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return isWellFormed(ob) &&
+		ob.Spec.WorkItemRef.UID == item.UID &&
+		ob.Name == in.OutboxName &&
+		ob.Spec.IdempotencyKey == in.IdempotencyKey
+}
+
+// isWellFormed tells whether the operator could have made an outbox.
+func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
+	owner := metav1.GetControllerOfNoCopy(ob)
+	id := intent.IdentityOf(ob)
+	return owner != nil && owner.Kind == v1alpha1.KindWorkItem && owner.UID == ob.Spec.WorkItemRef.UID &&
+		id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey &&
+		apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+}

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+)
+
+// Doubted tells whether a shared provider has just refused an outbox in a way that parks a provider or gives an
+// outbox up, and both go on because no other namespace was refused.
+func Doubted(f Facts) bool {
+	st := &f.Outbox.Status
+	last := st.LastAttempt
+	return f.Provider.Spec.SharedWith != nil && !apiutil.IsFinished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && (providerhealth.NeedsFixReason(last.Reason) || providerhealth.IsPermanentRejection(last.Reason)) &&
+		st.ExcusedSince == nil && last.FinishTime != nil && f.Now.Sub(last.FinishTime.Time) < providerhealth.SuspectFor
+}
+
+// Probe returns the outbox with which a parked provider is tried next; nil if none is due. An
+// outbox that was never tried comes first, then the one whose last attempt is longest ago. So a
+// notification that is itself at fault does not block the others.
+func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, passed func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
+	var next *v1alpha1.NotificationOutbox
+	for i := range outboxes {
+		ob := &outboxes[i]
+		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested || passed(ob) ||
+			NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}).After(now) {
+			continue
+		}
+		if next == nil || triedBefore(ob, next) {
+			next = ob
+		}
+	}
+	return next
+}
+
+// triedBefore tells whether the last attempt of a was earlier than that of b. If neither was
+// tried, the older outbox comes first, so that all replicas choose the same one.
+func triedBefore(a, b *v1alpha1.NotificationOutbox) bool {
+	at := func(ob *v1alpha1.NotificationOutbox) time.Time {
+		if last := ob.Status.LastAttempt; last != nil && last.StartTime != nil {
+			return last.StartTime.Time
+		}
+		return time.Time{}
+	}
+	if one, other := at(a), at(b); !one.Equal(other) {
+		return one.Before(other)
+	}
+	if !a.CreationTimestamp.Equal(&b.CreationTimestamp) {
+		return a.CreationTimestamp.Before(&b.CreationTimestamp)
+	}
+	return a.Name < b.Name
+}

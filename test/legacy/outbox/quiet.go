@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
+	"github.com/workitem-operator/workitem-operator/test/legacy/intent"
+)
+
+// QuietHours returns the quiet hours of the providers that an item notifies, by name. find returns a
+// provider, or nil if there is none of that name. Only a provider with quiet hours needs to know those
+// of the others: for any other one, the result is nil.
+func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider, find func(name string) *v1alpha1.NotificationProvider) map[string]*v1alpha1.QuietHours {
+	if item == nil || provider == nil || provider.Spec.Quiet == nil {
+		return nil
+	}
+	hours := map[string]*v1alpha1.QuietHours{}
+	for _, in := range item.Status.Notifications {
+		if _, known := hours[in.ProviderName]; known {
+			continue
+		}
+		hours[in.ProviderName] = nil
+		if p := find(in.ProviderName); p != nil {
+			hours[in.ProviderName] = p.Spec.Quiet
+		}
+	}
+	return hours
+}
+
+// checkQuietHours asks whether the notification has to wait because its provider has quiet hours, and
+// whether it is still needed after them. What refers to earlier notifications goes out at any time, because
+// it may end something that rings; so does the retry of an attempt that may have reached the provider.
+func checkQuietHours(f Facts) (Decision, bool) {
+	if intent.IsFollowUp(f.Outbox.Spec.Transition) || isOutcomeAmbiguous(f) {
+		return Decision{}, false
+	}
+	until, waits := quietUntil(f)
+	switch {
+	case waits && until.IsZero():
+		return blockWith(v1alpha1.ReasonQuietHours, "the quiet hours of the NotificationProvider "+f.Outbox.Spec.ProviderName+" never end"), true
+	case waits:
+		d := blockWith(v1alpha1.ReasonQuietHours, "quiet hours delay it until "+until.UTC().Format(time.RFC3339))
+		d.At = until
+		return d, true
+	case apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:
+		return checkReplacedAfterQuietHours(f)
+	}
+	return Decision{}, false
+}
+
+// checkReplacedAfterQuietHours asks whether a later notification tells the same provider more about the item. This one ends
+// only once that one was sent: until then, that may still turn out to be needless itself, or be refused.
+// The item reports how it ended, which leads to the next pass. It does not wait for one whose turn comes
+// later.
+func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
+	all := f.Item.Status.Notifications
+	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == f.Outbox.Name })
+	for _, in := range slices.Backward(all[own+1:]) {
+		if in.ProviderName != f.Outbox.Spec.ProviderName || intent.IsFollowUp(in.Transition) {
+			continue
+		}
+		switch in.Phase {
+		case v1alpha1.NotificationSent, v1alpha1.NotificationHeld:
+			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
+			if lacks := f.IsOutboxMissing != nil && f.IsOutboxMissing(in.OutboxName); lacks && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
+				continue // Something keeps it from being made, for who knows how long.
+			} else if lacks {
+				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
+			}
+			if intent.Withheld(f.Item, &in) == "" && !findSendTime(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
+				return Decision{Action: Wait, Reason: v1alpha1.ReasonOutdated}, true
+			}
+		case v1alpha1.NotificationSuperseded, v1alpha1.NotificationDeadLettered:
+			if in.Reason == outcome.ReasonPartiallyDelivered {
+				return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+			}
+		}
+	}
+	return Decision{}, false
+}
+
+// isOutcomeAmbiguous tells whether the last attempt may have reached the provider. If the provider keeps keys, it
+// recognises the next one, but only for a time.
+func isOutcomeAmbiguous(f Facts) bool {
+	last := f.Outbox.Status.LastAttempt
+	if last == nil || last.Outcome == v1alpha1.OutcomeRejected {
+		return false
+	}
+	end, keyed := WindowEnd(&f.Outbox.Status, f.Provider)
+	return !keyed || f.Now.Before(end)
+}
+
+// quietUntil tells whether quiet hours delay the next attempt, and until when; zero if they never end.
+func quietUntil(f Facts) (until time.Time, waits bool) {
+	if f.Provider.Spec.Quiet == nil {
+		return time.Time{}, false
+	}
+	next := NextAttempt(f)
+	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, findSendTime(f, PendingSince(f))))
+	return until, !ends || until.After(next)
+}
+
+// findQuietEnd is the first time from at on at which it is not quiet. ends is false if there is none. What is
+// wrong with quiet hours stands in the status of the provider.
+func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
+	hours, _ := quiethours.Read(q)
+	if until, isQuiet := hours.At(at); isQuiet {
+		return until, !until.IsZero()
+	}
+	return at, true
+}
+
+// step is one step of an occurrence: first spec.notify, then each of spec.escalations. began is when it
+// was committed, and told is when the first of its providers may be notified.
+type step struct{ began, told time.Time }
+
+// findSendTime is when it is the turn of a notification to the outbox's provider that was committed at a time. If
+// quiet hours have delayed a step, the next one keeps its distance to it, so that people have time to act
+// before their boss hears. Of several steps that wait for one provider, the first one counts: it hears of
+// all of them at once.
+func findSendTime(f Facts, committed time.Time) time.Time {
+	var (
+		before, now   step
+		level         int32
+		own, ownQuiet time.Time
+	)
+	for _, in := range stepsOf(f.Item, f.Outbox.Spec.Occurrence) {
+		if in.EscalationLevel != level {
+			if !now.told.IsZero() {
+				before = now
+			}
+			now, level = step{}, in.EscalationLevel
+		}
+		began, hours := in.TransitionTime.Time, f.Quiet[in.ProviderName]
+		quietEnd, ends := findQuietEnd(hours, began)
+		told := quietEnd
+		if ends && hours != nil && !before.told.IsZero() {
+			told, ends = findQuietEnd(hours, datetime.Later(told, before.told.Add(began.Sub(before.began))))
+		}
+		if !ends {
+			continue // It is never told, and nobody waits for it.
+		}
+		if in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed) && (!quietEnd.After(began) || !quietEnd.Equal(ownQuiet)) {
+			own, ownQuiet = told, quietEnd
+		}
+		if now.told.IsZero() {
+			now = step{began, told}
+		}
+		now = step{apiutil.Earlier(now.began, began), apiutil.Earlier(now.told, told)}
+	}
+	return own
+}
+
+// stepsOf returns the notifications of the steps of an occurrence, in the order of the steps.
+func stepsOf(item *v1alpha1.WorkItem, occurrence int32) []v1alpha1.Intent {
+	var out []v1alpha1.Intent
+	for _, in := range item.Status.Notifications {
+		if in.Occurrence == occurrence && in.TransitionTime != nil && (in.Transition == v1alpha1.TransitionOverdue || in.Transition == v1alpha1.TransitionEscalated) {
+			out = append(out, in)
+		}
+	}
+	slices.SortStableFunc(out, func(a, b v1alpha1.Intent) int { return cmp.Compare(a.EscalationLevel, b.EscalationLevel) })
+	return out
+}

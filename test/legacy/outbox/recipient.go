@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// CurrentRecipient is who gets an outbox if it is sent now: whom the provider has for the item's
+// assignee, or, for a Cleared, who got what it clears. It is empty for the provider's usual
+// recipient, who also gets what another one refused.
+func CurrentRecipient(f Facts) v1alpha1.Recipient {
+	if HasPartialDelivery(&f.Outbox.Status) {
+		return "" // Finish the delivery to the usual recipients, even if the assignee has changed.
+	}
+	to := f.Outbox.Spec.Payload.Recipient
+	if f.Outbox.Spec.Transition != v1alpha1.TransitionCleared && f.Item != nil && f.Provider != nil {
+		to = f.Provider.Spec.Recipients[f.Item.Spec.Assignee]
+	}
+	if slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
+		return a.Recipient == to && a.Reason == outcome.ReasonRecipientRefused
+	}) {
+		return ""
+	}
+	return to
+}
+
+// DeliveredTo is who may have got an outbox; empty for the provider's usual recipient, and for nobody.
+func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
+	for _, a := range slices.Backward(ob.Status.History) {
+		if a.Outcome != v1alpha1.OutcomeRejected {
+			return a.Recipient
+		}
+	}
+	return ""
+}
+
+// RerouteRejection returns the result to record for a call. If only the notification's own recipient was
+// refused for good, neither the notification nor the provider is at fault, and the usual recipient
+// is told next. An answer that is in doubt changes nothing: the recipient may know already.
+func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) outcome.Result {
+	if !res.Apart || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
+		return res
+	}
+	who := string(to)
+	if item != nil && provider.Spec.Recipients[item.Spec.Assignee] == to {
+		who += ", the recipient for the assignee " + strconv.Quote(item.Spec.Assignee) + ","
+	}
+	res.Follow, res.Reason = outcome.FollowRetry, outcome.ReasonRecipientRefused
+	res.Message = who + " was refused, and the usual recipient is told instead. Correct spec.recipients of the provider " +
+		provider.Name + ", or the service: " + res.Message
+	return res
+}

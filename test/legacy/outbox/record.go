@@ -1,0 +1,363 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"cmp"
+	"math"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+)
+
+// MaxHistory is the number of finished attempts that an outbox keeps.
+const MaxHistory = 10
+
+// RunningAttempt is an attempt that has begun.
+type RunningAttempt struct {
+	// Number is the number of the attempt, counted from 1.
+	Number int32
+	// Holder is the identity of the process that makes the attempt.
+	Holder string
+	// Recipient is who is to get the notification; see the function CurrentRecipient.
+	Recipient v1alpha1.Recipient
+	// At is when the attempt began.
+	At time.Time
+}
+
+// LostAttempt has what a takeover found out about an attempt whose holder never recorded its outcome.
+type LostAttempt struct {
+	// Holder is the former holder of the claim.
+	Holder string
+	// Recipient is who was to get the notification, as far as that is known now.
+	Recipient v1alpha1.Recipient
+	// Since is when the Lease was created, which was before any call; nil if it is not known.
+	Since *metav1.Time
+}
+
+// BeginAttempt returns the status that counts an attempt, to be written before the call (I8). The
+// first attempt needs no such write: the created Lease is its record.
+//
+// If an earlier attempt has no outcome, it ends here as Ambiguous: its holder is gone, and
+// nobody knows what became of the call. lost is set if the Lease had a holder that the status
+// does not know.
+func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
+	st := RecordLostAttempt(ob, lost)
+	if st.FirstAttemptTime == nil {
+		st.FirstAttemptTime = apiutil.Timestamp(now)
+	}
+	countRetries(&st, now)
+	start := RunningAttempt{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
+	st.Attempts = start.Number
+	st.Phase = v1alpha1.OutboxPending
+	st.NextAttemptTime = nil
+	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: apiutil.Timestamp(now)}
+	st.Guarantee = GuaranteeNow(&st, provider, now)
+	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAttemptRunning, "an attempt is in flight", ob.Generation, now)
+	return st, start
+}
+
+// countRetries starts the retry deadline with the first attempt. Later it ends a time that did
+// not count towards the deadline.
+func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
+	if st.RetryStartTime == nil {
+		st.RetryStartTime = apiutil.Timestamp(now)
+		st.ExcusedSeconds = 0
+	} else if st.ExcusedSince != nil {
+		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
+	}
+	st.ExcusedSince = nil
+}
+
+// RecordLostAttempt returns the status with an attempt recorded as Ambiguous whose holder was lost.
+// Without such an attempt, it returns the status as it is. An outbox without attempts that has
+// a time for the next one has no lost attempt either: it was superseded and came back, or its
+// call was not made. From then on, every attempt is counted by a write.
+func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
+	st := *ob.Status.DeepCopy()
+	const words = "the process that made this attempt did not record its outcome"
+	switch {
+	case st.LastAttempt != nil && st.LastAttempt.Outcome == "":
+		a := *st.LastAttempt
+		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, words
+		appendHistory(&st, a)
+	case st.Attempts == 0 && lost != nil && st.NextAttemptTime == nil:
+		a := v1alpha1.Attempt{
+			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
+			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: words,
+		}
+		st.Attempts = 1
+		if lost.Since != nil {
+			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time), 0
+			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
+				// It was held up before that attempt, and may have been again since.
+				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)
+			}
+		}
+		appendHistory(&st, a)
+	}
+	return st
+}
+
+func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
+	st.LastAttempt = &a
+	st.History = append(st.History, a)
+	for len(st.History) > MaxHistory {
+		if st.History[0].Outcome == v1alpha1.OutcomeRejected {
+			st.EarlierRejections++
+		}
+		st.History = st.History[1:]
+	}
+}
+
+// RecordOutcome returns the status that records the outcome of an attempt. claimEnds is when the claim
+// runs out at the latest: after an ambiguous outcome, nobody sends the notification again
+// before that.
+func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
+	st := *ob.Status.DeepCopy()
+	borrowed := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
+	if borrowed {
+		res = redactForOtherNamespace(res)
+	}
+	res = stopIfProgressIsLost(&st, res)
+	recordProgress(&st, res, borrowed)
+	if st.FirstAttemptTime == nil {
+		st.FirstAttemptTime = apiutil.Timestamp(start.At)
+	}
+	if st.RetryStartTime == nil {
+		countRetries(&st, start.At)
+	}
+	st.Attempts = start.Number
+	st.NextAttemptTime = nil
+	st.ObservedCorrectionTime = providerhealth.LastCorrection(provider)
+	// The provider may have received the request after its window for the key had ended. Only
+	// an answer within the window proves that it still knew the key.
+	st.Guarantee = GuaranteeNow(&st, provider, now)
+	appendHistory(&st, attemptOf(start, res, now))
+	words := apiutil.Truncate(res.Message, 1024)
+	switch {
+	case res.IsComplete():
+		st.SentTime, st.Receipt = apiutil.Timestamp(now), apiutil.Truncate(res.Receipt, 1024)
+		finish(&st, v1alpha1.OutboxSent, provider, now)
+		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, words, ob.Generation, now)
+	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
+		st.Phase = v1alpha1.OutboxPending // It is a suspect for SuspectFor.
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, words+endAdvice(ob, res), ob.Generation, now)
+	case res.Follow == outcome.FollowHold:
+		finish(&st, v1alpha1.OutboxHeld, provider, now)
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, words, ob.Generation, now)
+	case res.Follow == outcome.FollowDeadLetter:
+		finish(&st, v1alpha1.OutboxDeadLettered, provider, now)
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, words+endAdvice(ob, res), ob.Generation, now)
+	case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
+		finish(&st, v1alpha1.OutboxHeld, provider, now)
+		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAmbiguousOutcome, words, ob.Generation, now)
+	case hasReachedDuplicateLimit(&st, provider):
+		finish(&st, v1alpha1.OutboxHeld, provider, now)
+		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+words, ob.Generation, now)
+	default:
+		st.Phase = v1alpha1.OutboxPending
+		schedule(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
+		if providerhealth.TimedOut(res) && !borrowed {
+			words += slowAdvice(provider)
+		}
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, words, ob.Generation, now)
+	}
+	return st
+}
+
+// RecordAbort returns the status after a call that was prepared but not made. It tells whoever
+// takes the claim over that the outcome is not in doubt. If this was the first attempt, it is
+// not counted, and the time for the next one shows that, as after Revived. A counted attempt is
+// recorded as Rejected. The notification stays due.
+func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
+	res := outcome.NotSent(outcome.ReasonCancelled, "the call was cancelled before it was made")
+	st := *ob.Status.DeepCopy()
+	if st.Attempts > 0 {
+		st = RecordOutcome(ob, provider, start, res, now, now)
+	}
+	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.Timestamp(now)
+	setDelivered(&st, metav1.ConditionFalse, res.Reason, res.Message, ob.Generation, now)
+	return st
+}
+
+// RestampFinish returns a status with an outcome as it is written now. If the outbox ends with it,
+// its time to be kept begins now, however long ago the provider answered: nobody could see the
+// end before.
+func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
+	if apiutil.IsFinished(&st) {
+		st.FinishedTime = apiutil.Timestamp(now)
+	}
+	return st
+}
+
+// attemptOf returns the record of an attempt that has ended.
+func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
+	a := v1alpha1.Attempt{
+		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
+		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
+	}
+	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
+		a.HTTPStatus = int32(res.HTTPStatus)
+	}
+	return a
+}
+
+// finish ends an outbox. It also sets the guarantee if the only attempt was lost, because
+// nothing has set it before.
+func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, provider *v1alpha1.NotificationProvider, now time.Time) {
+	st.Phase = phase
+	if st.Attempts > 0 && st.Guarantee == "" {
+		st.Guarantee = GuaranteeNow(st, provider, now)
+	}
+	st.FinishedTime = apiutil.Timestamp(now)
+	st.NextAttemptTime = nil
+	st.ExcusedSince = nil
+}
+
+// RecordFinish returns the status of an outbox that ends without a call.
+func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+	st := RecordLostAttempt(ob, lost)
+	finish(&st, d.Phase, provider, now)
+	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message, endMessages[d.Reason]), ob.Generation, now)
+	return st
+}
+
+var endMessages = map[string]string{
+	v1alpha1.ReasonDeadlineExceeded:  "the retry deadline passed; to send the notification again, annotate the outbox with workitem.dev/decision=Replay",
+	v1alpha1.ReasonAmbiguousOutcome:  "the provider may or may not have accepted the last attempt; to decide, annotate the outbox with workitem.dev/decision=Replay, MarkSent or Abandon",
+	v1alpha1.ReasonWorkItemCompleted: "the WorkItem was completed",
+	v1alpha1.ReasonWorkItemCancelled: "the WorkItem was cancelled",
+	v1alpha1.ReasonWorkItemGone:      "the WorkItem is deleted",
+	v1alpha1.ReasonSnoozed:           "the WorkItem was snoozed",
+	v1alpha1.ReasonNoLongerNotified:  "the WorkItem no longer names the provider",
+	v1alpha1.ReasonOvertaken:         "the WorkItem has become overdue several times since",
+	v1alpha1.ReasonNotOverdue:        "the WorkItem is not overdue any more",
+	v1alpha1.ReasonOutdated:          "a later notification of the WorkItem makes this one needless",
+	v1alpha1.ReasonLapsed:            "what it was to say does not hold at the moment: the due time was moved, or somebody has the WorkItem",
+}
+
+// RecordBlocked returns the status of an outbox that something holds up. If that is already recorded,
+// it returns the status as it is.
+func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+	st := *ob.Status.DeepCopy()
+	if d.Reason != v1alpha1.ReasonNotRequested {
+		st.Phase = v1alpha1.OutboxPending
+		st.Guarantee = GuaranteeNow(&st, provider, now)
+		switch {
+		case pausesDeadline(d.Reason) && st.ExcusedSince == nil:
+			st.ExcusedSince = apiutil.Timestamp(now)
+		case !pausesDeadline(d.Reason) && st.RetryStartTime != nil:
+			countRetries(&st, now)
+		}
+	}
+	setDelivered(&st, metav1.ConditionFalse, d.Reason, d.Message, ob.Generation, now)
+	return st
+}
+
+// pausesDeadline tells whether the time for which a reason holds an outbox up does not count towards
+// the retry deadline.
+func pausesDeadline(reason string) bool {
+	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
+}
+
+// setDelivered sets all conditions: Delivered, and Reconciling or Stalled if the phase calls
+// for it. It changes only what differs, so that the same facts never cause a second write.
+func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time) {
+	st.ObservedGeneration = generation
+	c := metav1.Condition{
+		Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: message,
+		ObservedGeneration: generation, LastTransitionTime: *apiutil.Timestamp(now),
+	}
+	meta.SetStatusCondition(&st.Conditions, c)
+	c.Status = metav1.ConditionTrue
+	waits := waitsFor(st.Phase, reason)
+	for _, c.Type = range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
+		if c.Type == waits {
+			meta.SetStatusCondition(&st.Conditions, c)
+		} else {
+			meta.RemoveStatusCondition(&st.Conditions, c.Type)
+		}
+	}
+}
+
+// waitsFor returns Reconciling for an outbox that goes on by itself, and Stalled for one that
+// needs a person. It is empty for an outbox that is done.
+func waitsFor(phase v1alpha1.OutboxPhase, reason string) string {
+	switch {
+	case phase == v1alpha1.OutboxDeadLettered || phase == v1alpha1.OutboxHeld || reason == v1alpha1.ReasonNotRequested:
+		return v1alpha1.ConditionStalled
+	case phase == v1alpha1.OutboxPending:
+		return v1alpha1.ConditionReconciling
+	}
+	return ""
+}
+
+// RefreshGuarantee returns the status with the guarantee that holds now. changed tells whether it
+// differs from the recorded one. An outbox has a guarantee from its first attempt on (I11).
+func RefreshGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
+	open := !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
+	if !open || ob.Status.Guarantee == "" || provider == nil {
+		return ob.Status, false
+	}
+	guarantee := GuaranteeNow(&ob.Status, provider, now)
+	if guarantee == ob.Status.Guarantee {
+		return ob.Status, false
+	}
+	st = *ob.Status.DeepCopy()
+	st.Guarantee = guarantee
+	return st, true
+}
+
+// ResumeDeadline returns the status of an outbox that only waits for its next attempt again: from now
+// on, time counts towards the retry deadline. changed tells whether it did not count before.
+func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
+	if ob.Status.ExcusedSince == nil || ob.Status.RetryStartTime == nil {
+		return ob.Status, false
+	}
+	st = *ob.Status.DeepCopy()
+	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
+		st.NextAttemptTime = apiutil.Timestamp(now) // It was due as soon as the provider could be called, which is now.
+	}
+	countRetries(&st, now)
+	return st, true
+}
+
+// AttemptState says how an attempt relates to the outbox as it is now.
+type AttemptState int
+
+const (
+	// StillRunning means that the attempt is the last one and has no outcome yet. Its outcome
+	// may be recorded.
+	StillRunning AttemptState = iota + 1
+	// AlreadyRecorded means that the outcome of this attempt is recorded. The write had
+	// succeeded, but its answer was lost.
+	AlreadyRecorded
+	// TooLate means that another holder has taken the outbox over, or that the outbox has
+	// ended.
+	TooLate
+)
+
+// StateOfAttempt returns the position of an attempt. The first attempt leaves no trace in the outbox
+// before its outcome; every later one does.
+func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
+	last := ob.Status.LastAttempt
+	switch {
+	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost:
+		return AlreadyRecorded
+	case apiutil.IsFinished(&ob.Status):
+		return TooLate
+	case last == nil && ob.Status.Attempts == 0 && start.Number == 1:
+		return StillRunning
+	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome == "":
+		return StillRunning
+	}
+	return TooLate
+}

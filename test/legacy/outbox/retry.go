@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"hash/fnv"
+	"strconv"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
+)
+
+// schedule sets the time of the next attempt.
+func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider, res outcome.Result, now, claimEnds time.Time) {
+	policy := provider.Spec.Retry
+	delay := Backoff(policy, key, st.Attempts)
+	switch {
+	case providerhealth.TimedOut(res):
+		delay = max(delay, slowBackoff(policy, st.History))
+		if res.Follow == outcome.FollowPark {
+			st.ExcusedSince = apiutil.Timestamp(now)
+		}
+	case res.Follow == outcome.FollowPark:
+		delay = policy.MaxBackoff.Duration
+		st.ExcusedSince = apiutil.Timestamp(now)
+	case res.Follow == outcome.FollowClose:
+		st.ExcusedSince = apiutil.Timestamp(now)
+		return
+	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
+		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
+	}
+	at := now.Add(delay)
+	if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
+		at = claimEnds
+	}
+	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
+}
+
+// slowBackoff is the shortest delay after calls that timed out in a row. It is four times as
+// long after each further one: a receiver that does its work and answers too late does that
+// work again each time.
+func slowBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
+	delay := providerhealth.FirstPatience
+	for i := len(history) - 2; i >= 0 && history[i].Reason == outcome.ReasonTimeout; i-- {
+		delay *= 4
+	}
+	return min(delay, policy.MaxBackoff.Duration)
+}
+
+// Backoff is the delay after the n-th attempt, counted from 1. It grows exponentially and is
+// random above the initial backoff. So two attempts are never closer than the initial backoff,
+// and notifications that failed together are not sent again together. The random part is
+// derived from the key, so that this stays a pure function.
+func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Duration {
+	low, high := policy.InitialBackoff.Duration, policy.MaxBackoff.Duration
+	ceiling := low
+	for range min(attempt, 62) {
+		if ceiling >= high/2 {
+			ceiling = high
+			break
+		}
+		ceiling *= 2
+	}
+	span := min(ceiling, high) - low
+	if span <= 0 {
+		return min(low, high)
+	}
+	return low + time.Duration(fraction(key, attempt)*float64(span))
+}
+
+// fraction is a number in [0, 1). It looks random, but is always the same for a key and an
+// attempt.
+func fraction(key string, attempt int32) float64 {
+	h := fnv.New64a()
+	_, _ = h.Write([]byte(key + "#" + strconv.Itoa(int(attempt))))
+	x := h.Sum64()
+	// The last bytes hardly change the high bits of an FNV hash, so mix them (splitmix64).
+	x ^= x >> 30
+	x *= 0xbf58476d1ce4e5b9
+	x ^= x >> 27
+	x *= 0x94d049bb133111eb
+	x ^= x >> 31
+	return float64(x>>11) / (1 << 53)
+}
+
+// maxExcused is a limit for excusedSeconds: a hundred years, which fit into a time.Duration.
+const maxExcused = 100 * 365 * 24 * 3600
+
+// Deadline is when the retries of an outbox end. ok is false before the first attempt, because
+// the deadline does not count until then. It does not count excused time either.
+func Deadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy, now time.Time) (at time.Time, ok bool) {
+	if st.RetryStartTime == nil {
+		return time.Time{}, false
+	}
+	excused := time.Duration(min(max(st.ExcusedSeconds, 0), maxExcused)) * time.Second
+	if st.ExcusedSince != nil {
+		excused += max(now.Sub(st.ExcusedSince.Time), 0)
+	}
+	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
+}
+
+// GuaranteeNow is the guarantee that holds for an outbox now (I11). It is EffectivelyOnce only
+// while the provider still knows the key of the first attempt.
+func GuaranteeNow(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time) v1alpha1.Guarantee {
+	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
+		return v1alpha1.GuaranteeAtLeastOnce
+	}
+	if end, ok := WindowEnd(st, provider); ok && !now.Before(end) {
+		return v1alpha1.GuaranteeAtLeastOnce
+	}
+	return v1alpha1.GuaranteeEffectivelyOnce
+}
+
+// WindowEnd is when the provider forgets the key of an outbox. ok is false if the provider
+// keeps no keys, or was never called.
+func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) (at time.Time, ok bool) {
+	if st.FirstAttemptTime == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
+		return time.Time{}, false
+	}
+	return st.FirstAttemptTime.Add(provider.Spec.Idempotency.Window.Duration), true
+}
+
+// SoonerWindowEnd returns at, or the end of the provider's window for the key if that is
+// sooner. The guarantee of the outbox changes then. A zero time means never.
+func SoonerWindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, at, now time.Time) time.Time {
+	if provider == nil {
+		return at
+	}
+	if end, has := WindowEnd(st, provider); has && now.Before(end) && (at.IsZero() || end.Before(at)) {
+		return end
+	}
+	return at
+}
+
+// ProviderGuarantee is the guarantee of a first attempt at a provider.
+func ProviderGuarantee(provider *v1alpha1.NotificationProvider) v1alpha1.Guarantee {
+	return GuaranteeNow(&v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
+}

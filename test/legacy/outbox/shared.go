@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"strconv"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// redactForOtherNamespace is a result as the outbox of another namespace may show it: without the words of the service, which may
+// name its address, or a recipient. An Event on the provider has them.
+func redactForOtherNamespace(res outcome.Result) outcome.Result {
+	switch {
+	case res.IsComplete():
+		res.Message = "the provider accepted it"
+	case res.HTTPStatus != 0:
+		res.Message = "the provider answered with the status " + strconv.Itoa(res.HTTPStatus) + seeEvents
+	default:
+		res.Message = "the call to the provider ended as " + res.Reason + seeEvents
+	}
+	return res
+}
+
+const seeEvents = "; the Events of its own namespace say more"
+
+// NotReadyMessage is what an outbox says of a provider that cannot be called. That of another namespace leaves out the
+// message, which names a Secret.
+func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) string {
+	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
+		return message
+	}
+	return "the NotificationProvider " + ob.Spec.ProviderName + " is not Ready: " + reason
+}

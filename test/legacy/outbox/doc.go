@@ -1,9 +1,0 @@
-// SPDX-FileCopyrightText: The WorkItem Operator Authors
-// SPDX-License-Identifier: Apache-2.0
-
-// Package outbox decides what the dispatcher does next with a NotificationOutbox, and computes the status that
-// records attempts, retries and manual decisions.
-//
-// Decide is the entry point. It never attempts a finished outbox. Functions do not modify their arguments. Comments
-// cite the invariants of docs/guarantees.md as I1 to I12.
-package outbox

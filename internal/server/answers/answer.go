@@ -44,11 +44,6 @@ func (s snooze) end(now time.Time, zone *time.Location) time.Time {
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }
 
-// possible tells whether a snooze changes anything: it brings no due time forward.
-func possible(item *v1alpha1.WorkItem, until time.Time) bool {
-	return item.Spec.DueTime != nil && until.After(item.Spec.DueTime.Time)
-}
-
 // answer is what somebody says about an item.
 type answer struct {
 	grant signedlink.Grant
@@ -88,37 +83,24 @@ func (a answer) decide(item *v1alpha1.WorkItem) fate {
 	if now.generation != a.saw.generation || a.kind == have && now.phase != a.saw.phase {
 		return changed
 	}
-	if s, ok := a.snooze(); ok && !possible(item, s.end(a.at, a.zone)) {
+	if s, ok := a.snooze(); ok && !lifecycle.CanSnooze(item, s.end(a.at, a.zone)) {
 		return changed
 	}
 	return 0
 }
 
-// give changes an item as the answer says.
+// give applies the action to an item.
 func (a answer) give(item *v1alpha1.WorkItem) {
-	stamp := &metav1.Time{Time: a.at.UTC().Truncate(time.Second)}
-	if a.kind == done {
-		item.Spec.State = v1alpha1.StateCompleted
-		item.Spec.Completion = &v1alpha1.Completion{By: a.by(), Time: stamp, Note: a.note, DueTime: item.Spec.DueTime}
-		return
+	action, now := lifecycle.Action{By: a.by(), Note: a.note, Time: a.at}, sightOf(item, a.at)
+	seen := lifecycle.Period{Phase: now.phase, Occurrence: now.occurrence}
+	switch s, isSnooze := a.snooze(); {
+	case isSnooze:
+		action.Snooze(item, seen, &metav1.Time{Time: s.end(a.at, a.zone)})
+	case a.kind == done:
+		action.Complete(item)
+	default:
+		action.Acknowledge(item, seen, nil)
 	}
-	now := sightOf(item, a.at)
-	taken := &v1alpha1.Acknowledgement{
-		By: a.by(), Time: stamp, Note: a.note, UID: item.UID, Occurrence: now.occurrence, Phase: now.phase, DueTime: item.Spec.DueTime,
-	}
-	if s, ok := a.snooze(); ok {
-		until := &metav1.Time{Time: s.end(a.at, a.zone)}
-		item.Spec.SnoozedUntil = until
-		if a.note == "" {
-			return
-		}
-		// A snooze has no room for words. Who says something about it is taken to have the item meanwhile.
-		taken.Until, taken.Phase = until, v1alpha1.PhaseOpen
-		if now.phase == v1alpha1.PhaseOverdue {
-			taken.Occurrence++ // The snooze ends the current one.
-		}
-	}
-	item.Spec.Acknowledgement = taken
 }
 
 // stands tells whether an item has the answer, since the page was opened.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -73,7 +74,7 @@ func formFor(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys si
 	f := &ui.Form{Seal: seal(sightOf(item, now), now, g, keys)}
 	for _, s := range snoozes {
 		until := s.end(now, time.Local)
-		if !possible(item, until) {
+		if !lifecycle.CanSnooze(item, until) {
 			continue
 		}
 		shown := ui.Snooze{Value: s.value, Label: s.label}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -194,7 +195,7 @@ func (h *handler) became(a answer, item *v1alpha1.WorkItem, what fate, name, not
 	case changed:
 		p := h.open(item, a.grant, keys)
 		p.News = &ui.News{Says: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
-		if s, ok := a.snooze(); ok && !possible(item, s.end(a.at, a.zone)) {
+		if s, ok := a.snooze(); ok && !lifecycle.CanSnooze(item, s.end(a.at, a.zone)) {
 			p.News.Says = ui.Sentence{Before: "Your answer was not written: this is not due before", At: item.Spec.DueTime.Time, After: ". Choose a later time."}
 		} else if p.Holder != nil {
 			p.News.Says.Before = "Your answer was not written: somebody else has answered meanwhile. Look at it, and answer again if you have to."

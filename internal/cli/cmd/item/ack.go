@@ -54,7 +54,7 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 		// The user name is optional: failing to look it up does not block the acknowledgement.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("your user name is not recorded", err)
-		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]observedState{}}
+		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]lifecycle.Period{}}
 		return resource.ChangeItems(f, cmd, args, output, a.acknowledge)
 	}
 	return cmd
@@ -68,30 +68,16 @@ type ackOptions struct {
 	until    *metav1.Time
 	takeOver bool
 	// seen is the state of each item when it was first read, to detect a phase change between retries.
-	seen map[types.UID]observedState
-}
-
-// observedState identifies what an acknowledgement applies to: an overdue occurrence, or the open period before it.
-type observedState struct {
-	phase      v1alpha1.WorkItemPhase
-	occurrence int32
-}
-
-// observeState returns the observed state of an active item.
-func observeState(item *v1alpha1.WorkItem) observedState {
-	if item.Status.Phase == v1alpha1.PhaseOverdue {
-		return observedState{v1alpha1.PhaseOverdue, item.Status.Occurrence}
-	}
-	return observedState{v1alpha1.PhaseOpen, item.Status.Occurrence + 1}
+	seen map[types.UID]lifecycle.Period
 }
 
 func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 	if !lifecycle.IsActive(item) {
 		return resource.ChangeResult{}, a.inactiveError(item)
 	}
-	observed := observeState(item)
+	observed := lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
 	if before, known := a.seen[item.UID]; known && before != observed {
-		return resource.ChangeResult{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", observed.phase)
+		return resource.ChangeResult{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", observed.Phase)
 	}
 	a.seen[item.UID] = observed
 	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
@@ -102,13 +88,10 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 			return resource.ChangeResult{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", displayName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
 		}
 	}
-	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
-		By: a.by, Time: cmdutil.TruncateToSeconds(a.Clock.Now()), Until: a.until, Note: a.note, UID: item.UID, Occurrence: observed.occurrence, Phase: observed.phase,
-		DueTime: item.Spec.DueTime,
-	}
+	lifecycle.Action{By: a.by, Note: a.note, Time: a.Clock.Now()}.Acknowledge(item, observed, a.until)
 	end, result := a.until, resource.ChangeResult{Operation: "acknowledged"}
 	switch due := item.Spec.DueAt(); {
-	case observed.phase == v1alpha1.PhaseOverdue || due == nil:
+	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
 		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + ", and becomes overdue when the operator looks: acknowledge it again then"
 	case end == nil || end.After(due.Time):

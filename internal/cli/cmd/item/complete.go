@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -45,7 +44,7 @@ task. "reopen" takes the answer back.`,
 		// The user name is optional: failing to look it up does not block the completion.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("your user name is not recorded", err)
-		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver, now: cmdutil.TruncateToSeconds(f.Clock.Now())}
+		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver}
 		return resource.ChangeItems(f, cmd, args, output, options.complete)
 	}
 	return cmd
@@ -57,7 +56,6 @@ type completeOptions struct {
 
 	by, note string
 	takeOver bool
-	now      *metav1.Time
 }
 
 // complete marks an item as completed. An existing completion is kept, unless its author changes the note or
@@ -78,7 +76,6 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 	case hasCompletion && !o.takeOver:
 		return resource.ChangeResult{}, fmt.Errorf("%s; --take-over replaces that", describeCompletion(first, o.Clock.Now()))
 	}
-	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{By: o.by, Time: o.now, Note: o.note, DueTime: item.Spec.DueTime}
+	lifecycle.Action{By: o.by, Note: o.note, Time: o.Clock.Now()}.Complete(item)
 	return resource.ChangeResult{Operation: "completed"}, nil
 }

@@ -124,9 +124,9 @@ func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource
 	case due.IsZero():
 		item.Spec.DueTime = until
 		return resource.ChangeResult{Operation: "due " + printers.LocalTime(until, now), Note: "had no due time: it has one now"}
-	case !until.After(due.Time):
+	case !lifecycle.CanSnooze(item, until.Time):
 		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + ", which is not before that: a snooze brings no due time forward"}
 	}
-	item.Spec.SnoozedUntil = until
+	lifecycle.Action{Time: now}.Snooze(item, lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence), until)
 	return resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}
 }

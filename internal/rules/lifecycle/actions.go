@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+// Period identifies what an acknowledgement applies to: an overdue occurrence, or the time before the next one.
+type Period struct {
+	Phase      v1alpha1.WorkItemPhase
+	Occurrence int32
+}
+
+// PeriodOf returns the period of an active item with this phase and occurrence.
+func PeriodOf(phase v1alpha1.WorkItemPhase, occurrence int32) Period {
+	if phase == v1alpha1.PhaseOverdue {
+		return Period{v1alpha1.PhaseOverdue, occurrence}
+	}
+	return Period{v1alpha1.PhaseOpen, occurrence + 1}
+}
+
+// Action is a user's request to change an item. Its methods modify the spec in place, for the kubectl plugin and the
+// answer page alike.
+type Action struct {
+	By, Note string
+	Time     time.Time
+}
+
+// Acknowledge acknowledges an item for the period that the user saw. until may be nil.
+func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
+	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
+		By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), Until: until,
+		UID: item.UID, Occurrence: seen.Occurrence, Phase: seen.Phase, DueTime: item.Spec.DueTime,
+	}
+}
+
+// Complete completes an item for its current due time.
+func (a Action) Complete(item *v1alpha1.WorkItem) {
+	item.Spec.State = v1alpha1.StateCompleted
+	item.Spec.Completion = &v1alpha1.Completion{By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.Spec.DueTime}
+}
+
+// CanSnooze reports whether a snooze has an effect. It cannot bring the due time forward.
+func CanSnooze(item *v1alpha1.WorkItem, until time.Time) bool {
+	return item.Spec.DueTime != nil && until.After(item.Spec.DueTime.Time)
+}
+
+// Snooze snoozes an item for which CanSnooze is true. It leaves dueTime alone, which a manifest may own. A snooze has
+// no field for a note, so a note becomes an acknowledgement of the snoozed period.
+func (a Action) Snooze(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
+	item.Spec.SnoozedUntil = until
+	if a.Note == "" {
+		return
+	}
+	if seen.Phase == v1alpha1.PhaseOverdue { // The snooze ends this occurrence.
+		seen = PeriodOf(v1alpha1.PhaseOpen, seen.Occurrence)
+	}
+	a.Acknowledge(item, seen, until)
+}

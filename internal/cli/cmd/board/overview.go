@@ -5,6 +5,7 @@ package board
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,18 +27,23 @@ import (
 // maxRows is the maximum number of items shown per section.
 const maxRows = 100
 
+// providerReadTimeout bounds how long an unavailable API server delays the overview.
+const providerReadTimeout = 2 * time.Second
+
 // overview returns the overview page, which is rebuilt at most once per minRefreshInterval.
-func (b *server) overview() ui.Board {
+func (b *server) overview(ctx context.Context) ui.Board {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if now := b.Clock.Now(); b.overviewTime.IsZero() || now.Sub(b.overviewTime) >= minRefreshInterval {
-		b.overviewPage, b.overviewTime = b.buildOverview(), now
+		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), providerReadTimeout) // The page is shared by all viewers.
+		defer stop()
+		b.overviewPage, b.overviewTime = b.buildOverview(ctx), now
 	}
 	return b.overviewPage
 }
 
 // buildOverview groups and counts the cached items.
-func (b *server) buildOverview() ui.Board {
+func (b *server) buildOverview(ctx context.Context) ui.Board {
 	var overdue, upcoming []*v1alpha1.WorkItem
 	unacknowledged, undated, finished := 0, 0, 0
 	for _, obj := range b.items.Objects() {
@@ -57,7 +63,7 @@ func (b *server) buildOverview() ui.Board {
 		}
 	}
 	out := ui.Board{Place: b.scope, Sum: "Nothing is overdue", Parts: []ui.Part{
-		b.buildSection("Overdue", "Nothing is overdue.", overdue), b.buildSection("Next", "Nothing else has a due time.", upcoming),
+		b.buildSection(ctx, "Overdue", "Nothing is overdue.", overdue), b.buildSection(ctx, "Next", "Nothing else has a due time.", upcoming),
 	}}
 	if len(overdue)+len(upcoming)+undated+finished == 0 {
 		out.Sum = "There are no work items"
@@ -93,7 +99,7 @@ func (b *server) buildOverview() ui.Board {
 	return out
 }
 
-func (b *server) buildSection(name, emptyText string, items []*v1alpha1.WorkItem) ui.Part {
+func (b *server) buildSection(ctx context.Context, name, emptyText string, items []*v1alpha1.WorkItem) ui.Part {
 	acknowledged := map[*v1alpha1.WorkItem]int{} // Unacknowledged items sort first, so maxRows drops them last.
 	for _, item := range items {
 		if itemcmd.AcknowledgedBy(item, b.Clock.Now()) != printers.None {
@@ -105,7 +111,7 @@ func (b *server) buildSection(name, emptyText string, items []*v1alpha1.WorkItem
 	})
 	out := ui.Part{Name: name, Count: len(items), None: emptyText}
 	for _, item := range items[:min(len(items), maxRows)] {
-		out.Rows = append(out.Rows, b.buildRow(item))
+		out.Rows = append(out.Rows, b.buildRow(ctx, item))
 	}
 	if more := len(items) - len(out.Rows); more > 0 {
 		out.More = "And " + strconv.Itoa(more) + ` more. "kubectl workitem list" has all of them.`
@@ -118,7 +124,7 @@ var problemNotices = []diagnosis.Notice{
 	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
 }
 
-func (b *server) buildRow(item *v1alpha1.WorkItem) ui.Row {
+func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
 	at := item.Spec.DueAt()
 	out := ui.Row{
 		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Place: item.Name, Assignee: item.Spec.Assignee,
@@ -133,8 +139,9 @@ func (b *server) buildRow(item *v1alpha1.WorkItem) ui.Row {
 	if holder := itemcmd.AcknowledgedBy(item, b.Clock.Now()); holder != printers.None {
 		out.Holder = holder
 	}
-	if what, next := itemcmd.NextNotification(item, b.Clock.Now()); what != "" {
-		out.Next = "Next " + what + " " + printers.RelativeTime(next, b.Clock.Now())
+	b.Warn("the board may show repeats that are skipped", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
+	if next := b.forecaster.Next(item, b.Clock.Now()); itemcmd.TransitionLabels[next.Transition] != "" {
+		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, b.Clock.Now())
 	}
 	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
 		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})

@@ -45,6 +45,7 @@ type server struct {
 	// overviewPage is the cached overview, built at overviewTime.
 	overviewPage ui.Board
 	overviewTime time.Time
+	forecaster   resource.Forecaster
 }
 
 // itemPage is the cached page of one item.
@@ -110,7 +111,7 @@ func (b *server) route(req *http.Request) (int, page) {
 		}
 	}
 	if path == "" {
-		return http.StatusOK, b.overview()
+		return http.StatusOK, b.overview(req.Context())
 	}
 	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
 		return b.serveItem(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})

@@ -48,10 +48,15 @@ each.
   kubectl workitem list -A -l team=sre -o wide`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	pending := &resource.PendingOutboxes{}
-	l := resource.NewListing(f, cmd, itemTable(f, pending))
+	pending, forecaster := &resource.PendingOutboxes{}, &resource.Forecaster{}
+	l := resource.NewListing(f, cmd, itemTable(f, pending, forecaster))
 	l.Prefetch = func(ctx context.Context, c client.WithWatch, objects []runtime.Object) {
 		f.Warn(resource.IncompleteStatusWarning, pending.Load(ctx, c, objects))
+		for _, obj := range objects {
+			if item, ok := obj.(*v1alpha1.WorkItem); ok {
+				f.Warn("NEXT may show repeats that are skipped", forecaster.Load(ctx, c, item, f.Clock.Now()))
+			}
+		}
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		missing, err := filterByName(l, args)
@@ -111,7 +116,7 @@ func filterByName(l *resource.Listing, args []string) (missing func() error, err
 }
 
 // itemTable returns the table for work items: the columns of kubectl get, with a relative due time.
-func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes) *printers.Table {
+func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster *resource.Forecaster) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
 			{Name: "Name"},
@@ -135,7 +140,7 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes) *printers.
 				return nil
 			}
 			return []any{
-				item.Name, printers.OrNone(item.Status.Phase), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(item, f.Clock.Now()),
+				item.Name, printers.OrNone(item.Status.Phase), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
 				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, pending.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 			}
@@ -156,28 +161,21 @@ func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
 	return printers.RelativeTime(at, now)
 }
 
-// transitionLabels are the labels of transitions in the NEXT column.
-var transitionLabels = map[v1alpha1.Transition]string{
+// TransitionLabels names upcoming notifications. Overdue has no label, because the due time is shown anyway.
+var TransitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder: "reminder", v1alpha1.TransitionEscalated: "step", v1alpha1.TransitionRepeated: "repeat",
 }
 
-// formatNext returns the NEXT cell: the next notification and the time remaining.
-func formatNext(item *v1alpha1.WorkItem, now time.Time) string {
-	switch what, at := NextNotification(item, now); {
-	case at.IsZero():
+// formatNext returns the NEXT column.
+func formatNext(next lifecycle.Upcoming, now time.Time) string {
+	switch label := TransitionLabels[next.Transition]; {
+	case next.At.IsZero():
 		return printers.None
-	case what == "":
-		return "due" // The DUE column already shows the time.
+	case label == "":
+		return "due"
 	default:
-		return what + " " + strings.TrimPrefix(printers.RelativeTime(at, now), "in ")
+		return label + " " + strings.TrimPrefix(printers.RelativeTime(&metav1.Time{Time: next.At}, now), "in ")
 	}
-}
-
-// NextNotification returns the label and time of the next notification, assuming that no user acts on the item. The
-// time is zero if there is none. The label is empty if the next event is the item becoming due.
-func NextNotification(item *v1alpha1.WorkItem, now time.Time) (what string, at *metav1.Time) {
-	next := lifecycle.NextNotification(item, nil, now)
-	return transitionLabels[next.Transition], &metav1.Time{Time: next.At}
 }
 
 // AcknowledgedBy returns the user who acknowledged the item, or printers.None if no acknowledgement is in effect.

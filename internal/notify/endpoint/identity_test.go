@@ -39,7 +39,7 @@ func TestTheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
 	for name, tc := range map[string]struct {
 		data   map[string]string
 		ref    string
-		reason string // empty: it can be used
+		reason string // Empty if the certificate is usable.
 		says   string
 	}{
 		"a Secret of the type kubernetes.io/tls": {map[string]string{"tls.crt": cert, "tls.key": key}, "tls.crt", "", ""},
@@ -74,8 +74,7 @@ func TestTheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
 	}
 }
 
-// From the moment that a renewed certificate is read, no call is made on a connection that
-// was opened with the old one.
+// Once a renewed certificate has been read, no request uses a connection that was opened with the old one.
 func TestARenewedClientCertificateIsShownAtOnce(t *testing.T) {
 	t.Parallel()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{TLS: true, HTTP2: true})

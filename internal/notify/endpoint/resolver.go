@@ -1,13 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package endpoint turns a NotificationProvider into something that can be sent
-// to: it reads the Secrets that the provider names.
+// Package endpoint resolves a NotificationProvider and the Secrets it references into a delivery.Sender.
 //
-// Secrets are read by get alone, from the API server, and a value is at most two
-// seconds old when it is used: nothing is listed or watched, and no cache holds
-// what no provider names. No secret ever leaves the package except inside a
-// delivery.Sender.
+// Secrets are read from the API server with get only, never list or watch, so unreferenced Secrets are not cached. A
+// value is at most two seconds old when it is used. Secret values leave this package only inside a delivery.Sender.
 package endpoint
 
 import (
@@ -26,30 +23,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 )
 
-// Problem is why a provider cannot be called: something that a person has to put
-// right, as opposed to trouble of the API server.
+// Problem is a configuration error that makes a provider unusable until a user fixes it, as opposed to a transient
+// API server error.
 type Problem struct {
-	// Reason is one of the reasons of the provider's condition Ready.
+	// Reason is a reason of the provider's Ready condition.
 	Reason string
-	// Message says what is wrong and names the Secret; it holds no secret.
+	// Message describes the error and names the Secret. It contains no secret values.
 	Message string
 }
 
-// Error makes a Problem an error.
+// Error implements error.
 func (p *Problem) Error() string { return p.Message }
 
-// Endpoint is a provider that can be sent to.
+// Endpoint is a resolved provider.
 type Endpoint struct {
-	// Sender makes the calls.
+	// Sender delivers the messages.
 	Sender delivery.Sender
-	// Secrets says which versions of which Secrets it was made from, as
-	// name@resourceVersion; empty if the provider names none.
+	// Secrets lists the Secrets that Sender was built from, as name@resourceVersion. It is empty if the provider
+	// references none.
 	Secrets string
-	// Timeout is how long one call may take.
+	// Timeout limits one delivery attempt.
 	Timeout time.Duration
 }
 
-// Resolver makes Endpoints. It is safe for concurrent use.
+// Resolver resolves providers into Endpoints. It is safe for concurrent use.
 type Resolver struct {
 	secrets secrets
 	network delivery.Network
@@ -58,35 +55,33 @@ type Resolver struct {
 	senders map[types.UID]madeSender
 }
 
-// madeSender is a sender, with what it was made from.
+// madeSender is a sender with the spec and Secret versions that it was built from.
 type madeSender struct {
 	spec    *v1alpha1.NotificationProviderSpec
 	secrets string
 	sender  delivery.Sender
 }
 
-// NewResolver returns a Resolver that reads Secrets from api and lets providers
-// reach what guard allows.
+// NewResolver returns a Resolver that reads Secrets from api. Its senders connect only to addresses that guard
+// allows.
 func NewResolver(api client.Reader, clk clock.PassiveClock, guard *delivery.Guard, userAgent string) *Resolver {
 	return &Resolver{secrets: secrets{api: api, clock: clk}, network: delivery.Network{Guard: guard, UserAgent: userAgent}, senders: map[types.UID]madeSender{}}
 }
 
-// UseProxy has providers called through an HTTP proxy, unless they decline it; nil is none.
-// Call it before the first Resolve.
+// UseProxy sets the HTTP proxy for providers that do not opt out; nil disables it. Call it before the first Resolve.
 func (r *Resolver) UseProxy(proxy delivery.Proxy) { r.network.Proxy = proxy }
 
-// Freshness says how old the value of a Secret may be.
+// Freshness selects whether a cached Secret may be used.
 type Freshness int
 
 const (
 	// Recent accepts a value that was read within the last two seconds.
 	Recent Freshness = iota + 1
-	// Now reads the Secret again.
+	// Now bypasses the cache.
 	Now
 )
 
-// Resolve makes the Endpoint of a provider. The error is a *Problem if a person has
-// to put something right.
+// Resolve returns the Endpoint for a provider. The error is a *Problem if a user has to fix the configuration.
 func (r *Resolver) Resolve(ctx context.Context, p *v1alpha1.NotificationProvider, fresh Freshness) (Endpoint, error) {
 	kind, err := provider.Of(p)
 	if err != nil {
@@ -103,8 +98,8 @@ func (r *Resolver) Resolve(ctx context.Context, p *v1alpha1.NotificationProvider
 	return ep, err
 }
 
-// sender keeps one Sender for each provider, and with it its connections, until
-// the provider's spec or one of its Secrets changes.
+// sender returns the provider's cached Sender, which preserves its connections. The Sender is rebuilt when the spec
+// or a Secret changes.
 func (r *Resolver) sender(p *v1alpha1.NotificationProvider, kind provider.Type, values *values) (delivery.Sender, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -129,7 +124,7 @@ func (r *Resolver) sender(p *v1alpha1.NotificationProvider, kind provider.Type, 
 	return sender, nil
 }
 
-// Forget lets go of what is kept for a provider that is gone.
+// Forget closes and removes the cached Sender of a deleted provider.
 func (r *Resolver) Forget(uid types.UID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -139,7 +134,7 @@ func (r *Resolver) Forget(uid types.UID) {
 	}
 }
 
-// HasSecrets tells whether a provider names any Secret.
+// HasSecrets reports whether a provider references any Secret.
 func HasSecrets(p *v1alpha1.NotificationProvider) bool {
 	kind, err := provider.Of(p)
 	return err == nil && len(kind.Secrets(p)) > 0

@@ -28,10 +28,10 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// signingKey is a key of Standard Webhooks.
+// signingKey is a Standard Webhooks signing key.
 var signingKey = "whsec_" + base64.StdEncoding.EncodeToString([]byte("0123456789abcdef0123456789abcdef"))
 
-// api is an API server that counts reads of Secrets and can refuse them.
+// api is a fake API server that counts Secret reads and can inject errors.
 type api struct {
 	client.WithWatch
 	mu    sync.Mutex
@@ -74,7 +74,7 @@ func (a *api) set(t *testing.T, name string, data map[string]string) {
 	if err := a.Get(t.Context(), key, s); err != nil {
 		t.Fatal(err)
 	}
-	a.reads-- // This one is the test's own.
+	a.reads-- // Do not count the test's own read.
 	s.Data = secret(name, data).Data
 	if err := a.Update(t.Context(), s); err != nil {
 		t.Fatal(err)
@@ -91,8 +91,7 @@ func secret(name string, data map[string]string) *corev1.Secret {
 
 func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
-// A value is at most two seconds old when it is used, and one read serves everyone
-// who asks meanwhile.
+// A value is at most two seconds old when it is used, and all callers within that time share one read.
 func TestASecretIsAtMostTwoSecondsOld(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "one", "other": "two"}))
@@ -189,7 +188,7 @@ func TestProblems(t *testing.T) {
 	}
 }
 
-// Trouble of the API server is not remembered, what it says is.
+// Transient API server errors are not cached, but NotFound is.
 func TestTroubleIsNotRemembered(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "one"}))
@@ -207,7 +206,7 @@ func TestTroubleIsNotRemembered(t *testing.T) {
 	if err := get(); err != nil {
 		t.Errorf("the trouble is over, and yet: %v", err)
 	}
-	// A value that is two seconds old is not used because the read failed.
+	// A failed read does not fall back to an expired value.
 	a.clock.SetTime(noon.Add(2 * time.Second))
 	a.fails(errors.New("connection refused"))
 	if err := get(); err == nil {
@@ -225,7 +224,7 @@ func TestTroubleIsNotRemembered(t *testing.T) {
 	}
 }
 
-// A sender, and its connections, are kept until something changes.
+// A sender and its connections are reused until the configuration changes.
 func TestSendersAreKeptUntilTheConfigurationChanges(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "one", "key": signingKey}))
@@ -261,8 +260,7 @@ func TestSendersAreKeptUntilTheConfigurationChanges(t *testing.T) {
 	}
 }
 
-// A rotation counts also where both values hold bytes that are no UTF-8, such as a
-// Latin-1 password in a header.
+// A rotation is detected even if both values are invalid UTF-8, such as a Latin-1 password in a header.
 func TestRotationOfBytesThatAreNoUTF8(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "caf\xe9"}))

@@ -21,14 +21,13 @@ import (
 )
 
 const (
-	// maxAge is how old a value may be when it is used.
+	// maxAge is the maximum age of a cached Secret when it is used.
 	maxAge = 2 * time.Second
-	// keep is how long a value that nobody asks for stays in memory; it is dropped when
-	// another Secret is first read after that.
+	// keep is how long an unused Secret stays cached. Eviction runs when another Secret is added to the cache.
 	keep = 10 * time.Second
 )
 
-// secrets reads Secrets and shares what several calls within two seconds read.
+// secrets reads Secrets from the API server and caches them for maxAge.
 type secrets struct {
 	api   client.Reader
 	clock clock.PassiveClock
@@ -37,7 +36,7 @@ type secrets struct {
 	read map[types.NamespacedName]*reading
 }
 
-// reading is one read of one Secret. Whoever holds mu reads, the others wait for it.
+// reading is the latest read of one Secret. mu is held during the request, so concurrent callers wait for its result.
 type reading struct {
 	mu      sync.Mutex
 	at      time.Time
@@ -66,7 +65,7 @@ func (s *secrets) get(ctx context.Context, key types.NamespacedName, fresh Fresh
 	return r.secret, nil
 }
 
-// fetch reads a Secret. Its age counts from before the request.
+// fetch reads a Secret into r. Its age is measured from before the request.
 func (s *secrets) fetch(ctx context.Context, key types.NamespacedName, r *reading, now time.Time) error {
 	secret := &corev1.Secret{}
 	err := s.api.Get(ctx, key, secret)
@@ -101,8 +100,7 @@ func (s *secrets) reading(key types.NamespacedName) *reading {
 	return r
 }
 
-// drop forgets what nobody has asked for lately. A reading that is under way is
-// not touched.
+// drop evicts entries that have not been read recently. It skips entries that are in use.
 func (s *secrets) drop() {
 	now := s.clock.Now()
 	for key, r := range s.read {
@@ -116,17 +114,16 @@ func (s *secrets) drop() {
 	}
 }
 
-// values are the values that one provider has in Secrets.
+// values holds the Secret values for one resolution of a provider.
 type values struct {
 	secrets   *secrets
 	namespace string
 	fresh     Freshness
-	// read are the Secrets that were read, by name: what is in one belongs together.
+	// read holds the loaded Secrets by name, so that all keys of a Secret come from the same version.
 	read map[string]secretValue
 }
 
-// fetch reads the Secret of a reference, unless it was read before, and makes sure that it
-// has a value for it.
+// fetch loads the referenced Secret, unless it is already loaded, and checks that the key has a value.
 func (v *values) fetch(ctx context.Context, ref v1alpha1.SecretKeyReference) error {
 	if _, known := v.read[ref.Name]; !known {
 		secret, err := v.secrets.get(ctx, types.NamespacedName{Namespace: v.namespace, Name: ref.Name}, v.fresh)
@@ -139,7 +136,7 @@ func (v *values) fetch(ctx context.Context, ref v1alpha1.SecretKeyReference) err
 	return err
 }
 
-// get is a value of a Secret that was read. The error is a *Problem.
+// get returns a value from a loaded Secret. The error is a *Problem.
 func (v *values) get(ref v1alpha1.SecretKeyReference) (string, error) {
 	value := string(v.read[ref.Name].data[ref.Key])
 	if strings.TrimSpace(value) == "" {
@@ -148,7 +145,7 @@ func (v *values) get(ref v1alpha1.SecretKeyReference) (string, error) {
 	return value, nil
 }
 
-// used says which versions of which Secrets were read, as Endpoint.Secrets does.
+// used returns the names and versions of the loaded Secrets, in the format of Endpoint.Secrets.
 func (v *values) used() string {
 	var out []string
 	for name, secret := range v.read {

@@ -48,15 +48,15 @@ type Endpoint struct {
 
 // Resolver resolves providers into Endpoints. It is safe for concurrent use.
 type Resolver struct {
-	secrets secrets
+	secrets secretCache
 	network delivery.Network
 
 	mu      sync.Mutex
-	senders map[types.UID]madeSender
+	senders map[types.UID]cachedSender
 }
 
-// madeSender is a sender with the spec and Secret versions that it was built from.
-type madeSender struct {
+// cachedSender is a sender with the spec and Secret versions that it was built from.
+type cachedSender struct {
 	spec    *v1alpha1.NotificationProviderSpec
 	secrets string
 	sender  delivery.Sender
@@ -65,7 +65,7 @@ type madeSender struct {
 // NewResolver returns a Resolver that reads Secrets from api. Its senders connect only to addresses that guard
 // allows.
 func NewResolver(api client.Reader, clk clock.PassiveClock, guard *delivery.Guard, userAgent string) *Resolver {
-	return &Resolver{secrets: secrets{api: api, clock: clk}, network: delivery.Network{Guard: guard, UserAgent: userAgent}, senders: map[types.UID]madeSender{}}
+	return &Resolver{secrets: secretCache{api: api, clock: clk}, network: delivery.Network{Guard: guard, UserAgent: userAgent}, senders: map[types.UID]cachedSender{}}
 }
 
 // UseProxy sets the HTTP proxy for providers that do not opt out; nil disables it. Call it before the first Resolve.
@@ -87,28 +87,28 @@ func (r *Resolver) Resolve(ctx context.Context, p *v1alpha1.NotificationProvider
 	if err != nil {
 		return Endpoint{}, &Problem{Reason: v1alpha1.ReasonSecretInvalid, Message: err.Error()}
 	}
-	values := &values{secrets: &r.secrets, namespace: p.Namespace, fresh: fresh, read: map[string]secretValue{}}
+	values := &secretValues{secrets: &r.secrets, namespace: p.Namespace, fresh: fresh, loaded: map[string]secretValue{}}
 	for _, ref := range kind.Secrets(p) {
-		if err := values.fetch(ctx, ref); err != nil {
-			return Endpoint{Secrets: values.used()}, err
+		if err := values.load(ctx, ref); err != nil {
+			return Endpoint{Secrets: values.formatVersions()}, err
 		}
 	}
-	ep := Endpoint{Secrets: values.used(), Timeout: kind.Timeout(p)}
-	ep.Sender, err = r.sender(p, kind, values)
+	ep := Endpoint{Secrets: values.formatVersions(), Timeout: kind.Timeout(p)}
+	ep.Sender, err = r.getOrOpenSender(p, kind, values)
 	return ep, err
 }
 
-// sender returns the provider's cached Sender, which preserves its connections. The Sender is rebuilt when the spec
-// or a Secret changes.
-func (r *Resolver) sender(p *v1alpha1.NotificationProvider, kind provider.Type, values *values) (delivery.Sender, error) {
+// getOrOpenSender returns the provider's cached Sender, which preserves its connections. The Sender is rebuilt when
+// the spec or a Secret changes.
+func (r *Resolver) getOrOpenSender(p *v1alpha1.NotificationProvider, kind provider.Type, values *secretValues) (delivery.Sender, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	known, ok := r.senders[p.UID]
-	if ok && known.secrets == values.used() && equality.Semantic.DeepEqual(known.spec, &p.Spec) {
-		return known.sender, nil
+	cached, ok := r.senders[p.UID]
+	if ok && cached.secrets == values.formatVersions() && equality.Semantic.DeepEqual(cached.spec, &p.Spec) {
+		return cached.sender, nil
 	}
 	sender, err := kind.Open(p, values.get, r.network)
-	if problem, lacks := errors.AsType[*Problem](err); lacks {
+	if problem, isProblem := errors.AsType[*Problem](err); isProblem {
 		return nil, problem
 	}
 	if invalid, inSpec := errors.AsType[*delivery.FieldError](err); inSpec {
@@ -118,9 +118,9 @@ func (r *Resolver) sender(p *v1alpha1.NotificationProvider, kind provider.Type, 
 		return nil, &Problem{Reason: v1alpha1.ReasonSecretInvalid, Message: err.Error()}
 	}
 	if ok {
-		known.sender.Close()
+		cached.sender.Close()
 	}
-	r.senders[p.UID] = madeSender{spec: p.Spec.DeepCopy(), secrets: values.used(), sender: sender}
+	r.senders[p.UID] = cachedSender{spec: p.Spec.DeepCopy(), secrets: values.formatVersions(), sender: sender}
 	return sender, nil
 }
 
@@ -128,8 +128,8 @@ func (r *Resolver) sender(p *v1alpha1.NotificationProvider, kind provider.Type, 
 func (r *Resolver) Forget(uid types.UID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if made, ok := r.senders[uid]; ok {
-		made.sender.Close()
+	if cached, ok := r.senders[uid]; ok {
+		cached.sender.Close()
 		delete(r.senders, uid)
 	}
 }

@@ -57,7 +57,7 @@ func newAPI(objs ...client.Object) *api {
 	return a
 }
 
-func (a *api) fails(err error) {
+func (a *api) setError(err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.err = err
@@ -160,7 +160,7 @@ func TestProblems(t *testing.T) {
 			a := newAPI(secret("s", map[string]string{
 				"bad": "hunter2-s3cr3t://\x7f", "lines": "hunter2-s3cr3t\r\nX-B: c", "blank": " \n\t", "key": signingKey,
 			}))
-			a.fails(tc.err)
+			a.setError(tc.err)
 			provider := tc.provider.Obj()
 			if name == "no webhook" {
 				provider.Spec.Webhook = nil
@@ -189,7 +189,7 @@ func TestProblems(t *testing.T) {
 }
 
 // Transient API server errors are not cached, but NotFound is.
-func TestTroubleIsNotRemembered(t *testing.T) {
+func TestTransientErrorsAreNotCached(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "one"}))
 	r := a.resolver()
@@ -198,21 +198,21 @@ func TestTroubleIsNotRemembered(t *testing.T) {
 		_, err := r.Resolve(t.Context(), provider, endpoint.Recent)
 		return err
 	}
-	a.fails(errors.New("connection refused"))
+	a.setError(errors.New("connection refused"))
 	if err := get(); err == nil {
 		t.Fatal("no error")
 	}
-	a.fails(nil)
+	a.setError(nil)
 	if err := get(); err != nil {
 		t.Errorf("the trouble is over, and yet: %v", err)
 	}
 	// A failed read does not fall back to an expired value.
 	a.clock.SetTime(noon.Add(2 * time.Second))
-	a.fails(errors.New("connection refused"))
+	a.setError(errors.New("connection refused"))
 	if err := get(); err == nil {
 		t.Error("an old value is used")
 	}
-	a.fails(apierrors.NewNotFound(schema.GroupResource{Resource: "secrets"}, "s"))
+	a.setError(apierrors.NewNotFound(schema.GroupResource{Resource: "secrets"}, "s"))
 	reads := a.reads
 	for range 3 {
 		if _, ok := errors.AsType[*endpoint.Problem](get()); !ok {
@@ -261,7 +261,7 @@ func TestSendersAreKeptUntilTheConfigurationChanges(t *testing.T) {
 }
 
 // A rotation is detected even if both values are invalid UTF-8, such as a Latin-1 password in a header.
-func TestRotationOfBytesThatAreNoUTF8(t *testing.T) {
+func TestRotationOfNonUTF8Values(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "caf\xe9"}))
 	r := a.resolver()

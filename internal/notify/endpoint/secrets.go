@@ -23,25 +23,26 @@ import (
 const (
 	// maxAge is the maximum age of a cached Secret when it is used.
 	maxAge = 2 * time.Second
-	// keep is how long an unused Secret stays cached. Eviction runs when another Secret is added to the cache.
-	keep = 10 * time.Second
+	// evictAfter is how long an unused Secret stays cached. Eviction runs when another Secret is added to the cache.
+	evictAfter = 10 * time.Second
 )
 
-// secrets reads Secrets from the API server and caches them for maxAge.
-type secrets struct {
+// secretCache reads Secrets from the API server and caches them for maxAge.
+type secretCache struct {
 	api   client.Reader
 	clock clock.PassiveClock
 
-	mu   sync.Mutex
-	read map[types.NamespacedName]*reading
+	mu      sync.Mutex
+	entries map[types.NamespacedName]*cacheEntry
 }
 
-// reading is the latest read of one Secret. mu is held during the request, so concurrent callers wait for its result.
-type reading struct {
-	mu      sync.Mutex
-	at      time.Time
-	secret  secretValue
-	problem *Problem
+// cacheEntry is the latest read of one Secret. mu is held during the request, so concurrent callers wait for its
+// result.
+type cacheEntry struct {
+	mu       sync.Mutex
+	readTime time.Time
+	secret   secretValue
+	problem  *Problem
 }
 
 type secretValue struct {
@@ -49,12 +50,12 @@ type secretValue struct {
 	version string
 }
 
-func (s *secrets) get(ctx context.Context, key types.NamespacedName, fresh Freshness) (secretValue, error) {
-	r := s.reading(key)
+func (s *secretCache) get(ctx context.Context, key types.NamespacedName, fresh Freshness) (secretValue, error) {
+	r := s.getOrAddEntry(key)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := s.clock.Now()
-	if fresh == Now || r.at.IsZero() || now.Sub(r.at) >= maxAge {
+	if fresh == Now || r.readTime.IsZero() || now.Sub(r.readTime) >= maxAge {
 		if err := s.fetch(ctx, key, r, now); err != nil {
 			return secretValue{}, err
 		}
@@ -66,7 +67,7 @@ func (s *secrets) get(ctx context.Context, key types.NamespacedName, fresh Fresh
 }
 
 // fetch reads a Secret into r. Its age is measured from before the request.
-func (s *secrets) fetch(ctx context.Context, key types.NamespacedName, r *reading, now time.Time) error {
+func (s *secretCache) fetch(ctx context.Context, key types.NamespacedName, r *cacheEntry, now time.Time) error {
 	secret := &corev1.Secret{}
 	err := s.api.Get(ctx, key, secret)
 	switch {
@@ -81,74 +82,74 @@ func (s *secrets) fetch(ctx context.Context, key types.NamespacedName, r *readin
 	default:
 		r.secret, r.problem = secretValue{data: secret.Data, version: secret.ResourceVersion}, nil
 	}
-	r.at = now
+	r.readTime = now
 	return nil
 }
 
-func (s *secrets) reading(key types.NamespacedName) *reading {
+func (s *secretCache) getOrAddEntry(key types.NamespacedName) *cacheEntry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.read == nil {
-		s.read = map[types.NamespacedName]*reading{}
+	if s.entries == nil {
+		s.entries = map[types.NamespacedName]*cacheEntry{}
 	}
-	r, ok := s.read[key]
+	r, ok := s.entries[key]
 	if !ok {
-		s.drop()
-		r = &reading{}
-		s.read[key] = r
+		s.evictUnused()
+		r = &cacheEntry{}
+		s.entries[key] = r
 	}
 	return r
 }
 
-// drop evicts entries that have not been read recently. It skips entries that are in use.
-func (s *secrets) drop() {
+// evictUnused evicts entries that have not been read recently. It skips entries that are in use.
+func (s *secretCache) evictUnused() {
 	now := s.clock.Now()
-	for key, r := range s.read {
+	for key, r := range s.entries {
 		if !r.mu.TryLock() {
 			continue
 		}
-		if !r.at.IsZero() && now.Sub(r.at) > keep {
-			delete(s.read, key)
+		if !r.readTime.IsZero() && now.Sub(r.readTime) > evictAfter {
+			delete(s.entries, key)
 		}
 		r.mu.Unlock()
 	}
 }
 
-// values holds the Secret values for one resolution of a provider.
-type values struct {
-	secrets   *secrets
+// secretValues holds the Secret values for one resolution of a provider.
+type secretValues struct {
+	secrets   *secretCache
 	namespace string
 	fresh     Freshness
-	// read holds the loaded Secrets by name, so that all keys of a Secret come from the same version.
-	read map[string]secretValue
+	// loaded holds the loaded Secrets by name, so that all keys of a Secret come from the same version.
+	loaded map[string]secretValue
 }
 
-// fetch loads the referenced Secret, unless it is already loaded, and checks that the key has a value.
-func (v *values) fetch(ctx context.Context, ref v1alpha1.SecretKeyReference) error {
-	if _, known := v.read[ref.Name]; !known {
+// load loads the referenced Secret, unless it is already loaded, and checks that the key has a value.
+func (v *secretValues) load(ctx context.Context, ref v1alpha1.SecretKeyReference) error {
+	if _, known := v.loaded[ref.Name]; !known {
 		secret, err := v.secrets.get(ctx, types.NamespacedName{Namespace: v.namespace, Name: ref.Name}, v.fresh)
 		if err != nil {
 			return err
 		}
-		v.read[ref.Name] = secret
+		v.loaded[ref.Name] = secret
 	}
 	_, err := v.get(ref)
 	return err
 }
 
 // get returns a value from a loaded Secret. The error is a *Problem.
-func (v *values) get(ref v1alpha1.SecretKeyReference) (string, error) {
-	value := string(v.read[ref.Name].data[ref.Key])
+func (v *secretValues) get(ref v1alpha1.SecretKeyReference) (string, error) {
+	value := string(v.loaded[ref.Name].data[ref.Key])
 	if strings.TrimSpace(value) == "" {
 		return "", &Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: fmt.Sprintf("the Secret %s has no value under the key %s", ref.Name, ref.Key)}
 	}
 	return value, nil
 }
 
-// used returns the names and versions of the loaded Secrets, in the format of Endpoint.Secrets.
-func (v *values) used() string {
+// formatVersions returns the names and versions of the loaded Secrets, in the format of Endpoint.Secrets.
+func (v *secretValues) formatVersions() string {
 	var out []string
-	for name, secret := range v.read {
+	for name, secret := range v.loaded {
 		out = append(out, name+"@"+secret.version)
 	}
 	slices.Sort(out)

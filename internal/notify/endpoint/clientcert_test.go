@@ -26,13 +26,13 @@ func newIdentity(t *testing.T) (cert, key string) {
 	return string(identity.Certificate), string(identity.PrivateKey)
 }
 
-func identifiedBy(name, key string) *v1alpha1.NotificationProvider {
+func providerWithClientCert(name, key string) *v1alpha1.NotificationProvider {
 	provider := hook().Obj()
 	provider.Spec.Webhook.TLS = &v1alpha1.WebhookTLS{ClientCertSecretRef: &v1alpha1.SecretKeyReference{Name: name, Key: key}}
 	return provider
 }
 
-func TestTheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
+func TestClientCertificateSecretLayouts(t *testing.T) {
 	t.Parallel()
 	cert, key := newIdentity(t)
 	_, other := newIdentity(t)
@@ -54,7 +54,7 @@ func TestTheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, err := newAPI(secret("client", tc.data)).resolver().Resolve(t.Context(), identifiedBy("client", tc.ref), endpoint.Recent)
+			_, err := newAPI(secret("client", tc.data)).resolver().Resolve(t.Context(), providerWithClientCert("client", tc.ref), endpoint.Recent)
 			if tc.reason == "" {
 				if err != nil {
 					t.Error(err)
@@ -75,7 +75,7 @@ func TestTheClientCertificateLiesAsPeopleHaveIt(t *testing.T) {
 }
 
 // Once a renewed certificate has been read, no request uses a connection that was opened with the old one.
-func TestARenewedClientCertificateIsShownAtOnce(t *testing.T) {
+func TestRenewedClientCertificateIsUsedImmediately(t *testing.T) {
 	t.Parallel()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{TLS: true, HTTP2: true})
 	if err != nil {
@@ -86,7 +86,7 @@ func TestARenewedClientCertificateIsShownAtOnce(t *testing.T) {
 	cert, key := newIdentity(t)
 	a := newAPI(secret("client", map[string]string{"tls.crt": cert, "tls.key": key}), secret("ca", map[string]string{"ca.crt": string(server.CABundle())}))
 	r := endpoint.NewResolver(a, a.clock, delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil), "test")
-	provider := identifiedBy("client", "tls.crt")
+	provider := providerWithClientCert("client", "tls.crt")
 	provider.Spec.Webhook.URL = receiver.URL()
 	provider.Spec.Webhook.TLS.CASecretRef = v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}
 	send := func() {

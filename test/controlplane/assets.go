@@ -15,11 +15,11 @@ import (
 // and kubebuilder use it.
 const AssetsVariable = "KUBEBUILDER_ASSETS"
 
-// Logf receives one line of progress, without a line break at its end.
+// Logf logs one line of progress, without a trailing newline.
 type Logf func(format string, args ...any)
 
-// binaries are the files a complete assets directory holds. The control plane itself needs no kubectl; a
-// person who looks into it does.
+// binaries are the files in a complete assets directory. The control plane does not need kubectl, but users who inspect
+// it do.
 var binaries = [...]string{"etcd", "kube-apiserver", "kubectl"}
 
 // Assets returns a directory with etcd, kube-apiserver and kubectl, and logs their versions. It uses the first
@@ -56,7 +56,7 @@ func Assets(ctx context.Context, logf Logf) (string, error) {
 	return dir, nil
 }
 
-// cacheDir has one directory for each set of versions, and the lock that all of them share.
+// cacheDir returns the cache root, which holds one directory per set of versions and their shared lock.
 func cacheDir() (string, error) {
 	userCache, err := os.UserCacheDir()
 	if err != nil {
@@ -81,7 +81,7 @@ func assetsFromEnvironment(logf Logf) string {
 	return dir
 }
 
-// missingBinaries lists what dir lacks of a complete assets directory.
+// missingBinaries returns the binaries that dir lacks.
 func missingBinaries(dir string) []string {
 	var missing []string
 	for _, name := range binaries {

@@ -34,7 +34,7 @@ func TestAssetsVariableMustMatchTheSelectedVersion(t *testing.T) {
 func TestAnIncompleteEnvironmentVariableIsNotUsed(t *testing.T) {
 	dir := t.TempDir()
 	fill(t, dir, "etcd", "kube-apiserver")
-	// A file that cannot be executed is as good as none.
+	// A file that is not executable counts as missing.
 	write(t, filepath.Join(dir, "kubectl"), "", 0o600)
 	t.Setenv(AssetsVariable, dir)
 	if got := assetsFromEnvironment(t.Logf); got != "" {

@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	// reportInterval is short enough that nobody takes a build for stuck.
+	// reportInterval is short enough that a build does not appear stuck.
 	reportInterval = 15 * time.Second
-	// stopGrace is what an interrupted go command may take to end.
+	// stopGrace is how long an interrupted go command may take to exit.
 	stopGrace = 10 * time.Second
 )
 
@@ -31,8 +31,8 @@ type builder struct {
 	logf      Logf
 }
 
-// target is one binary: the module below hack/tools it is built in, its main package, its linker flags and its
-// build tags, separated by commas.
+// target describes one binary: its module under hack/tools, its main package, its linker flags and its comma-separated
+// build tags.
 type target struct {
 	binary    string
 	module    string
@@ -94,7 +94,7 @@ func (b builder) buildTarget(ctx context.Context, t target, staging string) erro
 	})
 	defer stopReports()
 
-	// Listing the packages downloads their modules, and tells how many packages there are to compile.
+	// Listing the packages downloads their modules and gives the number of packages to compile.
 	list := b.command(ctx, t.module, staging, output, "list", "-deps", t.pkg)
 	packages := &bytes.Buffer{}
 	list.Stdout = packages
@@ -103,7 +103,7 @@ func (b builder) buildTarget(ctx context.Context, t target, staging string) erro
 	}
 	output.expect(bytes.Count(packages.Bytes(), []byte{'\n'}))
 
-	// -v names each package that is compiled, and none that comes from the build cache.
+	// -v prints each compiled package, but not those from the build cache.
 	build := b.command(ctx, t.module, staging, output,
 		"build", "-v", "-trimpath", "-buildvcs=false", "-ldflags", t.linkFlags, "-tags", t.tags,
 		"-o", filepath.Join(staging, t.binary), t.pkg)
@@ -114,9 +114,9 @@ func (b builder) buildTarget(ctx context.Context, t target, staging string) erro
 	return nil
 }
 
-// command prepares a run of the go command in a module below hack/tools, for this machine and without cgo:
-// that needs no C compiler. An interrupted go command leaves its work directory behind, so it gets one that
-// goes with staging.
+// command prepares a go command in a module under hack/tools. It builds for this machine without cgo, so no C compiler
+// is needed. An interrupted go command leaves its work directory behind, so that directory is placed in staging and
+// removed with it.
 func (b builder) command(ctx context.Context, module, staging string, output *goOutput, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, b.goCommand, args...)
 	cmd.Dir = toolModule(b.root, module)
@@ -143,8 +143,7 @@ func run(ctx context.Context, cmd *exec.Cmd, output *goOutput) error {
 	return nil
 }
 
-// every calls report once per interval until the returned function is called, which waits for a call that
-// has begun.
+// every calls report once per interval until stop is called. stop waits for a running call to return.
 func every(interval time.Duration, report func()) (stop func()) {
 	done, stopped := make(chan struct{}), make(chan struct{})
 	go func() {

@@ -31,8 +31,8 @@ echo example.com/m/p >&2
 
 const finish = "printf '#!/bin/sh\\n' > $out\n"
 
-// compilerEnv makes the test binary a compiler that works for a minute. It creates the file that the variable names
-// when a signal can reach it: a shell would lose one that comes while it starts a command.
+// compilerEnv makes the test binary act as a compiler that runs for a minute. It creates the file named by the variable
+// once it can receive signals; a shell would lose a signal that arrives while it starts a command.
 const compilerEnv = "WORKITEM_FAKE_COMPILER"
 
 func TestMain(m *testing.M) {
@@ -142,7 +142,7 @@ func TestAnInterruptedBuildStopsItsChildrenAndLeavesNothing(t *testing.T) {
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want context.Canceled", err)
 	}
-	// While a grandchild lives, the command's output stays open and the wait lasts for stopGrace.
+	// A surviving grandchild keeps the command's output open, so the wait would last for stopGrace.
 	if took := time.Since(start); took >= stopGrace {
 		t.Errorf("stopping took %s: a grandchild was not interrupted", took)
 	}

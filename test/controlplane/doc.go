@@ -1,13 +1,12 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package controlplane runs a real kube-apiserver with a real etcd on this machine, for tests and for
-// development.
+// Package controlplane runs a real kube-apiserver and etcd locally, for tests and development.
 //
 // [Assets] finds or installs the binaries, and [Start] runs them.
 //
-// What runs is an API server and its store only. There is no scheduler, no kubelet and no controller manager:
-// nothing collects garbage by owner, nothing finishes the deletion of a namespace, and no Pod ever runs.
+// There is no scheduler, kubelet or controller manager. Owned objects are not garbage collected, namespace deletion
+// never finishes, and Pods never run.
 //
-// The package is the only importer of envtest outside of tests, and the manager must not import it.
+// This is the only non-test package that imports envtest, and the manager must not import it.
 package controlplane

@@ -24,7 +24,7 @@ import (
 
 const testVersion = "v1.30.1"
 
-// pack makes an archive with one directory level, as the published ones have it.
+// pack creates an archive with the directory layout of the published ones.
 func pack(t *testing.T, names ...string) []byte {
 	t.Helper()
 	packed := &bytes.Buffer{}

@@ -12,13 +12,13 @@ import (
 	"path/filepath"
 )
 
-// kubeconfigMark is the first line of every kubeconfig written here, and the only licence to overwrite one.
+// kubeconfigMark is the first line of every kubeconfig that this package writes. Only such files are overwritten.
 const kubeconfigMark = "# Written by the WorkItem operator's development control plane.\n"
 
 var errForeignKubeconfig = errors.New("the file exists and was not written by a development control plane")
 
-// WriteKubeconfig writes a kubeconfig with all permissions to path, readable by its owner only. It refuses to
-// replace a file that it did not write: a person's kubeconfig holds the way to their clusters.
+// WriteKubeconfig writes an administrator's kubeconfig to path, readable only by its owner. It does not replace a file
+// that it did not write, because a user's kubeconfig holds the credentials for their clusters.
 func (p *Plane) WriteKubeconfig(path string) error {
 	if err := writeKubeconfig(path, p.env.KubeConfig); err != nil {
 		return fmt.Errorf("writing kubeconfig %s: %w", path, err)
@@ -34,7 +34,7 @@ func writeKubeconfig(path string, content []byte) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("looking for an existing file: %w", err)
 	}
-	// A reader must find the old or the new file, never a part. CreateTemp makes it with mode 0600.
+	// Replace the file atomically, so that readers never see a partial one. CreateTemp uses mode 0600.
 	temp, err := os.CreateTemp(filepath.Dir(path), ".kubeconfig-*")
 	if err != nil {
 		return fmt.Errorf("creating a temporary file: %w", err)

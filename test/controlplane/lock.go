@@ -15,8 +15,8 @@ import (
 
 const lockPollInterval = 250 * time.Millisecond
 
-// lock takes the lock file at path, and waits for it when another process holds it. The kernel releases it
-// when its holder dies, so a lock is never left behind; the empty file stays.
+// lock acquires the lock file at path, and waits if another process holds it. The kernel releases the lock when its
+// holder exits, so it is never stale; the empty file remains.
 func lock(ctx context.Context, path string, logf Logf) (unlock func(), err error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return nil, fmt.Errorf("making the cache directory: %w", err)
@@ -31,7 +31,7 @@ func lock(ctx context.Context, path string, logf Logf) (unlock func(), err error
 		return nil, fmt.Errorf("locking %s: %w", path, err)
 	}
 	return func() {
-		// Nothing depends on this: closing the process has the same effect.
+		// The error can be ignored, because exiting also releases the lock.
 		_ = l.Unlock()
 	}, nil
 }

@@ -103,7 +103,7 @@ func nodeTargets(pinned pins, containerdVersion string) []target {
 	return append(targets, target{binary: "coredns", module: "coredns", pkg: ".", linkFlags: "-s -w"})
 }
 
-// buildNode compiles what dir lacks of targets, one process at a time.
+// buildNode compiles the targets that are missing from dir. A lock serializes concurrent processes.
 func (b builder) buildNode(ctx context.Context, dir string, targets []target) error {
 	complete := func() bool {
 		return !slices.ContainsFunc(targets, func(t target) bool { return !isBinary(dir, t.binary) })
@@ -116,7 +116,7 @@ func (b builder) buildNode(ctx context.Context, dir string, targets []target) er
 		return err
 	}
 	defer unlock()
-	// Whoever held the lock before may have done the work.
+	// The previous holder of the lock may have built them.
 	if complete() {
 		return nil
 	}

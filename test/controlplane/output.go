@@ -10,7 +10,7 @@ import (
 	"sync"
 )
 
-// keptLines is how much of a process's output an error shows.
+// keptLines is the number of output lines that an error includes.
 const keptLines = 20
 
 // lineTail keeps the last lines written to it. It is safe for concurrent use.
@@ -18,11 +18,11 @@ type lineTail struct {
 	mu      sync.Mutex
 	partial []byte
 	lines   []string
-	// skip, when set, takes a line out of the tail. It is called with mu held.
+	// skip optionally excludes lines from the tail. It is called with mu held.
 	skip func(line string) bool
 }
 
-// Write takes a piece of output, which may end in the middle of a line.
+// Write implements io.Writer. p may end in the middle of a line.
 func (t *lineTail) Write(p []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -53,8 +53,8 @@ func (t *lineTail) String() string {
 	return strings.Join(t.lines, "\n")
 }
 
-// goOutput reads what the go command writes to its standard error: it counts the downloads and the compiled
-// packages, and keeps everything else, which is what went wrong.
+// goOutput parses the go command's standard error. It counts downloads and compiled packages, and keeps all other lines
+// as error messages.
 type goOutput struct {
 	tail     lineTail
 	modules  int
@@ -62,7 +62,7 @@ type goOutput struct {
 	packages int
 }
 
-// Write takes a piece of output, which may end in the middle of a line.
+// Write implements io.Writer. p may end in the middle of a line.
 func (o *goOutput) Write(p []byte) (int, error) {
 	o.tail.mu.Lock()
 	if o.tail.skip == nil {
@@ -77,7 +77,7 @@ func (o *goOutput) count(line string) bool {
 	case strings.HasPrefix(line, "go: downloading "):
 		o.modules++
 	case line != "" && !strings.ContainsAny(line, " \t#:"):
-		// A line of -v is an import path and nothing else; a message has a space or a colon in it.
+		// -v prints bare import paths, while messages contain a space or a colon.
 		o.compiled++
 	default:
 		return false
@@ -85,7 +85,7 @@ func (o *goOutput) count(line string) bool {
 	return true
 }
 
-// expect sets how many packages there are, compiled already or not.
+// expect sets the total number of packages, including cached ones.
 func (o *goOutput) expect(packages int) {
 	o.tail.mu.Lock()
 	defer o.tail.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/mod/semver"
 )
 
-// modulePath is how the module's root is recognised among the parents of the working directory.
+// modulePath identifies the module root among the parents of the working directory.
 const modulePath = "github.com/workitem-operator/workitem-operator"
 
 // The modules whose required versions are the pins.
@@ -31,7 +31,7 @@ type pins struct {
 	etcd       string
 }
 
-// ModuleRoot returns the directory of this module's go.mod, looked for from the working directory upwards.
+// ModuleRoot returns the directory of this module's go.mod, searching upwards from the working directory.
 func ModuleRoot() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -89,8 +89,8 @@ func requiredVersion(dir, path string) (string, error) {
 	return "", fmt.Errorf("reading the pinned version of %s: %s does not require it", path, file)
 }
 
-// kubernetesLinkFlags tell the Kubernetes binaries which version they are. Without them they report v0.0.0,
-// and every check that compares versions, feature gates among them, goes wrong.
+// kubernetesLinkFlags returns the linker flags that set the version of the Kubernetes binaries. Without them the
+// binaries report v0.0.0, which breaks version checks such as feature gates.
 func (p pins) kubernetesLinkFlags() string {
 	major, minor, _ := strings.Cut(strings.TrimPrefix(semver.MajorMinor(p.kubernetes), "v"), ".")
 	flags := []string{"-s", "-w"}

@@ -24,7 +24,7 @@ func write(t *testing.T, file, content string, mode os.FileMode) {
 func TestModuleRootIsFoundFromADirectoryBelow(t *testing.T) {
 	root := t.TempDir()
 	write(t, filepath.Join(root, "go.mod"), "module "+modulePath+"\n", 0o600)
-	// A module of its own in between, as below hack/tools, is not the root.
+	// A nested module, such as those under hack/tools, is not the root.
 	write(t, filepath.Join(root, "hack", "go.mod"), "module "+modulePath+"/hack\n", 0o600)
 	below := filepath.Join(root, "hack", "deep")
 	write(t, filepath.Join(below, "file"), "", 0o600)

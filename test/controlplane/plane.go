@@ -18,13 +18,13 @@ import (
 
 const (
 	loopback = "127.0.0.1"
-	// startTimeout and stopTimeout are for one process. They are generous because a busy machine with two
-	// cores is where a tight limit turns into a failure without a cause.
+	// startTimeout and stopTimeout apply to each process. They are generous, because tight limits cause spurious
+	// failures on a busy two-core machine.
 	startTimeout = 60 * time.Second
 	stopTimeout  = 60 * time.Second
 )
 
-// Options say how to start a control plane. The zero value is a good start for a test.
+// Options configures a control plane. The zero value suits most tests.
 type Options struct {
 	// AssetsDir holds the binaries; empty means the result of [Assets].
 	AssetsDir string
@@ -32,23 +32,23 @@ type Options struct {
 	CRDDirs []string
 	// DataDir keeps etcd's data after Stop, for the next Start; empty means a temporary directory.
 	DataDir string
-	// Port is the API server's port on the loopback interface; 0 means any that is free.
+	// Port is the API server's port on the loopback interface; 0 picks a free one.
 	Port int
 	// Logf receives the progress of obtaining the binaries; nil discards it.
 	Logf Logf
 }
 
-// Plane is a running control plane. [Plane.Stop] ends it.
+// Plane is a running control plane. Stop it with [Plane.Stop].
 type Plane struct {
 	env    *envtest.Environment
 	assets string
 }
 
-// Start runs etcd and kube-apiserver, waits until they answer and installs the custom resource definitions.
-// When it fails, nothing is left running.
+// Start runs etcd and kube-apiserver, waits until they are ready and installs the CRDs. If it fails, nothing is left
+// running.
 //
-// The processes do not follow ctx, which covers the start only: tests stop their managers first and the
-// control plane after them.
+// ctx covers only the startup. The processes outlive it, because tests must stop their managers before the control
+// plane.
 func Start(ctx context.Context, opts Options) (*Plane, error) {
 	if opts.Logf == nil {
 		opts.Logf = func(string, ...any) {}
@@ -66,7 +66,7 @@ func Start(ctx context.Context, opts Options) (*Plane, error) {
 	etcdOutput, serverOutput := &lineTail{}, &lineTail{}
 	p := &Plane{env: environment(opts, etcdOutput, serverOutput), assets: opts.AssetsDir}
 	if _, err := p.env.Start(); err != nil {
-		// The output is taken before Stop adds its own to it.
+		// Capture the output before Stop adds to it.
 		err = fmt.Errorf("starting the control plane: %w\nlast output of etcd:\n%s\nlast output of kube-apiserver:\n%s",
 			err, etcdOutput, serverOutput)
 		return nil, errors.Join(err, p.Stop())
@@ -89,8 +89,8 @@ func (p *Plane) install(ctx context.Context, dirs []string) error {
 	return nil
 }
 
-// environment translates the options. Every path is explicit, so that no variable of envtest's can put
-// another server, let alone an existing cluster, in the place of this one.
+// environment translates the options. Every path is explicit, so that envtest's environment variables cannot substitute
+// another server or an existing cluster.
 func environment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.Environment {
 	existing := false
 	env := &envtest.Environment{
@@ -116,7 +116,8 @@ func environment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.Envi
 	return env
 }
 
-// checkPort finds a port that is taken before five attempts of the API server do, which is slow and says less.
+// checkPort fails early if the port is in use. Otherwise the API server is started five times, which is slow and gives
+// a less clear error.
 func checkPort(ctx context.Context, port int) error {
 	if port == 0 {
 		return nil
@@ -131,13 +132,13 @@ func checkPort(ctx context.Context, port int) error {
 	return nil
 }
 
-// Config returns a configuration for a client with all permissions and without a rate limit on its side.
+// Config returns an administrator's client configuration without client-side rate limiting.
 func (p *Plane) Config() *rest.Config {
 	return unlimited(p.env.Config)
 }
 
-// User adds a user and returns a configuration for it. The user may do what RBAC allows it or its groups,
-// which for a new name is next to nothing.
+// User adds a user and returns its client configuration. The user has only the permissions that RBAC grants to it or
+// its groups, which for a new name is almost none.
 func (p *Plane) User(name string, groups ...string) (*rest.Config, error) {
 	user, err := p.env.AddUser(envtest.User{Name: name, Groups: groups}, nil)
 	if err != nil {
@@ -153,18 +154,18 @@ func unlimited(config *rest.Config) *rest.Config {
 	return config
 }
 
-// EtcdURL is where etcd answers, without credentials. What is written there comes past every check of the API
-// server; a benchmark makes a hundred thousand objects that way.
+// EtcdURL returns the URL of etcd, which needs no credentials. Objects written there bypass all API server checks; the
+// benchmark uses this to create 100,000 objects.
 func (p *Plane) EtcdURL() string {
 	return p.env.ControlPlane.Etcd.URL.String()
 }
 
-// KubectlPath is a kubectl of the same version as the API server.
+// KubectlPath returns the path of a kubectl that matches the API server's version.
 func (p *Plane) KubectlPath() string {
 	return filepath.Join(p.assets, "kubectl")
 }
 
-// InstallCRDs creates or updates the custom resource definitions in dir and waits until they are served.
+// InstallCRDs creates or updates the CRDs in dir and waits until they are served.
 func (p *Plane) InstallCRDs(dir string) error {
 	_, err := envtest.InstallCRDs(p.env.Config, envtest.CRDInstallOptions{Paths: []string{dir}, ErrorIfPathMissing: true})
 	if err != nil {
@@ -173,7 +174,7 @@ func (p *Plane) InstallCRDs(dir string) error {
 	return nil
 }
 
-// Stop ends both processes, waits for them and removes their temporary files.
+// Stop stops both processes, waits for them to exit and removes their temporary files.
 func (p *Plane) Stop() error {
 	if err := p.env.Stop(); err != nil {
 		return fmt.Errorf("stopping the control plane: %w", err)

@@ -7,6 +7,6 @@ package controlplane
 
 import "os/exec"
 
-// ownProcessGroup leaves the command as it is: where there are no process groups, the end of the context
-// kills the go command only, and compilers that still run end with their package.
+// ownProcessGroup does nothing on systems without process groups. Cancelling the context kills only the go command, and
+// running compilers exit after their current package.
 func ownProcessGroup(*exec.Cmd) {}

@@ -10,8 +10,8 @@ import (
 	"syscall"
 )
 
-// ownProcessGroup makes the end of the command's context interrupt the command and all its children, as
-// Ctrl-C in a terminal would.
+// ownProcessGroup makes cancelling the command's context interrupt the command and all its children, like Ctrl-C in a
+// terminal.
 func ownProcessGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error {

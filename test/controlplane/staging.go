@@ -11,8 +11,8 @@ import (
 
 const stagingPattern = "staging-*"
 
-// newStaging makes a directory for unfinished files beside dir, so that a finished one moves into dir by a
-// rename: on one file system, in one step. The caller removes it.
+// newStaging creates a directory for unfinished files next to dir. It is on the same file system, so finished files can
+// be renamed into dir atomically. The caller removes it.
 func newStaging(dir string) (string, error) {
 	staging, err := os.MkdirTemp(filepath.Dir(dir), stagingPattern)
 	if err != nil {
@@ -21,7 +21,7 @@ func newStaging(dir string) (string, error) {
 	return staging, nil
 }
 
-// removeStaging removes what a killed process left. Only the holder of the lock may call it.
+// removeStaging removes the staging directories of killed processes. The caller must hold the lock.
 func removeStaging(root string) error {
 	left, err := filepath.Glob(filepath.Join(root, stagingPattern))
 	if err != nil {

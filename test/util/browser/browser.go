@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package browser drives a headless Chromium as a person uses it: it opens pages, presses what is on them and takes
-// pictures. It speaks the DevTools protocol over two pipes, so that nobody else can reach the browser.
+// Package browser drives a headless Chromium: it opens pages, sends keyboard input and takes screenshots. It uses the
+// DevTools protocol over two pipes, so that no other process can reach the browser.
 package browser
 
 import (
@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// Find is the path of chromium; ok is false if it is not installed.
+// Find returns the path of chromium. ok is false if it is not installed.
 func Find() (path string, ok bool) {
 	path, err := exec.LookPath("chromium")
 	return path, err == nil
@@ -34,7 +34,7 @@ type Browser struct {
 	loaded int
 }
 
-// Start starts a browser with a profile of its own below dir. It ends with ctx, or with Close.
+// Start starts a browser with a new profile under dir. It runs until ctx is done or Close is called.
 func Start(ctx context.Context, path, dir string) (*Browser, error) {
 	profile, err := os.MkdirTemp(dir, "profile")
 	if err != nil {
@@ -70,14 +70,14 @@ func Start(ctx context.Context, path, dir string) (*Browser, error) {
 	return b, nil
 }
 
-// Close ends the browser.
+// Close stops the browser.
 func (b *Browser) Close() {
 	_ = b.in.Close()
 	_ = b.cmd.Process.Kill()
 	_ = b.cmd.Wait() // It was killed.
 }
 
-// open makes the page.
+// open creates the page and attaches to it.
 func (b *Browser) open() error {
 	var target struct {
 		ID string `json:"targetId"`
@@ -95,7 +95,7 @@ func (b *Browser) open() error {
 	return b.do("Page.enable", nil, nil)
 }
 
-// answer is what the browser says: the result of a command, or an event.
+// answer is a DevTools message: the result of a command, or an event.
 type answer struct {
 	ID     int             `json:"id"`
 	Method string          `json:"method"`
@@ -105,7 +105,7 @@ type answer struct {
 	} `json:"error"`
 }
 
-// hear is the next thing that the browser says.
+// hear reads the next message from the browser.
 func (b *Browser) hear() (answer, error) {
 	raw, err := b.out.ReadBytes(0)
 	if err != nil {
@@ -121,7 +121,7 @@ func (b *Browser) hear() (answer, error) {
 	return a, nil
 }
 
-// do gives a command and waits for its result.
+// do sends a command and waits for its result.
 func (b *Browser) do(method string, params, result any) error {
 	b.last++
 	command, err := json.Marshal(map[string]any{"id": b.last, "method": method, "params": params, "sessionId": b.session})
@@ -150,7 +150,7 @@ func (b *Browser) do(method string, params, result any) error {
 	}
 }
 
-// follow does something that loads a page, and waits until that is there.
+// follow runs an action that loads a page, and waits for the load event.
 func (b *Browser) follow(how func() error) error {
 	before := b.loaded
 	if err := how(); err != nil {
@@ -180,7 +180,7 @@ func (b *Browser) Open(url string) error {
 	})
 }
 
-// Evaluate is what a script gives in the page. It waits for a promise.
+// Evaluate runs a script in the page and decodes its value into result. It awaits a returned promise.
 func (b *Browser) Evaluate(script string, result any) error {
 	var out struct {
 		Result struct {
@@ -202,7 +202,7 @@ func (b *Browser) Evaluate(script string, result any) error {
 	return json.Unmarshal(out.Result.Value, result)
 }
 
-// Text is what a page says.
+// Text returns the visible text of the page.
 func (b *Browser) Text() (text string, err error) {
 	err = b.Evaluate("document.body.innerText", &text)
 	return text, err
@@ -213,7 +213,7 @@ func (b *Browser) Type(text string) error {
 	return b.do("Input.insertText", map[string]any{"text": text}, nil)
 }
 
-// keys are those that Press knows, with their codes.
+// keys maps the keys that Press supports to their key codes.
 var keys = map[string]int{"Tab": 9, "Enter": 13}
 
 // Press presses a key: Tab, or Enter.
@@ -228,21 +228,21 @@ func (b *Browser) Press(key string) error {
 	return b.do("Input.dispatchKeyEvent", map[string]any{"type": "keyUp", "key": key, "code": key, "windowsVirtualKeyCode": keys[key]}, nil)
 }
 
-// Submit presses Enter where that sends a form, and waits for the next page.
+// Submit presses Enter to submit a form, and waits for the next page.
 func (b *Browser) Submit() error { return b.follow(func() error { return b.Press("Enter") }) }
 
-// View is how a page is looked at.
+// View describes the emulated display.
 type View struct {
-	// Width is that of the window in pixels, and Scale how fine it draws them.
+	// Width is the window width in pixels, and Scale the device scale factor.
 	Width int
 	Scale float64
-	// Dark tells that the reader prefers dark colours.
+	// Dark selects the dark colour scheme.
 	Dark bool
-	// Zone is the time zone of the reader; empty for the machine's.
+	// Zone is the emulated time zone. Empty means the machine's.
 	Zone string
 }
 
-// Look has pages shown in this way. It changes the page that is open.
+// Look applies a view to the open page and to later ones.
 func (b *Browser) Look(v View) error {
 	scheme := map[bool]string{false: "light", true: "dark"}[v.Dark]
 	return errors.Join(
@@ -252,7 +252,7 @@ func (b *Browser) Look(v View) error {
 	)
 }
 
-// Picture is the whole page as a PNG.
+// Picture returns a PNG screenshot of the whole page.
 func (b *Browser) Picture() ([]byte, error) {
 	var layout struct {
 		Size struct{ Width, Height float64 } `json:"cssContentSize"`

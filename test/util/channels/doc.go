@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package channels has services through which people are told, as far as the operator sees them: a
-// workspace in Slack and a mail server. They run in the process, for tests and the demo, and keep to
-// what the real ones publish.
+// Package channels provides in-process mocks of a Slack workspace and an SMTP server, for tests and the demo. They
+// follow the documented behaviour of the real services.
 package channels

@@ -26,26 +26,24 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 )
 
-// The ways in which a MailServer speaks TLS, as the API calls them.
+// The TLS modes of a MailServer, named as in the API.
 const (
 	StartTLS = "StartTLS"
 	Implicit = "Implicit"
 	NoTLS    = "None"
 )
 
-// MailServer is a mail server that speaks as much SMTP as a client needs, RFC 5321, with STARTTLS
-// and logins.
+// MailServer is a minimal SMTP server (RFC 5321) with STARTTLS and authentication.
 type MailServer struct {
 	*providertest.Inbox
-	// Replies are given to commands that begin so, instead of those that accept everything; an
-	// empty one ends the connection. The key "" is for the greeting, and "." for an e-mail.
+	// Replies overrides the default success replies by command prefix. An empty reply closes the connection. The key ""
+	// selects the greeting, and "." the reply to a message.
 	Replies map[string]string
-	// Answer gives the reply to an e-mail, and an empty one ends the connection; nil leaves it to
-	// the Inbox.
+	// Answer returns the reply to a message. An empty reply closes the connection. If it is nil, the Inbox decides.
 	Answer func(message providertest.Arrival) string
 	// Recipient returns the reply to RCPT TO for an address. If it is nil, Replies applies.
 	Recipient func(address string) string
-	// Login checks a login; nil accepts the command AUTH as any other.
+	// Login checks the credentials. If it is nil, AUTH is accepted like any other command.
 	Login func(text *textproto.Conn, mechanism, initial string) bool
 
 	mode     string
@@ -58,7 +56,7 @@ type MailServer struct {
 	mails [][]byte
 }
 
-// StartMailServer starts a mail server on loopback. How changes it before.
+// StartMailServer applies the options and starts a mail server on loopback.
 func StartMailServer(ctx context.Context, mode string, how ...func(*MailServer)) (*MailServer, error) {
 	identity, err := deliverytest.NewIdentity()
 	if err != nil {
@@ -90,7 +88,7 @@ func StartMailServer(ctx context.Context, mode string, how ...func(*MailServer))
 	return s, nil
 }
 
-// Target has the mode as its scheme.
+// Target returns the server's address, with the TLS mode as the URL scheme.
 func (s *MailServer) Target() providertest.Target {
 	target := providertest.Target{URL: s.mode + "://" + s.listener.Addr().String()}
 	if s.mode != NoTLS {
@@ -109,17 +107,17 @@ func (s *MailServer) CountCommands(line string) int {
 	return len(slices.DeleteFunc(s.Heard(), func(other string) bool { return other != line }))
 }
 
-// Leave ends the server.
+// Leave closes the listener.
 func (s *MailServer) Leave() { _ = s.listener.Close() }
 
-// Heard are the commands that were heard, on all connections.
+// Heard returns the commands received on all connections.
 func (s *MailServer) Heard() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.heard)
 }
 
-// Mails are the e-mails that have arrived.
+// Mails returns the received messages.
 func (s *MailServer) Mails() [][]byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -171,7 +169,7 @@ func (s *MailServer) serve(conn net.Conn) {
 	}
 }
 
-// reply replies to a line, and tells whether the conversation goes on.
+// reply sends the reply to a command and reports whether the session continues.
 func (s *MailServer) reply(text *textproto.Conn, line, usual string) bool {
 	reply, length := usual, -1
 	for begin, other := range s.Replies {
@@ -182,11 +180,11 @@ func (s *MailServer) reply(text *textproto.Conn, line, usual string) bool {
 	return reply != "" && text.PrintfLine("%s", reply) == nil
 }
 
-// receive takes an e-mail, and does with it what it is to do.
+// receive reads a message and replies as scripted. It reports whether the session continues.
 func (s *MailServer) receive(text *textproto.Conn) bool {
 	raw, err := io.ReadAll(text.DotReader())
 	if err != nil {
-		return false // It has no end.
+		return false // The message is incomplete.
 	}
 	s.mu.Lock()
 	s.mails = append(s.mails, raw)
@@ -214,7 +212,7 @@ func (s *MailServer) receive(text *textproto.Conn) bool {
 	return true
 }
 
-// arrival turns an e-mail back into the key and the body that it was made of.
+// arrival recovers the idempotency key and the payload from a message.
 func arrival(raw []byte) providertest.Arrival {
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
@@ -234,7 +232,7 @@ func arrival(raw []byte) providertest.Arrival {
 	return providertest.Arrival{Key: strings.ReplaceAll(id, ".", ":"), Body: bytes.TrimSpace(body.Bytes())}
 }
 
-// ReadMail returns what a mail program shows; pieces that cannot be read are empty.
+// ReadMail decodes the subject and bodies of a message. Parts that cannot be decoded are empty.
 func ReadMail(m *mail.Message) (subject, text, html string) {
 	subject, _ = new(mime.WordDecoder).DecodeHeader(m.Header.Get("Subject"))
 	_, params, _ := mime.ParseMediaType(m.Header.Get("Content-Type"))

@@ -20,13 +20,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// Workspace is a workspace in Slack as far as posting goes. It keeps to what Slack publishes of
-// chat.postMessage, incoming webhooks and rich text.
+// Workspace is a mock Slack workspace. It implements the documented behaviour of chat.postMessage, incoming webhooks
+// and rich text.
 type Workspace struct {
-	// URL is where it is. Below it are the Web API, at /api/, and the incoming webhook of the first
-	// channel, at /services/T0/B0/secret.
+	// URL is the base URL. The Web API is at /api/, and the first channel's incoming webhook at /services/T0/B0/secret.
 	URL string
-	// Channels are those that it has. Use Change to touch them while somebody posts.
+	// Channels are the workspace's channels. Use Change to access them while messages may be posted.
 	Channels []*Channel
 
 	// Now is the clock.
@@ -35,49 +34,49 @@ type Workspace struct {
 	mu sync.Mutex
 }
 
-// Channel is one with a bot in it, unless it says otherwise.
+// Channel is a Slack channel. The bot is a member unless Closed is set.
 type Channel struct {
 	ID, Name                 string
 	Archived, Closed, Locked bool
-	// Posts are the messages in their order.
+	// Posts are the messages in order.
 	Posts []Post
 	last  time.Time
 }
 
-// Post is a message as people see it.
+// Post is a message as it is displayed.
 type Post struct {
-	// Notification is what a phone shows.
+	// Notification is the text of the push notification.
 	Notification string
-	// Text is what the channel shows; a due time in braces, a link as text and address.
+	// Text is the text shown in the channel. Dates are rendered in braces, and links as text followed by the URL.
 	Text string
 	Time string
-	// Thread is the time of the message that it replies to; Shown tells that the channel sees it.
+	// Thread is the timestamp of the parent message. Shown is true if the message is visible in the channel.
 	Thread string
 	Shown  bool
-	// Notified are the people whom the message mentions.
+	// Notified are the IDs of the mentioned users.
 	Notified []string
-	// Buttons are the pages that its buttons open, by what stands on them.
+	// Buttons maps button labels to their URLs.
 	Buttons map[string]string
 }
 
-// Token is that of the bot.
+// Token is the bot token.
 const Token = "xoxb-0123456789-abcdefghijkl"
 
-// NewWorkspace opens a workspace on a server. The endpoint is that of chat.postMessage.
+// NewWorkspace adds a workspace to a server. It also returns the chat.postMessage endpoint.
 func NewWorkspace(server *deliverytest.Server, now func() time.Time, channels ...*Channel) (*Workspace, *deliverytest.Endpoint) {
 	w := &Workspace{URL: server.URL(), Channels: channels, Now: now}
 	server.Endpoint("/services/T0/B0/secret", deliverytest.None, w.webhook)
 	return w, server.Endpoint("/api/chat.postMessage", deliverytest.None, w.PostMessage)
 }
 
-// Change changes the workspace as people do, or looks at it, while nobody posts.
+// Change runs a function that reads or modifies the workspace while no message can be posted.
 func (w *Workspace) Change(how func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	how()
 }
 
-// request has the documented arguments that posting here uses.
+// request holds the documented chat.postMessage arguments that the operator uses.
 type request struct {
 	Channel        string `json:"channel"`
 	ThreadTS       string `json:"thread_ts"`
@@ -89,10 +88,10 @@ type request struct {
 	Blocks         []struct {
 		Type     string    `json:"type"`
 		Elements []element `json:"elements"`
-		// Text is that of a section, which may have markup.
+		// Text is the text of a section block, which may contain markup.
 		Text struct{ Type, Text string } `json:"text"`
 	} `json:"blocks"`
-	// Attachments may have buttons that open pages, and tell nobody.
+	// Attachments may contain link buttons. They do not mention users.
 	Attachments []struct {
 		Fallback string `json:"fallback"`
 		Actions  []struct{ Type, Text, URL, Style string }
@@ -110,7 +109,7 @@ type element struct {
 	Elements  []element       `json:"elements"`
 }
 
-// PostMessage is the method chat.postMessage of the Web API.
+// PostMessage implements the Web API method chat.postMessage.
 func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -140,7 +139,7 @@ func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
 		return deliverytest.Answer{Status: 429, Header: http.Header{"Retry-After": {"30"}}, Body: `{"ok":false,"error":"ratelimited"}`}
 	}
 	p := w.post(c, req)
-	// The message comes back in full, with what Slack knows of the bot.
+	// Slack echoes the full message with the bot's profile, which the padding stands in for.
 	echo := string(call.Body) + strings.Repeat(" ", 20000)
 	return deliverytest.Answer{Body: fmt.Sprintf(`{"ok":true,"channel":%q,"ts":%q,"message":%s}`, c.ID, p.Time, echo)}
 }
@@ -162,7 +161,7 @@ func (w *Workspace) webhook(call deliverytest.Call) deliverytest.Answer {
 	}
 }
 
-// post adds a message. Without the message that it replies to it stands in the channel.
+// post adds a message. A reply whose parent does not exist is posted to the channel.
 func (w *Workspace) post(c *Channel, req request) Post {
 	c.last = w.Now()
 	p := postOf(req)
@@ -174,7 +173,7 @@ func (w *Workspace) post(c *Channel, req request) Post {
 	return p
 }
 
-// ReadPost is the message that a body makes, or an error if Slack refuses it.
+// ReadPost returns the message for a request body, or an error if Slack would reject it.
 func ReadPost(body []byte) (Post, error) {
 	req, err := parse(body)
 	if err != nil {
@@ -185,7 +184,7 @@ func ReadPost(body []byte) (Post, error) {
 	return p, nil
 }
 
-// postOf is what people see of a message, wherever it stands.
+// postOf renders the content of a message, regardless of its channel or thread.
 func postOf(req request) Post {
 	p := Post{Notification: html.UnescapeString(req.Text), Text: show(req)}
 	for _, block := range req.Blocks {
@@ -204,7 +203,7 @@ func postOf(req request) Post {
 	return p
 }
 
-// personIn is the person whom a text with markup mentions, if it does nothing else.
+// personIn returns the user ID if text consists of a single mention, and "" otherwise.
 func personIn(text string) string {
 	if found := regexp.MustCompile(`^<@([UW][A-Z0-9]+)>$`).FindStringSubmatch(text); found != nil {
 		return found[1]
@@ -212,7 +211,7 @@ func personIn(text string) string {
 	return ""
 }
 
-// parse reads a request, and refuses what Slack does.
+// parse decodes a request and rejects what Slack would reject.
 func parse(body []byte) (request, error) {
 	decoder := json.NewDecoder(bytes.NewReader(body))
 	decoder.DisallowUnknownFields()
@@ -281,7 +280,7 @@ func check(part element) error {
 	return nil
 }
 
-// show is what people see of a message.
+// show renders the blocks of a message as text.
 func show(req request) string {
 	var out strings.Builder
 	for _, block := range req.Blocks {

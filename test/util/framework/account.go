@@ -19,8 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers"
 )
 
-// Account is how a ServiceAccount that exists reaches the API server: with a token of its
-// own, and with its rights only.
+// Account returns a client configuration that authenticates as an existing ServiceAccount, with only its permissions.
 func (e *Env) Account(namespace, name string) *rest.Config {
 	e.T.Helper()
 	cfg := rest.AnonymousClientConfig(e.plane.Config())
@@ -28,7 +27,7 @@ func (e *Env) Account(namespace, name string) *rest.Config {
 	return cfg
 }
 
-// WriteKubeconfig writes the file with which a program has these credentials, in the test's namespace.
+// WriteKubeconfig writes a kubeconfig with the given credentials and the test's namespace.
 func (e *Env) WriteKubeconfig(path string, cfg *rest.Config) {
 	e.T.Helper()
 	config := api.NewConfig()
@@ -41,7 +40,7 @@ func (e *Env) WriteKubeconfig(path string, cfg *rest.Config) {
 	}
 }
 
-// Token makes a ServiceAccount in the test's namespace and returns a token of it.
+// Token creates a ServiceAccount in the test's namespace and returns a token for it.
 func (e *Env) Token(account string) string {
 	e.T.Helper()
 	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
@@ -49,7 +48,7 @@ func (e *Env) Token(account string) string {
 	return e.tokenOf(sa)
 }
 
-// tokenOf asks for a token of a ServiceAccount that exists.
+// tokenOf requests a token for an existing ServiceAccount.
 func (e *Env) tokenOf(sa *corev1.ServiceAccount) string {
 	e.T.Helper()
 	request := &authenticationv1.TokenRequest{}
@@ -59,7 +58,7 @@ func (e *Env) tokenOf(sa *corev1.ServiceAccount) string {
 	return request.Status.Token
 }
 
-// As is a client of somebody else: a user of these groups, or a ServiceAccount.
+// As returns a client that impersonates a user or ServiceAccount with the given groups.
 func (e *Env) As(user string, groups ...string) client.Client {
 	e.T.Helper()
 	cfg := e.plane.Config()
@@ -67,7 +66,7 @@ func (e *Env) As(user string, groups ...string) client.Client {
 	return e.ClientFor(cfg)
 }
 
-// ClientFor is a client with these credentials.
+// ClientFor returns a client with the given credentials.
 func (e *Env) ClientFor(cfg *rest.Config) client.Client {
 	e.T.Helper()
 	c, err := client.New(cfg, client.Options{Scheme: controllers.NewScheme()})
@@ -77,14 +76,13 @@ func (e *Env) ClientFor(cfg *rest.Config) client.Client {
 	return c
 }
 
-// KubectlPath is a kubectl of the API server's version.
+// KubectlPath returns the path of a kubectl that matches the API server's version.
 func KubectlPath() string { return shared.plane.KubectlPath() }
 
-// Kubeconfig is the file with which kubectl acts as an administrator.
+// Kubeconfig returns the path of the administrator's kubeconfig.
 func (e *Env) Kubeconfig() string { return e.plane.Kubeconfig() }
 
-// Kubectl runs kubectl as an administrator and returns what it writes. The error is that
-// of exec.Cmd.
+// Kubectl runs kubectl as an administrator and returns its combined output and the error from exec.Cmd.
 func (e *Env) Kubectl(stdin string, args ...string) (string, error) {
 	e.T.Helper()
 	cmd := exec.CommandContext(e.T.Context(), e.plane.KubectlPath(), args...)
@@ -94,6 +92,5 @@ func (e *Env) Kubectl(stdin string, args ...string) (string, error) {
 	return string(out), err
 }
 
-// EtcdURL is where the etcd behind the test's API server answers. What is written there comes
-// past every check, and keeps its UID.
+// EtcdURL returns the URL of the API server's etcd. Objects written there bypass validation and keep their UID.
 func (e *Env) EtcdURL() string { return e.plane.EtcdURL() }

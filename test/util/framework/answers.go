@@ -12,17 +12,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// AnswerPage is where people answer messages: an address, and a key for links to it.
+// AnswerPage holds the address of the action page and the key that signs links to it.
 type AnswerPage struct {
-	// URL is its address.
+	// URL is the base URL of the page.
 	URL string
-	// Keys is the directory with the key.
+	// Keys is the directory that contains the signing key.
 	Keys string
 
 	address string
 }
 
-// NewAnswerPage chooses a free address and a key. A manager with the controller answers serves the page.
+// NewAnswerPage picks a free address and writes a signing key. A manager that runs the "answers" controller serves the
+// page.
 func (e *Env) NewAnswerPage() *AnswerPage {
 	e.T.Helper()
 	address, err := launch.FreeAddress(e.T.Context())
@@ -36,10 +37,10 @@ func (e *Env) NewAnswerPage() *AnswerPage {
 	return p
 }
 
-// Read are its keys.
+// Read loads the signing keys.
 func (p *AnswerPage) Read() (signedlink.Keys, error) { return signedlink.ReadKeys(os.DirFS(p.Keys)) }
 
-// Linked has messages of a manager link to a page, and the manager serve it if it runs the controller answers.
+// Linked makes a manager add answer links to its messages, and serve the page if it runs the "answers" controller.
 func Linked(p *AnswerPage) ManagerOption {
 	return func(c *managerConfig) {
 		c.options.AnswerURL, c.options.AnswerKeyDir, c.options.AnswerAddress = p.URL, p.Keys, p.address

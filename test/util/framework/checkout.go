@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
-// CheckOut copies the files of a commit into a directory of the test's own. Where the
-// history does not have it, the test is skipped.
+// CheckOut extracts a commit into a temporary directory. A commit that is not in the git history counts as a missing
+// prerequisite.
 func CheckOut(t *testing.T, commit string) string {
 	t.Helper()
 	root, err := controlplane.ModuleRoot()

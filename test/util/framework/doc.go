@@ -1,16 +1,15 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package framework makes the world of one test: an [Env] has a namespace on a real API
-// server, managers, scripted providers behind a [Gateway], and waits for what the test expects.
-// TestMain calls [Main], which starts the API server.
+// Package framework provides the environment for integration tests. An [Env] has a namespace on a real API server,
+// managers, scripted receivers behind a [Gateway], and wait helpers. TestMain calls [Main], which starts the API
+// server.
 //
-// A [Manager] runs inside the test's process. It is the product's own: the options,
-// controllers and settings of package controllers, with nothing replaced. Only its two ways
-// out are the test's: the wire to the API server (package wire), and the gateway, which tells
-// managers by their User-Agent. A crash cuts both at once. A [Process] is a manager in a
-// process of its own (package launch).
+// A [Manager] runs in the test's process with the production options, controllers and settings of package controllers.
+// The test intercepts only its outgoing traffic: API requests go through package wire, and deliveries go through the
+// gateway, which identifies managers by User-Agent. A simulated crash cuts both at once. A [Process] is a manager in a
+// separate process (see package launch).
 //
-// Nothing here waits for time to pass. A wait ends with a request, a call or a state; its
-// limit only ends a test that has failed.
+// The helpers do not sleep for a fixed time. They wait for a request, a delivery or a state, and their timeout only
+// ends a test that has failed.
 package framework

@@ -25,18 +25,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// Env is the world of one test: a namespace of its own, a client that no fault ever
-// touches, and a gateway to scripted providers.
+// Env is the environment of one test: a dedicated namespace, a client that injected faults do not affect, and a gateway
+// to scripted receivers.
 type Env struct {
 	// T is the test.
 	T *testing.T
-	// Namespace is the test's own.
+	// Namespace is the namespace created for the test.
 	Namespace string
 	// Client reads from and writes to the API server directly.
 	Client client.Client
-	// Gateway is where the providers are; nil if they are in the cluster.
+	// Gateway fronts the scripted receivers. It is nil if the receivers run in the cluster.
 	Gateway *Gateway
-	// Journal is what happened.
+	// Journal records the test's requests, faults and log lines.
 	Journal *Journal
 
 	plane    *launch.Plane
@@ -45,8 +45,7 @@ type Env struct {
 
 var notInName = regexp.MustCompile("[^a-z0-9]+")
 
-// New makes the world of a test. When the test fails, the states of all objects and
-// the journal are printed.
+// New creates the environment for a test. If the test fails, its objects and the journal are printed.
 func New(t *testing.T) *Env {
 	t.Helper()
 	if shared == nil {
@@ -57,14 +56,13 @@ func New(t *testing.T) *Env {
 	return e
 }
 
-// operateOn lets the world have managers, which go to this API server, and a gateway.
+// operateOn sets the API server that managers connect to, and starts a gateway.
 func (e *Env) operateOn(plane *launch.Plane) {
 	e.T.Helper()
 	e.plane, e.Gateway = plane, NewGateway(e.T, e.Journal, nil)
 }
 
-// In makes the world of a test in a cluster that the framework did not start. It has no
-// gateway, and starts no managers.
+// In creates an environment in a cluster that the framework did not start. It has no gateway and cannot start managers.
 func In(t *testing.T, cfg *rest.Config) *Env {
 	t.Helper()
 	c, err := client.New(cfg, client.Options{Scheme: controllers.NewScheme()})
@@ -86,9 +84,9 @@ func In(t *testing.T, cfg *rest.Config) *Env {
 	return e
 }
 
-// State is what the objects of the test look like, and how it came to that.
+// State returns a dump of the test's objects and its journal.
 func (e *Env) State() string {
-	// The test's own context has ended when this is called.
+	// The test's context is already cancelled when cleanup functions run.
 	ctx, stop := context.WithTimeout(context.Background(), 20*time.Second)
 	defer stop()
 	var out strings.Builder
@@ -109,7 +107,7 @@ func (e *Env) State() string {
 	return out.String()
 }
 
-// brief is a list as YAML, without what nobody looks for.
+// brief formats a list as YAML without managed fields, or as one line per Event.
 func brief(list client.ObjectList) string {
 	switch l := list.(type) {
 	case *eventsv1.EventList:
@@ -142,8 +140,8 @@ func brief(list client.ObjectList) string {
 	return string(raw)
 }
 
-// Endpoint opens an endpoint of the scripted provider. Managers reach it at
-// Gateway.URL("/" + name), which is what a provider of that name is given.
+// Endpoint adds a scripted receiver endpoint. Managers reach it at Gateway.URL("/" + name), the default URL of a
+// provider with that name.
 func (e *Env) Endpoint(name string, dialect deliverytest.Dialect, script deliverytest.Script) *deliverytest.Endpoint {
 	return e.Gateway.provider.Endpoint("/"+name, dialect, script)
 }

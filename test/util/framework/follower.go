@@ -13,14 +13,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Following has a manager run as a replica that never leads: it commits nothing on the schedule.
+// Following runs a manager as a replica that never becomes leader, so its timer commits no transitions.
 func Following() ManagerOption {
 	return func(c *managerConfig) {
 		c.options.LeaderElect, c.lock = true, ledByAnother{}
 	}
 }
 
-// AwaitCached waits until the manager's cache shows an object as the API server does.
+// AwaitCached waits until the manager's cache has the current version of an object.
 func (m *Manager) AwaitCached(obj client.Object, name string) {
 	m.env.T.Helper()
 	key := client.ObjectKey{Namespace: m.env.Namespace, Name: name}
@@ -39,7 +39,7 @@ func (m *Manager) AwaitCached(obj client.Object, name string) {
 	})
 }
 
-// ledByAnother is an election that somebody else has won and goes on winning.
+// ledByAnother is a leader election lock that another replica always holds.
 type ledByAnother struct{}
 
 var (
@@ -48,8 +48,7 @@ var (
 	errLedByAnother = errors.New("another replica leads")
 )
 
-// Get implements resourcelock.Interface. The record is another one each time, as if it had
-// just been renewed.
+// Get implements resourcelock.Interface. The raw record changes on every call, as if the lock had just been renewed.
 func (ledByAnother) Get(context.Context) (*resourcelock.LeaderElectionRecord, []byte, error) {
 	record := &resourcelock.LeaderElectionRecord{HolderIdentity: "another", LeaseDurationSeconds: 15}
 	return record, []byte(time.Now().Format(time.RFC3339Nano)), nil

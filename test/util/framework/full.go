@@ -9,18 +9,18 @@ import (
 	"testing"
 )
 
-// FullVariable names the environment variable that asks for what takes minutes: the
-// proofs, which have make targets of their own, and the full length of tests that wait.
+// FullVariable is the environment variable that enables slow tests: the suites that have their own make targets, and
+// the full-length variants of tests that wait.
 const FullVariable = "WORKITEM_TEST_FULL"
 
-// Full tells whether that was asked for.
+// Full reports whether slow tests are enabled.
 func Full() bool { return os.Getenv(FullVariable) != "" }
 
-// Proof is Main for a package whose tests take minutes: as a part of all tests they are
-// left out, because target runs them.
+// Proof replaces Main in slow suites. It skips the suite unless slow tests are enabled, and names the make target that
+// runs it.
 func Proof(m *testing.M, target string) int {
 	if !Full() {
-		fmt.Printf("left out: %s runs these tests\n", target) //nolint:forbidigo // There is no test to tell it.
+		fmt.Printf("left out: %s runs these tests\n", target) //nolint:forbidigo // There is no testing.T to log to.
 		return 0
 	}
 	return Main(m)

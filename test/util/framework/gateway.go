@@ -17,9 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// Gateway is the address of all scripted providers of a test. It stands between
-// them and the managers, so that a manager which has crashed reaches none of them
-// any more, neither with a new call nor with one that is under way.
+// Gateway serves all scripted receivers of a test. It tracks connections by manager, so that a simulated crash aborts
+// the manager's in-flight requests and blocks new ones.
 type Gateway struct {
 	provider *deliverytest.Server
 	base     string
@@ -33,8 +32,7 @@ type Gateway struct {
 
 type connKey struct{}
 
-// NewGateway opens a gateway for a test. If answer is not nil, it answers every call in the
-// providers' place.
+// NewGateway starts a gateway. A non-nil handler serves all requests instead of the scripted receivers.
 func NewGateway(t *testing.T, journal *Journal, answer http.HandlerFunc) *Gateway {
 	t.Helper()
 	provider, err := deliverytest.NewServer(deliverytest.ServerOptions{})
@@ -89,7 +87,7 @@ func (g *Gateway) enter(agent string, conn net.Conn) bool {
 	return true
 }
 
-// cut ends the calls of a manager, now and for good.
+// cut closes a manager's connections and permanently blocks its requests.
 func (g *Gateway) cut(agent string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -99,10 +97,10 @@ func (g *Gateway) cut(agent string) {
 	}
 }
 
-// Provider answers a call as the scripted providers do.
+// Provider returns the handler of the scripted receivers.
 func (g *Gateway) Provider() http.Handler { return g.provider }
 
-// Reset breaks the connection of a call, so that the caller sees a reset.
+// Reset closes the connection of a request with a TCP reset.
 func Reset(req *http.Request) error {
 	conn, ok := req.Context().Value(connKey{}).(*net.TCPConn)
 	if !ok {
@@ -111,5 +109,5 @@ func Reset(req *http.Request) error {
 	return errors.Join(conn.SetLinger(0), conn.Close())
 }
 
-// URL is where managers reach an endpoint.
+// URL returns the URL at which managers reach an endpoint.
 func (g *Gateway) URL(path string) string { return g.base + path }

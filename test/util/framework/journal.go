@@ -13,11 +13,10 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// journalKept is how many entries a Journal keeps.
+// journalKept is the maximum number of entries in a Journal.
 const journalKept = 400
 
-// Journal is what happened, in order: requests, faults, log lines. A test that
-// fails prints it.
+// Journal is a chronological record of requests, faults and log lines. It is printed when a test fails.
 type Journal struct {
 	mu     sync.Mutex
 	start  time.Time
@@ -25,7 +24,7 @@ type Journal struct {
 	errors []string
 }
 
-// NewJournal returns an empty Journal that begins now.
+// NewJournal returns an empty Journal whose timestamps are relative to now.
 func NewJournal() *Journal { return &Journal{start: time.Now()} }
 
 // Add adds an entry.
@@ -38,7 +37,7 @@ func (j *Journal) Add(format string, args ...any) {
 	}
 }
 
-// String returns the last entries, one a line.
+// String returns the most recent entries, one per line.
 func (j *Journal) String() string {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -58,7 +57,7 @@ func (j *Journal) Errors() []string {
 	return append([]string(nil), j.errors...)
 }
 
-// logSink writes what a manager logs into a Journal.
+// logSink writes a manager's log to a Journal.
 type logSink struct {
 	journal *Journal
 	name    string
@@ -70,7 +69,7 @@ var _ logr.LogSink = logSink{}
 // Init implements logr.LogSink.
 func (s logSink) Init(logr.RuntimeInfo) {}
 
-// Enabled implements logr.LogSink: what explains why nothing happened is wanted too.
+// Enabled implements logr.LogSink. It includes level 1, which explains why a controller did nothing.
 func (s logSink) Enabled(level int) bool { return level <= 1 }
 
 // Info implements logr.LogSink.

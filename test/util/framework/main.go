@@ -26,18 +26,18 @@ import (
 )
 
 const (
-	// startWithin is how long the API server may take to start on a busy machine.
+	// startWithin is the API server's startup timeout. It allows for a busy machine.
 	startWithin = 15 * time.Minute
-	// parallelTests is how many tests run at once: they wait most of the time.
+	// parallelTests is the default for -parallel. Tests spend most of their time waiting.
 	parallelTests = "6"
 )
 
-// suite is what the tests of a package share.
+// suite is the state shared by the tests of a package.
 type suite struct {
 	plane *launch.Plane
 	root  string
 	dir   string
-	// common takes the log lines that no manager can be found for.
+	// common receives the log lines that cannot be attributed to a manager.
 	common *Journal
 	build  func() (string, error)
 
@@ -47,8 +47,7 @@ type suite struct {
 
 var shared *suite
 
-// Main is what TestMain calls: it runs the tests of a package with one API server
-// and returns the exit code.
+// Main runs the tests of a package against one API server and returns the exit code. Call it from TestMain.
 func Main(m *testing.M) int {
 	code, err := run(m)
 	if err != nil {
@@ -100,19 +99,18 @@ func run(m *testing.M) (code int, err error) {
 	return m.Run(), nil
 }
 
-// Config is how the API server of the test package is reached, with all permissions.
+// Config returns an administrator's client configuration for the package's API server.
 func Config() *rest.Config { return shared.plane.Config() }
 
-// AtEnd has a function called when all tests of the package have ended and the API server
-// still runs: it does not stop while somebody watches it.
+// AtEnd registers a function to run after the package's tests and before the API server stops. Use it to close watches,
+// which would block the shutdown.
 func AtEnd(end func()) {
 	shared.mu.Lock()
 	defer shared.mu.Unlock()
 	shared.atEnd = append(shared.atEnd, end)
 }
 
-// parallelByDefault runs more tests at once than there are processors, unless the
-// caller has said how many.
+// parallelByDefault runs more tests in parallel than there are CPUs, unless -parallel is set.
 func parallelByDefault() error {
 	given := false
 	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "test.parallel" })

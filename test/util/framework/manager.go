@@ -30,20 +30,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// endsWithin is how long a manager that was told to stop may take before the test
-// fails.
+// endsWithin is how long a manager may take to shut down before the test fails.
 const endsWithin = 2 * time.Minute
 
 // Manager is a manager inside the test's process.
 type Manager struct {
-	// Name is how the journal calls it.
+	// Name identifies the manager in the journal.
 	Name string
-	// Identity is its name in claims and attempts, and as User-Agent.
+	// Identity identifies the manager in claims and attempts, and is its User-Agent.
 	Identity string
-	// Wire is what its requests to the API server go through.
+	// Wire intercepts the manager's API requests.
 	Wire *wire.Wire
-	// Above, if it is not nil, puts something above the Wire, which may leave the Wire out and
-	// go to base, the transport below it. Prepare sets it.
+	// Above optionally wraps the Wire in another transport, which may bypass it by using base. Set it with Prepare.
 	Above func(wire, base http.RoundTripper) http.RoundTripper
 
 	env     *Env
@@ -63,58 +61,57 @@ type managerConfig struct {
 	prepare []func(*Manager)
 	adjust  []func(*ctrl.Options)
 	lock    resourcelock.Interface
-	// setup adds other reconcilers than the product's; nil adds the product's.
+	// setup registers custom reconcilers. If it is nil, the production controllers are registered.
 	setup func(mgr ctrl.Manager, identity string) error
-	// unattended leaves the end of the manager to the caller.
+	// unattended makes the caller responsible for stopping the manager.
 	unattended bool
 }
 
-// ManagerOption says how a manager is started.
+// ManagerOption configures a manager before it starts.
 type ManagerOption func(c *managerConfig)
 
-// Run says which controllers run.
+// Run selects the controllers to run.
 func Run(names ...string) ManagerOption {
 	return func(c *managerConfig) { c.options.Controllers = names }
 }
 
-// Elected has a manager commit transitions only while it leads. The election's Lease is in
-// the test's namespace.
+// Elected enables leader election, with the Lease in the test's namespace. Only the leader commits transitions.
 func Elected(e *Env) ManagerOption {
 	return func(c *managerConfig) { c.options.LeaderElect, c.options.LeaderElectionNamespace = true, e.Namespace }
 }
 
-// Grace is how long calls in flight may go on after an orderly stop has begun.
+// Grace sets how long in-flight deliveries may continue during a graceful shutdown.
 func Grace(d time.Duration) ManagerOption {
 	return func(c *managerConfig) { c.options.GracePeriod = d }
 }
 
-// OnWire prepares the manager's wire before its first request.
+// OnWire configures the manager's Wire before its first request.
 func OnWire(prepare func(w *wire.Wire)) ManagerOption {
 	return Prepare(func(m *Manager) { prepare(m.Wire) })
 }
 
-// Prepare prepares a manager before its first request.
+// Prepare calls a function on the manager before its first request.
 func Prepare(prepare func(m *Manager)) ManagerOption {
 	return func(c *managerConfig) { c.prepare = append(c.prepare, prepare) }
 }
 
-// Adjust changes the options that controller-runtime gets.
+// Adjust modifies the controller-runtime options.
 func Adjust(change func(o *ctrl.Options)) ManagerOption {
 	return func(c *managerConfig) { c.adjust = append(c.adjust, change) }
 }
 
-// Everywhere has a manager look after every namespace.
+// Everywhere makes a manager watch all namespaces.
 func Everywhere(c *managerConfig) { c.options.WatchNamespaces = nil }
 
-// Unattended leaves the end of a manager to the caller: the test does not stop it.
+// Unattended disables stopping the manager at the end of the test. The caller must stop it.
 func Unattended(c *managerConfig) { c.unattended = true }
 
-// WithClock gives the manager another clock than the machine's.
+// WithClock replaces the manager's clock.
 func WithClock(clk clock.WithTicker) ManagerOption {
 	return func(c *managerConfig) { c.clock = clk }
 }
 
-// AlsoWatch has the manager look after the namespace of another world, too.
+// AlsoWatch makes the manager also watch the namespace of another Env.
 func AlsoWatch(other *Env) ManagerOption {
 	return func(c *managerConfig) {
 		c.options.WatchNamespaces = append(c.options.WatchNamespaces, other.Namespace)
@@ -132,8 +129,8 @@ func (e *Env) StartManager(opts ...ManagerOption) *Manager {
 	return m
 }
 
-// BeginManager starts a manager, as cmd/manager does, and waits for nothing. At the end of
-// the test it is stopped.
+// BeginManager starts a manager as cmd/manager does, without waiting for its caches. The manager is stopped at the end
+// of the test.
 func (e *Env) BeginManager(opts ...ManagerOption) *Manager {
 	e.T.Helper()
 	e.managers++
@@ -167,9 +164,9 @@ func (e *Env) BeginManager(opts ...ManagerOption) *Manager {
 }
 
 func (m *Manager) start(c managerConfig) error {
-	// A world that shares its gateway with others is in the shared API server.
+	// An Env that shares its gateway with others uses the shared API server.
 	cfg := cmp.Or(m.env.plane, shared.plane).Config()
-	cfg.ContentType = "application/json" // What is recorded shall be readable.
+	cfg.ContentType = "application/json" // Keeps recorded bodies readable.
 	cfg.UserAgent = m.Identity
 	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		if m.Above == nil {
@@ -202,7 +199,7 @@ func (m *Manager) start(c managerConfig) error {
 	return nil
 }
 
-// options are the product's, but for what two managers in one process cannot share.
+// options returns the production options, except for those that two managers in one process cannot share.
 func (m *Manager) options(c managerConfig) ctrl.Options {
 	o := controllers.ManagerOptions(c.options)
 	yes := true
@@ -210,7 +207,7 @@ func (m *Manager) options(c managerConfig) ctrl.Options {
 	sink := teeSink{logSink{journal: m.env.Journal, name: m.Name}, logSink{journal: m.journal, name: m.Name}}
 	o.Logger = kube.DemoteExpectedErrors(logr.New(sink))
 	if c.setup != nil {
-		// Other reconcilers know no other election than that of their manager.
+		// Custom reconcilers rely on controller-runtime's leader election.
 		o.LeaderElection, o.LeaderElectionResourceLockInterface = c.lock != nil, c.lock
 	}
 	for _, change := range c.adjust {
@@ -219,11 +216,11 @@ func (m *Manager) options(c managerConfig) ctrl.Options {
 	return o
 }
 
-// Client is the manager's own, which reads from its caches.
+// Client returns the manager's cached client.
 func (m *Manager) Client() client.Client { return m.manager.GetClient() }
 
-// EventuallyUntold waits until the manager's metrics say who was not notified as the test expects it. They are
-// read as a scrape reads them: from the caches, which may be behind what the test saw.
+// EventuallyUntold waits until the manager's metrics about unnotified items match expected. Like a scrape, it reads
+// from the caches, which may lag behind what the test has observed.
 func (m *Manager) EventuallyUntold(what string, expected func(metrics.Silence) bool) {
 	m.env.T.Helper()
 	untold := workitem.Untold(m.Client(), clock.RealClock{})
@@ -235,16 +232,16 @@ func (m *Manager) EventuallyUntold(what string, expected func(metrics.Silence) b
 	})
 }
 
-// APIReader is the manager's own, which reads from the API server.
+// APIReader returns the manager's uncached reader.
 func (m *Manager) APIReader() client.Reader { return m.manager.GetAPIReader() }
 
 // ErrorLog returns what the manager logged at level error.
 func (m *Manager) ErrorLog() []string { return m.journal.Errors() }
 
-// BeginStop begins an orderly stop and does not wait for its end.
+// BeginStop starts a graceful shutdown and returns immediately.
 func (m *Manager) BeginStop() { m.cancel() }
 
-// Stop stops the manager in an orderly way and waits until it has ended.
+// Stop shuts the manager down gracefully and waits for it to exit.
 func (m *Manager) Stop() {
 	m.env.T.Helper()
 	m.cancel()
@@ -261,8 +258,8 @@ func (m *Manager) Stop() {
 	}
 }
 
-// Crash makes the manager a process that is gone: from now on no request of it
-// reaches the API server, no answer reaches it, and no call reaches a provider.
+// Crash simulates the death of the process: no further request reaches the API server or a receiver, and no response
+// reaches the manager.
 func (m *Manager) Crash() {
 	m.crash.Do(func() {
 		m.crashed.Store(true)
@@ -272,13 +269,13 @@ func (m *Manager) Crash() {
 	})
 }
 
-// Crashed tells whether the manager is gone.
+// Crashed reports whether Crash was called.
 func (m *Manager) Crashed() bool { return m.crashed.Load() }
 
-// Done is closed when the manager has ended.
+// Done returns a channel that is closed when the manager has exited.
 func (m *Manager) Done() <-chan struct{} { return m.ended }
 
-// Ended tells whether the manager has ended by itself, and why.
+// Ended returns an error if the manager has exited without a simulated crash.
 func (m *Manager) Ended() error {
 	select {
 	case <-m.ended:
@@ -294,8 +291,7 @@ func (m *Manager) Ended() error {
 // Synced waits until the caches of the manager are synced.
 func (m *Manager) Synced(ctx context.Context) bool { return m.manager.GetCache().WaitForCacheSync(ctx) }
 
-// CrashBefore makes the manager crash when it is about to send a request that
-// matches.
+// CrashBefore crashes the manager just before it sends a matching request.
 func (m *Manager) CrashBefore(match wire.Match) *wire.Injection {
 	return m.Wire.Inject(match, 1, wire.Fault{Before: func(context.Context, *wire.Request) error {
 		m.Crash()
@@ -303,8 +299,8 @@ func (m *Manager) CrashBefore(match wire.Match) *wire.Injection {
 	}})
 }
 
-// CrashAfter makes the manager crash when a request that matches was carried out,
-// before it hears of that.
+// CrashAfter crashes the manager after the API server has processed a matching request, but before the manager receives
+// the response.
 func (m *Manager) CrashAfter(match wire.Match) *wire.Injection {
 	return m.Wire.Inject(match, 1, wire.Fault{Lose: true, After: func(*wire.Request) { m.Crash() }})
 }

@@ -13,12 +13,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// MinLease is the shortest leaseDuration that admission lets through.
+// MinLease is the shortest leaseDuration that validation accepts.
 const MinLease = 5 * time.Second
 
-// NewProvider is a provider that calls the endpoint of its name: with the shortest
-// claim, a timeout that does not matter, and short backoffs. Without a gateway its URL is
-// left to the changes.
+// NewProvider returns a provider for the endpoint with the same name, with the shortest lease duration, a generous
+// timeout and short backoffs. Without a gateway, one of the changes must set the URL.
 func (e *Env) NewProvider(name string, changes ...wrappers.ProviderChange) *v1alpha1.NotificationProvider {
 	url := ""
 	if e.Gateway != nil {
@@ -29,8 +28,8 @@ func (e *Env) NewProvider(name string, changes ...wrappers.ProviderChange) *v1al
 	}, changes...)...)
 }
 
-// Provider creates a provider and opens its endpoint, which keeps keys as the IETF
-// draft says if the provider is said to keep any.
+// Provider creates a provider and its endpoint. If the provider's idempotency mode is Keyed, the endpoint deduplicates
+// requests in the provider's dialect.
 func (e *Env) Provider(name string, script deliverytest.Script, changes ...wrappers.ProviderChange) *deliverytest.Endpoint {
 	e.T.Helper()
 	p := e.NewProvider(name, changes...)
@@ -43,12 +42,12 @@ func (e *Env) Provider(name string, script deliverytest.Script, changes ...wrapp
 	return endpoint
 }
 
-// NewItem is a WorkItem that has been due for a minute and notifies nobody.
+// NewItem returns a WorkItem that became due a minute ago and has no providers.
 func (e *Env) NewItem(name string, changes ...wrappers.ItemChange) *v1alpha1.WorkItem {
 	return wrappers.DraftWorkItem(name, e.Namespace, append([]wrappers.ItemChange{wrappers.DueIn(-time.Minute)}, changes...)...)
 }
 
-// Item creates a NewItem.
+// Item creates the WorkItem that NewItem returns.
 func (e *Env) Item(name string, changes ...wrappers.ItemChange) *v1alpha1.WorkItem {
 	e.T.Helper()
 	item := e.NewItem(name, changes...)
@@ -64,8 +63,8 @@ func (e *Env) Create(obj client.Object) {
 	}
 }
 
-// Change changes an object, as it is now and whoever else changes it: this is a
-// person, not a controller.
+// Change updates the latest version of an object and retries on errors such as conflicts. It acts as a user, not as a
+// controller.
 func Change[T client.Object](e *Env, obj T, name string, change func(T)) T {
 	e.T.Helper()
 	e.Eventually("the change of "+name, Soon, func() error {
@@ -102,7 +101,7 @@ func (e *Env) ChangeProvider(name string, change func(*v1alpha1.NotificationProv
 	Change(e, &v1alpha1.NotificationProvider{}, name, change)
 }
 
-// Decide puts a person's decision on an outbox.
+// Decide sets the annotations of a manual decision on an outbox.
 func (e *Env) Decide(outbox string, action v1alpha1.DecisionAction, reason, by string) {
 	e.T.Helper()
 	Change(e, &v1alpha1.NotificationOutbox{}, outbox, func(ob *v1alpha1.NotificationOutbox) {

@@ -5,11 +5,10 @@ package framework
 
 import ctrl "sigs.k8s.io/controller-runtime"
 
-// StartOther starts a manager that runs other reconcilers than the product's, and
-// returns when its caches are synced. setup adds the reconcilers; identity is what
-// the gateway knows the manager's calls by, and has to be their User-Agent. Wire,
-// crash and end are those of a manager of the product, and so is its kind of client.
-// Of the options, those that choose or tune the product's controllers mean nothing.
+// StartOther starts a manager with custom reconcilers and waits until its caches are synced. setup registers the
+// reconcilers. They must send identity as their User-Agent, because the gateway identifies the manager by it. The Wire,
+// client, crash and shutdown work as for a production manager. Options that select or tune the production controllers
+// have no effect.
 func (e *Env) StartOther(setup func(mgr ctrl.Manager, identity string) error, opts ...ManagerOption) *Manager {
 	e.T.Helper()
 	other := func(c *managerConfig) {

@@ -13,8 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// Plane is an API server with its etcd of a test's own. It can be stopped or killed, and
-// started again on the same data.
+// Plane is an API server and etcd dedicated to one test. It can be stopped or killed, and restarted with the same data.
 type Plane struct {
 	*launch.Plane
 	steady *launch.Proxy
@@ -31,7 +30,7 @@ func NewPlane(t *testing.T) *Plane {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Before the proxies: they are closed first.
+	// Cleanups run in reverse order, so the proxies are closed before the API server stops.
 	t.Cleanup(func() {
 		if err := plane.Stop(); err != nil {
 			t.Error(err)
@@ -40,11 +39,10 @@ func NewPlane(t *testing.T) *Plane {
 	return &Plane{Plane: plane, steady: openProxy(t, plane, "the test", NewJournal())}
 }
 
-// Config is how a client in the test's process reaches the API server, however often
-// that is started again.
+// Config returns a client configuration that stays valid across restarts of the API server.
 func (p *Plane) Config() *rest.Config { return p.steady.Config() }
 
-// New makes the world of a test, as New does, on this API server.
+// New creates a test environment on this API server.
 func (p *Plane) New(t *testing.T) *Env {
 	t.Helper()
 	e := In(t, p.Config())

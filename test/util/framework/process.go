@@ -12,21 +12,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// Process is a manager in a process of its own. Where one of its methods fails, the test does.
+// Process is a manager in a separate process. Its methods fail the test on error.
 type Process struct {
 	*launch.Manager
 	env *Env
 }
 
-// StartProcess starts cmd/manager for the test's namespace, with more flags if
-// wanted, and returns when all its controllers run. At the end of the test it is
-// killed.
+// StartProcess runs cmd/manager for the test's namespace with additional flags, and waits until all controllers are
+// running. The process is killed at the end of the test.
 func (e *Env) StartProcess(flags ...string) *Process {
 	e.T.Helper()
 	return e.StartProcessWith(launch.Options{Flags: flags})
 }
 
-// StartProcessWith does the same with options. What they leave out is as for StartProcess.
+// StartProcessWith is like StartProcess, but takes options. Unset options have the same defaults.
 func (e *Env) StartProcessWith(o launch.Options) *Process {
 	e.T.Helper()
 	if o.Name == "" {
@@ -41,8 +40,8 @@ func (e *Env) StartProcessWith(o launch.Options) *Process {
 	return p
 }
 
-// LaunchProcess starts a process and waits for nothing. Other than the rest of an Env it
-// may be used by any goroutine that ends before the test does.
+// LaunchProcess starts a process without waiting for it to be ready. Unlike other Env methods, it may be called from
+// any goroutine that finishes before the test does.
 func (e *Env) LaunchProcess(o launch.Options) (*Process, error) {
 	if o.Binary == "" {
 		var err error
@@ -60,7 +59,7 @@ func (e *Env) LaunchProcess(o launch.Options) (*Process, error) {
 	return &Process{Manager: m, env: e}, nil
 }
 
-// FreeAddress is an address on loopback that nobody listens on at the moment.
+// FreeAddress returns a loopback address that is currently unused.
 func (e *Env) FreeAddress() string {
 	e.T.Helper()
 	address, err := launch.FreeAddress(e.T.Context())
@@ -87,8 +86,7 @@ func (p *Process) Signal(sig syscall.Signal) {
 	}
 }
 
-// Pause stops the process with SIGSTOP and waits until all of it stands still. SIGCONT has
-// it go on.
+// Pause sends SIGSTOP and waits until all threads have stopped. SIGCONT resumes the process.
 func (p *Process) Pause() {
 	p.env.T.Helper()
 	p.Signal(syscall.SIGSTOP)
@@ -100,14 +98,14 @@ func (p *Process) Pause() {
 	})
 }
 
-// Kill kills the process and waits until it is gone.
+// Kill kills the process and waits for it to exit.
 func (p *Process) Kill() {
 	p.env.T.Helper()
 	p.Signal(syscall.SIGKILL)
 	<-p.Ended()
 }
 
-// Wait waits until the process has ended and returns how.
+// Wait waits for the process to exit and returns its exit error.
 func (p *Process) Wait(limit time.Duration) error {
 	p.env.T.Helper()
 	select {
@@ -118,7 +116,7 @@ func (p *Process) Wait(limit time.Duration) error {
 	return p.Err()
 }
 
-// Says returns what asks whether the process has written a text.
+// Says returns a condition for Eventually that succeeds once the process has logged text.
 func (p *Process) Says(text string) func() error {
 	return func() error {
 		if p.Count(text) == 0 {

@@ -13,8 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Allow gives a ServiceAccount of the test's namespace a right in that namespace, with a Role
-// and a RoleBinding of its name.
+// Allow grants a rule to a ServiceAccount in the test's namespace, using a Role and a RoleBinding named after it.
 func (e *Env) Allow(account string, rule rbacv1.PolicyRule) {
 	e.T.Helper()
 	meta := metav1.ObjectMeta{Namespace: e.Namespace, Name: account}
@@ -26,7 +25,7 @@ func (e *Env) Allow(account string, rule rbacv1.PolicyRule) {
 	e.awaitRight(subject, e.Namespace, rule)
 }
 
-// Bind gives somebody an installed ClusterRole in the test's namespace.
+// Bind grants an installed ClusterRole to a subject in the test's namespace.
 func (e *Env) Bind(role string, subject rbacv1.Subject) {
 	e.T.Helper()
 	e.Create(&rbacv1.RoleBinding{
@@ -36,8 +35,7 @@ func (e *Env) Bind(role string, subject rbacv1.Subject) {
 	e.awaitRight(subject, e.Namespace, e.firstRule(role))
 }
 
-// BindEverywhere gives a ServiceAccount of the test's namespace an installed ClusterRole in
-// the whole cluster.
+// BindEverywhere grants an installed ClusterRole cluster-wide to a ServiceAccount of the test's namespace.
 func (e *Env) BindEverywhere(role, account string) {
 	e.T.Helper()
 	subject := e.accountSubject(account)
@@ -61,8 +59,8 @@ func (e *Env) firstRule(role string) rbacv1.PolicyRule {
 	return in.Rules[0]
 }
 
-// awaitRight waits until the API server lets somebody do what a rule says: it hears of a
-// binding by a watch of its own, and refuses until then.
+// awaitRight waits until the API server authorizes the subject for a rule. The authorizer learns of a new binding
+// through a watch and denies requests until then.
 func (e *Env) awaitRight(subject rbacv1.Subject, namespace string, rule rbacv1.PolicyRule) {
 	e.T.Helper()
 	spec := authorizationv1.SubjectAccessReviewSpec{User: subject.Name}

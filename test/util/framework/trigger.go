@@ -14,36 +14,35 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// TriggerFlag has a process serve the HTTP trigger on a free port.
+// TriggerFlag makes a process serve the HTTP trigger on a free port.
 const TriggerFlag = "--trigger-bind-address=127.0.0.1:0"
 
-// Triggered has a manager serve the HTTP trigger on a free port.
+// Triggered makes a manager serve the HTTP trigger on a free port.
 func Triggered() ManagerOption {
 	return func(c *managerConfig) { c.options.TriggerAddress = "127.0.0.1:0" }
 }
 
-// OnCall starts a manager that makes a pass when it is asked to, and then only: another
-// replica leads.
+// OnCall starts a non-leader manager that reconciles items only when its HTTP trigger is requested.
 func (e *Env) OnCall(opts ...ManagerOption) *Manager {
 	e.T.Helper()
 	return e.StartManager(append(opts, Following(), Triggered())...)
 }
 
-// TriggerCertificate has it show the certificate in a directory, as tls.crt and tls.key.
+// TriggerCertificate makes the trigger serve the tls.crt and tls.key in dir.
 func TriggerCertificate(dir string) ManagerOption {
 	return func(c *managerConfig) { c.options.TriggerCertDir = dir }
 }
 
-// serving finds the address in what a manager or a process logs.
+// serving extracts the trigger's address from a manager's log.
 var serving = regexp.MustCompile(`Serving the trigger.*?(127\.0\.0\.1:\d+)`)
 
-// TriggerURL is where a pass of this manager is asked for.
+// TriggerURL returns the URL of the manager's HTTP trigger.
 func (m *Manager) TriggerURL() string {
 	m.env.T.Helper()
 	return m.env.triggerURL(m.journal.String)
 }
 
-// TriggerURL is where a pass of this process is asked for.
+// TriggerURL returns the URL of the process's HTTP trigger.
 func (p *Process) TriggerURL() string {
 	p.env.T.Helper()
 	return p.env.triggerURL(func() string { return strings.Join(p.Log(), "\n") })
@@ -62,14 +61,13 @@ func (e *Env) triggerURL(log func() string) (url string) {
 	return url
 }
 
-// MayProcess gives a ServiceAccount of the test's namespace the right to trigger passes in
-// that namespace.
+// MayProcess permits a ServiceAccount of the test's namespace to use the trigger for that namespace.
 func (e *Env) MayProcess(account string) {
 	e.T.Helper()
 	e.Allow(account, rbacv1.PolicyRule{APIGroups: []string{"workitem.dev"}, Resources: []string{"workitems"}, Verbs: []string{trigger.Verb}})
 }
 
-// MayProcessNoMore takes the right away again.
+// MayProcessNoMore revokes the permission granted by MayProcess.
 func (e *Env) MayProcessNoMore(account string) {
 	e.T.Helper()
 	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}

@@ -21,19 +21,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// The limits of waits. A test that passes never reaches one; they are long because
-// a busy machine may be slow.
+// Timeouts for waits. A passing test never reaches them; they are long to allow for a busy machine.
 const (
-	// Soon is for what happens by itself, without a timer of the product.
+	// Soon is the timeout for changes that do not depend on an operator timer.
 	Soon = 60 * time.Second
-	// Later is for what waits for a claim to run out, or for several backoffs.
+	// Later is the timeout for changes that wait for a claim to expire or for several backoffs.
 	Later = 120 * time.Second
 
 	pollEvery = 50 * time.Millisecond
 )
 
-// Eventually asks again and again until the answer is nil, and fails the test when
-// that takes longer than limit.
+// Eventually polls check until it returns nil, and fails the test if that takes longer than limit.
 func (e *Env) Eventually(what string, limit time.Duration, ask func() error) {
 	e.T.Helper()
 	deadline := time.NewTimer(limit)
@@ -53,9 +51,8 @@ func (e *Env) Eventually(what string, limit time.Duration, ask func() error) {
 	}
 }
 
-// Stays asks again and again for as long as d, and fails the test as soon as the
-// answer is an error. It proves that something does not happen, as far as waiting
-// can prove that.
+// Stays polls check for the duration d and fails the test on the first error. Use it to assert that something does not
+// happen within that time.
 func (e *Env) Stays(what string, d time.Duration, ask func() error) {
 	e.T.Helper()
 	deadline := time.NewTimer(d)
@@ -74,20 +71,19 @@ func (e *Env) Stays(what string, d time.Duration, ask func() error) {
 	}
 }
 
-// Within is a context that ends after limit.
+// Within returns a context that times out after limit.
 func (e *Env) Within(limit time.Duration) context.Context {
 	ctx, stop := context.WithTimeoutCause(e.T.Context(), limit, fmt.Errorf("not within %s", limit))
 	e.T.Cleanup(stop)
 	return ctx
 }
 
-// Afterwards is a context for what is left to do when the context of a test has
-// ended.
+// Afterwards returns a context for cleanup work that runs after the test's context is cancelled.
 func Afterwards() (ctx context.Context, stop context.CancelFunc) {
 	return context.WithTimeout(context.Background(), Soon)
 }
 
-// Await fails the test if a wait has failed.
+// Await fails the test if err, the result of a wait, is not nil.
 func (e *Env) Await(what string, err error) {
 	e.T.Helper()
 	if err != nil {
@@ -104,7 +100,7 @@ func (e *Env) AwaitDisconnect(receiver *deliverytest.Endpoint) deliverytest.Call
 	return receiver.Calls()[0]
 }
 
-// AwaitCalls waits until an endpoint was called n times.
+// AwaitCalls waits until an endpoint has received n requests.
 func (e *Env) AwaitCalls(endpoint *deliverytest.Endpoint, n int) []deliverytest.Call {
 	e.T.Helper()
 	e.Await("calls to the provider", endpoint.WaitForCalls(e.Within(Later), n))
@@ -162,7 +158,7 @@ func (e *Env) Events() []eventsv1.Event {
 	return list.Items
 }
 
-// EventuallyItem waits until a WorkItem is as wanted.
+// EventuallyItem waits until a WorkItem satisfies wanted.
 func (e *Env) EventuallyItem(name, what string, limit time.Duration, wanted func(*v1alpha1.WorkItem) bool) *v1alpha1.WorkItem {
 	e.T.Helper()
 	item := &v1alpha1.WorkItem{}
@@ -179,7 +175,7 @@ func (e *Env) EventuallyItem(name, what string, limit time.Duration, wanted func
 	return item
 }
 
-// EventuallyOutbox waits until an outbox is as wanted.
+// EventuallyOutbox waits until an outbox satisfies wanted.
 func (e *Env) EventuallyOutbox(name, what string, limit time.Duration, wanted func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
 	e.T.Helper()
 	ob := &v1alpha1.NotificationOutbox{}
@@ -196,8 +192,7 @@ func (e *Env) EventuallyOutbox(name, what string, limit time.Duration, wanted fu
 	return ob
 }
 
-// OutboxOf waits until an item has an intent for a provider whose outbox exists, and
-// returns that outbox. Of several the last one counts.
+// OutboxOf waits until the outbox of an item's latest intent for a provider exists, and returns it.
 func (e *Env) OutboxOf(item, provider string) *v1alpha1.NotificationOutbox {
 	e.T.Helper()
 	ob := &v1alpha1.NotificationOutbox{}
@@ -217,8 +212,7 @@ func (e *Env) OutboxOf(item, provider string) *v1alpha1.NotificationOutbox {
 	return ob
 }
 
-// Reported waits until the WorkItem says of all its notifications that they ended
-// in this phase, of which there are n.
+// Reported waits until a WorkItem's status lists exactly n notifications, all in the given phase.
 func (e *Env) Reported(item string, phase v1alpha1.NotificationPhase, n int) *v1alpha1.WorkItem {
 	e.T.Helper()
 	return e.EventuallyItem(item, fmt.Sprintf("%d notifications are %s", n, phase), Later, func(it *v1alpha1.WorkItem) bool {
@@ -232,8 +226,8 @@ func (e *Env) Reported(item string, phase v1alpha1.NotificationPhase, n int) *v1
 	})
 }
 
-// Unsent waits until each of these items says that its one notification is sent, and returns
-// what is missing if that takes longer than limit.
+// Unsent waits until each item reports its single notification as sent. It returns the items that have not done so
+// within limit.
 func (e *Env) Unsent(items []string, limit time.Duration) []string {
 	e.T.Helper()
 	deadline := time.NewTimer(limit)
@@ -266,22 +260,22 @@ func (e *Env) unsent(items []string) []string {
 	return slices.DeleteFunc(slices.Clone(items), func(name string) bool { return sent[name] })
 }
 
-// InPhase is whether an outbox is in a phase.
+// InPhase returns a predicate that matches outboxes in the given phase.
 func InPhase(phase v1alpha1.OutboxPhase) func(*v1alpha1.NotificationOutbox) bool {
 	return func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Phase == phase }
 }
 
-// DeliveredReason is the reason of an outbox's condition Delivered.
+// DeliveredReason returns the reason of an outbox's Delivered condition.
 func DeliveredReason(ob *v1alpha1.NotificationOutbox) string {
 	return apiutil.DeliveredCondition(&ob.Status).Reason
 }
 
-// Because is whether the reason of an outbox's condition Delivered is this one.
+// Because returns a predicate that matches outboxes whose Delivered condition has the given reason.
 func Because(reason string) func(*v1alpha1.NotificationOutbox) bool {
 	return func(ob *v1alpha1.NotificationOutbox) bool { return DeliveredReason(ob) == reason }
 }
 
-// Condition is a condition of a WorkItem; its zero value if there is none.
+// Condition returns a condition of a WorkItem, or the zero value if it is not set.
 func Condition(item *v1alpha1.WorkItem, kind string) metav1.Condition {
 	if c := meta.FindStatusCondition(item.Status.Conditions, kind); c != nil {
 		return *c

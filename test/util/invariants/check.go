@@ -12,32 +12,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// World is what is judged: one namespace, and what its providers were called with.
+// World is the input of a check: a namespace and the requests that its receivers got.
 type World struct {
-	// Namespace is where the objects are.
+	// Namespace contains the objects to check.
 	Namespace string
-	// Calls is the ledger of all providers of the namespace, each endpoint's in order.
+	// Calls are the requests to all receivers of the namespace, in order per endpoint.
 	Calls []deliverytest.Call
-	// Effects is how many effects the calls with each key had.
+	// Effects is the number of effects at the receiver per idempotency key.
 	Effects map[string]int
-	// Holder is the identity of the process that made a call; empty if that cannot be
-	// told. Nil takes it from the User-Agent, as the managers of package framework set it.
+	// Holder returns the identity of the process that sent a request, or "" if it is unknown. If Holder is nil, the
+	// User-Agent is used, which package framework sets to the identity.
 	Holder func(call deliverytest.Call) string
 	// Keys sign the links in messages; empty if there are none.
 	Keys signedlink.Keys
-	// Skew is how far the wall clock of a process is ahead of the ledger's, by identity.
+	// Skew is how far each process's wall clock is ahead of the receiver's, by identity.
 	Skew map[string]time.Duration
-	// Stalled are the identities of processes that were stopped for longer than their
-	// claims, or cut off without being told. What they have begun may reach the network
-	// late: the documented gap of I5.
+	// Stalled holds the identities of processes that were paused for longer than their claims, or partitioned without
+	// noticing. Their requests may reach the network late, which is the documented gap in I5.
 	Stalled map[string]bool
-	// Open tells that not everything has ended yet, so that I9 only asks whether
-	// anything has vanished.
+	// Open indicates that notifications may still be pending. I9 then only checks that none has disappeared.
 	Open bool
 }
 
-// Check returns what is broken, one line each that begins with the invariant's number;
-// nothing if all is well. The error tells that the history could not be had.
+// Check returns one line per violation, prefixed with the number of the invariant. It returns an error if the history
+// is unavailable.
 func (r *Recorder) Check(ctx context.Context, w World) ([]string, error) {
 	h, err := r.seen(ctx, w.Namespace)
 	if err != nil {
@@ -46,13 +44,13 @@ func (r *Recorder) Check(ctx context.Context, w World) ([]string, error) {
 	return judge(h, w), nil
 }
 
-// Mark is the state of a namespace, for Unchanged.
+// Mark is a snapshot of a namespace, for use with Unchanged.
 type Mark struct {
 	world World
 	last  map[id]uint64
 }
 
-// Mark notes the state of a namespace and how many calls there were.
+// Mark takes a snapshot of a namespace and of the number of requests.
 func (r *Recorder) Mark(ctx context.Context, w World) (Mark, error) {
 	h, err := r.seen(ctx, w.Namespace)
 	if err != nil {
@@ -61,8 +59,8 @@ func (r *Recorder) Mark(ctx context.Context, w World) (Mark, error) {
 	return Mark{world: w, last: h.lastVersions()}, nil
 }
 
-// Unchanged returns what has been written, deleted or called since a mark (I10). calls
-// are the calls that there are now.
+// Unchanged checks I10. It reports the writes, deletions and requests since a mark. calls is the current list of
+// requests.
 func (r *Recorder) Unchanged(ctx context.Context, m Mark, calls []deliverytest.Call) ([]string, error) {
 	h, err := r.seen(ctx, m.world.Namespace)
 	if err != nil {
@@ -81,7 +79,7 @@ func (r *Recorder) Unchanged(ctx context.Context, m Mark, calls []deliverytest.C
 	return out, nil
 }
 
-// lastVersions are the revisions of the last change of each object.
+// lastVersions returns the revision of each object's last change.
 func (h *history) lastVersions() map[id]uint64 {
 	out := map[id]uint64{}
 	for k, l := range h.items {
@@ -99,7 +97,7 @@ func (h *history) lastVersions() map[id]uint64 {
 	return out
 }
 
-// judgement collects what is broken.
+// judgement collects the violations in a history.
 type judgement struct {
 	history *history
 	world   World

@@ -14,17 +14,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// tenure is one holding of a claim, from its acquisition on.
+// tenure is the period for which one holder has a claim.
 type tenure struct {
 	holder string
-	// acquired is the revision that acquired it.
+	// acquired is the revision at which the claim was acquired.
 	acquired uint64
-	// start is when, and ends when it would run out after its last renewal, both on the
-	// ledger's clock.
+	// start is the acquisition time, and ends the expiry after the last renewal. Both use the receiver's clock.
 	start, ends time.Time
 }
 
-// tenures are the holdings of a claim, in order.
+// tenures returns the tenures of a Lease in order.
 func (j *judgement) tenures(lease *life[*coordinationv1.Lease]) []tenure {
 	var out []tenure
 	var acquired time.Time
@@ -45,7 +44,7 @@ func (j *judgement) tenures(lease *life[*coordinationv1.Lease]) []tenure {
 	return out
 }
 
-// leaseOf is the claim on an outbox; nil if there was none.
+// leaseOf returns the history of an outbox's Lease, or nil if it never had one.
 func (j *judgement) leaseOf(ob *life[*v1alpha1.NotificationOutbox]) *life[*coordinationv1.Lease] {
 	for _, lease := range j.history.leases {
 		for _, owner := range lease.last().obj.OwnerReferences {
@@ -57,9 +56,8 @@ func (j *judgement) leaseOf(ob *life[*v1alpha1.NotificationOutbox]) *life[*coord
 	return nil
 }
 
-// observed judges I7: no claim begins before the one before it had run out. Whoever takes
-// over has watched the old claim for its whole duration, so more time than that has passed
-// between the two writes.
+// observed checks I7: no claim starts before the previous one has expired. The new holder must observe the old claim
+// for its full duration, so at least that much time separates the two writes.
 func (j *judgement) observed(lease *life[*coordinationv1.Lease]) {
 	all := j.tenures(lease)
 	for i := 1; i < len(all); i++ {
@@ -70,8 +68,8 @@ func (j *judgement) observed(lease *life[*coordinationv1.Lease]) {
 	}
 }
 
-// claimed judges I5: a call comes from a process whose claim has begun and not run out, and
-// that took it when the outbox was not finished.
+// claimed checks I5: the sender of a request holds an unexpired claim, which it acquired while the outbox was not
+// finished.
 func (j *judgement) claimed(call deliverytest.Call) {
 	who := j.world.Holder(call)
 	if j.world.Stalled[who] {
@@ -97,19 +95,18 @@ func (j *judgement) claimed(call deliverytest.Call) {
 	}
 }
 
-// heldAt finds the tenure in which a process made a call. An empty name stands for anybody.
+// heldAt returns the tenure during which a process sent a request. An empty name matches any holder.
 func (j *judgement) heldAt(lease *life[*coordinationv1.Lease], who string, at time.Time) (tenure, bool) {
 	for _, t := range slices.Backward(j.tenures(lease)) {
 		if t.start.After(at) {
-			continue // It began after the call.
+			continue // The tenure started after the request.
 		}
 		return t, (who == "" || t.holder == who) && at.Before(t.ends)
 	}
 	return tenure{}, false
 }
 
-// unfinishedSince tells whether an outbox was not finished at a revision, or at some time
-// after it.
+// unfinishedSince reports whether an outbox was unfinished at a revision or at any later one.
 func unfinishedSince(ob *life[*v1alpha1.NotificationOutbox], rv uint64) bool {
 	if current, ok := ob.at(rv); ok && !finished(&current.obj.Status) {
 		return true
@@ -122,9 +119,8 @@ func unfinishedSince(ob *life[*v1alpha1.NotificationOutbox], rv uint64) bool {
 	return false
 }
 
-// cautious judges I12: an attempt that follows an ambiguous one is made under another
-// claim, which began when the old one had run out (that is I7); and none follows where the
-// provider leaves ambiguity to a person.
+// cautious checks I12: the attempt after an ambiguous one uses a new claim, which by I7 started after the old one
+// expired. If the provider's onAmbiguous is Hold, no attempt follows without a decision.
 func (j *judgement) cautious(ob *life[*v1alpha1.NotificationOutbox]) {
 	lease := j.leaseOf(ob)
 	if lease == nil {
@@ -140,9 +136,8 @@ func (j *judgement) cautious(ob *life[*v1alpha1.NotificationOutbox]) {
 		}
 		return last
 	}
-	// begun is the claim under which each attempt was begun: its holder's last one before
-	// the outbox speaks of it. Of the first attempt it may speak when another one has
-	// taken over.
+	// begun maps each attempt to its claim: the holder's last one before the outbox records the attempt. The first
+	// attempt may be recorded only after a takeover.
 	begun := map[int32]uint64{}
 	for _, v := range ob.versions {
 		a := v.obj.Status.LastAttempt
@@ -159,14 +154,14 @@ func (j *judgement) cautious(ob *life[*v1alpha1.NotificationOutbox]) {
 	}
 }
 
-// afterAmbiguity looks at a version that begins an attempt.
+// afterAmbiguity checks I12 for a version that starts an attempt.
 func (j *judgement) afterAmbiguity(v version[*v1alpha1.NotificationOutbox], former, current uint64) {
 	number := v.obj.Status.LastAttempt.Number
 	for _, a := range v.obj.Status.History {
 		if a.Number != number-1 || a.Outcome != v1alpha1.OutcomeAmbiguous {
 			continue
 		}
-		// A lost holder's attempt is put down together with the next one's beginning.
+		// The attempt of a lost holder is recorded in the write that starts the next attempt.
 		if a.Reason != v1alpha1.ReasonHolderLost && former == current {
 			j.say("I12", "attempt %d of %s follows an ambiguous one under the same claim", number, v.obj.Name)
 		}
@@ -176,7 +171,7 @@ func (j *judgement) afterAmbiguity(v version[*v1alpha1.NotificationOutbox], form
 	}
 }
 
-// holds tells whether a provider has always left ambiguity to a person.
+// holds reports whether onAmbiguous is Hold in every version of a provider.
 func (j *judgement) holds(provider string) bool {
 	for _, p := range j.history.providers {
 		if p.first().obj.Name == provider {

@@ -1,25 +1,21 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package invariants judges what happened: it records every version of every
-// object of the protocol as the API server has committed it, and compares these
-// histories and the provider's ledger with the invariants I1 to I12 of
-// docs/guarantees.md.
+// Package invariants records every committed version of the operator's objects, and checks these histories and the
+// receivers' request logs against the invariants I1 to I12 in docs/guarantees.md.
 //
-// It shares nothing with the product but the API types. What it says does not
-// depend on what a manager believes, logs or counts: a version that was committed
-// is a fact, and so is a call that arrived.
+// The checks are independent of the controllers. They rely only on committed versions and received requests, not on a
+// manager's state, logs or metrics.
 //
-//	rec, err := invariants.Watch(ctx, config)  // once for an API server
+//	rec, err := invariants.Watch(ctx, config)  // once per API server
 //	defer rec.Stop()
 //	...
 //	broken, err := rec.Check(ctx, invariants.World{Namespace: ns, Calls: endpoint.Calls()})
 //
-// Two orders are used. Versions are compared by their resourceVersion, which is
-// one revision for all kinds of one etcd. A call is put among the versions of a Lease by
-// the holder's own clock, which wrote acquireTime and renewTime; World.Skew says
-// how far it is off the ledger's.
+// Versions are ordered by resourceVersion, which is a single revision counter for all kinds in one etcd. Requests are
+// ordered relative to a Lease by its acquireTime and renewTime. These come from the holder's clock, and World.Skew
+// gives its offset from the receiver's clock.
 //
-// I10, that another pass does nothing, cannot be seen in what has happened. Mark
-// and Unchanged are for that: run another pass between the two.
+// I10 (a repeated reconcile does nothing) cannot be checked from the history alone. Call Mark, reconcile again, and
+// call Unchanged.
 package invariants

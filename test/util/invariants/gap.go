@@ -16,9 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// An API server that was started anew knows no events from before. A watch that asks for
-// such ends as expired, and what it missed is read revision by revision: etcd still has
-// every version.
+// bridge records the changes to one kind after the revision from, and returns the last revision that it covered.
+//
+// A restarted API server has no earlier events, so a watch that asks for them fails as expired. etcd still has every
+// version, so the missed changes are listed revision by revision.
 
 // bridge records what happened to one kind after the revision from, and returns the
 // revision up to which it did.
@@ -45,7 +46,7 @@ func (r *Recorder) bridge(ctx context.Context, list client.ObjectList, from stri
 	return to, nil
 }
 
-// bridgeIn does that for one namespace.
+// bridgeIn records the changes in one namespace between two revisions.
 func (r *Recorder) bridgeIn(ctx context.Context, list client.ObjectList, namespace string, first, last uint64) error {
 	before := map[id]client.Object{}
 	for revision := first; revision <= last; revision++ {
@@ -80,8 +81,8 @@ func (r *Recorder) bridgeIn(ctx context.Context, list client.ObjectList, namespa
 	return nil
 }
 
-// remembered are the namespaces whose history is not forgotten, and those that the list has
-// and nobody has heard of. Others may hold a lot, and each revision is a list.
+// remembered returns the namespaces that are being recorded, plus new ones in the list. It skips forgotten namespaces,
+// because they may be large and each revision costs a list request.
 func (r *Recorder) remembered(now client.ObjectList) ([]string, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -115,7 +116,7 @@ func (r *Recorder) addGone(obj client.Object, at string) error {
 	return r.add(gone, true)
 }
 
-// listAt lists one kind of a namespace as it was at a revision, or as it is now.
+// listAt lists one kind in a namespace at a revision, or at the latest one if revision is empty.
 func (r *Recorder) listAt(ctx context.Context, like client.ObjectList, revision, namespace string) (client.ObjectList, error) {
 	list, ok := like.DeepCopyObject().(client.ObjectList)
 	if !ok {

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// id tells objects apart, those of the same name that lived one after the other too.
+// id identifies an object. The UID distinguishes objects that were recreated with the same name.
 type id struct {
 	name string
 	uid  types.UID
@@ -31,7 +31,7 @@ type version[T client.Object] struct {
 	rv  uint64
 }
 
-// life is all versions of one object, in order.
+// life holds all versions of one object, in order.
 type life[T client.Object] struct {
 	versions []version[T]
 	// deleted is the revision at which the object was deleted; 0 if it was not.
@@ -41,8 +41,7 @@ type life[T client.Object] struct {
 func (l *life[T]) first() version[T] { return l.versions[0] }
 func (l *life[T]) last() version[T]  { return l.versions[len(l.versions)-1] }
 
-// at is the version that was current just before a revision; ok is false if there
-// was none.
+// at returns the version that was current just before a revision. ok is false if there was none.
 func (l *life[T]) at(rv uint64) (v version[T], ok bool) {
 	for _, candidate := range slices.Backward(l.versions) {
 		if candidate.rv < rv {
@@ -52,7 +51,7 @@ func (l *life[T]) at(rv uint64) (v version[T], ok bool) {
 	return v, false
 }
 
-// history is what happened in one namespace.
+// history holds the object histories of one namespace.
 type history struct {
 	items     map[id]*life[*v1alpha1.WorkItem]
 	outboxes  map[id]*life[*v1alpha1.NotificationOutbox]
@@ -106,7 +105,7 @@ func put[T client.Object](lives map[id]*life[T], obj T, rv uint64, deleted bool)
 	l.versions = append(l.versions, version[T]{obj: obj, rv: rv})
 }
 
-// clone is a copy that later versions do not change.
+// clone returns a copy that later versions do not affect.
 func (h *history) clone() *history {
 	if h == nil {
 		return newHistory()
@@ -122,8 +121,7 @@ func copied[T client.Object](lives map[id]*life[T]) map[id]*life[T] {
 	return out
 }
 
-// covers tells whether the history goes at least as far as these versions, and knows
-// of the deletion of everything else.
+// covers reports whether the history includes the wanted versions and the deletion of every other object.
 func (h *history) covers(wanted map[id]string) bool {
 	known := map[id]bool{}
 	reaches(h.items, wanted, known)
@@ -145,7 +143,7 @@ func reaches[T client.Object](lives map[id]*life[T], wanted map[id]string, known
 	}
 }
 
-// inOrder are the lives of one kind, in the order of their beginnings.
+// inOrder returns the object histories sorted by their first revision.
 func inOrder[T client.Object](lives map[id]*life[T]) []*life[T] {
 	out := slices.Collect(maps.Values(lives))
 	slices.SortFunc(out, func(a, b *life[T]) int { return cmp.Compare(a.first().rv, b.first().rv) })

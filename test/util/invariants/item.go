@@ -7,8 +7,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// transitions judges I1 and the first half of I2: occurrences and levels go up one by
-// one, and each comes in the same version as its intents.
+// transitions checks I1 and the first half of I2: occurrences and escalation levels increase one at a time, and each is
+// committed in the same version as its intents.
 func (j *judgement) transitions(item *life[*v1alpha1.WorkItem]) {
 	var before v1alpha1.WorkItemStatus
 	for _, v := range item.versions {
@@ -36,7 +36,7 @@ func (j *judgement) transitions(item *life[*v1alpha1.WorkItem]) {
 	}
 }
 
-// wantIntents asks for the intents of a transition in the version that commits it.
+// wantIntents checks that the version that commits a transition contains its intents.
 func (j *judgement) wantIntents(item *v1alpha1.WorkItem, transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget) {
 	for _, target := range targets {
 		found := false
@@ -50,7 +50,7 @@ func (j *judgement) wantIntents(item *v1alpha1.WorkItem, transition v1alpha1.Tra
 	}
 }
 
-// distinct asks for one intent for each key and name.
+// distinct checks that no two intents share an idempotency key or an outbox name.
 func (j *judgement) distinct(item *v1alpha1.WorkItem) {
 	keys, names := map[string]bool{}, map[string]bool{}
 	for _, in := range item.Status.Notifications {
@@ -65,8 +65,7 @@ func open(phase v1alpha1.NotificationPhase) bool {
 	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
 }
 
-// intentsStay judges I9: no intent vanishes before its end was reported, and none that
-// was reported as sent is anything else afterwards.
+// intentsStay checks I9: no intent disappears before its outcome is reported, and a Sent intent stays Sent.
 func (j *judgement) intentsStay(item *life[*v1alpha1.WorkItem]) {
 	var before []v1alpha1.Intent
 	for _, v := range item.versions {
@@ -90,8 +89,8 @@ func (j *judgement) intentsStay(item *life[*v1alpha1.WorkItem]) {
 	}
 }
 
-// ended judges the other half of I9: everything has ended, with a reason, and the item
-// says of each outbox what the outbox says.
+// ended checks the other half of I9: every intent has reached a terminal phase with a reason, and that phase matches
+// its outbox.
 func (j *judgement) ended(item *life[*v1alpha1.WorkItem]) {
 	if j.world.Open || item.deleted != 0 {
 		return

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// callsOf are the calls with the key of an outbox.
+// callsOf returns the requests with an outbox's idempotency key, in chronological order.
 func (j *judgement) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call {
 	var out []deliverytest.Call
 	for _, call := range j.world.Calls {
@@ -29,8 +29,8 @@ func (j *judgement) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call
 	return out
 }
 
-// wanted judges the second half of I2: an outbox that is sent was created after its
-// intent was committed. One that is never sent may be somebody else's.
+// wanted checks the second half of I2: an outbox that is sent was created after its intent was committed. An outbox
+// that is never sent may have been created by another client.
 func (j *judgement) wanted(ob *life[*v1alpha1.NotificationOutbox]) {
 	made := ob.first()
 	if len(j.callsOf(made.obj)) == 0 {
@@ -51,8 +51,7 @@ func (j *judgement) wanted(ob *life[*v1alpha1.NotificationOutbox]) {
 	j.say("I2", "%s was sent, and no intent was committed before it was created", made.obj.Name)
 }
 
-// unique judges I3: one outbox for each key that is sent, and no call with a key that no
-// outbox has.
+// unique checks I3: every key that is sent belongs to exactly one outbox.
 func (j *judgement) unique() {
 	owners := map[string]types.UID{}
 	for _, ob := range inOrder(j.history.outboxes) {
@@ -69,7 +68,7 @@ func (j *judgement) unique() {
 	}
 }
 
-// frozen judges I4: the spec never changes, and every call sends its bytes, in which links are signed.
+// frozen checks I4: the spec never changes, and every request sends its payload with the links signed.
 func (j *judgement) frozen(ob *life[*v1alpha1.NotificationOutbox]) {
 	spec := ob.first().obj.Spec
 	sum := sha256.Sum256([]byte(spec.Payload.Body))
@@ -96,8 +95,8 @@ func finished(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Phase != "" && st.Phase != v1alpha1.OutboxPending
 }
 
-// fenced judges I6: what was recorded stays. Attempts count up, an outcome is recorded
-// once and by whoever made the attempt, and an end changes only by a person's decision.
+// fenced checks I6: recorded results are not overwritten. The attempt count never decreases, an outcome is recorded
+// once and by the attempt's holder, and only a manual decision changes a terminal phase.
 func (j *judgement) fenced(ob *life[*v1alpha1.NotificationOutbox]) {
 	recorded := map[int32]v1alpha1.Attempt{}
 	var before v1alpha1.NotificationOutboxStatus
@@ -107,7 +106,7 @@ func (j *judgement) fenced(ob *life[*v1alpha1.NotificationOutbox]) {
 			j.say("I6", "%s goes from %d attempts to %d", name, before.Attempts, st.Attempts)
 		}
 		decided := !equality.Semantic.DeepEqual(st.Decision, before.Decision)
-		// What was superseded, and cannot have arrived, may be sent after all.
+		// A superseded outbox that cannot have been delivered may be requeued.
 		revived := before.Phase == v1alpha1.OutboxSuperseded && effective(&before) == 0 && st.Phase == v1alpha1.OutboxPending
 		if finished(&before) && st.Phase != before.Phase && !decided && !revived {
 			j.say("I6", "%s was %s and becomes %s without a decision", name, before.Phase, st.Phase)
@@ -123,7 +122,7 @@ func (j *judgement) fenced(ob *life[*v1alpha1.NotificationOutbox]) {
 	}
 }
 
-// attempts are all attempts that a status knows of.
+// attempts returns all attempts that a status lists.
 func attempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	out := slices.Clone(st.History)
 	if st.LastAttempt != nil {
@@ -132,8 +131,8 @@ func attempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	return out
 }
 
-// counted judges I8: every call was counted before it was made, the first one by the
-// Lease (which claimed asks for) and every other one by the outbox.
+// counted checks I8: every request is counted before it is sent. The Lease counts the first one (see checkClaim), and
+// the outbox counts the others.
 func (j *judgement) counted(ob *life[*v1alpha1.NotificationOutbox]) {
 	calls := j.callsOf(ob.first().obj)
 	if n := ob.last().obj.Status.Attempts; len(calls) > int(n) && !j.world.Open {
@@ -152,7 +151,8 @@ func (j *judgement) counted(ob *life[*v1alpha1.NotificationOutbox]) {
 	}
 }
 
-// effective is how many effects the attempts of an outbox admit: those that are not kept any more may have had one.
+// effective returns the maximum number of effects that an outbox's attempts allow. Attempts that were dropped from the
+// history may have had one.
 func effective(st *v1alpha1.NotificationOutboxStatus) int {
 	n := int(st.Attempts)
 	for _, a := range st.History {
@@ -163,8 +163,8 @@ func effective(st *v1alpha1.NotificationOutboxStatus) int {
 	return n
 }
 
-// honest judges I11: who promises that there is one effect has one effect, and promises it
-// only of a provider that keeps keys. And I12: what people may have heard twice can be seen in the outbox.
+// honest checks I11: EffectivelyOnce is reported only for a provider that deduplicates by key, and only if there was at
+// most one effect. It also checks I12: the outbox shows every possible duplicate.
 func (j *judgement) honest(ob *life[*v1alpha1.NotificationOutbox]) {
 	last := ob.last().obj
 	if n := j.world.Effects[last.Spec.IdempotencyKey]; n > 1 && last.Status.Guarantee != v1alpha1.GuaranteeAtLeastOnce {

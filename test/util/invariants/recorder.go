@@ -31,19 +31,19 @@ type Recorder struct {
 
 	mu     sync.Mutex
 	spaces map[string]*history
-	// failed is why recording ended too early; nil while it goes on.
+	// failed is the error that stopped the recording, or nil.
 	failed  error
 	changed chan struct{}
 }
 
-// kinds are the lists of what is recorded.
+// kinds returns an empty list for each recorded kind.
 func kinds() []client.ObjectList {
 	return []client.ObjectList{
 		&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &v1alpha1.NotificationProviderList{}, &coordinationv1.LeaseList{},
 	}
 }
 
-// Watch begins to record. What exists already is recorded as it is now. Stop ends it.
+// Watch starts recording, beginning with the current version of existing objects. Call Stop to end it.
 func Watch(ctx context.Context, cfg *rest.Config) (*Recorder, error) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
@@ -66,13 +66,13 @@ func Watch(ctx context.Context, cfg *rest.Config) (*Recorder, error) {
 	return r, nil
 }
 
-// Stop ends the recording. What was recorded can still be judged.
+// Stop ends the recording. The recorded history can still be checked.
 func (r *Recorder) Stop() {
 	r.stop()
 	r.done.Wait()
 }
 
-// Forget drops what was recorded of a namespace, and whatever comes later.
+// Forget drops the history of a namespace and ignores its later changes.
 func (r *Recorder) Forget(namespace string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -96,7 +96,7 @@ func (r *Recorder) begin(ctx context.Context, list client.ObjectList) error {
 	if err := meta.EachListItem(list, func(o runtime.Object) error { return r.add(o, false) }); err != nil {
 		return err
 	}
-	if err := meta.SetList(list, nil); err != nil { // It is only a kind from now on.
+	if err := meta.SetList(list, nil); err != nil { // From here on, the list only identifies the kind.
 		return fmt.Errorf("emptying %T: %w", list, err)
 	}
 	r.done.Go(func() {
@@ -130,8 +130,8 @@ func (k *kindWatcher) WatchWithContext(ctx context.Context, opts metav1.ListOpti
 	return k.recorder.client.Watch(ctx, list, &client.ListOptions{Raw: &opts}, selector(list))
 }
 
-// follow records every change of one kind after the revision from. If the API server does
-// not know the events any more, it returns the revision up to which it got.
+// follow records every change to one kind after the revision from. If the watch expires, it returns the last revision
+// that it reached.
 func (r *Recorder) follow(ctx context.Context, list client.ObjectList, from string) (expired string, err error) {
 	watcher, err := watchtools.NewRetryWatcherWithContext(ctx, from, &kindWatcher{recorder: r, list: list})
 	if err != nil {
@@ -167,13 +167,13 @@ func (r *Recorder) fail(err error) {
 	r.tell()
 }
 
-// tell wakes those who wait. The caller holds the mutex.
+// tell wakes all waiters. The caller must hold the mutex.
 func (r *Recorder) tell() {
 	close(r.changed)
 	r.changed = make(chan struct{})
 }
 
-// add records a version, or that the object of the last version was deleted.
+// add records a version or a deletion.
 func (r *Recorder) add(o runtime.Object, deleted bool) error {
 	obj, ok := o.(client.Object)
 	if !ok {
@@ -193,8 +193,7 @@ func (r *Recorder) add(o runtime.Object, deleted bool) error {
 	return h.add(obj, deleted)
 }
 
-// seen waits until everything that was committed in a namespace before the call is
-// recorded, and returns it.
+// seen waits until every change committed in a namespace so far is recorded, and returns the history.
 func (r *Recorder) seen(ctx context.Context, namespace string) (*history, error) {
 	wanted := map[id]string{}
 	for _, list := range kinds() {

@@ -14,24 +14,24 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// Incident is a fault that a test brought about in a process.
+// Incident is a fault that a test injected into a process.
 type Incident struct {
-	// Kind is how tables name the fault.
+	// Kind is the name of the fault in result tables.
 	Kind string
-	// Process is the name of the process that it met; empty is every process.
+	// Process is the name of the affected process. Empty means all processes.
 	Process string
-	// From is when it began, and To when it was over; zero for one that is not, or never is.
+	// From and To are the start and end of the fault. To is zero if the fault has not ended.
 	From, To time.Time
-	// Orderly is a fault that lets the process record the outcomes of its calls.
+	// Orderly is true if the fault lets the process record the outcomes of its requests.
 	Orderly bool
 }
 
-// meets tells whether the fault can be why a call was repeated by a later one.
+// meets reports whether the fault can explain why call was repeated by later.
 func (in *Incident) meets(caller string, call, later deliverytest.Call) bool {
 	if in.Process != "" && in.Process != caller {
 		return false
 	}
-	// Until when the fault may have met the call, or the record of its outcome.
+	// The latest time at which the fault can have affected the request or the write of its outcome.
 	until := later.Time
 	if call.ClientGone || in.Orderly {
 		until = call.EndTime
@@ -39,10 +39,10 @@ func (in *Incident) meets(caller string, call, later deliverytest.Call) bool {
 	return !in.From.After(until) && (in.To.IsZero() || !in.To.Before(call.Time))
 }
 
-// Causes count repeated calls by what made them necessary.
+// Causes counts repeated requests by cause.
 type Causes map[string]int
 
-// Sum is how many calls have a cause.
+// Sum returns the total number of requests.
 func (c Causes) Sum() int {
 	sum := 0
 	for _, n := range c {
@@ -51,7 +51,7 @@ func (c Causes) Sum() int {
 	return sum
 }
 
-// String is how tables describe them.
+// String formats the counts for result tables.
 func (c Causes) String() string {
 	var out []string
 	for _, cause := range slices.Sorted(maps.Keys(c)) {
@@ -60,15 +60,15 @@ func (c Causes) String() string {
 	return strings.Join(out, ", ")
 }
 
-// Repeat is a call that follows another one with the same key.
+// Repeat is a request that follows another one with the same key.
 type Repeat struct {
 	Before, Call deliverytest.Call
-	// Cause is what made it necessary; empty if nothing did.
+	// Cause explains the repetition. It is empty if there is no explanation.
 	Cause string
 }
 
-// Repeats finds the calls that follow others with the same key, and the cause of each: what
-// the receiver answered, or an incident that met the process which made the former call.
+// Repeats returns the repeated requests and the cause of each: the receiver's response, or an incident that affected
+// the sender of the previous request.
 func Repeats(calls []deliverytest.Call, caller func(deliverytest.Call) string, incidents []Incident) []Repeat {
 	var out []Repeat
 	last := map[string]deliverytest.Call{}

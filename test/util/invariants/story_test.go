@@ -26,7 +26,7 @@ const (
 	body = `{"id":"1"}`
 )
 
-// story is a history that is told by hand: each entry is one write.
+// story builds a history one write at a time.
 type story struct {
 	t       *testing.T
 	start   time.Time
@@ -60,7 +60,7 @@ func (s *story) at(seconds float64) time.Time {
 	return s.start.Add(time.Duration(seconds * float64(time.Second)))
 }
 
-// write commits an object as it is now.
+// write commits the current state of an object.
 func (s *story) write(obj client.Object) {
 	s.t.Helper()
 	s.rv++
@@ -128,7 +128,7 @@ func (s *story) report(phase v1alpha1.NotificationPhase, reason string) {
 	s.write(s.item)
 }
 
-// delivered is the story up to the first answer, with an outcome.
+// delivered builds the history up to the outcome of the first attempt.
 func (s *story) delivered(outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase, effects int) {
 	s.t.Helper()
 	s.write(s.provider)
@@ -140,5 +140,5 @@ func (s *story) delivered(outcome v1alpha1.AttemptOutcome, phase v1alpha1.Outbox
 	s.settle("a", 1, outcome, phase)
 }
 
-// otherUID makes the next writes of the outbox those of another object.
+// otherUID makes later writes of the outbox belong to a different object.
 func (s *story) otherUID(uid types.UID) { s.outbox.UID = uid }

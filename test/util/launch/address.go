@@ -11,17 +11,17 @@ import (
 	"sync"
 )
 
-// The ports of FreeAddress lie below those that systems give to connections. Otherwise a connection
-// could take a port before the process listens on it for which it was found.
+// FreeAddress uses ports below the ephemeral range. Otherwise an outgoing connection could take a port before the
+// intended process listens on it.
 const (
 	firstPort = 20000
 	lastPort  = 30000
-	// blockSize is how many ports a process has for itself. It listens on the first one while it
-	// lives, which keeps the others from all processes that look for addresses in this way.
+	// blockSize is the number of ports that a process reserves. It listens on the first one for its lifetime, so that
+	// other processes that use FreeAddress skip the block.
 	blockSize = 100
 )
 
-// block is the part of the ports that belongs to this process.
+// block is the port range reserved by this process.
 var block struct {
 	mu    sync.Mutex
 	guard net.Listener
@@ -29,8 +29,8 @@ var block struct {
 	next  int
 }
 
-// FreeAddress is an address on loopback on which nobody listens. No other call, in any process,
-// returns it soon.
+// FreeAddress returns an unused loopback address. Other processes do not get the same address, and this process reuses
+// it only after cycling through its block.
 func FreeAddress(ctx context.Context) (string, error) {
 	block.mu.Lock()
 	defer block.mu.Unlock()

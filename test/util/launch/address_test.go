@@ -5,8 +5,7 @@ package launch
 
 import "testing"
 
-// TestFreeAddress_IsNobodyElses finds more addresses than fit into the time in which a process begins to
-// listen: none comes twice, and each can be used.
+// Addresses must not repeat, because a process may not be listening on an earlier one yet.
 func TestFreeAddress_IsNobodyElses(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package launch starts the operator on this machine with real parts: an API server with
-// its etcd (a [Plane]), managers as processes of their own (a [Manager]), and a [Proxy]
-// between the two, in which requests can be watched, held, failed and lost.
+// Package launch runs the operator locally with real components: an API server with etcd ([Plane]), manager processes
+// ([Manager]), and a [Proxy] between them that can observe, delay and fail requests and drop responses.
 //
-// It knows no tests: whatever fails is returned. Package framework gives it to tests; the
-// benchmark and cmd/demo use it as it is. That cmd/demo may is an exception: it is a
-// command for development, and no release contains it.
+// It does not depend on package testing and returns errors instead. Package framework wraps it for tests; the benchmark
+// and cmd/demo use it directly. cmd/demo may import it because it is a development command that is not part of any
+// release.
 package launch

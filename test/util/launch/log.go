@@ -13,16 +13,16 @@ import (
 	"sync"
 )
 
-// written is what a manager has written: in memory, or in a file.
+// written holds a manager's output, in memory or in a file.
 type written struct {
-	// file has the log from the byte start on; empty if it is in memory.
+	// file contains the log from offset start. It is empty if the log is in memory.
 	file   string
 	start  int64
 	onLine func(line string)
 
 	mu    sync.Mutex
 	lines []string
-	// part is the line that is not complete yet.
+	// part is the incomplete last line.
 	part []byte
 }
 
@@ -75,10 +75,10 @@ func (w *written) all() []string {
 	return strings.Split(strings.TrimSpace(string(content[w.start:])), "\n")
 }
 
-// Log returns what the manager has written so far, one line each.
+// Log returns the lines that the manager has written so far.
 func (m *Manager) Log() []string { return m.written.all() }
 
-// Count is how many lines of the log contain a text.
+// Count returns the number of log lines that contain text.
 func (m *Manager) Count(text string) int {
 	n := 0
 	for _, line := range m.Log() {
@@ -89,14 +89,13 @@ func (m *Manager) Count(text string) int {
 	return n
 }
 
-// LastWords are the last lines of the log.
+// LastWords returns the last lines of the log.
 func (m *Manager) LastWords() string {
 	lines := m.Log()
 	return strings.Join(lines[max(len(lines)-5, 0):], "\n")
 }
 
-// ErrorLog returns the log lines of level error, and whatever is no log line, such
-// as a panic.
+// ErrorLog returns the log lines of level error and any unstructured output, such as a panic.
 func (m *Manager) ErrorLog() []string {
 	var out []string
 	for _, line := range m.Log() {
@@ -110,8 +109,7 @@ func (m *Manager) ErrorLog() []string {
 	return out
 }
 
-// Identity is how the manager calls itself in claims and attempts; empty if it has not said
-// so yet.
+// Identity returns the identity that the manager uses in claims and attempts, or "" if it has not logged it yet.
 func (m *Manager) Identity() string {
 	for _, line := range m.Log() {
 		var entry struct {

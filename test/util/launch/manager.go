@@ -15,39 +15,39 @@ import (
 )
 
 const (
-	// controllers is how many controllers a manager has.
+	// controllers is the number of controllers that a manager runs by default.
 	controllers = 3
 	// stopWithin is how long a manager may take to stop before it is killed.
 	stopWithin = 40 * time.Second
 )
 
-// Options say how a manager is started.
+// Options configures a manager process.
 type Options struct {
-	// Name is how errors call the manager.
+	// Name identifies the manager in errors.
 	Name string
-	// Binary is the manager's; Build makes one.
+	// Binary is the path of the manager binary. See Build.
 	Binary string
-	// Kubeconfig is the file that leads the manager to the API server.
+	// Kubeconfig is the path of the manager's kubeconfig.
 	Kubeconfig string
-	// Proxy is what its requests go through, in the place of Kubeconfig; nil is none.
+	// Proxy, if set, carries the manager's API requests and overrides Kubeconfig.
 	Proxy *Proxy
-	// Namespace is the only one that it looks after; all if empty.
+	// Namespace is the only namespace to watch. Empty means all namespaces.
 	Namespace string
-	// Env are variables that it gets in addition to those of this process.
+	// Env is added to the environment inherited from this process.
 	Env []string
-	// Flags are more flags. Of two with one name, the last one counts.
+	// Flags are additional flags. If a flag is repeated, the last value wins.
 	Flags []string
-	// Controllers is how many controllers work once it is ready; those that run without flags if 0.
+	// Controllers is the number of controllers that AwaitReady waits for. 0 means the default set.
 	Controllers int
-	// LogFile is where it appends its log; in memory if empty.
+	// LogFile is the file to append the log to. If it is empty, the log is kept in memory.
 	LogFile string
-	// OnLine gets each line of a log in memory when it is written; nil if nobody wants it.
+	// OnLine, if set, is called for each line of an in-memory log.
 	OnLine func(line string)
-	// Apart keeps a Ctrl-C in the terminal from the manager: this process stops it.
+	// Apart runs the manager in its own process group, so that Ctrl-C does not reach it and this process can stop it.
 	Apart bool
 }
 
-// Manager is a manager in a process of its own.
+// Manager is a manager in a separate process.
 type Manager struct {
 	name    string
 	cmd     *exec.Cmd
@@ -57,8 +57,8 @@ type Manager struct {
 	err     error
 }
 
-// Start starts a manager that may call receivers on this machine, and waits for nothing. On
-// Linux it is killed when this process ends, however that comes about.
+// Start starts a manager that may deliver to loopback receivers, without waiting for it to be ready. On Linux, the
+// manager is killed when this process exits for any reason.
 func Start(o Options) (*Manager, error) {
 	if o.Proxy != nil {
 		o.Kubeconfig = o.Proxy.kubeconfig
@@ -80,7 +80,7 @@ func Start(o Options) (*Manager, error) {
 		if err != nil {
 			return nil, err
 		}
-		defer func() { _ = file.Close() }() // The manager has it, too.
+		defer func() { _ = file.Close() }() // The child has its own descriptor.
 		output = file
 	}
 	m.cmd.Stdout, m.cmd.Stderr = output, output
@@ -94,7 +94,7 @@ func Start(o Options) (*Manager, error) {
 	return m, nil
 }
 
-// AwaitReady waits until all controllers of the manager work, with full caches.
+// AwaitReady waits until all controllers have synced their caches and started their workers.
 func (m *Manager) AwaitReady(ctx context.Context) error {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
@@ -110,19 +110,19 @@ func (m *Manager) AwaitReady(ctx context.Context) error {
 	return nil
 }
 
-// Name is how errors call the manager.
+// Name returns the name that identifies the manager in errors.
 func (m *Manager) Name() string { return m.name }
 
-// Pid is the number of the manager's process.
+// Pid returns the manager's process ID.
 func (m *Manager) Pid() int { return m.cmd.Process.Pid }
 
-// Ended is closed when the manager has ended.
+// Ended returns a channel that is closed when the manager has exited.
 func (m *Manager) Ended() <-chan struct{} { return m.ended }
 
-// Err is how the manager ended, as exec.Cmd tells it; it is known once Ended is closed.
+// Err returns the error from exec.Cmd.Wait. It is valid once Ended is closed.
 func (m *Manager) Err() error { return m.err }
 
-// Signal sends the manager a signal. It is an error if the manager has ended.
+// Signal sends the manager a signal. It returns an error if the manager has exited.
 func (m *Manager) Signal(sig os.Signal) error {
 	if err := m.cmd.Process.Signal(sig); err != nil {
 		return fmt.Errorf("sending %s to %s: %w", sig, m.name, err)
@@ -130,20 +130,19 @@ func (m *Manager) Signal(sig os.Signal) error {
 	return nil
 }
 
-// Stopped tells whether the whole process stands still after a SIGSTOP. Only Linux knows;
-// elsewhere it is always true.
+// Stopped reports whether all threads have stopped after a SIGSTOP. It always returns true on systems other than Linux.
 func (m *Manager) Stopped() bool { return isStopped(m.Pid()) }
 
-// Kill kills the manager and waits until it is gone.
+// Kill kills the manager and waits for it to exit.
 func (m *Manager) Kill() {
-	_ = m.cmd.Process.Kill() // It may have ended.
+	_ = m.cmd.Process.Kill() // It may have exited already.
 	<-m.ended
 }
 
-// Stop ends the manager as Kubernetes does: with SIGTERM, and with SIGKILL if that takes too
-// long. It is an error if the manager was killed or failed.
+// Stop terminates the manager as Kubernetes does: with SIGTERM, then SIGKILL after a timeout. It returns an error if
+// the manager was killed or failed.
 func (m *Manager) Stop() error {
-	_ = m.cmd.Process.Signal(syscall.SIGTERM) // It may have ended.
+	_ = m.cmd.Process.Signal(syscall.SIGTERM) // It may have exited already.
 	limit := time.NewTimer(stopWithin)
 	defer limit.Stop()
 	select {

@@ -22,23 +22,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
-// PlaneOptions say how an API server is started.
+// PlaneOptions configures an API server.
 type PlaneOptions struct {
-	// Source is a checkout of this project whose custom resource definitions are installed;
-	// none are if it is empty.
+	// Source is the checkout whose CRDs are installed. If it is empty, none are installed.
 	Source string
-	// Kubeconfig is a file that leads to the API server with all rights. It is there while
-	// the API server runs.
+	// Kubeconfig is the path of an administrator's kubeconfig. The file exists while the API server runs.
 	Kubeconfig string
-	// DataDir is a directory for the data of an API server that is to be started again; if
-	// it is empty, the data end with the API server.
+	// DataDir keeps the etcd data across restarts. If it is empty, the data is discarded when the API server stops.
 	DataDir string
-	// Logf hears how a first start goes on, which may take minutes; nil tells nobody.
+	// Logf, if set, reports the progress of the first start, which may take minutes.
 	Logf controlplane.Logf
 }
 
-// Plane is an API server with its etcd. It can be stopped or killed, and started again on the
-// same data. Its address is another one then: whoever is to survive that goes through a Proxy.
+// Plane is an API server with its etcd. It can be stopped or killed, and restarted with the same data. The address
+// changes on restart, so clients that must survive one use a Proxy.
 type Plane struct {
 	options PlaneOptions
 
@@ -48,7 +45,7 @@ type Plane struct {
 	proxies []*Proxy
 }
 
-// StartPlane starts an API server and an etcd, and returns when they answer.
+// StartPlane starts an API server and etcd, and waits until they are ready.
 func StartPlane(ctx context.Context, o PlaneOptions) (*Plane, error) {
 	p := &Plane{options: o}
 	if err := p.Start(ctx); err != nil {
@@ -57,10 +54,10 @@ func StartPlane(ctx context.Context, o PlaneOptions) (*Plane, error) {
 	return p, nil
 }
 
-// Start starts both again, and has all proxies lead there.
+// Start starts the API server and etcd, and points all proxies at the new address.
 func (p *Plane) Start(ctx context.Context) error {
 	o := controlplane.Options{DataDir: p.options.DataDir, Logf: p.options.Logf}
-	if p.options.Source != "" && p.now() == nil { // Later they are among the data.
+	if p.options.Source != "" && p.now() == nil { // After a restart, the CRDs are already in etcd.
 		o.CRDDirs = []string{filepath.Join(p.options.Source, "config", "crd", "bases")}
 	}
 	plane, err := controlplane.Start(ctx, o)
@@ -81,16 +78,16 @@ func (p *Plane) Start(ctx context.Context) error {
 	return nil
 }
 
-// Config is how a client in this process reaches the API server, with all rights.
+// Config returns an administrator's client configuration.
 func (p *Plane) Config() *rest.Config { return p.now().Config() }
 
-// Kubeconfig is the file that leads there.
+// Kubeconfig returns the path of the administrator's kubeconfig.
 func (p *Plane) Kubeconfig() string { return p.options.Kubeconfig }
 
-// KubectlPath is a kubectl of the API server's version.
+// KubectlPath returns the path of a kubectl that matches the API server's version.
 func (p *Plane) KubectlPath() string { return p.now().KubectlPath() }
 
-// EtcdURL is where etcd answers. What is written there comes past every check.
+// EtcdURL returns the URL of etcd. Objects written there bypass validation.
 func (p *Plane) EtcdURL() string { return p.now().EtcdURL() }
 
 func (p *Plane) now() *controlplane.Plane {
@@ -99,7 +96,7 @@ func (p *Plane) now() *controlplane.Plane {
 	return p.plane
 }
 
-// Proxy opens a proxy to the API server. log hears of every request. Close closes it.
+// Proxy starts a proxy to the API server that logs every request to log. The caller must close it.
 func (p *Plane) Proxy(name string, log func(format string, args ...any)) (*Proxy, error) {
 	proxy, err := newProxy(name, log)
 	if err != nil {
@@ -121,8 +118,8 @@ func (p *Plane) Proxy(name string, log func(format string, args ...any)) (*Proxy
 	return proxy, nil
 }
 
-// Stop stops both in an orderly way, and waits for their end. The proxies break the
-// connections first: an API server does not stop while it is watched.
+// Stop shuts down the API server and etcd gracefully and waits for them to exit. It disconnects the proxies first,
+// because open watches block the shutdown.
 func (p *Plane) Stop() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -136,8 +133,8 @@ func (p *Plane) Stop() error {
 	return errors.Join(p.plane.Stop(), os.Remove(p.options.Kubeconfig))
 }
 
-// Kill kills both, etcd first, and waits until they are gone. It is an error that is
-// errors.ErrUnsupported where the system does not tell which processes they are.
+// Kill kills etcd and then the API server, and waits for them to exit. It returns errors.ErrUnsupported on systems
+// where their processes cannot be found.
 func (p *Plane) Kill(ctx context.Context) error {
 	etcd, server, err := p.processes()
 	if err != nil {
@@ -157,8 +154,8 @@ func (p *Plane) Kill(ctx context.Context) error {
 			return err
 		}
 	}
-	// What is left of them are files. That they have ended may become known to their
-	// keeper an instant later than to the system: then it tries to stop them.
+	// Only files are left to clean up. The process supervisor may not have noticed the exits yet, in which case it
+	// signals processes that no longer exist.
 	err = p.Stop()
 	if errors.Is(err, syscall.ESRCH) {
 		return nil
@@ -166,7 +163,7 @@ func (p *Plane) Kill(ctx context.Context) error {
 	return err
 }
 
-// gone waits until a process is gone and was waited for.
+// gone waits until a process has exited and been reaped.
 func gone(ctx context.Context, pid int) error {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
@@ -182,8 +179,8 @@ func gone(ctx context.Context, pid int) error {
 	}
 }
 
-// processes finds etcd and the API server among the children of this process: etcd has
-// the data, and the API server has that etcd.
+// processes finds etcd and the API server among this process's children: etcd by its data directory, and the API server
+// by its etcd address.
 func (p *Plane) processes() (etcd, server int, err error) {
 	all, err := children(os.Getpid())
 	if err != nil {
@@ -206,7 +203,7 @@ func (p *Plane) processes() (etcd, server int, err error) {
 	return etcd, server, nil
 }
 
-// flagOf is the value of a flag on a command line; empty if it is not there.
+// flagOf returns the value of a command-line flag, or "" if it is absent.
 func flagOf(args []string, name string) string {
 	for _, arg := range args {
 		if value, found := strings.CutPrefix(arg, "--"+name+"="); found {

@@ -22,36 +22,34 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// errNoServer is why a request fails that comes while a Proxy leads nowhere.
+// errNoServer is returned for requests that arrive while a Proxy has no target.
 var errNoServer = errors.New("there is no API server")
 
-// Proxy stands between one process and the API server, so that what a Wire can do to a
-// manager inside a test's process it can do to a process of its own. The process
-// speaks plain HTTP with it, on loopback; the credentials are the Proxy's.
+// Proxy sits between one process and the API server, so that a Wire can inject faults into a manager in a separate
+// process. The process uses plain HTTP on loopback, and the Proxy adds the credentials.
 //
-// A fault that fails a request, or loses its answer, breaks the connection: no answer
-// of a proxy ever comes in its place. A write that has come as far as this is in the
-// network: it goes on to the API server although the process that made it is gone,
-// unless a fault holds it back until then.
+// A fault that fails a request or drops its response breaks the connection; the proxy never sends an error response of
+// its own. A write that has reached the proxy counts as in the network: it is forwarded even if the sender has exited,
+// unless a fault is still delaying it at that point.
 type Proxy struct {
-	// Wire is what the requests go through.
+	// Wire intercepts the requests.
 	Wire *wire.Wire
-	// URL is where the process reaches the API server.
+	// URL is the API server address to give to the process.
 	URL string
 
 	kubeconfig string
 	server     *http.Server
-	// closed tells the Plane; nil if there is none.
+	// closed, if set, unregisters the proxy from its Plane.
 	closed func()
 	target atomic.Pointer[proxyTarget]
 }
 
-// proxyTarget is the API server as it is reached at the moment.
+// proxyTarget is the API server that a proxy currently forwards to.
 type proxyTarget struct {
 	url       *url.URL
 	transport http.RoundTripper
-	// leave ends what reads from it, and away tells of that.
-	away  context.Context //nolint:containedctx // It is the life of the target, not a call's.
+	// cancel cancels ctx, which aborts the reads and watches on this target.
+	away  context.Context //nolint:containedctx // It spans the target's lifetime, not a request.
 	leave context.CancelFunc
 }
 
@@ -71,7 +69,7 @@ func newProxy(name string, log func(format string, args ...any)) (*Proxy, error)
 	return p, nil
 }
 
-// Close ends every request that is under way, and then the proxy.
+// Close aborts all in-flight requests and stops the proxy.
 func (p *Proxy) Close() error {
 	p.Wire.Cut()
 	if p.closed != nil {
@@ -82,7 +80,7 @@ func (p *Proxy) Close() error {
 
 func discard() *log.Logger { return log.New(io.Discard, "", 0) }
 
-// writeTemp writes a file of its own that only this user can read, and returns its path.
+// writeTemp writes a temporary file that only the current user can read, and returns its path.
 func writeTemp(content string) (string, error) {
 	file, err := os.CreateTemp("", "kubeconfig-*")
 	if err != nil {
@@ -103,8 +101,8 @@ contexts: [{name: proxy, context: {cluster: proxy}}]
 current-context: proxy
 `
 
-// LeadTo has the proxy lead to another API server, or to the same one with other
-// credentials. Requests that are under way stay where they are.
+// LeadTo points the proxy at another API server, or at the same one with different credentials. In-flight requests are
+// not affected.
 func (p *Proxy) LeadTo(cfg *rest.Config) error {
 	target, err := url.Parse(cfg.Host)
 	if err != nil {
@@ -119,15 +117,15 @@ func (p *Proxy) LeadTo(cfg *rest.Config) error {
 	return nil
 }
 
-// leadNowhere has requests fail, and ends the watches and reads that are under way: an
-// API server does not stop while it is watched.
+// leadNowhere fails new requests and aborts in-flight watches and reads, because open watches block the API server's
+// shutdown.
 func (p *Proxy) leadNowhere() {
 	if to := p.target.Swap(nil); to != nil {
 		to.leave()
 	}
 }
 
-// Config is how a client in the test's process goes through the proxy.
+// Config returns a client configuration that uses the proxy.
 func (p *Proxy) Config() *rest.Config { return &rest.Config{Host: p.URL, QPS: -1} }
 
 func (p *Proxy) handler() http.Handler {
@@ -136,7 +134,7 @@ func (p *Proxy) handler() http.Handler {
 			if to := p.target.Load(); to != nil {
 				r.SetURL(to.url)
 			}
-			r.Out.Header.Set("Accept-Encoding", "identity") // Events shall be readable.
+			r.Out.Header.Set("Accept-Encoding", "identity") // Keeps recorded events readable.
 		},
 		Transport:     p.Wire.Wrap(wire.RoundTripper(p.forward)),
 		FlushInterval: -1,
@@ -155,7 +153,7 @@ func (p *Proxy) forward(req *http.Request) (*http.Response, error) {
 		return to.transport.RoundTrip(req.WithContext(context.WithoutCancel(req.Context())))
 	}
 	ctx, cancel := context.WithCancel(req.Context())
-	detach := context.AfterFunc(to.away, cancel) //nolint:contextcheck // It ends with the API server, too.
+	detach := context.AfterFunc(to.away, cancel) //nolint:contextcheck // The request is also cancelled when the API server stops.
 	end := func() {
 		detach()
 		cancel()
@@ -169,7 +167,7 @@ func (p *Proxy) forward(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// until is a body that tells when it is closed.
+// until is a response body that calls a function when it is closed.
 type until struct {
 	io.ReadCloser
 	closed func()

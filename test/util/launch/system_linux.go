@@ -15,12 +15,12 @@ import (
 	"syscall"
 )
 
-// attributes have the kernel kill a manager when this process is gone, however that came about.
+// attributes makes the kernel kill a manager when this process exits for any reason.
 func attributes(apart bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: apart, Pdeathsig: syscall.SIGKILL}
 }
 
-// children are the command lines of the children of a process, by their numbers.
+// children returns the command lines of a process's children by PID.
 func children(parent int) (map[int][]string, error) {
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
@@ -34,7 +34,7 @@ func children(parent int) (map[int][]string, error) {
 		}
 		stat, err := os.ReadFile(filepath.Join("/proc", entry.Name(), "stat"))
 		if err != nil {
-			continue // It has ended meanwhile.
+			continue // The process has exited in the meantime.
 		}
 		if f := afterName(stat); len(f) < 2 || f[1] != strconv.Itoa(parent) {
 			continue
@@ -48,8 +48,8 @@ func children(parent int) (map[int][]string, error) {
 	return out, nil
 }
 
-// isStopped tells whether every thread of a process is stopped: a signal takes its time
-// to get there, and what the process does until then it still does.
+// isStopped reports whether every thread of a process is stopped. Signal delivery is asynchronous, and the process
+// keeps running until then.
 func isStopped(pid int) bool {
 	threads, err := filepath.Glob(filepath.Join("/proc", strconv.Itoa(pid), "task", "*", "stat"))
 	if err != nil || len(threads) == 0 {
@@ -58,7 +58,7 @@ func isStopped(pid int) bool {
 	for _, thread := range threads {
 		stat, err := os.ReadFile(thread)
 		if errors.Is(err, fs.ErrNotExist) {
-			continue // It has ended meanwhile.
+			continue // The thread has exited in the meantime.
 		}
 		if f := afterName(stat); err != nil || len(f) == 0 || f[0] != "T" {
 			return false
@@ -67,15 +67,14 @@ func isStopped(pid int) bool {
 	return true
 }
 
-// afterName are the fields of a stat file after the name, which is in brackets and may
-// contain anything: the state, the parent and so on.
+// afterName returns the fields of a stat file after the command name, starting with the state and the parent PID. The
+// name is in parentheses and may contain any character.
 func afterName(stat []byte) []string {
 	return strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
 }
 
-// ConnectedBy tells which of some processes has the other end of a TCP connection on
-// loopback: the one that has a socket with this local port, connected to that remote one.
-// It returns 0 if none has.
+// ConnectedBy returns the process among pids that owns the loopback TCP socket with the given local and remote ports,
+// or 0 if there is none.
 func ConnectedBy(pids []int, local, remote int) (int, error) {
 	table, err := os.ReadFile("/proc/net/tcp")
 	if err != nil {
@@ -96,7 +95,7 @@ func ConnectedBy(pids []int, local, remote int) (int, error) {
 	return 0, nil
 }
 
-// hasSocket tells whether a process has a socket; one that has ended has none.
+// hasSocket reports whether a process has a socket open. It returns false if the process has exited.
 func hasSocket(pid int, inode string) bool {
 	dir := filepath.Join("/proc", strconv.Itoa(pid), "fd")
 	entries, err := os.ReadDir(dir)

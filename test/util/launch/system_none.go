@@ -7,5 +7,5 @@ package launch
 
 import "syscall"
 
-// attributes are those of a manager's process: there are no process groups here.
+// attributes returns nil, because this system has no process groups.
 func attributes(bool) *syscall.SysProcAttr { return nil }

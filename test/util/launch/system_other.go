@@ -7,11 +7,11 @@ package launch
 
 import "errors"
 
-// children is only known on Linux.
+// children is supported only on Linux.
 func children(int) (map[int][]string, error) { return nil, errors.ErrUnsupported }
 
-// isStopped is only known on Linux; elsewhere a signal is taken for its effect.
+// isStopped assumes that the signal has taken effect, because only Linux can report it.
 func isStopped(int) bool { return true }
 
-// ConnectedBy is only known on Linux; elsewhere it is 0, which is nobody.
+// ConnectedBy always returns 0, because it is supported only on Linux.
 func ConnectedBy([]int, int, int) (int, error) { return 0, nil }

@@ -7,5 +7,5 @@ package launch
 
 import "syscall"
 
-// attributes are those of a manager's process.
+// attributes returns the attributes of a manager process.
 func attributes(apart bool) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: apart} }

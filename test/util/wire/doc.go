@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package wire stands between a manager and the API server. A [Wire] records every request,
-// and a test can hold, fail or lose those that match, freeze the events of a watch, or cut
-// the connection. A [Gate] says when something that is held may go on.
+// Package wire intercepts a manager's requests to the API server. A [Wire] records every request. Tests can delay or
+// fail matching requests, drop their responses, freeze watch events or cut the connection. A [Gate] controls when a
+// delayed request continues.
 //
-// Managers inside the test's process have a Wire below their client; those that are
-// processes of their own have one in the proxy of package launch.
+// An in-process manager has a Wire in its client's transport. A manager in a separate process has one in the proxy of
+// package launch.
 package wire

@@ -10,46 +10,46 @@ import (
 	"slices"
 )
 
-// Fault is what becomes of a request.
+// Fault describes how to interfere with a request.
 type Fault struct {
-	// Before runs before the request is sent, with the context of the request; it may
-	// wait. An error fails the request, which then never reaches the API server.
+	// Before runs before the request is sent, with the request's context, and may block. If it returns an error, the
+	// request fails without reaching the API server.
 	Before func(ctx context.Context, r *Request) error
-	// Status is answered; without Forward the API server never sees the request.
+	// Status is the response status to return. Unless Forward is set, the request does not reach the API server.
 	Status int
-	// Forward sends the request to the API server before Status is answered.
+	// Forward sends the request to the API server before Status is returned.
 	Forward bool
-	// After runs when the API server has answered, before the manager hears of it.
+	// After runs after the API server has responded and before the manager receives the response.
 	After func(r *Request)
-	// Lose loses the API server's answer.
+	// Lose drops the API server's response.
 	Lose bool
 }
 
-// HoldUntil holds a request back until the gate is open.
+// HoldUntil delays a request until the gate opens.
 func HoldUntil(gate *Gate) Fault {
 	return Fault{Before: func(ctx context.Context, _ *Request) error { return gate.Wait(ctx) }}
 }
 
-// Meet holds a request back until all participants of a barrier are there.
+// Meet delays a request until all participants have reached the barrier.
 func Meet(barrier *Barrier) Fault {
 	return Fault{Before: func(ctx context.Context, _ *Request) error { return barrier.Arrive(ctx) }}
 }
 
-// FailWith answers a status in the API server's place.
+// FailWith responds with status without forwarding the request.
 func FailWith(status int) Fault { return Fault{Status: status} }
 
-// LoseAnswer lets a request through and loses its answer.
+// LoseAnswer forwards a request and drops its response.
 func LoseAnswer() Fault { return Fault{Lose: true} }
 
-// AnswerAfterwards lets a request through and answers another status.
+// AnswerAfterwards forwards a request and replaces the response with status.
 func AnswerAfterwards(status int) Fault { return Fault{Status: status, Forward: true} }
 
-// Unreachable fails a request as if nobody were there.
+// Unreachable fails a request as if the API server were unreachable.
 func Unreachable() Fault {
 	return Fault{Before: func(context.Context, *Request) error { return ErrCut }}
 }
 
-// Injection is a Fault that waits for its requests.
+// Injection is a Fault registered for matching requests.
 type Injection struct {
 	wire  *Wire
 	match Match
@@ -58,8 +58,8 @@ type Injection struct {
 	hits  int
 }
 
-// Inject makes a fault of the next requests that match, so many times; every time if
-// times is 0. Where several would apply, the one that was injected last does.
+// Inject applies a fault to the next times matching requests, or to all of them if times is 0. If several injections
+// match, the most recent one applies.
 func (w *Wire) Inject(match Match, times int, fault Fault) *Injection {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -71,21 +71,21 @@ func (w *Wire) Inject(match Match, times int, fault Fault) *Injection {
 	return in
 }
 
-// Hits is how many requests met the fault.
+// Hits returns the number of requests that the fault was applied to.
 func (in *Injection) Hits() int {
 	in.wire.mu.Lock()
 	defer in.wire.mu.Unlock()
 	return in.hits
 }
 
-// Remove lets requests pass again.
+// Remove disables the fault.
 func (in *Injection) Remove() {
 	in.wire.mu.Lock()
 	defer in.wire.mu.Unlock()
 	in.left = 0
 }
 
-// WaitHits waits until n requests have met the fault.
+// WaitHits waits until the fault has been applied to n requests.
 func (in *Injection) WaitHits(ctx context.Context, n int) error {
 	for {
 		in.wire.mu.Lock()
@@ -102,7 +102,7 @@ func (in *Injection) WaitHits(ctx context.Context, n int) error {
 	}
 }
 
-// hit finds the fault of a request; nil if it has none.
+// hit returns the injection that applies to a request, or nil, and counts the hit.
 func (w *Wire) hit(r *Request) *Injection {
 	w.mu.Lock()
 	defer w.mu.Unlock()

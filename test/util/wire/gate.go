@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-// Gate is closed until it is opened, once and for good.
+// Gate blocks its waiters until it is opened. It cannot be closed again.
 type Gate struct {
 	once sync.Once
 	open chan struct{}
@@ -20,7 +20,7 @@ func NewGate() *Gate { return &Gate{open: make(chan struct{})} }
 // Open opens the gate. It may be called more than once.
 func (g *Gate) Open() { g.once.Do(func() { close(g.open) }) }
 
-// Opened is closed when the gate is open: what a script may hold an answer on.
+// Opened returns a channel that is closed when the gate opens. A receiver script can use it to delay a response.
 func (g *Gate) Opened() <-chan struct{} { return g.open }
 
 // Wait waits until the gate is open or ctx ends.
@@ -33,7 +33,7 @@ func (g *Gate) Wait(ctx context.Context) error {
 	}
 }
 
-// Barrier holds everyone who arrives until all participants have.
+// Barrier blocks its participants until all of them have arrived.
 type Barrier struct {
 	mu   sync.Mutex
 	left int
@@ -53,7 +53,7 @@ func (b *Barrier) Arrive(ctx context.Context) error {
 	return b.gate.Wait(ctx)
 }
 
-// Passed tells whether all participants have arrived.
+// Passed reports whether all participants have arrived.
 func (b *Barrier) Passed() bool {
 	select {
 	case <-b.gate.open:

@@ -22,32 +22,32 @@ import (
 
 // Request is one request of a manager to the API server.
 type Request struct {
-	// Time is when the manager made it.
+	// Time is when the manager sent the request.
 	Time time.Time
 	// Verb is get, list, watch, create, update, patch or delete.
 	Verb string
-	// Streams tells of a watch that begins with everything there is, in place of a list.
+	// Streams is true for a watch that starts with the existing objects instead of a list.
 	Streams bool
 	// Group is the resource's API group; empty for the core group.
 	Group string
 	// Resource is the resource, with its subresource: workitems/status.
 	Resource string
-	// Namespace and Name are the object's. For a create, the name is that in the body; for a
-	// list or a watch of one object alone, that in the field selector.
+	// Namespace and Name identify the object. The name comes from the body for a create, and from the field selector
+	// for a list or watch of a single object.
 	Namespace, Name string
 	// Body is the body of a write.
 	Body []byte
-	// Code is the status that the API server answered; 0 while it has not, or if the
-	// request never reached it. What a fault makes of it does not count.
+	// Code is the status that the API server returned, regardless of injected faults. It is 0 until the response
+	// arrives, and if the request never reached the server.
 	Code int
 }
 
-// Write tells whether the request is a write, Events apart.
+// Write reports whether the request writes an object other than an Event.
 func (r *Request) Write() bool {
 	return r.Resource != "events" && slices.Contains([]string{"create", "update", "patch", "delete"}, r.Verb)
 }
 
-// String is the request in one line.
+// String formats the request as one line.
 func (r *Request) String() string {
 	return fmt.Sprintf("%s %s %s/%s -> %d", r.Verb, r.Resource, r.Namespace, r.Name, r.Code)
 }
@@ -63,13 +63,13 @@ func Is(verb, resource string) Match {
 	return func(r *Request) bool { return r.Verb == verb && r.Resource == resource }
 }
 
-// AnyWrite matches every write but those of Events.
+// AnyWrite matches all writes except those of Events.
 func AnyWrite(r *Request) bool { return r.Write() }
 
 // AnyRead matches every get and list.
 func AnyRead(r *Request) bool { return r.Verb == "get" || r.Verb == "list" }
 
-// And matches what both match.
+// And matches requests that both m and other match.
 func (m Match) And(other Match) Match {
 	return func(r *Request) bool { return m(r) && other(r) }
 }
@@ -82,7 +82,7 @@ func BodyHas(text string) Match {
 	return func(r *Request) bool { return bytes.Contains(r.Body, []byte(text)) }
 }
 
-// Parse reads a request, and gives it a body that can be read once more.
+// Parse converts an HTTP request to a Request, and replaces the body so that it can be read again.
 func Parse(req *http.Request) (*Request, error) {
 	r := &Request{Time: time.Now()}
 	parts := strings.Split(strings.Trim(req.URL.Path, "/"), "/")
@@ -152,11 +152,11 @@ func verbOf(req *http.Request, name string) string {
 	return "get"
 }
 
-// decoder reads what a client may send instead of JSON.
+// decoder decodes protobuf request bodies.
 var decoder = serializer.NewCodecFactory(controllers.NewScheme()).UniversalDeserializer()
 
-// readable makes JSON of the recorded body of a request that is protobuf, as clients
-// send it for the API server's own kinds. What is sent on stays as it is.
+// readable converts a recorded protobuf body to JSON. Clients use protobuf for built-in kinds. The forwarded request is
+// not changed.
 func readable(r *Request, contentType string) {
 	if len(r.Body) == 0 || contentType != runtime.ContentTypeProtobuf {
 		return

@@ -19,15 +19,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ErrCut is why a request failed that a fault kept from the API server, or whose
-// answer a fault lost.
+// ErrCut is returned for a request that a fault blocked or whose response it dropped.
 var ErrCut = errors.New("the connection to the API server is cut")
 
 // responseTimeout bounds the wait for the response to a write, so that an unresponsive API server cannot block a test.
 const responseTimeout = 10 * time.Second
 
-// Wire is what a manager's requests to the API server go through. It records every
-// one of them and lets a test interfere.
+// Wire records a manager's requests to the API server and injects faults into them.
 type Wire struct {
 	name string
 	log  func(format string, args ...any)
@@ -41,11 +39,11 @@ type Wire struct {
 	changed  chan struct{}
 	// writing has a gate for each write that was sent to the API server. It opens when the write ends.
 	writing map[*Request]*Gate
-	// events are the events that have passed, by resource; nil unless KeepEvents wants them.
+	// events holds the delivered watch events by resource. It is nil unless KeepEvents was called.
 	events map[string][]byte
 }
 
-// New returns a wire for the manager of this name. log is told of every request and every fault.
+// New returns a Wire for the named manager. It logs every request and fault to log.
 func New(name string, log func(format string, args ...any)) *Wire {
 	return &Wire{
 		name: name, log: log, frozen: map[string]*Gate{}, dead: NewGate(), changed: make(chan struct{}),
@@ -53,7 +51,7 @@ func New(name string, log func(format string, args ...any)) *Wire {
 	}
 }
 
-// Mark is a point in the record: Since returns what came after it.
+// Mark returns the current position in the request log, for use with Since.
 func (w *Wire) Mark() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -96,7 +94,7 @@ func (w *Wire) recorded(mark int, match Match) []Request {
 // Requests returns copies of all requests that match.
 func (w *Wire) Requests(match Match) []Request { return w.Since(0, match) }
 
-// WaitFor waits until n requests that match were answered by the API server.
+// WaitFor waits until the API server has responded to n matching requests.
 func (w *Wire) WaitFor(ctx context.Context, n int, match Match) error {
 	for {
 		w.mu.Lock()
@@ -115,8 +113,8 @@ func (w *Wire) WaitFor(ctx context.Context, n int, match Match) error {
 	}
 }
 
-// Freeze holds the events of a resource's watches, those under way and those to
-// come, until thaw is called. What the manager's cache shows stays as it is.
+// Freeze delays the events of a resource's current and future watches until thaw is called, which makes the manager's
+// cache stale.
 func (w *Wire) Freeze(resource string) (thaw func()) {
 	gate := NewGate()
 	w.mu.Lock()
@@ -134,8 +132,7 @@ func (w *Wire) Freeze(resource string) (thaw func()) {
 	}
 }
 
-// Part keeps every request and every event from getting through until heal is
-// called.
+// Part simulates a network partition: it blocks all requests and watch events until heal is called.
 func (w *Wire) Part() (heal func()) {
 	gate := NewGate()
 	w.mu.Lock()
@@ -151,7 +148,7 @@ func (w *Wire) Part() (heal func()) {
 	}
 }
 
-// Cut ends every request and every watch, now and for good.
+// Cut permanently fails all requests and watches.
 func (w *Wire) Cut() {
 	w.log("%s is gone", w.name)
 	w.dead.Open()
@@ -166,7 +163,7 @@ func (w *Wire) isDead() bool {
 	}
 }
 
-// closed returns what holds up a resource's traffic now; nil if nothing does.
+// closed returns the gate that currently blocks a resource's traffic, or nil.
 func (w *Wire) closed(resource string, events bool) *Gate {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -179,7 +176,7 @@ func (w *Wire) closed(resource string, events bool) *Gate {
 	return nil
 }
 
-// pass waits until nothing holds up a resource's traffic.
+// pass waits until a resource's traffic is not blocked.
 func (w *Wire) pass(ctx context.Context, resource string, events bool) error {
 	for {
 		if w.isDead() {
@@ -215,13 +212,13 @@ func (w *Wire) answered(r *Request, code int) {
 	w.log("%s %s", w.name, line)
 }
 
-// tell wakes those who wait. The caller holds the mutex.
+// tell wakes all waiters. The caller must hold the mutex.
 func (w *Wire) tell() {
 	close(w.changed)
 	w.changed = make(chan struct{})
 }
 
-// Wrap puts the Wire above the transport of a client.
+// Wrap returns a transport that sends requests through the Wire to next.
 func (w *Wire) Wrap(next http.RoundTripper) http.RoundTripper {
 	return RoundTripper(func(req *http.Request) (*http.Response, error) {
 		req = req.Clone(req.Context()) // A round tripper must not change its request.
@@ -297,12 +294,12 @@ func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) 
 	return resp, nil
 }
 
-// stream is the body of a watch, whose events can be held up.
+// stream is the body of a watch response. It can delay events.
 type stream struct {
 	io.ReadCloser
 	wire     *Wire
 	resource string
-	ctx      context.Context //nolint:containedctx // a Reader is not given one, and this is its request's
+	ctx      context.Context //nolint:containedctx // Read takes no context, so the stream keeps the request's.
 }
 
 // Read implements io.Reader.
@@ -315,10 +312,10 @@ func (s *stream) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// KeepEvents has the wire remember the events of all watches, for AwaitEvent.
+// KeepEvents enables recording of watch events, which AwaitEvent requires.
 func (w *Wire) KeepEvents() { w.events = map[string][]byte{} }
 
-// AwaitEvent waits until an event with this text has passed on a watch of a resource.
+// AwaitEvent waits until a watch of the resource has delivered an event that contains text.
 func (w *Wire) AwaitEvent(ctx context.Context, resource, text string) error {
 	for {
 		w.mu.Lock()
@@ -335,7 +332,7 @@ func (w *Wire) AwaitEvent(ctx context.Context, resource, text string) error {
 	}
 }
 
-// passed keeps events that have passed.
+// passed records delivered watch events.
 func (w *Wire) passed(resource string, events []byte) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -355,8 +352,7 @@ var reasons = map[int]metav1.StatusReason{
 	http.StatusGatewayTimeout:      metav1.StatusReasonTimeout,
 }
 
-// Refusal is an API server's answer to a request that it does not carry out, with the
-// reason that goes with the status.
+// Refusal builds an API server error response with the reason that corresponds to the status code.
 func Refusal(req *http.Request, code int) *http.Response {
 	body, err := json.Marshal(metav1.Status{
 		TypeMeta: metav1.TypeMeta{Kind: "Status", APIVersion: "v1"},

@@ -11,17 +11,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// The functions of this file change one thing of an object. They are for drafts, for tables
-// of cases, and for objects that an API server has already.
+// ItemChange modifies a WorkItem. Each change function in this file sets one aspect of an object. Use them for drafts,
+// in test tables, and to update existing objects.
 
 // ItemChange changes a WorkItem.
 type ItemChange = func(item *v1alpha1.WorkItem)
 
-// ProviderChange changes a NotificationProvider.
+// ProviderChange modifies a NotificationProvider.
 type ProviderChange = func(p *v1alpha1.NotificationProvider)
 
-// DraftWorkItem is an item as a person writes it, for a real API server: it has a title, and
-// what the changes say. The API server sets the defaults and the metadata.
+// DraftWorkItem returns a WorkItem as a user would submit it to a real API server: with a title and the given changes.
+// The API server sets the defaults and the metadata.
 func DraftWorkItem(name, namespace string, changes ...ItemChange) *v1alpha1.WorkItem {
 	item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	item.Spec.Title = "Do " + name
@@ -31,7 +31,7 @@ func DraftWorkItem(name, namespace string, changes ...ItemChange) *v1alpha1.Work
 	return item
 }
 
-// DraftProvider is a webhook as a person writes it, for a real API server.
+// DraftProvider returns a webhook provider as a user would submit it to a real API server.
 func DraftProvider(name, namespace, url string, changes ...ProviderChange) *v1alpha1.NotificationProvider {
 	p := &v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderWebhook, &v1alpha1.WebhookProvider{URL: url}
@@ -41,7 +41,7 @@ func DraftProvider(name, namespace, url string, changes ...ProviderChange) *v1al
 	return p
 }
 
-// DueTime is a time as an API server stores it: in whole seconds, and not before t.
+// DueTime rounds t up to whole seconds, the precision that the API server stores.
 func DueTime(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.Add(time.Second - time.Nanosecond).UTC().Truncate(time.Second)}
 }
@@ -51,7 +51,7 @@ func Due(t time.Time) ItemChange {
 	return func(item *v1alpha1.WorkItem) { item.Spec.DueTime = DueTime(t) }
 }
 
-// DueIn sets spec.dueTime, from now.
+// DueIn sets spec.dueTime relative to now.
 func DueIn(d time.Duration) ItemChange { return Due(time.Now().Add(d)) }
 
 // Notify sets spec.notify.
@@ -68,14 +68,14 @@ func Escalate(after time.Duration, providers ...string) ItemChange {
 	}
 }
 
-// KeepsKeys says that the provider keeps idempotency keys, and in which dialect it gets them.
+// KeepsKeys sets the idempotency mode to Keyed with the given dialect.
 func KeepsKeys(dialect v1alpha1.IdempotencyDialect) ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Idempotency.Mode, p.Spec.Idempotency.Dialect = v1alpha1.IdempotencyKeyed, dialect
 	}
 }
 
-// HoldAmbiguous leaves ambiguous outcomes to a person.
+// HoldAmbiguous sets spec.onAmbiguous to Hold.
 func HoldAmbiguous(p *v1alpha1.NotificationProvider) { p.Spec.OnAmbiguous = v1alpha1.AmbiguousHold }
 
 // Suspended sets spec.suspend.

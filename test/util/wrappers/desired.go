@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// Desired is the outbox of an item's intent as the operator makes it for a provider.
+// Desired returns the outbox that the operator would create for an intent and a provider.
 func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, p *v1alpha1.NotificationProvider) *v1alpha1.NotificationOutbox {
 	payload, err := provider.Payload(p, message.Of(item, in))
 	if err != nil {
@@ -22,7 +22,7 @@ func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, p *v1alpha1.Notificat
 	return outbox.New(item, in, payload)
 }
 
-// IdentityOf is the identity of an item's intent.
+// IdentityOf returns the identity of an item's intent.
 func IdentityOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent) intent.Identity {
 	detail := ""
 	if before, due, ok := intent.ParseReminder(in); ok {

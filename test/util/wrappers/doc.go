@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package wrappers builds the objects that tests need. There is no other place that does.
+// Package wrappers is the single place for test object builders.
 //
-// MakeWorkItem, MakeProvider, MakeOutbox and MakeLease begin objects as an API server has them,
-// with UID and defaults, for tests without one; a method for each field that matters to a test
-// says more. DraftWorkItem and DraftProvider are objects as a person writes them, for a real API
-// server, with the changes of changes.go. Nothing here decides anything.
+// MakeWorkItem, MakeProvider, MakeOutbox and MakeLease build objects as the API server would return them, with a UID
+// and defaults, for tests without an API server. Chained methods set further fields. DraftWorkItem and DraftProvider
+// build objects as a user would submit them to a real API server, and take the change functions in changes.go. The
+// package contains no business logic.
 package wrappers
 
 import (
@@ -17,8 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// UID is a UID that depends on nothing but the words given, so that tests print
-// the same thing every time.
+// UID derives a UID from a string, so that test output is deterministic.
 func UID(words string) types.UID {
 	return types.UID(uuid.NewSHA1(uuid.NameSpaceURL, []byte(words)).String())
 }

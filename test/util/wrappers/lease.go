@@ -16,7 +16,7 @@ import (
 // Lease builds a Lease.
 type Lease struct{ lease coordinationv1.Lease }
 
-// MakeLease begins a Lease with our label that nobody owns or holds.
+// MakeLease returns a builder for a Lease with the claim label and no owner or holder.
 func MakeLease(name, namespace string) *Lease {
 	return &Lease{lease: coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{
 		Name: name, Namespace: namespace, UID: UID("lease/" + namespace + "/" + name),
@@ -24,10 +24,10 @@ func MakeLease(name, namespace string) *Lease {
 	}}}
 }
 
-// Obj is the Lease.
+// Obj returns a copy of the Lease.
 func (w *Lease) Obj() *coordinationv1.Lease { return w.lease.DeepCopy() }
 
-// Owner makes the outbox of this name and UID the owner.
+// Owner adds an owner reference to an outbox.
 func (w *Lease) Owner(name string, uid types.UID) *Lease {
 	w.lease.OwnerReferences = append(w.lease.OwnerReferences, metav1.OwnerReference{
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindNotificationOutbox, Name: name, UID: uid,
@@ -35,7 +35,7 @@ func (w *Lease) Owner(name string, uid types.UID) *Lease {
 	return w
 }
 
-// OwnerKind makes an object of another kind the owner.
+// OwnerKind adds an owner reference to an object of another kind.
 func (w *Lease) OwnerKind(kind string, uid types.UID) *Lease {
 	w.lease.OwnerReferences = append(w.lease.OwnerReferences, metav1.OwnerReference{APIVersion: "v1", Kind: kind, Name: "other", UID: uid})
 	return w

@@ -14,15 +14,14 @@ import (
 // Outbox builds a NotificationOutbox.
 type Outbox struct{ outbox v1alpha1.NotificationOutbox }
 
-// MakeOutbox begins an outbox of nothing. Its spec comes from Spec or From.
+// MakeOutbox returns a builder for an outbox with an empty spec. Set it with Spec, or use OutboxFrom.
 func MakeOutbox(name, namespace string) *Outbox {
 	return &Outbox{outbox: v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{
 		Name: name, Namespace: namespace, UID: UID("outbox/" + namespace + "/" + name), Generation: 1,
 	}}}
 }
 
-// OutboxFrom begins with an outbox that a test already has, and gives it a UID if
-// it has none.
+// OutboxFrom returns a builder for a copy of an outbox, and assigns a UID if it has none.
 func OutboxFrom(ob *v1alpha1.NotificationOutbox) *Outbox {
 	w := &Outbox{outbox: *ob.DeepCopy()}
 	if w.outbox.UID == "" {
@@ -32,7 +31,7 @@ func OutboxFrom(ob *v1alpha1.NotificationOutbox) *Outbox {
 	return w
 }
 
-// Obj is the outbox.
+// Obj returns a copy of the outbox.
 func (w *Outbox) Obj() *v1alpha1.NotificationOutbox { return w.outbox.DeepCopy() }
 
 // Spec sets the whole spec.
@@ -47,14 +46,14 @@ func (w *Outbox) Owner(item *v1alpha1.WorkItem) *Outbox {
 	return w
 }
 
-// Deleting sets metadata.deletionTimestamp, and the finalizer that it takes.
+// Deleting sets metadata.deletionTimestamp and the finalizer that it requires.
 func (w *Outbox) Deleting(t time.Time) *Outbox {
 	w.outbox.DeletionTimestamp = at(t)
 	w.outbox.Finalizers = []string{"example.com/test"}
 	return w
 }
 
-// Decision sets the annotations of a person's decision.
+// Decision sets the annotations of a manual decision.
 func (w *Outbox) Decision(action, reason, by string) *Outbox {
 	w.outbox.Annotations = map[string]string{v1alpha1.AnnotationDecision: action}
 	if reason != "" {
@@ -85,7 +84,7 @@ func (w *Outbox) Finished(p v1alpha1.OutboxPhase, t time.Time) *Outbox {
 	return w
 }
 
-// Attempts sets status.attempts, and when the first was made.
+// Attempts sets status.attempts and the time of the first attempt.
 func (w *Outbox) Attempts(n int32, first time.Time) *Outbox {
 	w.outbox.Status.Attempts = n
 	w.outbox.Status.FirstAttemptTime, w.outbox.Status.RetryStartTime = at(first), at(first)
@@ -104,7 +103,7 @@ func (w *Outbox) NextAttempt(t time.Time) *Outbox {
 	return w
 }
 
-// Excused sets status.excusedSeconds, and since when more is excused.
+// Excused sets status.excusedSeconds and, if since is not nil, status.excusedSince.
 func (w *Outbox) Excused(seconds int64, since *time.Time) *Outbox {
 	w.outbox.Status.ExcusedSeconds = seconds
 	if since != nil {
@@ -113,7 +112,7 @@ func (w *Outbox) Excused(seconds int64, since *time.Time) *Outbox {
 	return w
 }
 
-// Delivered sets the condition Delivered.
+// Delivered sets the Delivered condition.
 func (w *Outbox) Delivered(status metav1.ConditionStatus, reason string) *Outbox {
 	w.outbox.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason}}
 	return w

@@ -14,7 +14,7 @@ import (
 // Provider builds a NotificationProvider.
 type Provider struct{ provider v1alpha1.NotificationProvider }
 
-// MakeProvider begins a webhook with every default of the API.
+// MakeProvider returns a builder for a webhook provider with all API defaults.
 func MakeProvider(name, namespace string) *Provider {
 	return &Provider{provider: v1alpha1.NotificationProvider{
 		ObjectMeta: metav1.ObjectMeta{
@@ -36,7 +36,7 @@ func MakeProvider(name, namespace string) *Provider {
 	}}
 }
 
-// With makes changes.
+// With applies changes.
 func (w *Provider) With(changes ...ProviderChange) *Provider {
 	for _, change := range changes {
 		change(&w.provider)
@@ -44,7 +44,7 @@ func (w *Provider) With(changes ...ProviderChange) *Provider {
 	return w
 }
 
-// Obj is the provider.
+// Obj returns a copy of the provider.
 func (w *Provider) Obj() *v1alpha1.NotificationProvider { return w.provider.DeepCopy() }
 
 // Generation sets metadata.generation.
@@ -75,7 +75,7 @@ func (w *Provider) URLFrom(name, key string) *Provider {
 // Signed names the Secret with the signing keys.
 func (w *Provider) Signed(name, key string) *Provider { return w.With(SignedWith(name, key)) }
 
-// CA names the Secret with the authorities to trust.
+// CA names the Secret with the CA bundle.
 func (w *Provider) CA(name, key string) *Provider {
 	w.provider.Spec.Webhook.TLS = &v1alpha1.WebhookTLS{CASecretRef: ref(name, key)}
 	return w
@@ -89,7 +89,7 @@ func (w *Provider) HeaderFrom(header, name, key string) *Provider {
 	return w
 }
 
-// Keyed says that the provider keeps keys, and for how long.
+// Keyed sets the idempotency mode to Keyed with the given window.
 func (w *Provider) Keyed(window time.Duration) *Provider {
 	w.provider.Spec.Idempotency.Mode = v1alpha1.IdempotencyKeyed
 	w.provider.Spec.Idempotency.Window = hold(window)
@@ -128,7 +128,7 @@ func (w *Provider) Type(t v1alpha1.ProviderType) *Provider {
 	return w
 }
 
-// Ready sets the condition Ready, as of the generation set so far.
+// Ready sets the Ready condition for the current generation.
 func (w *Provider) Ready(status metav1.ConditionStatus, reason, message string) *Provider {
 	w.provider.Status.Conditions = []metav1.Condition{{
 		Type: v1alpha1.ConditionReady, Status: status, Reason: reason, Message: message, ObservedGeneration: w.provider.Generation,

@@ -15,7 +15,7 @@ import (
 // WorkItem builds a WorkItem.
 type WorkItem struct{ item v1alpha1.WorkItem }
 
-// MakeWorkItem begins an active item without a due time.
+// MakeWorkItem returns a builder for an active item without a due time.
 func MakeWorkItem(name, namespace string) *WorkItem {
 	return &WorkItem{item: v1alpha1.WorkItem{
 		ObjectMeta: metav1.ObjectMeta{
@@ -25,7 +25,7 @@ func MakeWorkItem(name, namespace string) *WorkItem {
 	}}
 }
 
-// With makes changes.
+// With applies changes.
 func (w *WorkItem) With(changes ...ItemChange) *WorkItem {
 	for _, change := range changes {
 		change(&w.item)
@@ -33,7 +33,7 @@ func (w *WorkItem) With(changes ...ItemChange) *WorkItem {
 	return w
 }
 
-// Obj is the item.
+// Obj returns a copy of the item.
 func (w *WorkItem) Obj() *v1alpha1.WorkItem { return w.item.DeepCopy() }
 
 // UID sets metadata.uid.
@@ -125,7 +125,7 @@ func (w *WorkItem) OverdueTime(t time.Time) *WorkItem {
 	return w
 }
 
-// Targets names providers to notify.
+// Targets converts provider names to notification targets.
 func Targets(providers []string) []v1alpha1.NotifyTarget {
 	var out []v1alpha1.NotifyTarget
 	for _, name := range providers {

@@ -10,16 +10,16 @@ import (
 	"testing"
 )
 
-func fill(t *testing.T, dir string, names ...string) {
+func writeFakeBinaries(t *testing.T, dir string, names ...string) {
 	t.Helper()
 	for _, name := range names {
-		write(t, filepath.Join(dir, name), "#!/bin/sh\necho Version v1.30.1\n", 0o700)
+		writeFile(t, filepath.Join(dir, name), "#!/bin/sh\necho Version v1.30.1\n", 0o700)
 	}
 }
 
 func TestAssetsVariableMustMatchTheSelectedVersion(t *testing.T) {
 	dir := t.TempDir()
-	fill(t, dir, binaries[:]...)
+	writeFakeBinaries(t, dir, binaries[:]...)
 	t.Setenv(AssetsVariable, dir)
 	for requested, isMatch := range map[string]bool{"": true, "1.30": true, "v1.30.1": true, "1.3": false, "1.30.2": false} {
 		t.Setenv(VersionVariable, requested)
@@ -33,9 +33,9 @@ func TestAssetsVariableMustMatchTheSelectedVersion(t *testing.T) {
 
 func TestAnIncompleteEnvironmentVariableIsNotUsed(t *testing.T) {
 	dir := t.TempDir()
-	fill(t, dir, "etcd", "kube-apiserver")
+	writeFakeBinaries(t, dir, "etcd", "kube-apiserver")
 	// A file that is not executable counts as missing.
-	write(t, filepath.Join(dir, "kubectl"), "", 0o600)
+	writeFile(t, filepath.Join(dir, "kubectl"), "", 0o600)
 	t.Setenv(AssetsVariable, dir)
 	if got := assetsFromEnvironment(t.Logf); got != "" {
 		t.Errorf("got %q, want nothing", got)

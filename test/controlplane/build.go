@@ -89,7 +89,7 @@ func (b builder) compile(ctx context.Context, dir string, targets []target) erro
 func (b builder) buildTarget(ctx context.Context, t target, staging string) error {
 	start := time.Now()
 	output := &goOutput{}
-	stopReports := every(b.interval, func() {
+	stopReports := runPeriodically(b.interval, func() {
 		b.logf("%s: %s, %s.", t.binary, time.Since(start).Round(time.Second), output.summary())
 	})
 	defer stopReports()
@@ -98,7 +98,7 @@ func (b builder) buildTarget(ctx context.Context, t target, staging string) erro
 	list := b.command(ctx, t.module, staging, output, "list", "-deps", t.pkg)
 	packages := &bytes.Buffer{}
 	list.Stdout = packages
-	if err := run(ctx, list, output); err != nil {
+	if err := runGo(ctx, list, output); err != nil {
 		return err
 	}
 	output.expect(bytes.Count(packages.Bytes(), []byte{'\n'}))
@@ -107,7 +107,7 @@ func (b builder) buildTarget(ctx context.Context, t target, staging string) erro
 	build := b.command(ctx, t.module, staging, output,
 		"build", "-v", "-trimpath", "-buildvcs=false", "-ldflags", t.linkFlags, "-tags", t.tags,
 		"-o", filepath.Join(staging, t.binary), t.pkg)
-	if err := run(ctx, build, output); err != nil {
+	if err := runGo(ctx, build, output); err != nil {
 		return err
 	}
 	b.logf("%s: built in %s, %s.", t.binary, time.Since(start).Round(time.Second), output.summary())
@@ -129,7 +129,7 @@ func (b builder) command(ctx context.Context, module, staging string, output *go
 	return cmd
 }
 
-func run(ctx context.Context, cmd *exec.Cmd, output *goOutput) error {
+func runGo(ctx context.Context, cmd *exec.Cmd, output *goOutput) error {
 	err := cmd.Run()
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -143,8 +143,8 @@ func run(ctx context.Context, cmd *exec.Cmd, output *goOutput) error {
 	return nil
 }
 
-// every calls report once per interval until stop is called. stop waits for a running call to return.
-func every(interval time.Duration, report func()) (stop func()) {
+// runPeriodically calls report once per interval until stop is called. stop waits for a running call to return.
+func runPeriodically(interval time.Duration, report func()) (stop func()) {
 	done, stopped := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(stopped)

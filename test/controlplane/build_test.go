@@ -67,9 +67,9 @@ func fakeBuilder(t *testing.T, body string) (b builder, log *recorder) {
 	t.Helper()
 	root := t.TempDir()
 	command := filepath.Join(root, "go")
-	write(t, command, fakeGo+body, 0o700)
+	writeFile(t, command, fakeGo+body, 0o700)
 	for _, module := range []string{"etcd", "kubernetes"} {
-		write(t, filepath.Join(toolModule(root, module), "go.mod"), "module m\n", 0o600)
+		writeFile(t, filepath.Join(toolModule(root, module), "go.mod"), "module m\n", 0o600)
 	}
 	log = &recorder{}
 	return builder{
@@ -97,10 +97,10 @@ func TestBuild(t *testing.T) {
 	assertNoStaging(t, root)
 }
 
-func TestBuildKeepsWhatIsThere(t *testing.T) {
+func TestBuildSkipsExistingBinaries(t *testing.T) {
 	b, log := fakeBuilder(t, finish)
 	dir := filepath.Join(t.TempDir(), "dir")
-	fill(t, dir, "etcd", "kube-apiserver")
+	writeFakeBinaries(t, dir, "etcd", "kube-apiserver")
 	if err := b.build(t.Context(), dir); err != nil {
 		t.Fatal(err)
 	}
@@ -109,7 +109,7 @@ func TestBuildKeepsWhatIsThere(t *testing.T) {
 	}
 }
 
-func TestAFailedBuildShowsWhatTheGoCommandSaid(t *testing.T) {
+func TestFailedBuildShowsTheCompilerOutput(t *testing.T) {
 	b, _ := fakeBuilder(t, "echo 'p/file.go:1:1: undefined: x' >&2\nexit 1\n")
 	root := t.TempDir()
 	err := b.build(t.Context(), filepath.Join(root, "dir"))

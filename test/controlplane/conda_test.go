@@ -29,10 +29,10 @@ func TestInstallFromConda(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			path, packages, cache := t.TempDir(), t.TempDir(), t.TempDir()
-			write(t, filepath.Join(path, tc.command), fakeConda, 0o700)
-			fill(t, packages, append(binaries[:], controllerManager)...)
+			writeFile(t, filepath.Join(path, tc.command), fakeConda, 0o700)
+			writeFakeBinaries(t, packages, append(binaries[:], controllerManager)...)
 			if tc.brokenBinary != "" {
-				write(t, filepath.Join(packages, tc.brokenBinary), "#!/bin/sh\nexit 1\n", 0o700)
+				writeFile(t, filepath.Join(packages, tc.brokenBinary), "#!/bin/sh\nexit 1\n", 0o700)
 			}
 			t.Setenv("PATH", path)
 			t.Setenv("PACKAGES", packages)

@@ -24,8 +24,8 @@ import (
 
 const testVersion = "v1.30.1"
 
-// pack creates an archive with the directory layout of the published ones.
-func pack(t *testing.T, names ...string) []byte {
+// createArchive creates an archive with the directory layout of the published ones.
+func createArchive(t *testing.T, names ...string) []byte {
 	t.Helper()
 	packed := &bytes.Buffer{}
 	zipped := gzip.NewWriter(packed)
@@ -46,8 +46,8 @@ func pack(t *testing.T, names ...string) []byte {
 	return packed.Bytes()
 }
 
-// publisher serves an index that lists one archive, and the archive.
-func publisher(t *testing.T, version, digest string, archive http.HandlerFunc) downloader {
+// startReleaseServer serves an index that lists one archive, and the archive.
+func startReleaseServer(t *testing.T, version, digest string, archive http.HandlerFunc) downloader {
 	t.Helper()
 	mux := http.NewServeMux()
 	server := httptest.NewServer(mux)
@@ -66,8 +66,8 @@ func digestOf(content []byte) string {
 }
 
 func TestDownload(t *testing.T) {
-	complete := pack(t, "etcd", "kube-apiserver", "kubectl", "README.md")
-	incomplete := pack(t, "etcd", "kubectl")
+	complete := createArchive(t, "etcd", "kube-apiserver", "kubectl", "README.md")
+	incomplete := createArchive(t, "etcd", "kubectl")
 	for name, tc := range map[string]struct {
 		version, digest string
 		content         []byte
@@ -84,7 +84,7 @@ func TestDownload(t *testing.T) {
 			root := t.TempDir()
 			dir := filepath.Join(root, "dir")
 			archive := func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(tc.content) }
-			err := publisher(t, tc.version, tc.digest, archive).fetch(t.Context(), testVersion, dir)
+			err := startReleaseServer(t, tc.version, tc.digest, archive).fetch(t.Context(), testVersion, dir)
 			t.Log(err)
 			if (err == nil) != tc.want || (len(missingBinaries(dir)) == 0) != tc.want {
 				t.Errorf("got %v and %v missing, want success: %t", err, missingBinaries(dir), tc.want)
@@ -112,7 +112,7 @@ func TestUnresponsiveIndexTimesOut(t *testing.T) {
 }
 
 func TestStalledArchiveTimesOut(t *testing.T) {
-	d := publisher(t, testVersion, digestOf(nil), func(w http.ResponseWriter, req *http.Request) {
+	d := startReleaseServer(t, testVersion, digestOf(nil), func(w http.ResponseWriter, req *http.Request) {
 		_ = http.NewResponseController(w).Flush()
 		<-req.Context().Done()
 	})

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-func TestTheSecondWaitsForTheLockAndSaysSo(t *testing.T) {
+func TestLockWaitsForTheHolderAndLogsIt(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "cache", "lock")
 	release, err := lock(t.Context(), path, t.Logf)
 	if err != nil {

@@ -17,7 +17,7 @@ func TestNodeBinariesAreBuiltOnce(t *testing.T) {
 	dir := filepath.Join(root, "node")
 	targets := nodeTargets(b.pins, "v2.0.1")
 	for _, module := range []string{"containerd", "coredns"} {
-		write(t, filepath.Join(toolModule(b.root, module), "go.mod"), "module m\n", 0o600)
+		writeFile(t, filepath.Join(toolModule(b.root, module), "go.mod"), "module m\n", 0o600)
 	}
 	if err := b.buildNode(t.Context(), dir, targets); err != nil {
 		t.Fatal(err)
@@ -43,7 +43,7 @@ func TestNodeBinariesAreBuiltOnce(t *testing.T) {
 
 func TestNodeIsNotBuiltForAnotherMinorVersion(t *testing.T) {
 	assets := t.TempDir()
-	fill(t, assets, binaries[:]...)
+	writeFakeBinaries(t, assets, binaries[:]...)
 	for version, isAllowed := range map[string]bool{"v1.30.4": true, "v1.37.2": false} {
 		if err := checkNodeVersion(t.Context(), assets, pins{kubernetes: version}); (err == nil) != isAllowed {
 			t.Errorf("building %s: got %v, want it allowed: %t", version, err, isAllowed)

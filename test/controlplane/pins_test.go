@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-func write(t *testing.T, file, content string, mode os.FileMode) {
+func writeFile(t *testing.T, file, content string, mode os.FileMode) {
 	t.Helper()
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		t.Fatal(err)
@@ -23,11 +23,11 @@ func write(t *testing.T, file, content string, mode os.FileMode) {
 
 func TestModuleRootIsFoundFromADirectoryBelow(t *testing.T) {
 	root := t.TempDir()
-	write(t, filepath.Join(root, "go.mod"), "module "+modulePath+"\n", 0o600)
+	writeFile(t, filepath.Join(root, "go.mod"), "module "+modulePath+"\n", 0o600)
 	// A nested module, such as those under hack/tools, is not the root.
-	write(t, filepath.Join(root, "hack", "go.mod"), "module "+modulePath+"/hack\n", 0o600)
+	writeFile(t, filepath.Join(root, "hack", "go.mod"), "module "+modulePath+"/hack\n", 0o600)
 	below := filepath.Join(root, "hack", "deep")
-	write(t, filepath.Join(below, "file"), "", 0o600)
+	writeFile(t, filepath.Join(below, "file"), "", 0o600)
 
 	got, err := moduleRootFrom(below)
 	if err != nil || got != root {
@@ -37,7 +37,7 @@ func TestModuleRootIsFoundFromADirectoryBelow(t *testing.T) {
 
 func TestModuleRootIsMissingOutsideOfACheckout(t *testing.T) {
 	dir := t.TempDir()
-	write(t, filepath.Join(dir, "go.mod"), "module example.com/another\n", 0o600)
+	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/another\n", 0o600)
 	if _, err := moduleRootFrom(dir); !errors.Is(err, errNotInModule) {
 		t.Errorf("got %v, want errNotInModule", err)
 	}
@@ -57,8 +57,8 @@ func TestPins(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			root := t.TempDir()
-			write(t, filepath.Join(toolModule(root, "kubernetes"), "go.mod"), tc.kubernetes, 0o600)
-			write(t, filepath.Join(toolModule(root, "etcd"), "go.mod"), tc.etcd, 0o600)
+			writeFile(t, filepath.Join(toolModule(root, "kubernetes"), "go.mod"), tc.kubernetes, 0o600)
+			writeFile(t, filepath.Join(toolModule(root, "etcd"), "go.mod"), tc.etcd, 0o600)
 			got, err := readPins(root)
 			if got != tc.want || (err != nil) != tc.wantErr {
 				t.Errorf("got %v and %v, want %v", got, err, tc.want)
@@ -77,7 +77,7 @@ func TestPinsOfThisRepositoryCanBeRead(t *testing.T) {
 	}
 }
 
-func TestLinkFlagsTellTheVersion(t *testing.T) {
+func TestLinkFlagsSetTheVersion(t *testing.T) {
 	flags := pins{kubernetes: "v1.30.1"}.kubernetesLinkFlags()
 	for _, want := range []string{
 		"-X k8s.io/component-base/version.gitVersion=v1.30.1",

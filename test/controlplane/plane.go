@@ -64,7 +64,7 @@ func Start(ctx context.Context, opts Options) (*Plane, error) {
 		return nil, err
 	}
 	etcdOutput, serverOutput := &lineTail{}, &lineTail{}
-	p := &Plane{env: environment(opts, etcdOutput, serverOutput), assets: opts.AssetsDir}
+	p := &Plane{env: newEnvironment(opts, etcdOutput, serverOutput), assets: opts.AssetsDir}
 	if _, err := p.env.Start(); err != nil {
 		// Capture the output before Stop adds to it.
 		err = fmt.Errorf("starting the control plane: %w\nlast output of etcd:\n%s\nlast output of kube-apiserver:\n%s",
@@ -89,9 +89,9 @@ func (p *Plane) install(ctx context.Context, dirs []string) error {
 	return nil
 }
 
-// environment translates the options. Every path is explicit, so that envtest's environment variables cannot substitute
+// newEnvironment translates the options. Every path is explicit, so that envtest's environment variables cannot substitute
 // another server or an existing cluster.
-func environment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.Environment {
+func newEnvironment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.Environment {
 	existing := false
 	env := &envtest.Environment{
 		UseExistingCluster:       &existing,
@@ -134,7 +134,7 @@ func checkPort(ctx context.Context, port int) error {
 
 // Config returns an administrator's client configuration without client-side rate limiting.
 func (p *Plane) Config() *rest.Config {
-	return unlimited(p.env.Config)
+	return withoutRateLimit(p.env.Config)
 }
 
 // User adds a user and returns its client configuration. The user has only the permissions that RBAC grants to it or
@@ -144,10 +144,10 @@ func (p *Plane) User(name string, groups ...string) (*rest.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("adding user %s: %w", name, err)
 	}
-	return unlimited(user.Config()), nil
+	return withoutRateLimit(user.Config()), nil
 }
 
-func unlimited(config *rest.Config) *rest.Config {
+func withoutRateLimit(config *rest.Config) *rest.Config {
 	config = rest.CopyConfig(config)
 	config.QPS = -1
 	config.Burst = 0

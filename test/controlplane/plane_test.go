@@ -17,9 +17,9 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-func TestKubeconfigIsNotWrittenOverSomeoneElses(t *testing.T) {
+func TestForeignKubeconfigIsNotOverwritten(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "config")
-	write(t, path, "apiVersion: v1\n", 0o600)
+	writeFile(t, path, "apiVersion: v1\n", 0o600)
 	if err := writeKubeconfig(path, nil); !errors.Is(err, errForeignKubeconfig) {
 		t.Errorf("got %v, want errForeignKubeconfig", err)
 	}

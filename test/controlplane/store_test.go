@@ -34,7 +34,7 @@ func newFakeStore(t *testing.T, working ...int) (s store, tried *[]int) {
 			if !slices.Contains(working, i) {
 				return errors.New("unavailable")
 			}
-			fill(t, dir, binaries[:]...)
+			writeFakeBinaries(t, dir, binaries[:]...)
 			return nil
 		}
 	}
@@ -57,7 +57,7 @@ func TestAssetsLookupOrder(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, tried := newFakeStore(t, tc.working...)
 			for _, i := range tc.cached {
-				fill(t, s.sourceDir(s.sources[i]), binaries[:]...)
+				writeFakeBinaries(t, s.sourceDir(s.sources[i]), binaries[:]...)
 			}
 			got, err := s.findOrInstall(t.Context())
 			if want := s.sourceDir(s.sources[tc.want]); got != want || err != nil {
@@ -97,7 +97,7 @@ func TestSelectedVersionIsNeverSubstituted(t *testing.T) {
 
 func TestIncompleteCacheIsNotUsed(t *testing.T) {
 	s, tried := newFakeStore(t)
-	fill(t, s.sourceDir(s.sources[fromBuild]), "etcd", "kube-apiserver")
+	writeFakeBinaries(t, s.sourceDir(s.sources[fromBuild]), "etcd", "kube-apiserver")
 	if _, err := s.findOrInstall(t.Context()); err == nil || !strings.Contains(err.Error(), AssetsVariable) {
 		t.Errorf("got %v, want an error with a remedy", err)
 	}
@@ -122,7 +122,7 @@ func TestInterruptedDownloadTriesNoOtherSource(t *testing.T) {
 func TestFilesOfAKilledProcessAreRemoved(t *testing.T) {
 	s, _ := newFakeStore(t, fromBuild)
 	left := filepath.Join(s.dir, "staging-1", "etcd")
-	write(t, left, "half", 0o600)
+	writeFile(t, left, "half", 0o600)
 	if _, err := s.findOrInstall(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -63,7 +63,7 @@ func Start(ctx context.Context, path, dir string) (*Browser, error) {
 	if err = errors.Join(err, theirIn.Close(), theirOut.Close()); err != nil {
 		return nil, fmt.Errorf("starting chromium: %w", err)
 	}
-	if err := b.open(); err != nil {
+	if err := b.createPage(); err != nil {
 		b.Close()
 		return nil, err
 	}
@@ -77,26 +77,26 @@ func (b *Browser) Close() {
 	_ = b.cmd.Wait() // It was killed.
 }
 
-// open creates the page and attaches to it.
-func (b *Browser) open() error {
+// createPage creates the page and attaches to it.
+func (b *Browser) createPage() error {
 	var target struct {
 		ID string `json:"targetId"`
 	}
-	if err := b.do("Target.createTarget", map[string]any{"url": "about:blank"}, &target); err != nil {
+	if err := b.runCommand("Target.createTarget", map[string]any{"url": "about:blank"}, &target); err != nil {
 		return err
 	}
 	var session struct {
 		ID string `json:"sessionId"`
 	}
-	if err := b.do("Target.attachToTarget", map[string]any{"targetId": target.ID, "flatten": true}, &session); err != nil {
+	if err := b.runCommand("Target.attachToTarget", map[string]any{"targetId": target.ID, "flatten": true}, &session); err != nil {
 		return err
 	}
 	b.session = session.ID
-	return b.do("Page.enable", nil, nil)
+	return b.runCommand("Page.enable", nil, nil)
 }
 
-// answer is a DevTools message: the result of a command, or an event.
-type answer struct {
+// message is a DevTools message: the result of a command, or an event.
+type message struct {
 	ID     int             `json:"id"`
 	Method string          `json:"method"`
 	Result json.RawMessage `json:"result"`
@@ -105,15 +105,15 @@ type answer struct {
 	} `json:"error"`
 }
 
-// hear reads the next message from the browser.
-func (b *Browser) hear() (answer, error) {
+// readMessage reads the next message from the browser.
+func (b *Browser) readMessage() (message, error) {
 	raw, err := b.out.ReadBytes(0)
 	if err != nil {
-		return answer{}, fmt.Errorf("chromium has ended: %w", err)
+		return message{}, fmt.Errorf("chromium has ended: %w", err)
 	}
-	var a answer
+	var a message
 	if err := json.Unmarshal(raw[:len(raw)-1], &a); err != nil {
-		return answer{}, fmt.Errorf("reading what chromium says: %w", err)
+		return message{}, fmt.Errorf("reading what chromium says: %w", err)
 	}
 	if a.Method == "Page.loadEventFired" {
 		b.loaded++
@@ -121,8 +121,8 @@ func (b *Browser) hear() (answer, error) {
 	return a, nil
 }
 
-// do sends a command and waits for its result.
-func (b *Browser) do(method string, params, result any) error {
+// runCommand sends a command and waits for its result.
+func (b *Browser) runCommand(method string, params, result any) error {
 	b.last++
 	command, err := json.Marshal(map[string]any{"id": b.last, "method": method, "params": params, "sessionId": b.session})
 	if b.session == "" {
@@ -135,7 +135,7 @@ func (b *Browser) do(method string, params, result any) error {
 		return fmt.Errorf("%s: %w", method, err)
 	}
 	for {
-		a, err := b.hear()
+		a, err := b.readMessage()
 		switch {
 		case err != nil:
 			return err
@@ -150,14 +150,14 @@ func (b *Browser) do(method string, params, result any) error {
 	}
 }
 
-// follow runs an action that loads a page, and waits for the load event.
-func (b *Browser) follow(how func() error) error {
+// awaitLoad runs an action that loads a page, and waits for the load event.
+func (b *Browser) awaitLoad(action func() error) error {
 	before := b.loaded
-	if err := how(); err != nil {
+	if err := action(); err != nil {
 		return err
 	}
 	for b.loaded == before {
-		if _, err := b.hear(); err != nil {
+		if _, err := b.readMessage(); err != nil {
 			return err
 		}
 	}
@@ -166,15 +166,15 @@ func (b *Browser) follow(how func() error) error {
 
 // Open opens a page.
 func (b *Browser) Open(url string) error {
-	return b.follow(func() error {
-		var went struct {
+	return b.awaitLoad(func() error {
+		var result struct {
 			Problem string `json:"errorText"`
 		}
-		if err := b.do("Page.navigate", map[string]any{"url": url}, &went); err != nil {
+		if err := b.runCommand("Page.navigate", map[string]any{"url": url}, &result); err != nil {
 			return err
 		}
-		if went.Problem != "" {
-			return fmt.Errorf("opening %s: %s", url, went.Problem)
+		if result.Problem != "" {
+			return fmt.Errorf("opening %s: %s", url, result.Problem)
 		}
 		return nil
 	})
@@ -190,7 +190,7 @@ func (b *Browser) Evaluate(script string, result any) error {
 			Text string `json:"text"`
 		} `json:"exceptionDetails"`
 	}
-	if err := b.do("Runtime.evaluate", map[string]any{"expression": script, "returnByValue": true, "awaitPromise": true}, &out); err != nil {
+	if err := b.runCommand("Runtime.evaluate", map[string]any{"expression": script, "returnByValue": true, "awaitPromise": true}, &out); err != nil {
 		return err
 	}
 	if out.Exception != nil {
@@ -210,7 +210,7 @@ func (b *Browser) Text() (text string, err error) {
 
 // Type writes into the element that has the focus.
 func (b *Browser) Type(text string) error {
-	return b.do("Input.insertText", map[string]any{"text": text}, nil)
+	return b.runCommand("Input.insertText", map[string]any{"text": text}, nil)
 }
 
 // keys maps the keys that Press supports to their key codes.
@@ -222,14 +222,14 @@ func (b *Browser) Press(key string) error {
 	if key == "Enter" {
 		params["text"] = "\r"
 	}
-	if err := b.do("Input.dispatchKeyEvent", params, nil); err != nil {
+	if err := b.runCommand("Input.dispatchKeyEvent", params, nil); err != nil {
 		return err
 	}
-	return b.do("Input.dispatchKeyEvent", map[string]any{"type": "keyUp", "key": key, "code": key, "windowsVirtualKeyCode": keys[key]}, nil)
+	return b.runCommand("Input.dispatchKeyEvent", map[string]any{"type": "keyUp", "key": key, "code": key, "windowsVirtualKeyCode": keys[key]}, nil)
 }
 
 // Submit presses Enter to submit a form, and waits for the next page.
-func (b *Browser) Submit() error { return b.follow(func() error { return b.Press("Enter") }) }
+func (b *Browser) Submit() error { return b.awaitLoad(func() error { return b.Press("Enter") }) }
 
 // View describes the emulated display.
 type View struct {
@@ -246,9 +246,9 @@ type View struct {
 func (b *Browser) Look(v View) error {
 	scheme := map[bool]string{false: "light", true: "dark"}[v.Dark]
 	return errors.Join(
-		b.do("Emulation.setDeviceMetricsOverride", map[string]any{"width": v.Width, "height": 400, "deviceScaleFactor": v.Scale, "mobile": v.Width < 600}, nil),
-		b.do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": scheme}}}, nil),
-		b.do("Emulation.setTimezoneOverride", map[string]any{"timezoneId": v.Zone}, nil),
+		b.runCommand("Emulation.setDeviceMetricsOverride", map[string]any{"width": v.Width, "height": 400, "deviceScaleFactor": v.Scale, "mobile": v.Width < 600}, nil),
+		b.runCommand("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": scheme}}}, nil),
+		b.runCommand("Emulation.setTimezoneOverride", map[string]any{"timezoneId": v.Zone}, nil),
 	)
 }
 
@@ -257,13 +257,13 @@ func (b *Browser) Picture() ([]byte, error) {
 	var layout struct {
 		Size struct{ Width, Height float64 } `json:"cssContentSize"`
 	}
-	if err := b.do("Page.getLayoutMetrics", nil, &layout); err != nil {
+	if err := b.runCommand("Page.getLayoutMetrics", nil, &layout); err != nil {
 		return nil, err
 	}
 	var shot struct {
 		Data []byte `json:"data"`
 	}
-	err := b.do("Page.captureScreenshot", map[string]any{
+	err := b.runCommand("Page.captureScreenshot", map[string]any{
 		"format": "png", "captureBeyondViewport": true,
 		"clip": map[string]any{"x": 0, "y": 0, "width": layout.Size.Width, "height": layout.Size.Height, "scale": 1},
 	}, &shot)

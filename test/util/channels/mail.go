@@ -51,13 +51,13 @@ type MailServer struct {
 	tls      *tls.Config
 	ca       []byte
 
-	mu    sync.Mutex
-	heard []string
-	mails [][]byte
+	mu       sync.Mutex
+	commands []string
+	mails    [][]byte
 }
 
 // StartMailServer applies the options and starts a mail server on loopback.
-func StartMailServer(ctx context.Context, mode string, how ...func(*MailServer)) (*MailServer, error) {
+func StartMailServer(ctx context.Context, mode string, options ...func(*MailServer)) (*MailServer, error) {
 	identity, err := deliverytest.NewIdentity()
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func StartMailServer(ctx context.Context, mode string, how ...func(*MailServer))
 		Inbox: providertest.NewInbox(), mode: mode, ca: identity.Certificate, Replies: map[string]string{},
 		tls: &tls.Config{Certificates: []tls.Certificate{pair}, MinVersion: tls.VersionTLS12},
 	}
-	for _, change := range how {
+	for _, change := range options {
 		change(s)
 	}
 	if s.listener, err = (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0"); err != nil {
@@ -114,7 +114,7 @@ func (s *MailServer) Leave() { _ = s.listener.Close() }
 func (s *MailServer) Heard() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.heard)
+	return slices.Clone(s.commands)
 }
 
 // Mails returns the received messages.
@@ -137,7 +137,7 @@ func (s *MailServer) serve(conn net.Conn) {
 			return
 		}
 		s.mu.Lock()
-		s.heard = append(s.heard, line)
+		s.commands = append(s.commands, line)
 		s.mu.Unlock()
 		verb, rest, _ := strings.Cut(line, " ")
 		switch verb {
@@ -190,7 +190,7 @@ func (s *MailServer) receive(text *textproto.Conn) bool {
 	s.mails = append(s.mails, raw)
 	s.mu.Unlock()
 	if s.Answer != nil {
-		reply := s.Answer(arrival(raw))
+		reply := s.Answer(parseArrival(raw))
 		return reply != "" && text.PrintfLine("%s", reply) == nil
 	}
 	gone := make(chan struct{})
@@ -198,7 +198,7 @@ func (s *MailServer) receive(text *textproto.Conn) bool {
 		_, _ = text.R.Peek(1)
 		close(gone)
 	}()
-	switch s.Take(arrival(raw), gone) {
+	switch s.Take(parseArrival(raw), gone) {
 	case providertest.Accept:
 		if !s.reply(text, ".", "250 2.0.0 queued as 4711") {
 			return false
@@ -212,8 +212,8 @@ func (s *MailServer) receive(text *textproto.Conn) bool {
 	return true
 }
 
-// arrival recovers the idempotency key and the payload from a message.
-func arrival(raw []byte) providertest.Arrival {
+// parseArrival recovers the idempotency key and the payload from a message.
+func parseArrival(raw []byte) providertest.Arrival {
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
 		return providertest.Arrival{}

@@ -70,10 +70,10 @@ func NewWorkspace(server *deliverytest.Server, now func() time.Time, channels ..
 }
 
 // Change runs a function that reads or modifies the workspace while no message can be posted.
-func (w *Workspace) Change(how func()) {
+func (w *Workspace) Change(change func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	how()
+	change()
 }
 
 // request holds the documented chat.postMessage arguments that the operator uses.
@@ -119,7 +119,7 @@ func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
 	if call.Header.Get("Authorization") != "Bearer "+Token {
 		return fail("invalid_auth")
 	}
-	req, err := parse(call.Body)
+	req, err := parseRequest(call.Body)
 	if err != nil {
 		return deliverytest.Answer{Body: fmt.Sprintf(`{"ok":false,"error":"invalid_blocks","response_metadata":{"messages":[%q]}}`, err)}
 	}
@@ -147,7 +147,7 @@ func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
 func (w *Workspace) webhook(call deliverytest.Call) deliverytest.Answer {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	req, err := parse(call.Body)
+	req, err := parseRequest(call.Body)
 	switch c := w.Channels[0]; {
 	case err != nil:
 		return deliverytest.Answer{Status: 400, Body: "invalid_payload"}
@@ -164,7 +164,7 @@ func (w *Workspace) webhook(call deliverytest.Call) deliverytest.Answer {
 // post adds a message. A reply whose parent does not exist is posted to the channel.
 func (w *Workspace) post(c *Channel, req request) Post {
 	c.last = w.Now()
-	p := postOf(req)
+	p := renderPost(req)
 	p.Time, p.Shown = fmt.Sprintf("%d.%06d", c.last.Unix(), len(c.Posts)+1), true
 	if slices.ContainsFunc(c.Posts, func(parent Post) bool { return parent.Time == req.ThreadTS }) {
 		p.Thread, p.Shown = req.ThreadTS, req.ReplyBroadcast
@@ -175,20 +175,20 @@ func (w *Workspace) post(c *Channel, req request) Post {
 
 // ReadPost returns the message for a request body, or an error if Slack would reject it.
 func ReadPost(body []byte) (Post, error) {
-	req, err := parse(body)
+	req, err := parseRequest(body)
 	if err != nil {
 		return Post{}, err
 	}
-	p := postOf(req)
+	p := renderPost(req)
 	p.Thread = req.ThreadTS
 	return p, nil
 }
 
-// postOf renders the content of a message, regardless of its channel or thread.
-func postOf(req request) Post {
-	p := Post{Notification: html.UnescapeString(req.Text), Text: show(req)}
+// renderPost renders the content of a message, regardless of its channel or thread.
+func renderPost(req request) Post {
+	p := Post{Notification: html.UnescapeString(req.Text), Text: renderText(req)}
 	for _, block := range req.Blocks {
-		if id := personIn(block.Text.Text); id != "" {
+		if id := mentionedUser(block.Text.Text); id != "" {
 			p.Notified = append(p.Notified, id)
 		}
 	}
@@ -203,16 +203,16 @@ func postOf(req request) Post {
 	return p
 }
 
-// personIn returns the user ID if text consists of a single mention, and "" otherwise.
-func personIn(text string) string {
+// mentionedUser returns the user ID if text consists of a single mention, and "" otherwise.
+func mentionedUser(text string) string {
 	if found := regexp.MustCompile(`^<@([UW][A-Z0-9]+)>$`).FindStringSubmatch(text); found != nil {
 		return found[1]
 	}
 	return ""
 }
 
-// parse decodes a request and rejects what Slack would reject.
-func parse(body []byte) (request, error) {
+// parseRequest decodes a request and rejects what Slack would reject.
+func parseRequest(body []byte) (request, error) {
 	decoder := json.NewDecoder(bytes.NewReader(body))
 	decoder.DisallowUnknownFields()
 	var req request
@@ -231,14 +231,14 @@ func parse(body []byte) (request, error) {
 		return req, errors.New("msg_blocks_too_long")
 	}
 	for _, block := range req.Blocks {
-		if block.Type == "section" && block.Text.Type == "mrkdwn" && personIn(block.Text.Text) != "" {
+		if block.Type == "section" && block.Text.Type == "mrkdwn" && mentionedUser(block.Text.Text) != "" {
 			continue
 		}
 		if block.Type != "rich_text" || len(block.Elements) == 0 {
 			return req, fmt.Errorf("a block of type %q with %d elements", block.Type, len(block.Elements))
 		}
 		for _, part := range block.Elements {
-			if err := check(part); err != nil {
+			if err := validateElement(part); err != nil {
 				return req, err
 			}
 		}
@@ -256,7 +256,7 @@ func parse(body []byte) (request, error) {
 	return req, nil
 }
 
-func check(part element) error {
+func validateElement(part element) error {
 	allowed := []string{"text", "link", "date"}
 	switch part.Type {
 	case "rich_text_section":
@@ -280,8 +280,8 @@ func check(part element) error {
 	return nil
 }
 
-// show renders the blocks of a message as text.
-func show(req request) string {
+// renderText renders the blocks of a message as text.
+func renderText(req request) string {
 	var out strings.Builder
 	for _, block := range req.Blocks {
 		for _, part := range block.Elements {

@@ -23,7 +23,7 @@ import (
 func (e *Env) Account(namespace, name string) *rest.Config {
 	e.T.Helper()
 	cfg := rest.AnonymousClientConfig(e.plane.Config())
-	cfg.BearerToken, cfg.QPS = e.tokenOf(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}), -1
+	cfg.BearerToken, cfg.QPS = e.requestToken(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}), -1
 	return cfg
 }
 
@@ -45,11 +45,11 @@ func (e *Env) Token(account string) string {
 	e.T.Helper()
 	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
 	e.Create(sa)
-	return e.tokenOf(sa)
+	return e.requestToken(sa)
 }
 
-// tokenOf requests a token for an existing ServiceAccount.
-func (e *Env) tokenOf(sa *corev1.ServiceAccount) string {
+// requestToken requests a token for an existing ServiceAccount.
+func (e *Env) requestToken(sa *corev1.ServiceAccount) string {
 	e.T.Helper()
 	request := &authenticationv1.TokenRequest{}
 	if err := e.Client.SubResource("token").Create(e.T.Context(), sa, request); err != nil {

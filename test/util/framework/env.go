@@ -52,12 +52,12 @@ func New(t *testing.T) *Env {
 		t.Fatal("TestMain does not call framework.Main")
 	}
 	e := In(t, shared.plane.Config())
-	e.operateOn(shared.plane)
+	e.attachPlane(shared.plane)
 	return e
 }
 
-// operateOn sets the API server that managers connect to, and starts a gateway.
-func (e *Env) operateOn(plane *launch.Plane) {
+// attachPlane sets the API server that managers connect to, and starts a gateway.
+func (e *Env) attachPlane(plane *launch.Plane) {
 	e.T.Helper()
 	e.plane, e.Gateway = plane, NewGateway(e.T, e.Journal, nil)
 }
@@ -98,7 +98,7 @@ func (e *Env) State() string {
 			fmt.Fprintf(&out, "listing %T: %v\n", list, err)
 			continue
 		}
-		fmt.Fprintf(&out, "--- %T\n%s\n", list, brief(list))
+		fmt.Fprintf(&out, "--- %T\n%s\n", list, formatList(list))
 	}
 	if e.Gateway != nil {
 		fmt.Fprintf(&out, "--- calls to paths without an endpoint: %v\n", e.Gateway.provider.Strays())
@@ -107,8 +107,8 @@ func (e *Env) State() string {
 	return out.String()
 }
 
-// brief formats a list as YAML without managed fields, or as one line per Event.
-func brief(list client.ObjectList) string {
+// formatList formats a list as YAML without managed fields, or as one line per Event.
+func formatList(list client.ObjectList) string {
 	switch l := list.(type) {
 	case *eventsv1.EventList:
 		var out strings.Builder

@@ -16,7 +16,7 @@ import (
 // Following runs a manager as a replica that never becomes leader, so its timer commits no transitions.
 func Following() ManagerOption {
 	return func(c *managerConfig) {
-		c.options.LeaderElect, c.lock = true, ledByAnother{}
+		c.options.LeaderElect, c.lock = true, foreignLeaderLock{}
 	}
 }
 
@@ -39,36 +39,36 @@ func (m *Manager) AwaitCached(obj client.Object, name string) {
 	})
 }
 
-// ledByAnother is a leader election lock that another replica always holds.
-type ledByAnother struct{}
+// foreignLeaderLock is a leader election lock that another replica always holds.
+type foreignLeaderLock struct{}
 
 var (
-	_ resourcelock.Interface = ledByAnother{}
+	_ resourcelock.Interface = foreignLeaderLock{}
 
-	errLedByAnother = errors.New("another replica leads")
+	errForeignLeader = errors.New("another replica leads")
 )
 
 // Get implements resourcelock.Interface. The raw record changes on every call, as if the lock had just been renewed.
-func (ledByAnother) Get(context.Context) (*resourcelock.LeaderElectionRecord, []byte, error) {
+func (foreignLeaderLock) Get(context.Context) (*resourcelock.LeaderElectionRecord, []byte, error) {
 	record := &resourcelock.LeaderElectionRecord{HolderIdentity: "another", LeaseDurationSeconds: 15}
 	return record, []byte(time.Now().Format(time.RFC3339Nano)), nil
 }
 
 // Create implements resourcelock.Interface.
-func (ledByAnother) Create(context.Context, resourcelock.LeaderElectionRecord) error {
-	return errLedByAnother
+func (foreignLeaderLock) Create(context.Context, resourcelock.LeaderElectionRecord) error {
+	return errForeignLeader
 }
 
 // Update implements resourcelock.Interface.
-func (ledByAnother) Update(context.Context, resourcelock.LeaderElectionRecord) error {
-	return errLedByAnother
+func (foreignLeaderLock) Update(context.Context, resourcelock.LeaderElectionRecord) error {
+	return errForeignLeader
 }
 
 // RecordEvent implements resourcelock.Interface.
-func (ledByAnother) RecordEvent(string) {}
+func (foreignLeaderLock) RecordEvent(string) {}
 
 // Identity implements resourcelock.Interface.
-func (ledByAnother) Identity() string { return "follower" }
+func (foreignLeaderLock) Identity() string { return "follower" }
 
 // Describe implements resourcelock.Interface.
-func (ledByAnother) Describe() string { return "an election that another replica has won" }
+func (foreignLeaderLock) Describe() string { return "an election that another replica has won" }

@@ -23,24 +23,24 @@ type Gateway struct {
 	provider *deliverytest.Server
 	base     string
 	journal  *Journal
-	answer   http.HandlerFunc
+	handler  http.HandlerFunc
 
-	mu    sync.Mutex
-	gone  map[string]bool
-	conns map[string]map[net.Conn]bool
+	mu      sync.Mutex
+	blocked map[string]bool
+	conns   map[string]map[net.Conn]bool
 }
 
 type connKey struct{}
 
 // NewGateway starts a gateway. A non-nil handler serves all requests instead of the scripted receivers.
-func NewGateway(t *testing.T, journal *Journal, answer http.HandlerFunc) *Gateway {
+func NewGateway(t *testing.T, journal *Journal, handler http.HandlerFunc) *Gateway {
 	t.Helper()
 	provider, err := deliverytest.NewServer(deliverytest.ServerOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(provider.Close)
-	g := &Gateway{provider: provider, journal: journal, answer: answer, gone: map[string]bool{}, conns: map[string]map[net.Conn]bool{}}
+	g := &Gateway{provider: provider, journal: journal, handler: handler, blocked: map[string]bool{}, conns: map[string]map[net.Conn]bool{}}
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal("opening the gateway to the providers:", err)
@@ -63,21 +63,21 @@ func NewGateway(t *testing.T, journal *Journal, answer http.HandlerFunc) *Gatewa
 func (g *Gateway) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	agent := req.UserAgent()
 	conn, ok := req.Context().Value(connKey{}).(net.Conn)
-	if !ok || !g.enter(agent, conn) {
+	if !ok || !g.trackConnection(agent, conn) {
 		panic(http.ErrAbortHandler)
 	}
-	if g.answer != nil {
-		g.answer(w, req)
+	if g.handler != nil {
+		g.handler(w, req)
 		return
 	}
 	g.journal.Add("%s calls %s key=%s", agent, req.URL.Path, req.Header.Get("Webhook-Id"))
 	g.provider.ServeHTTP(w, req)
 }
 
-func (g *Gateway) enter(agent string, conn net.Conn) bool {
+func (g *Gateway) trackConnection(agent string, conn net.Conn) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.gone[agent] {
+	if g.blocked[agent] {
 		return false
 	}
 	if g.conns[agent] == nil {
@@ -87,11 +87,11 @@ func (g *Gateway) enter(agent string, conn net.Conn) bool {
 	return true
 }
 
-// cut closes a manager's connections and permanently blocks its requests.
-func (g *Gateway) cut(agent string) {
+// disconnect closes a manager's connections and permanently blocks its requests.
+func (g *Gateway) disconnect(agent string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.gone[agent] = true
+	g.blocked[agent] = true
 	for conn := range g.conns[agent] {
 		_ = conn.Close()
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// journalKept is the maximum number of entries in a Journal.
-const journalKept = 400
+// maxJournalEntries is the maximum number of entries in a Journal.
+const maxJournalEntries = 400
 
 // Journal is a chronological record of requests, faults and log lines. It is printed when a test fails.
 type Journal struct {
@@ -32,7 +32,7 @@ func (j *Journal) Add(format string, args ...any) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.lines = append(j.lines, fmt.Sprintf("%8.3f ", time.Since(j.start).Seconds())+fmt.Sprintf(format, args...))
-	if extra := len(j.lines) - journalKept; extra > 0 {
+	if extra := len(j.lines) - maxJournalEntries; extra > 0 {
 		j.lines = j.lines[extra:]
 	}
 }

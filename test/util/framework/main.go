@@ -26,8 +26,8 @@ import (
 )
 
 const (
-	// startWithin is the API server's startup timeout. It allows for a busy machine.
-	startWithin = 15 * time.Minute
+	// startTimeout is the API server's startup timeout. It allows for a busy machine.
+	startTimeout = 15 * time.Minute
 	// parallelTests is the default for -parallel. Tests spend most of their time waiting.
 	parallelTests = "6"
 )
@@ -49,7 +49,7 @@ var shared *suite
 
 // Main runs the tests of a package against one API server and returns the exit code. Call it from TestMain.
 func Main(m *testing.M) int {
-	code, err := run(m)
+	code, err := runSuite(m)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "running the tests:", err)
 		return 1
@@ -57,9 +57,9 @@ func Main(m *testing.M) int {
 	return code
 }
 
-func run(m *testing.M) (code int, err error) {
+func runSuite(m *testing.M) (code int, err error) {
 	flag.Parse()
-	if err := parallelByDefault(); err != nil {
+	if err := setDefaultParallelism(); err != nil {
 		return 0, err
 	}
 	s := &suite{common: NewJournal()}
@@ -80,7 +80,7 @@ func run(m *testing.M) (code int, err error) {
 		return 0, fmt.Errorf("making a directory for the tests: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
-	ctx, stop := context.WithTimeout(context.Background(), startWithin)
+	ctx, stop := context.WithTimeout(context.Background(), startTimeout)
 	defer stop()
 	s.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{
 		Source: s.root, Kubeconfig: filepath.Join(s.dir, "kubeconfig"),
@@ -110,8 +110,8 @@ func AtEnd(end func()) {
 	shared.atEnd = append(shared.atEnd, end)
 }
 
-// parallelByDefault runs more tests in parallel than there are CPUs, unless -parallel is set.
-func parallelByDefault() error {
+// setDefaultParallelism runs more tests in parallel than there are CPUs, unless -parallel is set.
+func setDefaultParallelism() error {
 	given := false
 	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "test.parallel" })
 	if given {

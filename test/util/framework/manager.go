@@ -30,8 +30,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// endsWithin is how long a manager may take to shut down before the test fails.
-const endsWithin = 2 * time.Minute
+// shutdownTimeout is how long a manager may take to shut down before the test fails.
+const shutdownTimeout = 2 * time.Minute
 
 // Manager is a manager inside the test's process.
 type Manager struct {
@@ -47,7 +47,7 @@ type Manager struct {
 	env     *Env
 	manager ctrl.Manager
 	cancel  context.CancelFunc
-	ended   chan struct{}
+	done    chan struct{}
 	err     error
 	journal *Journal
 	crash   sync.Once
@@ -149,7 +149,7 @@ func (e *Env) BeginManager(opts ...ManagerOption) *Manager {
 	}
 	m := &Manager{
 		Name: c.name, Identity: c.name + "_" + uuid.NewString(), Wire: wire.New(c.name, e.Journal.Add),
-		env: e, ended: make(chan struct{}), journal: NewJournal(),
+		env: e, done: make(chan struct{}), journal: NewJournal(),
 	}
 	for _, prepare := range c.prepare {
 		prepare(m)
@@ -193,7 +193,7 @@ func (m *Manager) start(c managerConfig) error {
 		return err
 	}
 	go func() {
-		defer close(m.ended)
+		defer close(m.done)
 		m.err = controllers.Run(ctx, mgr)
 	}()
 	return nil
@@ -245,12 +245,12 @@ func (m *Manager) BeginStop() { m.cancel() }
 func (m *Manager) Stop() {
 	m.env.T.Helper()
 	m.cancel()
-	limit := time.NewTimer(endsWithin)
+	limit := time.NewTimer(shutdownTimeout)
 	defer limit.Stop()
 	select {
-	case <-m.ended:
+	case <-m.done:
 	case <-limit.C:
-		m.env.T.Errorf("%s does not end within %s", m.Name, endsWithin)
+		m.env.T.Errorf("%s does not end within %s", m.Name, shutdownTimeout)
 		return
 	}
 	if m.err != nil && !m.crashed.Load() {
@@ -264,7 +264,7 @@ func (m *Manager) Crash() {
 	m.crash.Do(func() {
 		m.crashed.Store(true)
 		m.Wire.Cut()
-		m.env.Gateway.cut(m.Identity)
+		m.env.Gateway.disconnect(m.Identity)
 		m.cancel()
 	})
 }
@@ -273,12 +273,12 @@ func (m *Manager) Crash() {
 func (m *Manager) Crashed() bool { return m.crashed.Load() }
 
 // Done returns a channel that is closed when the manager has exited.
-func (m *Manager) Done() <-chan struct{} { return m.ended }
+func (m *Manager) Done() <-chan struct{} { return m.done }
 
 // Ended returns an error if the manager has exited without a simulated crash.
 func (m *Manager) Ended() error {
 	select {
-	case <-m.ended:
+	case <-m.done:
 		if m.crashed.Load() {
 			return nil
 		}

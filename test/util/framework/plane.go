@@ -16,13 +16,13 @@ import (
 // Plane is an API server and etcd dedicated to one test. It can be stopped or killed, and restarted with the same data.
 type Plane struct {
 	*launch.Plane
-	steady *launch.Proxy
+	proxy *launch.Proxy
 }
 
 // NewPlane starts an API server and an etcd. They are stopped at the end of the test.
 func NewPlane(t *testing.T) *Plane {
 	t.Helper()
-	ctx, stop := context.WithTimeout(t.Context(), startWithin)
+	ctx, stop := context.WithTimeout(t.Context(), startTimeout)
 	defer stop()
 	plane, err := launch.StartPlane(ctx, launch.PlaneOptions{
 		Source: shared.root, Kubeconfig: filepath.Join(t.TempDir(), "kubeconfig"), DataDir: t.TempDir(), Logf: t.Logf,
@@ -36,17 +36,17 @@ func NewPlane(t *testing.T) *Plane {
 			t.Error(err)
 		}
 	})
-	return &Plane{Plane: plane, steady: openProxy(t, plane, "the test", NewJournal())}
+	return &Plane{Plane: plane, proxy: openProxy(t, plane, "the test", NewJournal())}
 }
 
 // Config returns a client configuration that stays valid across restarts of the API server.
-func (p *Plane) Config() *rest.Config { return p.steady.Config() }
+func (p *Plane) Config() *rest.Config { return p.proxy.Config() }
 
 // New creates a test environment on this API server.
 func (p *Plane) New(t *testing.T) *Env {
 	t.Helper()
 	e := In(t, p.Config())
-	e.operateOn(p.Plane)
+	e.attachPlane(p.Plane)
 	return e
 }
 

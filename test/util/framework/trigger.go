@@ -33,8 +33,8 @@ func TriggerCertificate(dir string) ManagerOption {
 	return func(c *managerConfig) { c.options.TriggerCertDir = dir }
 }
 
-// serving extracts the trigger's address from a manager's log.
-var serving = regexp.MustCompile(`Serving the trigger.*?(127\.0\.0\.1:\d+)`)
+// triggerAddressPattern extracts the trigger's address from a manager's log.
+var triggerAddressPattern = regexp.MustCompile(`Serving the trigger.*?(127\.0\.0\.1:\d+)`)
 
 // TriggerURL returns the URL of the manager's HTTP trigger.
 func (m *Manager) TriggerURL() string {
@@ -51,7 +51,7 @@ func (p *Process) TriggerURL() string {
 func (e *Env) triggerURL(log func() string) (url string) {
 	e.T.Helper()
 	e.Eventually("the trigger is served", Soon, func() error {
-		found := serving.FindStringSubmatch(log())
+		found := triggerAddressPattern.FindStringSubmatch(log())
 		if found == nil {
 			return errors.New("it is not")
 		}

@@ -28,18 +28,18 @@ const (
 	// Later is the timeout for changes that wait for a claim to expire or for several backoffs.
 	Later = 120 * time.Second
 
-	pollEvery = 50 * time.Millisecond
+	pollInterval = 50 * time.Millisecond
 )
 
 // Eventually polls check until it returns nil, and fails the test if that takes longer than limit.
-func (e *Env) Eventually(what string, limit time.Duration, ask func() error) {
+func (e *Env) Eventually(what string, limit time.Duration, check func() error) {
 	e.T.Helper()
 	deadline := time.NewTimer(limit)
 	defer deadline.Stop()
-	tick := time.NewTicker(pollEvery)
+	tick := time.NewTicker(pollInterval)
 	defer tick.Stop()
 	for {
-		err := ask()
+		err := check()
 		if err == nil {
 			return
 		}
@@ -53,14 +53,14 @@ func (e *Env) Eventually(what string, limit time.Duration, ask func() error) {
 
 // Stays polls check for the duration d and fails the test on the first error. Use it to assert that something does not
 // happen within that time.
-func (e *Env) Stays(what string, d time.Duration, ask func() error) {
+func (e *Env) Stays(what string, d time.Duration, check func() error) {
 	e.T.Helper()
 	deadline := time.NewTimer(d)
 	defer deadline.Stop()
-	tick := time.NewTicker(pollEvery)
+	tick := time.NewTicker(pollInterval)
 	defer tick.Stop()
 	for {
-		if err := ask(); err != nil {
+		if err := check(); err != nil {
 			e.T.Fatalf("%s: %v", what, err)
 		}
 		select {
@@ -235,7 +235,7 @@ func (e *Env) Unsent(items []string, limit time.Duration) []string {
 	tick := time.NewTicker(200 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		missing := e.unsent(items)
+		missing := e.listUnsent(items)
 		if len(missing) == 0 {
 			return nil
 		}
@@ -247,7 +247,7 @@ func (e *Env) Unsent(items []string, limit time.Duration) []string {
 	}
 }
 
-func (e *Env) unsent(items []string) []string {
+func (e *Env) listUnsent(items []string) []string {
 	var list v1alpha1.WorkItemList
 	if err := e.Client.List(e.T.Context(), &list, client.InNamespace(e.Namespace)); err != nil {
 		return []string{err.Error()}

@@ -37,11 +37,11 @@ type World struct {
 // Check returns one line per violation, prefixed with the number of the invariant. It returns an error if the history
 // is unavailable.
 func (r *Recorder) Check(ctx context.Context, w World) ([]string, error) {
-	h, err := r.seen(ctx, w.Namespace)
+	h, err := r.awaitHistory(ctx, w.Namespace)
 	if err != nil {
 		return nil, err
 	}
-	return judge(h, w), nil
+	return findViolations(h, w), nil
 }
 
 // Mark is a snapshot of a namespace, for use with Unchanged.
@@ -52,7 +52,7 @@ type Mark struct {
 
 // Mark takes a snapshot of a namespace and of the number of requests.
 func (r *Recorder) Mark(ctx context.Context, w World) (Mark, error) {
-	h, err := r.seen(ctx, w.Namespace)
+	h, err := r.awaitHistory(ctx, w.Namespace)
 	if err != nil {
 		return Mark{}, err
 	}
@@ -62,7 +62,7 @@ func (r *Recorder) Mark(ctx context.Context, w World) (Mark, error) {
 // Unchanged checks I10. It reports the writes, deletions and requests since a mark. calls is the current list of
 // requests.
 func (r *Recorder) Unchanged(ctx context.Context, m Mark, calls []deliverytest.Call) ([]string, error) {
-	h, err := r.seen(ctx, m.world.Namespace)
+	h, err := r.awaitHistory(ctx, m.world.Namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -97,41 +97,41 @@ func (h *history) lastVersions() map[id]uint64 {
 	return out
 }
 
-// judgement collects the violations in a history.
-type judgement struct {
-	history *history
-	world   World
-	broken  []string
+// checker collects the violations in a history.
+type checker struct {
+	history    *history
+	world      World
+	violations []string
 }
 
-func (j *judgement) say(invariant, format string, args ...any) {
-	j.broken = append(j.broken, invariant+": "+fmt.Sprintf(format, args...))
+func (c *checker) addViolation(invariant, format string, args ...any) {
+	c.violations = append(c.violations, invariant+": "+fmt.Sprintf(format, args...))
 }
 
-func judge(h *history, w World) []string {
+func findViolations(h *history, w World) []string {
 	if w.Holder == nil {
 		w.Holder = func(call deliverytest.Call) string { return call.Header.Get("User-Agent") }
 	}
-	j := &judgement{history: h, world: w}
-	for _, item := range inOrder(h.items) {
-		j.transitions(item)
-		j.intentsStay(item)
-		j.ended(item)
+	c := &checker{history: h, world: w}
+	for _, item := range sortByCreation(h.items) {
+		c.checkTransitions(item)
+		c.checkIntentsRetained(item)
+		c.checkIntentsFinished(item)
 	}
-	for _, ob := range inOrder(h.outboxes) {
-		j.wanted(ob)
-		j.frozen(ob)
-		j.fenced(ob)
-		j.counted(ob)
-		j.honest(ob)
-		j.cautious(ob)
+	for _, ob := range sortByCreation(h.outboxes) {
+		c.checkOutboxHasIntent(ob)
+		c.checkPayloadFrozen(ob)
+		c.checkFencing(ob)
+		c.checkAttemptsCounted(ob)
+		c.checkGuarantee(ob)
+		c.checkAmbiguousRetries(ob)
 	}
-	for _, lease := range inOrder(h.leases) {
-		j.observed(lease)
+	for _, lease := range sortByCreation(h.leases) {
+		c.checkTakeovers(lease)
 	}
-	j.unique()
+	c.checkKeysUnique()
 	for _, call := range w.Calls {
-		j.claimed(call)
+		c.checkClaim(call)
 	}
-	return j.broken
+	return c.violations
 }

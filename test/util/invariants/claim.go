@@ -20,11 +20,11 @@ type tenure struct {
 	// acquired is the revision at which the claim was acquired.
 	acquired uint64
 	// start is the acquisition time, and ends the expiry after the last renewal. Both use the receiver's clock.
-	start, ends time.Time
+	start, expiry time.Time
 }
 
 // tenures returns the tenures of a Lease in order.
-func (j *judgement) tenures(lease *life[*coordinationv1.Lease]) []tenure {
+func (c *checker) tenures(lease *objectHistory[*coordinationv1.Lease]) []tenure {
 	var out []tenure
 	var acquired time.Time
 	for _, v := range lease.versions {
@@ -33,20 +33,20 @@ func (j *judgement) tenures(lease *life[*coordinationv1.Lease]) []tenure {
 			continue
 		}
 		holder := ptr.Deref(spec.HolderIdentity, "")
-		skew := j.world.Skew[holder]
+		skew := c.world.Skew[holder]
 		ends := spec.RenewTime.Add(time.Duration(ptr.Deref(spec.LeaseDurationSeconds, 0))*time.Second - skew)
 		if len(out) == 0 || !spec.AcquireTime.Time.Equal(acquired) || out[len(out)-1].holder != holder {
 			out = append(out, tenure{holder: holder, acquired: v.rv, start: spec.AcquireTime.Add(-skew)})
 			acquired = spec.AcquireTime.Time
 		}
-		out[len(out)-1].ends = ends
+		out[len(out)-1].expiry = ends
 	}
 	return out
 }
 
 // leaseOf returns the history of an outbox's Lease, or nil if it never had one.
-func (j *judgement) leaseOf(ob *life[*v1alpha1.NotificationOutbox]) *life[*coordinationv1.Lease] {
-	for _, lease := range j.history.leases {
+func (c *checker) leaseOf(ob *objectHistory[*v1alpha1.NotificationOutbox]) *objectHistory[*coordinationv1.Lease] {
+	for _, lease := range c.history.leases {
 		for _, owner := range lease.last().obj.OwnerReferences {
 			if owner.UID == ob.first().obj.UID {
 				return lease
@@ -56,77 +56,77 @@ func (j *judgement) leaseOf(ob *life[*v1alpha1.NotificationOutbox]) *life[*coord
 	return nil
 }
 
-// observed checks I7: no claim starts before the previous one has expired. The new holder must observe the old claim
+// checkTakeovers checks I7: no claim starts before the previous one has expired. The new holder must observe the old claim
 // for its full duration, so at least that much time separates the two writes.
-func (j *judgement) observed(lease *life[*coordinationv1.Lease]) {
-	all := j.tenures(lease)
+func (c *checker) checkTakeovers(lease *objectHistory[*coordinationv1.Lease]) {
+	all := c.tenures(lease)
 	for i := 1; i < len(all); i++ {
-		if all[i].start.Before(all[i-1].ends) && !j.world.Stalled[all[i].holder] {
-			j.say("I7", "%s takes over %s from %s %s before that one's claim has run out",
-				all[i].holder, lease.last().obj.Name, all[i-1].holder, all[i-1].ends.Sub(all[i].start))
+		if all[i].start.Before(all[i-1].expiry) && !c.world.Stalled[all[i].holder] {
+			c.addViolation("I7", "%s takes over %s from %s %s before that one's claim has run out",
+				all[i].holder, lease.last().obj.Name, all[i-1].holder, all[i-1].expiry.Sub(all[i].start))
 		}
 	}
 }
 
-// claimed checks I5: the sender of a request holds an unexpired claim, which it acquired while the outbox was not
+// checkClaim checks I5: the sender of a request holds an unexpired claim, which it acquired while the outbox was not
 // finished.
-func (j *judgement) claimed(call deliverytest.Call) {
-	who := j.world.Holder(call)
-	if j.world.Stalled[who] {
+func (c *checker) checkClaim(call deliverytest.Call) {
+	who := c.world.Holder(call)
+	if c.world.Stalled[who] {
 		return
 	}
-	for _, ob := range j.history.outboxes {
+	for _, ob := range c.history.outboxes {
 		if ob.first().obj.Spec.IdempotencyKey != call.Key {
 			continue
 		}
-		lease := j.leaseOf(ob)
+		lease := c.leaseOf(ob)
 		if lease == nil {
-			j.say("I5", "call %d with the key %s was made without a claim", call.NthForKey, call.Key)
+			c.addViolation("I5", "call %d with the key %s was made without a claim", call.NthForKey, call.Key)
 			return
 		}
-		held, ok := j.heldAt(lease, who, call.Time)
+		held, ok := c.tenureAt(lease, who, call.Time)
 		switch {
 		case !ok:
-			j.say("I5", "call %d with the key %s was made by %q, who held no claim", call.NthForKey, call.Key, who)
-		case !unfinishedSince(ob, held.acquired):
-			j.say("I5", "call %d with the key %s was made by %q after the outbox had ended", call.NthForKey, call.Key, who)
+			c.addViolation("I5", "call %d with the key %s was made by %q, who held no claim", call.NthForKey, call.Key, who)
+		case !isUnfinishedSince(ob, held.acquired):
+			c.addViolation("I5", "call %d with the key %s was made by %q after the outbox had ended", call.NthForKey, call.Key, who)
 		}
 		return
 	}
 }
 
-// heldAt returns the tenure during which a process sent a request. An empty name matches any holder.
-func (j *judgement) heldAt(lease *life[*coordinationv1.Lease], who string, at time.Time) (tenure, bool) {
-	for _, t := range slices.Backward(j.tenures(lease)) {
+// tenureAt returns the tenure during which a process sent a request. An empty name matches any holder.
+func (c *checker) tenureAt(lease *objectHistory[*coordinationv1.Lease], who string, at time.Time) (tenure, bool) {
+	for _, t := range slices.Backward(c.tenures(lease)) {
 		if t.start.After(at) {
 			continue // The tenure started after the request.
 		}
-		return t, (who == "" || t.holder == who) && at.Before(t.ends)
+		return t, (who == "" || t.holder == who) && at.Before(t.expiry)
 	}
 	return tenure{}, false
 }
 
-// unfinishedSince reports whether an outbox was unfinished at a revision or at any later one.
-func unfinishedSince(ob *life[*v1alpha1.NotificationOutbox], rv uint64) bool {
-	if current, ok := ob.at(rv); ok && !finished(&current.obj.Status) {
+// isUnfinishedSince reports whether an outbox was unfinished at a revision or at any later one.
+func isUnfinishedSince(ob *objectHistory[*v1alpha1.NotificationOutbox], rv uint64) bool {
+	if current, ok := ob.at(rv); ok && !isFinished(&current.obj.Status) {
 		return true
 	}
 	for _, v := range ob.versions {
-		if v.rv >= rv && !finished(&v.obj.Status) {
+		if v.rv >= rv && !isFinished(&v.obj.Status) {
 			return true
 		}
 	}
 	return false
 }
 
-// cautious checks I12: the attempt after an ambiguous one uses a new claim, which by I7 started after the old one
+// checkAmbiguousRetries checks I12: the attempt after an ambiguous one uses a new claim, which by I7 started after the old one
 // expired. If the provider's onAmbiguous is Hold, no attempt follows without a decision.
-func (j *judgement) cautious(ob *life[*v1alpha1.NotificationOutbox]) {
-	lease := j.leaseOf(ob)
+func (c *checker) checkAmbiguousRetries(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
+	lease := c.leaseOf(ob)
 	if lease == nil {
 		return
 	}
-	all := j.tenures(lease)
+	all := c.tenures(lease)
 	tenureOf := func(holder string, rv uint64) uint64 {
 		var last uint64
 		for _, t := range all {
@@ -150,12 +150,12 @@ func (j *judgement) cautious(ob *life[*v1alpha1.NotificationOutbox]) {
 		if a.Outcome != "" || a.Number < 2 {
 			continue
 		}
-		j.afterAmbiguity(v, begun[a.Number-1], begun[a.Number])
+		c.checkAttemptAfterAmbiguity(v, begun[a.Number-1], begun[a.Number])
 	}
 }
 
-// afterAmbiguity checks I12 for a version that starts an attempt.
-func (j *judgement) afterAmbiguity(v version[*v1alpha1.NotificationOutbox], former, current uint64) {
+// checkAttemptAfterAmbiguity checks I12 for a version that starts an attempt.
+func (c *checker) checkAttemptAfterAmbiguity(v version[*v1alpha1.NotificationOutbox], former, current uint64) {
 	number := v.obj.Status.LastAttempt.Number
 	for _, a := range v.obj.Status.History {
 		if a.Number != number-1 || a.Outcome != v1alpha1.OutcomeAmbiguous {
@@ -163,17 +163,17 @@ func (j *judgement) afterAmbiguity(v version[*v1alpha1.NotificationOutbox], form
 		}
 		// The attempt of a lost holder is recorded in the write that starts the next attempt.
 		if a.Reason != v1alpha1.ReasonHolderLost && former == current {
-			j.say("I12", "attempt %d of %s follows an ambiguous one under the same claim", number, v.obj.Name)
+			c.addViolation("I12", "attempt %d of %s follows an ambiguous one under the same claim", number, v.obj.Name)
 		}
-		if j.holds(v.obj.Spec.ProviderName) && v.obj.Status.Decision == nil {
-			j.say("I12", "attempt %d of %s follows an ambiguous one, which its provider leaves to a person", number, v.obj.Name)
+		if c.isAlwaysHold(v.obj.Spec.ProviderName) && v.obj.Status.Decision == nil {
+			c.addViolation("I12", "attempt %d of %s follows an ambiguous one, which its provider leaves to a person", number, v.obj.Name)
 		}
 	}
 }
 
-// holds reports whether onAmbiguous is Hold in every version of a provider.
-func (j *judgement) holds(provider string) bool {
-	for _, p := range j.history.providers {
+// isAlwaysHold reports whether onAmbiguous is Hold in every version of a provider.
+func (c *checker) isAlwaysHold(provider string) bool {
+	for _, p := range c.history.providers {
 		if p.first().obj.Name == provider {
 			for _, v := range p.versions {
 				if v.obj.Spec.OnAmbiguous != v1alpha1.AmbiguousHold {

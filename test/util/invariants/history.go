@@ -31,18 +31,18 @@ type version[T client.Object] struct {
 	rv  uint64
 }
 
-// life holds all versions of one object, in order.
-type life[T client.Object] struct {
+// objectHistory holds all versions of one object, in order.
+type objectHistory[T client.Object] struct {
 	versions []version[T]
 	// deleted is the revision at which the object was deleted; 0 if it was not.
 	deleted uint64
 }
 
-func (l *life[T]) first() version[T] { return l.versions[0] }
-func (l *life[T]) last() version[T]  { return l.versions[len(l.versions)-1] }
+func (l *objectHistory[T]) first() version[T] { return l.versions[0] }
+func (l *objectHistory[T]) last() version[T]  { return l.versions[len(l.versions)-1] }
 
 // at returns the version that was current just before a revision. ok is false if there was none.
-func (l *life[T]) at(rv uint64) (v version[T], ok bool) {
+func (l *objectHistory[T]) at(rv uint64) (v version[T], ok bool) {
 	for _, candidate := range slices.Backward(l.versions) {
 		if candidate.rv < rv {
 			return candidate, true
@@ -53,18 +53,18 @@ func (l *life[T]) at(rv uint64) (v version[T], ok bool) {
 
 // history holds the object histories of one namespace.
 type history struct {
-	items     map[id]*life[*v1alpha1.WorkItem]
-	outboxes  map[id]*life[*v1alpha1.NotificationOutbox]
-	providers map[id]*life[*v1alpha1.NotificationProvider]
-	leases    map[id]*life[*coordinationv1.Lease]
+	items     map[id]*objectHistory[*v1alpha1.WorkItem]
+	outboxes  map[id]*objectHistory[*v1alpha1.NotificationOutbox]
+	providers map[id]*objectHistory[*v1alpha1.NotificationProvider]
+	leases    map[id]*objectHistory[*coordinationv1.Lease]
 }
 
 func newHistory() *history {
 	return &history{
-		items:     map[id]*life[*v1alpha1.WorkItem]{},
-		outboxes:  map[id]*life[*v1alpha1.NotificationOutbox]{},
-		providers: map[id]*life[*v1alpha1.NotificationProvider]{},
-		leases:    map[id]*life[*coordinationv1.Lease]{},
+		items:     map[id]*objectHistory[*v1alpha1.WorkItem]{},
+		outboxes:  map[id]*objectHistory[*v1alpha1.NotificationOutbox]{},
+		providers: map[id]*objectHistory[*v1alpha1.NotificationProvider]{},
+		leases:    map[id]*objectHistory[*coordinationv1.Lease]{},
 	}
 }
 
@@ -75,23 +75,23 @@ func (h *history) add(obj client.Object, deleted bool) error {
 	}
 	switch o := obj.(type) {
 	case *v1alpha1.WorkItem:
-		put(h.items, o, rv, deleted)
+		addVersion(h.items, o, rv, deleted)
 	case *v1alpha1.NotificationOutbox:
-		put(h.outboxes, o, rv, deleted)
+		addVersion(h.outboxes, o, rv, deleted)
 	case *v1alpha1.NotificationProvider:
-		put(h.providers, o, rv, deleted)
+		addVersion(h.providers, o, rv, deleted)
 	case *coordinationv1.Lease:
-		put(h.leases, o, rv, deleted)
+		addVersion(h.leases, o, rv, deleted)
 	default:
 		return fmt.Errorf("%T is not recorded", obj)
 	}
 	return nil
 }
 
-func put[T client.Object](lives map[id]*life[T], obj T, rv uint64, deleted bool) {
+func addVersion[T client.Object](lives map[id]*objectHistory[T], obj T, rv uint64, deleted bool) {
 	l := lives[idOf(obj)]
 	if l == nil {
-		l = &life[T]{}
+		l = &objectHistory[T]{}
 		lives[idOf(obj)] = l
 	}
 	if deleted {
@@ -110,13 +110,13 @@ func (h *history) clone() *history {
 	if h == nil {
 		return newHistory()
 	}
-	return &history{items: copied(h.items), outboxes: copied(h.outboxes), providers: copied(h.providers), leases: copied(h.leases)}
+	return &history{items: cloneHistories(h.items), outboxes: cloneHistories(h.outboxes), providers: cloneHistories(h.providers), leases: cloneHistories(h.leases)}
 }
 
-func copied[T client.Object](lives map[id]*life[T]) map[id]*life[T] {
-	out := make(map[id]*life[T], len(lives))
+func cloneHistories[T client.Object](lives map[id]*objectHistory[T]) map[id]*objectHistory[T] {
+	out := make(map[id]*objectHistory[T], len(lives))
 	for k, l := range lives {
-		out[k] = &life[T]{versions: slices.Clone(l.versions), deleted: l.deleted}
+		out[k] = &objectHistory[T]{versions: slices.Clone(l.versions), deleted: l.deleted}
 	}
 	return out
 }
@@ -124,10 +124,10 @@ func copied[T client.Object](lives map[id]*life[T]) map[id]*life[T] {
 // covers reports whether the history includes the wanted versions and the deletion of every other object.
 func (h *history) covers(wanted map[id]string) bool {
 	known := map[id]bool{}
-	reaches(h.items, wanted, known)
-	reaches(h.outboxes, wanted, known)
-	reaches(h.providers, wanted, known)
-	reaches(h.leases, wanted, known)
+	markCovered(h.items, wanted, known)
+	markCovered(h.outboxes, wanted, known)
+	markCovered(h.providers, wanted, known)
+	markCovered(h.leases, wanted, known)
 	for k := range wanted {
 		if !known[k] {
 			return false
@@ -136,16 +136,16 @@ func (h *history) covers(wanted map[id]string) bool {
 	return !slices.Contains(slices.Collect(maps.Values(known)), false)
 }
 
-func reaches[T client.Object](lives map[id]*life[T], wanted map[id]string, known map[id]bool) {
+func markCovered[T client.Object](lives map[id]*objectHistory[T], wanted map[id]string, known map[id]bool) {
 	for k, l := range lives {
 		rv, err := strconv.ParseUint(wanted[k], 10, 64)
 		known[k] = l.deleted != 0 || (err == nil && l.last().rv >= rv)
 	}
 }
 
-// inOrder returns the object histories sorted by their first revision.
-func inOrder[T client.Object](lives map[id]*life[T]) []*life[T] {
+// sortByCreation returns the object histories sorted by their first revision.
+func sortByCreation[T client.Object](lives map[id]*objectHistory[T]) []*objectHistory[T] {
 	out := slices.Collect(maps.Values(lives))
-	slices.SortFunc(out, func(a, b *life[T]) int { return cmp.Compare(a.first().rv, b.first().rv) })
+	slices.SortFunc(out, func(a, b *objectHistory[T]) int { return cmp.Compare(a.first().rv, b.first().rv) })
 	return out
 }

@@ -7,37 +7,37 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// transitions checks I1 and the first half of I2: occurrences and escalation levels increase one at a time, and each is
+// checkTransitions checks I1 and the first half of I2: occurrences and escalation levels increase one at a time, and each is
 // committed in the same version as its intents.
-func (j *judgement) transitions(item *life[*v1alpha1.WorkItem]) {
+func (c *checker) checkTransitions(item *objectHistory[*v1alpha1.WorkItem]) {
 	var before v1alpha1.WorkItemStatus
 	for _, v := range item.versions {
 		st := &v.obj.Status
 		switch {
 		case st.Occurrence < before.Occurrence, st.Occurrence > before.Occurrence+1:
-			j.say("I1", "%s goes from occurrence %d to %d", v.obj.Name, before.Occurrence, st.Occurrence)
+			c.addViolation("I1", "%s goes from occurrence %d to %d", v.obj.Name, before.Occurrence, st.Occurrence)
 		case st.Occurrence == before.Occurrence && st.EscalationLevel < before.EscalationLevel:
-			j.say("I1", "%s goes from level %d back to %d in occurrence %d", v.obj.Name, before.EscalationLevel, st.EscalationLevel, st.Occurrence)
+			c.addViolation("I1", "%s goes from level %d back to %d in occurrence %d", v.obj.Name, before.EscalationLevel, st.EscalationLevel, st.Occurrence)
 		}
 		if st.Occurrence > before.Occurrence {
 			if st.Phase != v1alpha1.PhaseOverdue {
-				j.say("I1", "occurrence %d of %s begins in phase %s", st.Occurrence, v.obj.Name, st.Phase)
+				c.addViolation("I1", "occurrence %d of %s begins in phase %s", st.Occurrence, v.obj.Name, st.Phase)
 			}
-			j.wantIntents(v.obj, v1alpha1.TransitionOverdue, 0, v.obj.Spec.Notify)
+			c.checkIntentsCommitted(v.obj, v1alpha1.TransitionOverdue, 0, v.obj.Spec.Notify)
 			before.EscalationLevel = 0
 		}
 		for level := before.EscalationLevel + 1; level <= st.EscalationLevel; level++ {
 			if int(level) <= len(v.obj.Spec.Escalations) {
-				j.wantIntents(v.obj, v1alpha1.TransitionEscalated, level, v.obj.Spec.Escalations[level-1].Notify)
+				c.checkIntentsCommitted(v.obj, v1alpha1.TransitionEscalated, level, v.obj.Spec.Escalations[level-1].Notify)
 			}
 		}
-		j.distinct(v.obj)
+		c.checkIntentsDistinct(v.obj)
 		before = *st
 	}
 }
 
-// wantIntents checks that the version that commits a transition contains its intents.
-func (j *judgement) wantIntents(item *v1alpha1.WorkItem, transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget) {
+// checkIntentsCommitted checks that the version that commits a transition contains its intents.
+func (c *checker) checkIntentsCommitted(item *v1alpha1.WorkItem, transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget) {
 	for _, target := range targets {
 		found := false
 		for _, in := range item.Status.Notifications {
@@ -45,28 +45,28 @@ func (j *judgement) wantIntents(item *v1alpha1.WorkItem, transition v1alpha1.Tra
 				in.Occurrence == item.Status.Occurrence && in.ProviderName == target.ProviderName)
 		}
 		if !found {
-			j.say("I2", "%s is %s %d in occurrence %d without an intent for %s", item.Name, transition, level, item.Status.Occurrence, target.ProviderName)
+			c.addViolation("I2", "%s is %s %d in occurrence %d without an intent for %s", item.Name, transition, level, item.Status.Occurrence, target.ProviderName)
 		}
 	}
 }
 
-// distinct checks that no two intents share an idempotency key or an outbox name.
-func (j *judgement) distinct(item *v1alpha1.WorkItem) {
+// checkIntentsDistinct checks that no two intents share an idempotency key or an outbox name.
+func (c *checker) checkIntentsDistinct(item *v1alpha1.WorkItem) {
 	keys, names := map[string]bool{}, map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		if keys[in.IdempotencyKey] || names[in.OutboxName] {
-			j.say("I3", "%s has two intents with the key %s", item.Name, in.IdempotencyKey)
+			c.addViolation("I3", "%s has two intents with the key %s", item.Name, in.IdempotencyKey)
 		}
 		keys[in.IdempotencyKey], names[in.OutboxName] = true, true
 	}
 }
 
-func open(phase v1alpha1.NotificationPhase) bool {
+func isPending(phase v1alpha1.NotificationPhase) bool {
 	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
 }
 
-// intentsStay checks I9: no intent disappears before its outcome is reported, and a Sent intent stays Sent.
-func (j *judgement) intentsStay(item *life[*v1alpha1.WorkItem]) {
+// checkIntentsRetained checks I9: no intent disappears before its outcome is reported, and a Sent intent stays Sent.
+func (c *checker) checkIntentsRetained(item *objectHistory[*v1alpha1.WorkItem]) {
 	var before []v1alpha1.Intent
 	for _, v := range item.versions {
 		now := map[string]*v1alpha1.Intent{}
@@ -76,38 +76,38 @@ func (j *judgement) intentsStay(item *life[*v1alpha1.WorkItem]) {
 		for _, was := range before {
 			is := now[was.IdempotencyKey]
 			switch {
-			case is == nil && open(was.Phase):
-				j.say("I9", "the intent %s of %s vanishes while it is %s", was.IdempotencyKey, v.obj.Name, was.Phase)
+			case is == nil && isPending(was.Phase):
+				c.addViolation("I9", "the intent %s of %s vanishes while it is %s", was.IdempotencyKey, v.obj.Name, was.Phase)
 			case is == nil:
 			case was.Phase == v1alpha1.NotificationSent && is.Phase != v1alpha1.NotificationSent:
-				j.say("I9", "the intent %s of %s was Sent and is %s", was.IdempotencyKey, v.obj.Name, is.Phase)
+				c.addViolation("I9", "the intent %s of %s was Sent and is %s", was.IdempotencyKey, v.obj.Name, is.Phase)
 			case was.OutboxName != is.OutboxName || was.Occurrence != is.Occurrence || was.ProviderName != is.ProviderName:
-				j.say("I3", "the intent %s of %s has changed what it is about", was.IdempotencyKey, v.obj.Name)
+				c.addViolation("I3", "the intent %s of %s has changed what it is about", was.IdempotencyKey, v.obj.Name)
 			}
 		}
 		before = v.obj.Status.Notifications
 	}
 }
 
-// ended checks the other half of I9: every intent has reached a terminal phase with a reason, and that phase matches
+// checkIntentsFinished checks the other half of I9: every intent has reached a terminal phase with a reason, and that phase matches
 // its outbox.
-func (j *judgement) ended(item *life[*v1alpha1.WorkItem]) {
-	if j.world.Open || item.deleted != 0 {
+func (c *checker) checkIntentsFinished(item *objectHistory[*v1alpha1.WorkItem]) {
+	if c.world.Open || item.deleted != 0 {
 		return
 	}
 	last := item.last().obj
 	for _, in := range last.Status.Notifications {
-		if open(in.Phase) {
-			j.say("I9", "the intent %s of %s has not ended: it is %s", in.IdempotencyKey, last.Name, in.Phase)
+		if isPending(in.Phase) {
+			c.addViolation("I9", "the intent %s of %s has not ended: it is %s", in.IdempotencyKey, last.Name, in.Phase)
 			continue
 		}
 		if in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
-			j.say("I9", "the intent %s of %s ended as %s without a reason", in.IdempotencyKey, last.Name, in.Phase)
+			c.addViolation("I9", "the intent %s of %s ended as %s without a reason", in.IdempotencyKey, last.Name, in.Phase)
 		}
-		for _, ob := range j.history.outboxes {
+		for _, ob := range c.history.outboxes {
 			now := ob.last().obj
 			if now.Spec.IdempotencyKey == in.IdempotencyKey && ob.deleted == 0 && string(now.Status.Phase) != string(in.Phase) {
-				j.say("I9", "%s says that %s is %s, and the outbox says %s", last.Name, in.OutboxName, in.Phase, now.Status.Phase)
+				c.addViolation("I9", "%s says that %s is %s, and the outbox says %s", last.Name, in.OutboxName, in.Phase, now.Status.Phase)
 			}
 		}
 	}

@@ -18,9 +18,9 @@ import (
 )
 
 // callsOf returns the requests with an outbox's idempotency key, in chronological order.
-func (j *judgement) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call {
+func (c *checker) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call {
 	var out []deliverytest.Call
-	for _, call := range j.world.Calls {
+	for _, call := range c.world.Calls {
 		if call.Key == ob.Spec.IdempotencyKey {
 			out = append(out, call)
 		}
@@ -29,14 +29,14 @@ func (j *judgement) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call
 	return out
 }
 
-// wanted checks the second half of I2: an outbox that is sent was created after its intent was committed. An outbox
+// checkOutboxHasIntent checks the second half of I2: an outbox that is sent was created after its intent was committed. An outbox
 // that is never sent may have been created by another client.
-func (j *judgement) wanted(ob *life[*v1alpha1.NotificationOutbox]) {
+func (c *checker) checkOutboxHasIntent(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	made := ob.first()
-	if len(j.callsOf(made.obj)) == 0 {
+	if len(c.callsOf(made.obj)) == 0 {
 		return
 	}
-	for _, item := range j.history.items {
+	for _, item := range c.history.items {
 		for _, v := range item.versions {
 			if v.rv >= made.rv || v.obj.UID != made.obj.Spec.WorkItemRef.UID {
 				continue
@@ -48,73 +48,73 @@ func (j *judgement) wanted(ob *life[*v1alpha1.NotificationOutbox]) {
 			}
 		}
 	}
-	j.say("I2", "%s was sent, and no intent was committed before it was created", made.obj.Name)
+	c.addViolation("I2", "%s was sent, and no intent was committed before it was created", made.obj.Name)
 }
 
-// unique checks I3: every key that is sent belongs to exactly one outbox.
-func (j *judgement) unique() {
+// checkKeysUnique checks I3: every key that is sent belongs to exactly one outbox.
+func (c *checker) checkKeysUnique() {
 	owners := map[string]types.UID{}
-	for _, ob := range inOrder(j.history.outboxes) {
+	for _, ob := range sortByCreation(c.history.outboxes) {
 		obj := ob.first().obj
-		if other, taken := owners[obj.Spec.IdempotencyKey]; taken && len(j.callsOf(obj)) > 0 {
-			j.say("I3", "the outboxes %s and %s have the key %s", other, obj.UID, obj.Spec.IdempotencyKey)
+		if other, taken := owners[obj.Spec.IdempotencyKey]; taken && len(c.callsOf(obj)) > 0 {
+			c.addViolation("I3", "the outboxes %s and %s have the key %s", other, obj.UID, obj.Spec.IdempotencyKey)
 		}
 		owners[obj.Spec.IdempotencyKey] = obj.UID
 	}
-	for _, call := range j.world.Calls {
+	for _, call := range c.world.Calls {
 		if _, known := owners[call.Key]; !known {
-			j.say("I3", "a call has the key %q, which no outbox has", call.Key)
+			c.addViolation("I3", "a call has the key %q, which no outbox has", call.Key)
 		}
 	}
 }
 
-// frozen checks I4: the spec never changes, and every request sends its payload with the links signed.
-func (j *judgement) frozen(ob *life[*v1alpha1.NotificationOutbox]) {
+// checkPayloadFrozen checks I4: the spec never changes, and every request sends its payload with the links signed.
+func (c *checker) checkPayloadFrozen(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	spec := ob.first().obj.Spec
 	sum := sha256.Sum256([]byte(spec.Payload.Body))
-	if digest := "sha256:" + hex.EncodeToString(sum[:]); digest != spec.PayloadDigest && len(j.callsOf(ob.first().obj)) > 0 {
-		j.say("I4", "%s was sent with the digest %s, and its bytes have %s", ob.first().obj.Name, spec.PayloadDigest, digest)
+	if digest := "sha256:" + hex.EncodeToString(sum[:]); digest != spec.PayloadDigest && len(c.callsOf(ob.first().obj)) > 0 {
+		c.addViolation("I4", "%s was sent with the digest %s, and its bytes have %s", ob.first().obj.Name, spec.PayloadDigest, digest)
 	}
 	for _, v := range ob.versions {
 		if !equality.Semantic.DeepEqual(spec, v.obj.Spec) {
-			j.say("I4", "the spec of %s has changed", v.obj.Name)
+			c.addViolation("I4", "the spec of %s has changed", v.obj.Name)
 		}
 	}
 	body := []byte(spec.Payload.Body)
 	if grant, ok := signedlink.OfOutbox(ob.first().obj); ok {
-		body = grant.Sign(body, j.world.Keys)
+		body = grant.Sign(body, c.world.Keys)
 	}
-	for _, call := range j.callsOf(ob.first().obj) {
+	for _, call := range c.callsOf(ob.first().obj) {
 		if !bytes.Equal(call.Body, body) {
-			j.say("I4", "call %d with the key %s sent other bytes than the outbox has", call.NthForKey, call.Key)
+			c.addViolation("I4", "call %d with the key %s sent other bytes than the outbox has", call.NthForKey, call.Key)
 		}
 	}
 }
 
-func finished(st *v1alpha1.NotificationOutboxStatus) bool {
+func isFinished(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Phase != "" && st.Phase != v1alpha1.OutboxPending
 }
 
-// fenced checks I6: recorded results are not overwritten. The attempt count never decreases, an outcome is recorded
+// checkFencing checks I6: recorded results are not overwritten. The attempt count never decreases, an outcome is recorded
 // once and by the attempt's holder, and only a manual decision changes a terminal phase.
-func (j *judgement) fenced(ob *life[*v1alpha1.NotificationOutbox]) {
+func (c *checker) checkFencing(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	recorded := map[int32]v1alpha1.Attempt{}
 	var before v1alpha1.NotificationOutboxStatus
 	for _, v := range ob.versions {
 		st, name := &v.obj.Status, v.obj.Name
 		if st.Attempts < before.Attempts {
-			j.say("I6", "%s goes from %d attempts to %d", name, before.Attempts, st.Attempts)
+			c.addViolation("I6", "%s goes from %d attempts to %d", name, before.Attempts, st.Attempts)
 		}
 		decided := !equality.Semantic.DeepEqual(st.Decision, before.Decision)
 		// A superseded outbox that cannot have been delivered may be requeued.
-		revived := before.Phase == v1alpha1.OutboxSuperseded && effective(&before) == 0 && st.Phase == v1alpha1.OutboxPending
-		if finished(&before) && st.Phase != before.Phase && !decided && !revived {
-			j.say("I6", "%s was %s and becomes %s without a decision", name, before.Phase, st.Phase)
+		revived := before.Phase == v1alpha1.OutboxSuperseded && maxEffects(&before) == 0 && st.Phase == v1alpha1.OutboxPending
+		if isFinished(&before) && st.Phase != before.Phase && !decided && !revived {
+			c.addViolation("I6", "%s was %s and becomes %s without a decision", name, before.Phase, st.Phase)
 		}
-		for _, a := range attempts(st) {
+		for _, a := range listAttempts(st) {
 			was, known := recorded[a.Number]
 			if known && (was.Holder != a.Holder || (was.Outcome != "" && was.Outcome != a.Outcome)) {
-				j.say("I6", "attempt %d of %s was %q by %s and becomes %q by %s", a.Number, name, was.Outcome, was.Holder, a.Outcome, a.Holder)
+				c.addViolation("I6", "attempt %d of %s was %q by %s and becomes %q by %s", a.Number, name, was.Outcome, was.Holder, a.Outcome, a.Holder)
 			}
 			recorded[a.Number] = a
 		}
@@ -122,8 +122,8 @@ func (j *judgement) fenced(ob *life[*v1alpha1.NotificationOutbox]) {
 	}
 }
 
-// attempts returns all attempts that a status lists.
-func attempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
+// listAttempts returns all attempts that a status lists.
+func listAttempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	out := slices.Clone(st.History)
 	if st.LastAttempt != nil {
 		out = append(out, *st.LastAttempt)
@@ -131,29 +131,29 @@ func attempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	return out
 }
 
-// counted checks I8: every request is counted before it is sent. The Lease counts the first one (see checkClaim), and
+// checkAttemptsCounted checks I8: every request is counted before it is sent. The Lease counts the first one (see checkClaim), and
 // the outbox counts the others.
-func (j *judgement) counted(ob *life[*v1alpha1.NotificationOutbox]) {
-	calls := j.callsOf(ob.first().obj)
-	if n := ob.last().obj.Status.Attempts; len(calls) > int(n) && !j.world.Open {
-		j.say("I8", "%s had %d calls, and %d attempts are counted", ob.first().obj.Name, len(calls), n)
+func (c *checker) checkAttemptsCounted(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
+	calls := c.callsOf(ob.first().obj)
+	if n := ob.last().obj.Status.Attempts; len(calls) > int(n) && !c.world.Open {
+		c.addViolation("I8", "%s had %d calls, and %d attempts are counted", ob.first().obj.Name, len(calls), n)
 	}
 	for i, call := range calls[min(1, len(calls)):] {
 		number := int32(i + 2)
 		known := slices.ContainsFunc(ob.versions, func(v version[*v1alpha1.NotificationOutbox]) bool {
 			a := v.obj.Status.LastAttempt
 			return v.obj.Status.Attempts >= number && a != nil && a.StartTime != nil &&
-				!a.StartTime.Add(-j.world.Skew[a.Holder]).After(call.Time)
+				!a.StartTime.Add(-c.world.Skew[a.Holder]).After(call.Time)
 		})
 		if !known {
-			j.say("I8", "call %d with the key %s was made before it was counted", number, call.Key)
+			c.addViolation("I8", "call %d with the key %s was made before it was counted", number, call.Key)
 		}
 	}
 }
 
-// effective returns the maximum number of effects that an outbox's attempts allow. Attempts that were dropped from the
+// maxEffects returns the maximum number of effects that an outbox's attempts allow. Attempts that were dropped from the
 // history may have had one.
-func effective(st *v1alpha1.NotificationOutboxStatus) int {
+func maxEffects(st *v1alpha1.NotificationOutboxStatus) int {
 	n := int(st.Attempts)
 	for _, a := range st.History {
 		if a.Outcome == v1alpha1.OutcomeRejected {
@@ -163,29 +163,29 @@ func effective(st *v1alpha1.NotificationOutboxStatus) int {
 	return n
 }
 
-// honest checks I11: EffectivelyOnce is reported only for a provider that deduplicates by key, and only if there was at
+// checkGuarantee checks I11: EffectivelyOnce is reported only for a provider that deduplicates by key, and only if there was at
 // most one effect. It also checks I12: the outbox shows every possible duplicate.
-func (j *judgement) honest(ob *life[*v1alpha1.NotificationOutbox]) {
+func (c *checker) checkGuarantee(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	last := ob.last().obj
-	if n := j.world.Effects[last.Spec.IdempotencyKey]; n > 1 && last.Status.Guarantee != v1alpha1.GuaranteeAtLeastOnce {
-		j.say("I11", "%s had %d effects and says %s", last.Name, n, last.Status.Guarantee)
+	if n := c.world.Effects[last.Spec.IdempotencyKey]; n > 1 && last.Status.Guarantee != v1alpha1.GuaranteeAtLeastOnce {
+		c.addViolation("I11", "%s had %d effects and says %s", last.Name, n, last.Status.Guarantee)
 	}
-	if last.Status.Phase == v1alpha1.OutboxSent && last.Status.Decision == nil && j.world.Effects != nil && j.world.Effects[last.Spec.IdempotencyKey] == 0 {
-		j.say("I12", "%s is Sent and had no effect", last.Name)
+	if last.Status.Phase == v1alpha1.OutboxSent && last.Status.Decision == nil && c.world.Effects != nil && c.world.Effects[last.Spec.IdempotencyKey] == 0 {
+		c.addViolation("I12", "%s is Sent and had no effect", last.Name)
 	}
-	if n, shown := j.world.Effects[last.Spec.IdempotencyKey], effective(&last.Status); n > shown && !j.world.Open {
-		j.say("I12", "%s had %d effects, and its attempts show %d", last.Name, n, shown)
+	if n, shown := c.world.Effects[last.Spec.IdempotencyKey], maxEffects(&last.Status); n > shown && !c.world.Open {
+		c.addViolation("I12", "%s had %d effects, and its attempts show %d", last.Name, n, shown)
 	}
-	for _, p := range j.history.providers {
+	for _, p := range c.history.providers {
 		keyless := p.last().obj.Name == last.Spec.ProviderName &&
 			!slices.ContainsFunc(p.versions, func(v version[*v1alpha1.NotificationProvider]) bool {
 				return v.obj.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed
 			})
 		if keyless && last.Status.Guarantee == v1alpha1.GuaranteeEffectivelyOnce {
-			j.say("I11", "%s says EffectivelyOnce of a provider that keeps no keys", last.Name)
+			c.addViolation("I11", "%s says EffectivelyOnce of a provider that keeps no keys", last.Name)
 		}
 	}
 	if last.Status.Attempts > 0 && last.Status.Guarantee == "" {
-		j.say("I11", "%s was attempted and shows no guarantee", last.Name)
+		c.addViolation("I11", "%s was attempted and shows no guarantee", last.Name)
 	}
 }

@@ -29,8 +29,8 @@ type Recorder struct {
 	stop   context.CancelFunc
 	done   sync.WaitGroup
 
-	mu     sync.Mutex
-	spaces map[string]*history
+	mu         sync.Mutex
+	namespaces map[string]*history
 	// failed is the error that stopped the recording, or nil.
 	failed  error
 	changed chan struct{}
@@ -56,9 +56,9 @@ func Watch(ctx context.Context, cfg *rest.Config) (*Recorder, error) {
 		return nil, fmt.Errorf("making a client: %w", err)
 	}
 	going, stop := context.WithCancel(context.WithoutCancel(ctx))
-	r := &Recorder{client: c, stop: stop, spaces: map[string]*history{}, changed: make(chan struct{})}
+	r := &Recorder{client: c, stop: stop, namespaces: map[string]*history{}, changed: make(chan struct{})}
 	for _, list := range kinds() {
-		if err := r.begin(going, list); err != nil {
+		if err := r.startRecording(going, list); err != nil {
 			r.Stop()
 			return nil, err
 		}
@@ -76,7 +76,7 @@ func (r *Recorder) Stop() {
 func (r *Recorder) Forget(namespace string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.spaces[namespace] = nil
+	r.namespaces[namespace] = nil
 }
 
 // selector leaves out the Leases of the API server and of leader elections.
@@ -87,9 +87,9 @@ func selector(list client.ObjectList) client.ListOption {
 	return client.MatchingLabels{}
 }
 
-// begin lists one kind and records every change from there on, across restarts of
+// startRecording lists one kind and records every change from there on, across restarts of
 // the API server.
-func (r *Recorder) begin(ctx context.Context, list client.ObjectList) error {
+func (r *Recorder) startRecording(ctx context.Context, list client.ObjectList) error {
 	if err := r.client.List(ctx, list, selector(list)); err != nil {
 		return fmt.Errorf("listing %T: %w", list, err)
 	}
@@ -102,9 +102,9 @@ func (r *Recorder) begin(ctx context.Context, list client.ObjectList) error {
 	r.done.Go(func() {
 		from := list.GetResourceVersion()
 		for ctx.Err() == nil {
-			expired, err := r.follow(ctx, list, from)
+			expired, err := r.watchChanges(ctx, list, from)
 			if expired != "" && ctx.Err() == nil {
-				from, err = r.bridge(ctx, list, expired)
+				from, err = r.backfill(ctx, list, expired)
 			}
 			if err != nil && ctx.Err() == nil {
 				r.fail(err)
@@ -130,9 +130,9 @@ func (k *kindWatcher) WatchWithContext(ctx context.Context, opts metav1.ListOpti
 	return k.recorder.client.Watch(ctx, list, &client.ListOptions{Raw: &opts}, selector(list))
 }
 
-// follow records every change to one kind after the revision from. If the watch expires, it returns the last revision
+// watchChanges records every change to one kind after the revision from. If the watch expires, it returns the last revision
 // that it reached.
-func (r *Recorder) follow(ctx context.Context, list client.ObjectList, from string) (expired string, err error) {
+func (r *Recorder) watchChanges(ctx context.Context, list client.ObjectList, from string) (expired string, err error) {
 	watcher, err := watchtools.NewRetryWatcherWithContext(ctx, from, &kindWatcher{recorder: r, list: list})
 	if err != nil {
 		return "", fmt.Errorf("watching %T: %w", list, err)
@@ -164,11 +164,11 @@ func (r *Recorder) fail(err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.failed = err
-	r.tell()
+	r.notifyWaiters()
 }
 
-// tell wakes all waiters. The caller must hold the mutex.
-func (r *Recorder) tell() {
+// notifyWaiters wakes all waiters. The caller must hold the mutex.
+func (r *Recorder) notifyWaiters() {
 	close(r.changed)
 	r.changed = make(chan struct{})
 }
@@ -181,20 +181,20 @@ func (r *Recorder) add(o runtime.Object, deleted bool) error {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	h, known := r.spaces[obj.GetNamespace()]
+	h, known := r.namespaces[obj.GetNamespace()]
 	if known && h == nil {
 		return nil // Forgotten.
 	}
 	if !known {
 		h = newHistory()
-		r.spaces[obj.GetNamespace()] = h
+		r.namespaces[obj.GetNamespace()] = h
 	}
-	defer r.tell()
+	defer r.notifyWaiters()
 	return h.add(obj, deleted)
 }
 
-// seen waits until every change committed in a namespace so far is recorded, and returns the history.
-func (r *Recorder) seen(ctx context.Context, namespace string) (*history, error) {
+// awaitHistory waits until every change committed in a namespace so far is recorded, and returns the history.
+func (r *Recorder) awaitHistory(ctx context.Context, namespace string) (*history, error) {
 	wanted := map[id]string{}
 	for _, list := range kinds() {
 		if err := r.client.List(ctx, list, client.InNamespace(namespace), selector(list)); err != nil {
@@ -213,7 +213,7 @@ func (r *Recorder) seen(ctx context.Context, namespace string) (*history, error)
 	}
 	for {
 		r.mu.Lock()
-		h, failed, changed := r.spaces[namespace].clone(), r.failed, r.changed
+		h, failed, changed := r.namespaces[namespace].clone(), r.failed, r.changed
 		r.mu.Unlock()
 		if failed != nil {
 			return nil, failed

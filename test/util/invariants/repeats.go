@@ -26,8 +26,8 @@ type Incident struct {
 	Orderly bool
 }
 
-// meets reports whether the fault can explain why call was repeated by later.
-func (in *Incident) meets(caller string, call, later deliverytest.Call) bool {
+// canExplain reports whether the fault can explain why call was repeated by later.
+func (in *Incident) canExplain(caller string, call, later deliverytest.Call) bool {
 	if in.Process != "" && in.Process != caller {
 		return false
 	}
@@ -76,13 +76,13 @@ func Repeats(calls []deliverytest.Call, caller func(deliverytest.Call) string, i
 		before, again := last[call.Key]
 		last[call.Key] = call
 		if again {
-			out = append(out, Repeat{Before: before, Call: call, Cause: cause(before, call, caller(before), incidents)})
+			out = append(out, Repeat{Before: before, Call: call, Cause: findCause(before, call, caller(before), incidents)})
 		}
 	}
 	return out
 }
 
-func cause(before, call deliverytest.Call, caller string, incidents []Incident) string {
+func findCause(before, call deliverytest.Call, caller string, incidents []Incident) string {
 	switch {
 	case before.Status == http.StatusConflict:
 		return "key in progress"
@@ -92,7 +92,7 @@ func cause(before, call deliverytest.Call, caller string, incidents []Incident) 
 		return "connection broken by the receiver"
 	}
 	for i := range incidents {
-		if !incidents[i].meets(caller, before, call) {
+		if !incidents[i].canExplain(caller, before, call) {
 			continue
 		}
 		if before.ClientGone {

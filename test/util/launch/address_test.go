@@ -6,7 +6,7 @@ package launch
 import "testing"
 
 // Addresses must not repeat, because a process may not be listening on an earlier one yet.
-func TestFreeAddress_IsNobodyElses(t *testing.T) {
+func TestFreeAddress_ReturnsDistinctAddresses(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
 	for range blockSize / 2 {

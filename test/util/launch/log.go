@@ -13,8 +13,8 @@ import (
 	"sync"
 )
 
-// written holds a manager's output, in memory or in a file.
-type written struct {
+// processLog holds a manager's output, in memory or in a file.
+type processLog struct {
 	// file contains the log from offset start. It is empty if the log is in memory.
 	file   string
 	start  int64
@@ -27,7 +27,7 @@ type written struct {
 }
 
 // open opens the file that the manager appends to.
-func (w *written) open(path string) (*os.File, error) {
+func (w *processLog) open(path string) (*os.File, error) {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("opening the manager's log: %w", err)
@@ -42,7 +42,7 @@ func (w *written) open(path string) (*os.File, error) {
 }
 
 // Write implements io.Writer, for a log in memory.
-func (w *written) Write(p []byte) (int, error) {
+func (w *processLog) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.part = append(w.part, p...)
@@ -62,7 +62,7 @@ func (w *written) Write(p []byte) (int, error) {
 	}
 }
 
-func (w *written) all() []string {
+func (w *processLog) all() []string {
 	if w.file == "" {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -76,7 +76,7 @@ func (w *written) all() []string {
 }
 
 // Log returns the lines that the manager has written so far.
-func (m *Manager) Log() []string { return m.written.all() }
+func (m *Manager) Log() []string { return m.output.all() }
 
 // Count returns the number of log lines that contain text.
 func (m *Manager) Count(text string) int {

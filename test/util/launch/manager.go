@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	// controllers is the number of controllers that a manager runs by default.
-	controllers = 3
-	// stopWithin is how long a manager may take to stop before it is killed.
-	stopWithin = 40 * time.Second
+	// defaultControllers is the number of controllers that a manager runs by default.
+	defaultControllers = 3
+	// stopTimeout is how long a manager may take to stop before it is killed.
+	stopTimeout = 40 * time.Second
 )
 
 // Options configures a manager process.
@@ -49,12 +49,12 @@ type Options struct {
 
 // Manager is a manager in a separate process.
 type Manager struct {
-	name    string
-	cmd     *exec.Cmd
-	ready   int
-	written written
-	ended   chan struct{}
-	err     error
+	name   string
+	cmd    *exec.Cmd
+	ready  int
+	output processLog
+	done   chan struct{}
+	err    error
 }
 
 // Start starts a manager that may deliver to loopback receivers, without waiting for it to be ready. On Linux, the
@@ -70,13 +70,13 @@ func Start(o Options) (*Manager, error) {
 	if o.Namespace != "" {
 		args = append(args, "--watch-namespaces="+o.Namespace)
 	}
-	m := &Manager{name: o.Name, cmd: exec.Command(o.Binary, append(args, o.Flags...)...), ready: cmp.Or(o.Controllers, controllers), ended: make(chan struct{})}
+	m := &Manager{name: o.Name, cmd: exec.Command(o.Binary, append(args, o.Flags...)...), ready: cmp.Or(o.Controllers, defaultControllers), done: make(chan struct{})}
 	m.cmd.Env = append(os.Environ(), o.Env...)
-	m.cmd.SysProcAttr = attributes(o.Apart)
-	m.written.onLine = o.OnLine
-	output := io.Writer(&m.written)
+	m.cmd.SysProcAttr = processAttributes(o.Apart)
+	m.output.onLine = o.OnLine
+	output := io.Writer(&m.output)
 	if o.LogFile != "" {
-		file, err := m.written.open(o.LogFile)
+		file, err := m.output.open(o.LogFile)
 		if err != nil {
 			return nil, err
 		}
@@ -88,7 +88,7 @@ func Start(o Options) (*Manager, error) {
 		return nil, fmt.Errorf("starting %s: %w", o.Name, err)
 	}
 	go func() {
-		defer close(m.ended)
+		defer close(m.done)
 		m.err = m.cmd.Wait()
 	}()
 	return m, nil
@@ -101,7 +101,7 @@ func (m *Manager) AwaitReady(ctx context.Context) error {
 	for m.Count("Starting workers") < m.ready {
 		select {
 		case <-tick.C:
-		case <-m.ended:
+		case <-m.done:
 			return fmt.Errorf("%s ended before it was ready; its last words:\n%s", m.name, m.LastWords())
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for %s to be ready: %w; its last words:\n%s", m.name, context.Cause(ctx), m.LastWords())
@@ -117,7 +117,7 @@ func (m *Manager) Name() string { return m.name }
 func (m *Manager) Pid() int { return m.cmd.Process.Pid }
 
 // Ended returns a channel that is closed when the manager has exited.
-func (m *Manager) Ended() <-chan struct{} { return m.ended }
+func (m *Manager) Ended() <-chan struct{} { return m.done }
 
 // Err returns the error from exec.Cmd.Wait. It is valid once Ended is closed.
 func (m *Manager) Err() error { return m.err }
@@ -136,20 +136,20 @@ func (m *Manager) Stopped() bool { return isStopped(m.Pid()) }
 // Kill kills the manager and waits for it to exit.
 func (m *Manager) Kill() {
 	_ = m.cmd.Process.Kill() // It may have exited already.
-	<-m.ended
+	<-m.done
 }
 
 // Stop terminates the manager as Kubernetes does: with SIGTERM, then SIGKILL after a timeout. It returns an error if
 // the manager was killed or failed.
 func (m *Manager) Stop() error {
 	_ = m.cmd.Process.Signal(syscall.SIGTERM) // It may have exited already.
-	limit := time.NewTimer(stopWithin)
+	limit := time.NewTimer(stopTimeout)
 	defer limit.Stop()
 	select {
-	case <-m.ended:
+	case <-m.done:
 	case <-limit.C:
 		m.Kill()
-		return fmt.Errorf("%s did not stop within %s and was killed", m.name, stopWithin)
+		return fmt.Errorf("%s did not stop within %s and was killed", m.name, stopTimeout)
 	}
 	if m.err != nil {
 		return fmt.Errorf("%s has failed: %w", m.name, m.err)

@@ -57,7 +57,7 @@ func StartPlane(ctx context.Context, o PlaneOptions) (*Plane, error) {
 // Start starts the API server and etcd, and points all proxies at the new address.
 func (p *Plane) Start(ctx context.Context) error {
 	o := controlplane.Options{DataDir: p.options.DataDir, Logf: p.options.Logf}
-	if p.options.Source != "" && p.now() == nil { // After a restart, the CRDs are already in etcd.
+	if p.options.Source != "" && p.current() == nil { // After a restart, the CRDs are already in etcd.
 		o.CRDDirs = []string{filepath.Join(p.options.Source, "config", "crd", "bases")}
 	}
 	plane, err := controlplane.Start(ctx, o)
@@ -79,18 +79,18 @@ func (p *Plane) Start(ctx context.Context) error {
 }
 
 // Config returns an administrator's client configuration.
-func (p *Plane) Config() *rest.Config { return p.now().Config() }
+func (p *Plane) Config() *rest.Config { return p.current().Config() }
 
 // Kubeconfig returns the path of the administrator's kubeconfig.
 func (p *Plane) Kubeconfig() string { return p.options.Kubeconfig }
 
 // KubectlPath returns the path of a kubectl that matches the API server's version.
-func (p *Plane) KubectlPath() string { return p.now().KubectlPath() }
+func (p *Plane) KubectlPath() string { return p.current().KubectlPath() }
 
 // EtcdURL returns the URL of etcd. Objects written there bypass validation.
-func (p *Plane) EtcdURL() string { return p.now().EtcdURL() }
+func (p *Plane) EtcdURL() string { return p.current().EtcdURL() }
 
-func (p *Plane) now() *controlplane.Plane {
+func (p *Plane) current() *controlplane.Plane {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.plane
@@ -109,7 +109,7 @@ func (p *Plane) Proxy(name string, log func(format string, args ...any)) (*Proxy
 			return nil, errors.Join(err, proxy.Close())
 		}
 	}
-	proxy.closed = func() {
+	proxy.onClose = func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.proxies = slices.DeleteFunc(p.proxies, func(other *Proxy) bool { return other == proxy })
@@ -127,7 +127,7 @@ func (p *Plane) Stop() error {
 		return nil
 	}
 	for _, proxy := range p.proxies {
-		proxy.leadNowhere()
+		proxy.clearTarget()
 	}
 	p.running = false
 	return errors.Join(p.plane.Stop(), os.Remove(p.options.Kubeconfig))
@@ -136,7 +136,7 @@ func (p *Plane) Stop() error {
 // Kill kills etcd and then the API server, and waits for them to exit. It returns errors.ErrUnsupported on systems
 // where their processes cannot be found.
 func (p *Plane) Kill(ctx context.Context) error {
-	etcd, server, err := p.processes()
+	etcd, server, err := p.findProcesses()
 	if err != nil {
 		return err
 	}
@@ -150,7 +150,7 @@ func (p *Plane) Kill(ctx context.Context) error {
 		}
 	}
 	for _, pid := range []int{etcd, server} {
-		if err := gone(ctx, pid); err != nil {
+		if err := awaitExit(ctx, pid); err != nil {
 			return err
 		}
 	}
@@ -163,8 +163,8 @@ func (p *Plane) Kill(ctx context.Context) error {
 	return err
 }
 
-// gone waits until a process has exited and been reaped.
-func gone(ctx context.Context, pid int) error {
+// awaitExit waits until a process has exited and been reaped.
+func awaitExit(ctx context.Context, pid int) error {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
 	for {
@@ -179,21 +179,21 @@ func gone(ctx context.Context, pid int) error {
 	}
 }
 
-// processes finds etcd and the API server among this process's children: etcd by its data directory, and the API server
+// findProcesses finds etcd and the API server among this process's children: etcd by its data directory, and the API server
 // by its etcd address.
-func (p *Plane) processes() (etcd, server int, err error) {
-	all, err := children(os.Getpid())
+func (p *Plane) findProcesses() (etcd, server int, err error) {
+	all, err := listChildren(os.Getpid())
 	if err != nil {
 		return 0, 0, err
 	}
 	address := ""
 	for pid, args := range all {
-		if flagOf(args, "data-dir") == p.options.DataDir {
-			etcd, address = pid, flagOf(args, "advertise-client-urls")
+		if flagValue(args, "data-dir") == p.options.DataDir {
+			etcd, address = pid, flagValue(args, "advertise-client-urls")
 		}
 	}
 	for pid, args := range all {
-		if address != "" && flagOf(args, "etcd-servers") == address {
+		if address != "" && flagValue(args, "etcd-servers") == address {
 			server = pid
 		}
 	}
@@ -203,8 +203,8 @@ func (p *Plane) processes() (etcd, server int, err error) {
 	return etcd, server, nil
 }
 
-// flagOf returns the value of a command-line flag, or "" if it is absent.
-func flagOf(args []string, name string) string {
+// flagValue returns the value of a command-line flag, or "" if it is absent.
+func flagValue(args []string, name string) string {
 	for _, arg := range args {
 		if value, found := strings.CutPrefix(arg, "--"+name+"="); found {
 			return value

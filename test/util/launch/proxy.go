@@ -39,9 +39,9 @@ type Proxy struct {
 
 	kubeconfig string
 	server     *http.Server
-	// closed, if set, unregisters the proxy from its Plane.
-	closed func()
-	target atomic.Pointer[proxyTarget]
+	// onClose, if set, unregisters the proxy from its Plane.
+	onClose func()
+	target  atomic.Pointer[proxyTarget]
 }
 
 // proxyTarget is the API server that a proxy currently forwards to.
@@ -49,8 +49,8 @@ type proxyTarget struct {
 	url       *url.URL
 	transport http.RoundTripper
 	// cancel cancels ctx, which aborts the reads and watches on this target.
-	away  context.Context //nolint:containedctx // It spans the target's lifetime, not a request.
-	leave context.CancelFunc
+	ctx    context.Context //nolint:containedctx // It spans the target's lifetime, not a request.
+	cancel context.CancelFunc
 }
 
 func newProxy(name string, log func(format string, args ...any)) (*Proxy, error) {
@@ -61,7 +61,7 @@ func newProxy(name string, log func(format string, args ...any)) (*Proxy, error)
 		return nil, fmt.Errorf("opening a proxy to the API server: %w", err)
 	}
 	p.URL = "http://" + listener.Addr().String()
-	p.server = &http.Server{Handler: p.handler(), ReadHeaderTimeout: time.Minute, ErrorLog: discard()}
+	p.server = &http.Server{Handler: p.handler(), ReadHeaderTimeout: time.Minute, ErrorLog: newDiscardLogger()}
 	go func() { _ = p.server.Serve(listener) }()
 	if p.kubeconfig, err = writeTemp(fmt.Sprintf(proxyKubeconfig, p.URL)); err != nil {
 		return nil, errors.Join(err, p.server.Close())
@@ -72,13 +72,13 @@ func newProxy(name string, log func(format string, args ...any)) (*Proxy, error)
 // Close aborts all in-flight requests and stops the proxy.
 func (p *Proxy) Close() error {
 	p.Wire.Cut()
-	if p.closed != nil {
-		p.closed()
+	if p.onClose != nil {
+		p.onClose()
 	}
 	return errors.Join(p.server.Close(), os.Remove(p.kubeconfig))
 }
 
-func discard() *log.Logger { return log.New(io.Discard, "", 0) }
+func newDiscardLogger() *log.Logger { return log.New(io.Discard, "", 0) }
 
 // writeTemp writes a temporary file that only the current user can read, and returns its path.
 func writeTemp(content string) (string, error) {
@@ -112,16 +112,16 @@ func (p *Proxy) LeadTo(cfg *rest.Config) error {
 	if err != nil {
 		return fmt.Errorf("making a transport to the API server: %w", err)
 	}
-	away, leave := context.WithCancel(context.Background())
-	p.target.Store(&proxyTarget{url: target, transport: transport, away: away, leave: leave})
+	ctx, cancel := context.WithCancel(context.Background())
+	p.target.Store(&proxyTarget{url: target, transport: transport, ctx: ctx, cancel: cancel})
 	return nil
 }
 
-// leadNowhere fails new requests and aborts in-flight watches and reads, because open watches block the API server's
+// clearTarget fails new requests and aborts in-flight watches and reads, because open watches block the API server's
 // shutdown.
-func (p *Proxy) leadNowhere() {
+func (p *Proxy) clearTarget() {
 	if to := p.target.Swap(nil); to != nil {
-		to.leave()
+		to.cancel()
 	}
 }
 
@@ -138,7 +138,7 @@ func (p *Proxy) handler() http.Handler {
 		},
 		Transport:     p.Wire.Wrap(wire.RoundTripper(p.forward)),
 		FlushInterval: -1,
-		ErrorLog:      discard(),
+		ErrorLog:      newDiscardLogger(),
 		ErrorHandler:  func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
 	}
 }
@@ -153,7 +153,7 @@ func (p *Proxy) forward(req *http.Request) (*http.Response, error) {
 		return to.transport.RoundTrip(req.WithContext(context.WithoutCancel(req.Context())))
 	}
 	ctx, cancel := context.WithCancel(req.Context())
-	detach := context.AfterFunc(to.away, cancel) //nolint:contextcheck // The request is also cancelled when the API server stops.
+	detach := context.AfterFunc(to.ctx, cancel) //nolint:contextcheck // The request is also cancelled when the API server stops.
 	end := func() {
 		detach()
 		cancel()
@@ -163,18 +163,18 @@ func (p *Proxy) forward(req *http.Request) (*http.Response, error) {
 		end()
 		return nil, err
 	}
-	resp.Body = &until{ReadCloser: resp.Body, closed: end}
+	resp.Body = &notifyingBody{ReadCloser: resp.Body, onClose: end}
 	return resp, nil
 }
 
-// until is a response body that calls a function when it is closed.
-type until struct {
+// notifyingBody is a response body that calls a function when it is closed.
+type notifyingBody struct {
 	io.ReadCloser
-	closed func()
+	onClose func()
 }
 
 // Close implements io.Closer.
-func (u *until) Close() error {
-	defer u.closed()
+func (u *notifyingBody) Close() error {
+	defer u.onClose()
 	return u.ReadCloser.Close()
 }

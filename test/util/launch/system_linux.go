@@ -15,13 +15,13 @@ import (
 	"syscall"
 )
 
-// attributes makes the kernel kill a manager when this process exits for any reason.
-func attributes(apart bool) *syscall.SysProcAttr {
+// processAttributes makes the kernel kill a manager when this process exits for any reason.
+func processAttributes(apart bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: apart, Pdeathsig: syscall.SIGKILL}
 }
 
-// children returns the command lines of a process's children by PID.
-func children(parent int) (map[int][]string, error) {
+// listChildren returns the command lines of a process's children by PID.
+func listChildren(parent int) (map[int][]string, error) {
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
 		return nil, fmt.Errorf("listing processes: %w", err)
@@ -36,7 +36,7 @@ func children(parent int) (map[int][]string, error) {
 		if err != nil {
 			continue // The process has exited in the meantime.
 		}
-		if f := afterName(stat); len(f) < 2 || f[1] != strconv.Itoa(parent) {
+		if f := statFields(stat); len(f) < 2 || f[1] != strconv.Itoa(parent) {
 			continue
 		}
 		line, err := os.ReadFile(filepath.Join("/proc", entry.Name(), "cmdline"))
@@ -60,16 +60,16 @@ func isStopped(pid int) bool {
 		if errors.Is(err, fs.ErrNotExist) {
 			continue // The thread has exited in the meantime.
 		}
-		if f := afterName(stat); err != nil || len(f) == 0 || f[0] != "T" {
+		if f := statFields(stat); err != nil || len(f) == 0 || f[0] != "T" {
 			return false
 		}
 	}
 	return true
 }
 
-// afterName returns the fields of a stat file after the command name, starting with the state and the parent PID. The
+// statFields returns the fields of a stat file after the command name, starting with the state and the parent PID. The
 // name is in parentheses and may contain any character.
-func afterName(stat []byte) []string {
+func statFields(stat []byte) []string {
 	return strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
 }
 

@@ -7,5 +7,5 @@ package launch
 
 import "syscall"
 
-// attributes returns nil, because this system has no process groups.
-func attributes(bool) *syscall.SysProcAttr { return nil }
+// processAttributes returns nil, because this system has no process groups.
+func processAttributes(bool) *syscall.SysProcAttr { return nil }

@@ -7,8 +7,8 @@ package launch
 
 import "errors"
 
-// children is supported only on Linux.
-func children(int) (map[int][]string, error) { return nil, errors.ErrUnsupported }
+// listChildren is supported only on Linux.
+func listChildren(int) (map[int][]string, error) { return nil, errors.ErrUnsupported }
 
 // isStopped assumes that the signal has taken effect, because only Linux can report it.
 func isStopped(int) bool { return true }

@@ -7,5 +7,5 @@ package launch
 
 import "syscall"
 
-// attributes returns the attributes of a manager process.
-func attributes(apart bool) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: apart} }
+// processAttributes returns the attributes of a manager process.
+func processAttributes(apart bool) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: apart} }

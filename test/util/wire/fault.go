@@ -102,8 +102,8 @@ func (in *Injection) WaitHits(ctx context.Context, n int) error {
 	}
 }
 
-// hit returns the injection that applies to a request, or nil, and counts the hit.
-func (w *Wire) hit(r *Request) *Injection {
+// matchFault returns the injection that applies to a request, or nil, and counts the hit.
+func (w *Wire) matchFault(r *Request) *Injection {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, in := range slices.Backward(w.faults) {
@@ -114,13 +114,13 @@ func (w *Wire) hit(r *Request) *Injection {
 			in.left--
 		}
 		in.hits++
-		w.tell()
+		w.notifyWaiters()
 		return in
 	}
 	return nil
 }
 
-func (in *Injection) before(ctx context.Context, w *Wire, r *Request) error {
+func (in *Injection) runBefore(ctx context.Context, w *Wire, r *Request) error {
 	if in == nil || in.fault.Before == nil {
 		return nil
 	}
@@ -128,11 +128,11 @@ func (in *Injection) before(ctx context.Context, w *Wire, r *Request) error {
 	return in.fault.Before(ctx, r)
 }
 
-func (in *Injection) answersAlone() bool {
+func (in *Injection) shouldSkipServer() bool {
 	return in != nil && in.fault.Status != 0 && !in.fault.Forward
 }
 
-func (in *Injection) after(w *Wire, r *Request, req *http.Request, resp *http.Response) (*http.Response, error) {
+func (in *Injection) runAfter(w *Wire, r *Request, req *http.Request, resp *http.Response) (*http.Response, error) {
 	if in == nil {
 		return resp, nil
 	}

@@ -155,9 +155,9 @@ func verbOf(req *http.Request, name string) string {
 // decoder decodes protobuf request bodies.
 var decoder = serializer.NewCodecFactory(controllers.NewScheme()).UniversalDeserializer()
 
-// readable converts a recorded protobuf body to JSON. Clients use protobuf for built-in kinds. The forwarded request is
+// convertBodyToJSON converts a recorded protobuf body to JSON. Clients use protobuf for built-in kinds. The forwarded request is
 // not changed.
-func readable(r *Request, contentType string) {
+func convertBodyToJSON(r *Request, contentType string) {
 	if len(r.Body) == 0 || contentType != runtime.ContentTypeProtobuf {
 		return
 	}

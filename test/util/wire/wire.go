@@ -30,13 +30,13 @@ type Wire struct {
 	name string
 	log  func(format string, args ...any)
 
-	mu       sync.Mutex
-	requests []*Request
-	faults   []*Injection
-	frozen   map[string]*Gate
-	parted   *Gate
-	dead     *Gate
-	changed  chan struct{}
+	mu        sync.Mutex
+	requests  []*Request
+	faults    []*Injection
+	frozen    map[string]*Gate
+	partition *Gate
+	dead      *Gate
+	changed   chan struct{}
 	// writing has a gate for each write that was sent to the API server. It opens when the write ends.
 	writing map[*Request]*Gate
 	// events holds the delivered watch events by resource. It is nil unless KeepEvents was called.
@@ -62,7 +62,7 @@ func (w *Wire) Mark() int {
 // in progress: a test can observe the effect of a write before its response arrives.
 func (w *Wire) Since(mark int, match Match) []Request {
 	w.awaitWrites()
-	return w.recorded(mark, match)
+	return w.matchingRequests(mark, match)
 }
 
 func (w *Wire) awaitWrites() {
@@ -79,7 +79,7 @@ func (w *Wire) awaitWrites() {
 	}
 }
 
-func (w *Wire) recorded(mark int, match Match) []Request {
+func (w *Wire) matchingRequests(mark int, match Match) []Request {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var out []Request
@@ -100,8 +100,8 @@ func (w *Wire) WaitFor(ctx context.Context, n int, match Match) error {
 		w.mu.Lock()
 		changed := w.changed
 		w.mu.Unlock()
-		answered := func(r *Request) bool { return r.Code != 0 && match(r) }
-		got := len(w.recorded(0, answered))
+		hasResponse := func(r *Request) bool { return r.Code != 0 && match(r) }
+		got := len(w.matchingRequests(0, hasResponse))
 		if got >= n {
 			return nil
 		}
@@ -136,12 +136,12 @@ func (w *Wire) Freeze(resource string) (thaw func()) {
 func (w *Wire) Part() (heal func()) {
 	gate := NewGate()
 	w.mu.Lock()
-	w.parted = gate
+	w.partition = gate
 	w.mu.Unlock()
 	w.log("%s is parted from the API server", w.name)
 	return func() {
 		w.mu.Lock()
-		w.parted = nil
+		w.partition = nil
 		w.mu.Unlock()
 		w.log("%s is healed", w.name)
 		gate.Open()
@@ -163,12 +163,12 @@ func (w *Wire) isDead() bool {
 	}
 }
 
-// closed returns the gate that currently blocks a resource's traffic, or nil.
-func (w *Wire) closed(resource string, events bool) *Gate {
+// blockingGate returns the gate that currently blocks a resource's traffic, or nil.
+func (w *Wire) blockingGate(resource string, events bool) *Gate {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.parted != nil {
-		return w.parted
+	if w.partition != nil {
+		return w.partition
 	}
 	if events {
 		return w.frozen[resource]
@@ -176,13 +176,13 @@ func (w *Wire) closed(resource string, events bool) *Gate {
 	return nil
 }
 
-// pass waits until a resource's traffic is not blocked.
-func (w *Wire) pass(ctx context.Context, resource string, events bool) error {
+// awaitUnblocked waits until a resource's traffic is not blocked.
+func (w *Wire) awaitUnblocked(ctx context.Context, resource string, events bool) error {
 	for {
 		if w.isDead() {
 			return ErrCut
 		}
-		gate := w.closed(resource, events)
+		gate := w.blockingGate(resource, events)
 		if gate == nil {
 			return nil
 		}
@@ -196,24 +196,24 @@ func (w *Wire) pass(ctx context.Context, resource string, events bool) error {
 	}
 }
 
-func (w *Wire) note(r *Request) {
+func (w *Wire) recordRequest(r *Request) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.requests = append(w.requests, r)
-	w.tell()
+	w.notifyWaiters()
 }
 
-func (w *Wire) answered(r *Request, code int) {
+func (w *Wire) recordResponse(r *Request, code int) {
 	w.mu.Lock()
 	r.Code = code
 	line := r.String()
-	w.tell()
+	w.notifyWaiters()
 	w.mu.Unlock()
 	w.log("%s %s", w.name, line)
 }
 
-// tell wakes all waiters. The caller must hold the mutex.
-func (w *Wire) tell() {
+// notifyWaiters wakes all waiters. The caller must hold the mutex.
+func (w *Wire) notifyWaiters() {
 	close(w.changed)
 	w.changed = make(chan struct{})
 }
@@ -226,7 +226,7 @@ func (w *Wire) Wrap(next http.RoundTripper) http.RoundTripper {
 		if err != nil {
 			return nil, err
 		}
-		readable(r, req.Header.Get("Content-Type"))
+		convertBodyToJSON(r, req.Header.Get("Content-Type"))
 		return w.roundTrip(req, r, next)
 	})
 }
@@ -255,24 +255,24 @@ func (w *Wire) forward(req *http.Request, r *Request, next http.RoundTripper) (*
 	if err != nil {
 		return nil, err
 	}
-	w.answered(r, resp.StatusCode)
+	w.recordResponse(r, resp.StatusCode)
 	return resp, nil
 }
 
 func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) (*http.Response, error) {
 	ctx := req.Context()
-	if err := w.pass(ctx, r.Resource, false); err != nil {
+	if err := w.awaitUnblocked(ctx, r.Resource, false); err != nil {
 		return nil, err
 	}
-	w.note(r)
-	hit := w.hit(r)
-	if err := hit.before(ctx, w, r); err != nil {
+	w.recordRequest(r)
+	hit := w.matchFault(r)
+	if err := hit.runBefore(ctx, w, r); err != nil {
 		return nil, err
 	}
 	if w.isDead() {
 		return nil, ErrCut
 	}
-	if hit.answersAlone() {
+	if hit.shouldSkipServer() {
 		w.log("%s %s answered %d instead of the API server", w.name, r, hit.fault.Status)
 		return Refusal(req, hit.fault.Status), nil
 	}
@@ -280,7 +280,7 @@ func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) 
 	if err != nil {
 		return nil, err
 	}
-	resp, err = hit.after(w, r, req, resp)
+	resp, err = hit.runAfter(w, r, req, resp)
 	if err != nil {
 		return nil, err
 	}
@@ -289,13 +289,13 @@ func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) 
 		return nil, ErrCut
 	}
 	if r.Verb == "watch" {
-		resp.Body = &stream{ReadCloser: resp.Body, wire: w, resource: r.Resource, ctx: ctx}
+		resp.Body = &watchBody{ReadCloser: resp.Body, wire: w, resource: r.Resource, ctx: ctx}
 	}
 	return resp, nil
 }
 
-// stream is the body of a watch response. It can delay events.
-type stream struct {
+// watchBody is the body of a watch response. It can delay events.
+type watchBody struct {
 	io.ReadCloser
 	wire     *Wire
 	resource string
@@ -303,12 +303,12 @@ type stream struct {
 }
 
 // Read implements io.Reader.
-func (s *stream) Read(p []byte) (int, error) {
+func (s *watchBody) Read(p []byte) (int, error) {
 	n, err := s.ReadCloser.Read(p)
-	if held := s.wire.pass(s.ctx, s.resource, true); held != nil {
+	if held := s.wire.awaitUnblocked(s.ctx, s.resource, true); held != nil {
 		return 0, held
 	}
-	s.wire.passed(s.resource, p[:n])
+	s.wire.recordEvents(s.resource, p[:n])
 	return n, err
 }
 
@@ -332,13 +332,13 @@ func (w *Wire) AwaitEvent(ctx context.Context, resource, text string) error {
 	}
 }
 
-// passed records delivered watch events.
-func (w *Wire) passed(resource string, events []byte) {
+// recordEvents records delivered watch events.
+func (w *Wire) recordEvents(resource string, events []byte) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.events != nil {
 		w.events[resource] = append(w.events[resource], events...)
-		w.tell()
+		w.notifyWaiters()
 	}
 }
 

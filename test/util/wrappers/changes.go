@@ -90,18 +90,18 @@ func Quiet(from, to string) ProviderChange {
 
 // Timeout sets spec.timeout.
 func Timeout(d time.Duration) ProviderChange {
-	return func(p *v1alpha1.NotificationProvider) { p.Spec.Timeout = hold(d) }
+	return func(p *v1alpha1.NotificationProvider) { p.Spec.Timeout = toDuration(d) }
 }
 
 // LeaseDuration sets spec.leaseDuration.
 func LeaseDuration(d time.Duration) ProviderChange {
-	return func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration = hold(d) }
+	return func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration = toDuration(d) }
 }
 
 // Retry sets spec.retry.
 func Retry(deadline, initial, longest time.Duration) ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
-		p.Spec.Retry = v1alpha1.RetryPolicy{Deadline: hold(deadline), InitialBackoff: hold(initial), MaxBackoff: hold(longest)}
+		p.Spec.Retry = v1alpha1.RetryPolicy{Deadline: toDuration(deadline), InitialBackoff: toDuration(initial), MaxBackoff: toDuration(longest)}
 	}
 }
 

@@ -18,8 +18,8 @@ import (
 )
 
 // UID derives a UID from a string, so that test output is deterministic.
-func UID(words string) types.UID {
-	return types.UID(uuid.NewSHA1(uuid.NameSpaceURL, []byte(words)).String())
+func UID(seed string) types.UID {
+	return types.UID(uuid.NewSHA1(uuid.NameSpaceURL, []byte(seed)).String())
 }
 
-func at(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
+func toTime(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }

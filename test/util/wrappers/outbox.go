@@ -48,7 +48,7 @@ func (w *Outbox) Owner(item *v1alpha1.WorkItem) *Outbox {
 
 // Deleting sets metadata.deletionTimestamp and the finalizer that it requires.
 func (w *Outbox) Deleting(t time.Time) *Outbox {
-	w.outbox.DeletionTimestamp = at(t)
+	w.outbox.DeletionTimestamp = toTime(t)
 	w.outbox.Finalizers = []string{"example.com/test"}
 	return w
 }
@@ -80,14 +80,14 @@ func (w *Outbox) Phase(p v1alpha1.OutboxPhase) *Outbox {
 // Finished sets status.phase and status.finishedTime.
 func (w *Outbox) Finished(p v1alpha1.OutboxPhase, t time.Time) *Outbox {
 	w.outbox.Status.Phase = p
-	w.outbox.Status.FinishedTime = at(t)
+	w.outbox.Status.FinishedTime = toTime(t)
 	return w
 }
 
 // Attempts sets status.attempts and the time of the first attempt.
 func (w *Outbox) Attempts(n int32, first time.Time) *Outbox {
 	w.outbox.Status.Attempts = n
-	w.outbox.Status.FirstAttemptTime, w.outbox.Status.RetryStartTime = at(first), at(first)
+	w.outbox.Status.FirstAttemptTime, w.outbox.Status.RetryStartTime = toTime(first), toTime(first)
 	return w
 }
 
@@ -99,7 +99,7 @@ func (w *Outbox) LastAttempt(holder string, outcome v1alpha1.AttemptOutcome, rea
 
 // NextAttempt sets status.nextAttemptTime.
 func (w *Outbox) NextAttempt(t time.Time) *Outbox {
-	w.outbox.Status.NextAttemptTime = at(t)
+	w.outbox.Status.NextAttemptTime = toTime(t)
 	return w
 }
 
@@ -107,7 +107,7 @@ func (w *Outbox) NextAttempt(t time.Time) *Outbox {
 func (w *Outbox) Excused(seconds int64, since *time.Time) *Outbox {
 	w.outbox.Status.ExcusedSeconds = seconds
 	if since != nil {
-		w.outbox.Status.ExcusedSince = at(*since)
+		w.outbox.Status.ExcusedSince = toTime(*since)
 	}
 	return w
 }

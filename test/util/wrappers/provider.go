@@ -24,14 +24,14 @@ func MakeProvider(name, namespace string) *Provider {
 			Type:    v1alpha1.ProviderWebhook,
 			Webhook: &v1alpha1.WebhookProvider{URL: "https://hooks.example.com/" + name},
 			Idempotency: v1alpha1.Idempotency{
-				Mode: v1alpha1.IdempotencyNone, Dialect: v1alpha1.DialectIETF, Window: hold(24 * time.Hour),
+				Mode: v1alpha1.IdempotencyNone, Dialect: v1alpha1.DialectIETF, Window: toDuration(24 * time.Hour),
 			},
 			OnAmbiguous:      v1alpha1.AmbiguousRetry,
-			Timeout:          hold(10 * time.Second),
-			LeaseDuration:    hold(time.Minute),
-			Retry:            v1alpha1.RetryPolicy{Deadline: hold(24 * time.Hour), InitialBackoff: hold(time.Second), MaxBackoff: hold(10 * time.Minute)},
+			Timeout:          toDuration(10 * time.Second),
+			LeaseDuration:    toDuration(time.Minute),
+			Retry:            v1alpha1.RetryPolicy{Deadline: toDuration(24 * time.Hour), InitialBackoff: toDuration(time.Second), MaxBackoff: toDuration(10 * time.Minute)},
 			MaxInFlight:      16,
-			TTLAfterFinished: hold(168 * time.Hour),
+			TTLAfterFinished: toDuration(168 * time.Hour),
 		},
 	}}
 }
@@ -68,7 +68,7 @@ func (w *Provider) URL(url string) *Provider {
 // URLFrom takes the URL from a Secret.
 func (w *Provider) URLFrom(name, key string) *Provider {
 	w.provider.Spec.Webhook.URL = ""
-	w.provider.Spec.Webhook.URLFrom = &v1alpha1.SecretSource{SecretKeyRef: ref(name, key)}
+	w.provider.Spec.Webhook.URLFrom = &v1alpha1.SecretSource{SecretKeyRef: secretKeyRef(name, key)}
 	return w
 }
 
@@ -77,14 +77,14 @@ func (w *Provider) Signed(name, key string) *Provider { return w.With(SignedWith
 
 // CA names the Secret with the CA bundle.
 func (w *Provider) CA(name, key string) *Provider {
-	w.provider.Spec.Webhook.TLS = &v1alpha1.WebhookTLS{CASecretRef: ref(name, key)}
+	w.provider.Spec.Webhook.TLS = &v1alpha1.WebhookTLS{CASecretRef: secretKeyRef(name, key)}
 	return w
 }
 
 // HeaderFrom adds a header whose value is in a Secret.
 func (w *Provider) HeaderFrom(header, name, key string) *Provider {
 	w.provider.Spec.Webhook.Headers = append(w.provider.Spec.Webhook.Headers, v1alpha1.WebhookHeader{
-		Name: header, ValueFrom: &v1alpha1.SecretSource{SecretKeyRef: ref(name, key)},
+		Name: header, ValueFrom: &v1alpha1.SecretSource{SecretKeyRef: secretKeyRef(name, key)},
 	})
 	return w
 }
@@ -92,7 +92,7 @@ func (w *Provider) HeaderFrom(header, name, key string) *Provider {
 // Keyed sets the idempotency mode to Keyed with the given window.
 func (w *Provider) Keyed(window time.Duration) *Provider {
 	w.provider.Spec.Idempotency.Mode = v1alpha1.IdempotencyKeyed
-	w.provider.Spec.Idempotency.Window = hold(window)
+	w.provider.Spec.Idempotency.Window = toDuration(window)
 	return w
 }
 
@@ -118,7 +118,7 @@ func (w *Provider) Suspend() *Provider { return w.With(Suspended) }
 
 // TTL sets spec.ttlAfterFinished.
 func (w *Provider) TTL(d time.Duration) *Provider {
-	w.provider.Spec.TTLAfterFinished = hold(d)
+	w.provider.Spec.TTLAfterFinished = toDuration(d)
 	return w
 }
 
@@ -142,8 +142,8 @@ func (w *Provider) Pause(p *v1alpha1.ProviderPause) *Provider {
 	return w
 }
 
-func ref(name, key string) v1alpha1.SecretKeyReference {
+func secretKeyRef(name, key string) v1alpha1.SecretKeyReference {
 	return v1alpha1.SecretKeyReference{Name: name, Key: key}
 }
 
-func hold(d time.Duration) metav1.Duration { return metav1.Duration{Duration: d} }
+func toDuration(d time.Duration) metav1.Duration { return metav1.Duration{Duration: d} }

@@ -74,7 +74,7 @@ func (w *WorkItem) Assignee(s string) *WorkItem {
 
 // Due sets spec.dueTime to exactly this time.
 func (w *WorkItem) Due(t time.Time) *WorkItem {
-	w.item.Spec.DueTime = at(t)
+	w.item.Spec.DueTime = toTime(t)
 	return w
 }
 
@@ -121,7 +121,7 @@ func (w *WorkItem) Level(n int32) *WorkItem {
 
 // OverdueTime sets status.overdueTime.
 func (w *WorkItem) OverdueTime(t time.Time) *WorkItem {
-	w.item.Status.OverdueTime = at(t)
+	w.item.Status.OverdueTime = toTime(t)
 	return w
 }
 

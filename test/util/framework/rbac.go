@@ -22,7 +22,7 @@ func (e *Env) Allow(account string, rule rbacv1.PolicyRule) {
 	e.Create(&rbacv1.RoleBinding{
 		ObjectMeta: meta, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: account}, Subjects: []rbacv1.Subject{subject},
 	})
-	e.awaitRight(subject, e.Namespace, rule)
+	e.awaitPermission(subject, e.Namespace, rule)
 }
 
 // Bind grants an installed ClusterRole to a subject in the test's namespace.
@@ -32,7 +32,7 @@ func (e *Env) Bind(role string, subject rbacv1.Subject) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: role + "-" + subject.Name},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{subject},
 	})
-	e.awaitRight(subject, e.Namespace, e.firstRule(role))
+	e.awaitPermission(subject, e.Namespace, e.firstRule(role))
 }
 
 // BindEverywhere grants an installed ClusterRole cluster-wide to a ServiceAccount of the test's namespace.
@@ -43,7 +43,7 @@ func (e *Env) BindEverywhere(role, account string) {
 		ObjectMeta: metav1.ObjectMeta{Name: role + "-" + account},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{subject},
 	})
-	e.awaitRight(subject, "", e.firstRule(role))
+	e.awaitPermission(subject, "", e.firstRule(role))
 }
 
 func (e *Env) accountSubject(name string) rbacv1.Subject {
@@ -59,9 +59,9 @@ func (e *Env) firstRule(role string) rbacv1.PolicyRule {
 	return in.Rules[0]
 }
 
-// awaitRight waits until the API server authorizes the subject for a rule. The authorizer learns of a new binding
+// awaitPermission waits until the API server authorizes the subject for a rule. The authorizer learns of a new binding
 // through a watch and denies requests until then.
-func (e *Env) awaitRight(subject rbacv1.Subject, namespace string, rule rbacv1.PolicyRule) {
+func (e *Env) awaitPermission(subject rbacv1.Subject, namespace string, rule rbacv1.PolicyRule) {
 	e.T.Helper()
 	spec := authorizationv1.SubjectAccessReviewSpec{User: subject.Name}
 	switch subject.Kind {

@@ -26,8 +26,8 @@ const (
 	body = `{"id":"1"}`
 )
 
-// story builds a history one write at a time.
-type story struct {
+// historyBuilder builds a history one write at a time.
+type historyBuilder struct {
 	t       *testing.T
 	start   time.Time
 	rv      uint64
@@ -40,9 +40,9 @@ type story struct {
 	provider *v1alpha1.NotificationProvider
 }
 
-func newStory(t *testing.T) *story {
+func newHistoryBuilder(t *testing.T) *historyBuilder {
 	t.Helper()
-	s := &story{t: t, start: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC), history: newHistory()}
+	s := &historyBuilder{t: t, start: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC), history: newHistory()}
 	s.world.Effects = map[string]int{}
 	s.item = wrappers.MakeWorkItem("report", "").UID("u1").Notify("ops").Phase(v1alpha1.PhaseOpen).Obj()
 	sum := sha256.Sum256([]byte(body))
@@ -56,12 +56,12 @@ func newStory(t *testing.T) *story {
 	return s
 }
 
-func (s *story) at(seconds float64) time.Time {
+func (s *historyBuilder) at(seconds float64) time.Time {
 	return s.start.Add(time.Duration(seconds * float64(time.Second)))
 }
 
 // write commits the current state of an object.
-func (s *story) write(obj client.Object) {
+func (s *historyBuilder) write(obj client.Object) {
 	s.t.Helper()
 	s.rv++
 	obj.SetResourceVersion(strconv.FormatUint(s.rv, 10))
@@ -74,8 +74,8 @@ func (s *story) write(obj client.Object) {
 	}
 }
 
-// overdue commits the transition with its intent.
-func (s *story) overdue() {
+// commitOverdue commits the transition with its intent.
+func (s *historyBuilder) commitOverdue() {
 	s.t.Helper()
 	s.item.Status.Phase, s.item.Status.Occurrence = v1alpha1.PhaseOverdue, 1
 	s.item.Status.Notifications = []v1alpha1.Intent{{
@@ -85,8 +85,8 @@ func (s *story) overdue() {
 	s.write(s.item)
 }
 
-// claim acquires the claim for five seconds.
-func (s *story) claim(who string, at float64) {
+// acquireClaim acquires the claim for five seconds.
+func (s *historyBuilder) acquireClaim(who string, at float64) {
 	s.t.Helper()
 	s.lease.Spec = coordinationv1.LeaseSpec{
 		HolderIdentity: &who, LeaseDurationSeconds: new(int32(5)),
@@ -95,7 +95,7 @@ func (s *story) claim(who string, at float64) {
 	s.write(s.lease)
 }
 
-func (s *story) call(who string, at float64, effects int) {
+func (s *historyBuilder) addRequest(who string, at float64, effects int) {
 	nth := len(s.world.Calls) + 1
 	s.world.Calls = append(s.world.Calls, deliverytest.Call{
 		Time: s.at(at), Key: key, Body: []byte(body), Header: http.Header{"User-Agent": {who}}, NthForKey: nth,
@@ -103,8 +103,8 @@ func (s *story) call(who string, at float64, effects int) {
 	s.world.Effects[key] += effects
 }
 
-// begin counts the second attempt.
-func (s *story) begin(who string, at float64) {
+// beginSecondAttempt counts the second attempt.
+func (s *historyBuilder) beginSecondAttempt(who string, at float64) {
 	s.t.Helper()
 	const number = 2
 	s.outbox.Status.Attempts = number
@@ -112,8 +112,8 @@ func (s *story) begin(who string, at float64) {
 	s.write(s.outbox)
 }
 
-// settle records the outcome of an attempt.
-func (s *story) settle(who string, number int32, outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase) {
+// recordOutcome records the outcome of an attempt.
+func (s *historyBuilder) recordOutcome(who string, number int32, outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase) {
 	s.t.Helper()
 	a := v1alpha1.Attempt{Number: number, Holder: who, StartTime: &metav1.Time{Time: s.at(0)}, Outcome: outcome}
 	st := &s.outbox.Status
@@ -122,23 +122,23 @@ func (s *story) settle(who string, number int32, outcome v1alpha1.AttemptOutcome
 	s.write(s.outbox)
 }
 
-func (s *story) report(phase v1alpha1.NotificationPhase, reason string) {
+func (s *historyBuilder) report(phase v1alpha1.NotificationPhase, reason string) {
 	s.t.Helper()
 	s.item.Status.Notifications[0].Phase, s.item.Status.Notifications[0].Reason = phase, reason
 	s.write(s.item)
 }
 
-// delivered builds the history up to the outcome of the first attempt.
-func (s *story) delivered(outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase, effects int) {
+// runFirstAttempt builds the history up to the outcome of the first attempt.
+func (s *historyBuilder) runFirstAttempt(outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase, effects int) {
 	s.t.Helper()
 	s.write(s.provider)
 	s.write(s.item)
-	s.overdue()
+	s.commitOverdue()
 	s.write(s.outbox)
-	s.claim("a", 1)
-	s.call("a", 1.1, effects)
-	s.settle("a", 1, outcome, phase)
+	s.acquireClaim("a", 1)
+	s.addRequest("a", 1.1, effects)
+	s.recordOutcome("a", 1, outcome, phase)
 }
 
-// otherUID makes later writes of the outbox belong to a different object.
-func (s *story) otherUID(uid types.UID) { s.outbox.UID = uid }
+// replaceOutboxUID makes later writes of the outbox belong to a different object.
+func (s *historyBuilder) replaceOutboxUID(uid types.UID) { s.outbox.UID = uid }

@@ -21,14 +21,14 @@ import (
 // A restarted API server has no earlier events, so a watch that asks for them fails as expired. etcd still has every
 // version, so the missed changes are listed revision by revision.
 
-// bridge records what happened to one kind after the revision from, and returns the
+// backfill records what happened to one kind after the revision from, and returns the
 // revision up to which it did.
-func (r *Recorder) bridge(ctx context.Context, list client.ObjectList, from string) (to string, err error) {
+func (r *Recorder) backfill(ctx context.Context, list client.ObjectList, from string) (to string, err error) {
 	now, err := r.listAt(ctx, list, "", metav1.NamespaceAll)
 	if err != nil {
 		return "", err
 	}
-	namespaces, err := r.remembered(now)
+	namespaces, err := r.recordedNamespaces(now)
 	if err != nil {
 		return "", err
 	}
@@ -39,15 +39,15 @@ func (r *Recorder) bridge(ctx context.Context, list client.ObjectList, from stri
 		return "", fmt.Errorf("the revisions %q and %q are no numbers", from, to)
 	}
 	for _, namespace := range namespaces {
-		if err := r.bridgeIn(ctx, list, namespace, first, last); err != nil {
+		if err := r.backfillNamespace(ctx, list, namespace, first, last); err != nil {
 			return "", err
 		}
 	}
 	return to, nil
 }
 
-// bridgeIn records the changes in one namespace between two revisions.
-func (r *Recorder) bridgeIn(ctx context.Context, list client.ObjectList, namespace string, first, last uint64) error {
+// backfillNamespace records the changes in one namespace between two revisions.
+func (r *Recorder) backfillNamespace(ctx context.Context, list client.ObjectList, namespace string, first, last uint64) error {
 	before := map[id]client.Object{}
 	for revision := first; revision <= last; revision++ {
 		at := strconv.FormatUint(revision, 10)
@@ -71,7 +71,7 @@ func (r *Recorder) bridgeIn(ctx context.Context, list client.ObjectList, namespa
 		}
 		for k, obj := range before {
 			if there[k] == nil {
-				if err := r.addGone(obj, at); err != nil {
+				if err := r.addDeletion(obj, at); err != nil {
 					return err
 				}
 			}
@@ -81,13 +81,13 @@ func (r *Recorder) bridgeIn(ctx context.Context, list client.ObjectList, namespa
 	return nil
 }
 
-// remembered returns the namespaces that are being recorded, plus new ones in the list. It skips forgotten namespaces,
+// recordedNamespaces returns the namespaces that are being recorded, plus new ones in the list. It skips forgotten namespaces,
 // because they may be large and each revision costs a list request.
-func (r *Recorder) remembered(now client.ObjectList) ([]string, error) {
+func (r *Recorder) recordedNamespaces(now client.ObjectList) ([]string, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	out := map[string]bool{}
-	for namespace, h := range r.spaces {
+	for namespace, h := range r.namespaces {
 		out[namespace] = h != nil
 	}
 	if err := meta.EachListItem(now, func(o runtime.Object) error {
@@ -106,8 +106,8 @@ func (r *Recorder) remembered(now client.ObjectList) ([]string, error) {
 	return slices.Sorted(maps.Keys(out)), nil
 }
 
-// addGone records that an object was deleted at a revision.
-func (r *Recorder) addGone(obj client.Object, at string) error {
+// addDeletion records that an object was deleted at a revision.
+func (r *Recorder) addDeletion(obj client.Object, at string) error {
 	gone, ok := obj.DeepCopyObject().(client.Object)
 	if !ok {
 		return fmt.Errorf("%T is no object", obj)

@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -199,7 +200,7 @@ func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *reserv
 // tried again.
 func (r *Reconciler) claimRefused(ctx context.Context, f outbox.Facts, refusal kube.Refusal) error {
 	return r.holdUp(ctx, f, outbox.Decision{
-		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: "the API server refuses the claim: " + refusal.Words, At: refusal.Until,
+		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Words), At: refusal.Until,
 	})
 }
 

@@ -60,6 +60,7 @@ type Reconciler struct {
 	clock    clock.WithTicker
 	backlog  *backlog
 	known    kube.Versions
+	messages kube.MessageGuard
 
 	mu      sync.Mutex
 	seen    map[types.NamespacedName]types.UID
@@ -125,6 +126,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		Failed: r.pauses.Failure(provider), Waiting: r.backlog.waiting(provider, now),
 	}
 	status := Next(facts)
+	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
 	if wait := r.disputed(provider, status, now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
@@ -146,6 +148,7 @@ func (r *Reconciler) write(ctx context.Context, provider *v1alpha1.NotificationP
 	}
 	r.known.Wrote(updated, r.clock.Now())
 	r.noteWritten(updated)
+	r.messages.Wrote(provider.UID, status.Conditions)
 	r.pauses.Written(updated, learned)
 	ready := readyOf(status)
 	logf.FromContext(ctx).Info("Committed status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)

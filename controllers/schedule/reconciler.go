@@ -42,6 +42,7 @@ type Reconciler struct {
 	events     kube.Recorder
 	versions   kube.Versions
 	rejections kube.Refusals
+	messages   kube.MessageGuard
 }
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a stale read would be unsafe.

@@ -38,12 +38,14 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	if upcoming := after.Status.UpcomingDueTime; upcoming != nil && upcoming.After(p.now) {
 		p.requeueBy(upcoming.Time)
 	}
+	p.messages.KeepRewordings(before.UID, before.Status.Conditions, after.Status.Conditions)
 	if equality.Semantic.DeepEqual(before.Status, after.Status) {
 		return nil
 	}
 	if err := p.client.Status().Update(ctx, after); err != nil {
 		return err
 	}
+	p.messages.Wrote(after.UID, after.Status.Conditions)
 	p.versions.Wrote(after, p.clock.Now())
 	logf.FromContext(ctx).V(1).Info("Committed status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes} {

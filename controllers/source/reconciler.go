@@ -52,6 +52,7 @@ type Reconciler struct {
 	feeds    *feedRegistry
 	queue    workqueue.TypedRateLimitingInterface[ctrl.Request]
 	versions kube.Versions
+	messages kube.MessageGuard
 	warnings *warnings
 
 	mu sync.Mutex

@@ -55,6 +55,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	if state.hasStarted() && sum.pending == 0 {
 		setSummary(updated, &sum, now)
 	}
+	r.messages.KeepRewordings(src.UID, src.Status.Conditions, updated.Status.Conditions)
 	if equality.Semantic.DeepEqual(updated.Status, src.Status) {
 		return ctrl.Result{}, nil
 	}
@@ -72,6 +73,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	state.lastStatusWrite = now
+	r.messages.Wrote(src.UID, updated.Status.Conditions)
 	r.warnAboutNewProblems(src, updated)
 	return ctrl.Result{}, nil
 }

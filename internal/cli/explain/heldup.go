@@ -29,7 +29,7 @@ func (e explainer) heldUp(f outbox.Facts, d outbox.Decision) Answer {
 	name := f.Outbox.Spec.ProviderName
 	a := Answer{
 		State:   State(d.Reason),
-		Why:     sentence(d.Message),
+		Why:     sentence(d.Message.String()),
 		Next:    "It is sent as soon as that is put right. The wait does not count towards its deadline.",
 		Command: e.showProvider(name),
 	}

@@ -4,7 +4,6 @@
 package apiutil
 
 import (
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,17 +36,4 @@ func IsSharedWith(provider *v1alpha1.NotificationProvider, namespace map[string]
 	}
 	selector, err := metav1.LabelSelectorAsSelector(with.NamespaceSelector.Unbounded())
 	return err == nil && selector.Matches(labels.Set(namespace))
-}
-
-// SharingAdvice is what a message adds that says that items of a namespace name providers that are not there.
-// It reads the same for one that does not exist and for one that is not shared. It is empty if all of them
-// would be in the same namespace. unreadable tells that the operator may not read the labels of namespaces.
-func SharingAdvice(namespace string, unreadable bool, names ...string) string {
-	switch {
-	case !slices.ContainsFunc(names, func(name string) bool { return IsCrossNamespace(namespace, name) }):
-		return ""
-	case unreadable:
-		return "; this operator may not read the labels of namespaces, so it uses no provider of another one"
-	}
-	return "; a provider of another namespace must also be shared with this one"
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
@@ -81,7 +82,7 @@ type Decision struct {
 	// Message belongs to Block, and to End if it says more than the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
-	Message string
+	Message conditions.Message
 }
 
 // Decide says what to do about an outbox. The order of the questions is the policy: first what
@@ -113,7 +114,7 @@ func Decide(f Facts) Decision {
 // belongs to an earlier occurrence.
 func checkIntent(f Facts) (Decision, bool) {
 	if !isWellFormed(f.Outbox) {
-		return Decision{Action: Block, Reason: v1alpha1.ReasonNotRequested, Message: notRequested}, true
+		return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested), true
 	}
 	if f.Item == nil {
 		if !f.IsItemLive {
@@ -136,7 +137,7 @@ func checkIntent(f Facts) (Decision, bool) {
 		// occurrence began, all before the outbox was created.
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	}
-	return Decision{Action: Block, Reason: v1alpha1.ReasonNotRequested, Message: notRequested}, true
+	return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested), true
 }
 
 // hasCountedAttempt tells whether an attempt was made after a check of the intent. A lost holder proves
@@ -144,8 +145,6 @@ func checkIntent(f Facts) (Decision, bool) {
 func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastAttemptReason(st) != v1alpha1.ReasonHolderLost)
 }
-
-const notRequested = "no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it"
 
 // checkSuppression applies intent.Evaluate.
 func checkSuppression(f Facts) (Decision, bool) {
@@ -172,11 +171,12 @@ func checkProvider(f Facts) (Decision, bool) {
 	p, name := f.Provider, f.Outbox.Spec.ProviderName
 	switch {
 	case p == nil:
-		return lacking(f), true
+		hint := conditions.SharingHint(f.Outbox.Namespace, f.CannotReadNamespaces, name)
+		return blockWith(v1alpha1.ReasonProviderNotFound, conditions.AwaitingProvider.With(name).Append(hint)), true
 	case p.Spec.Suspend:
-		return blockWith(v1alpha1.ReasonProviderSuspended, "the NotificationProvider "+name+" is suspended"), true
+		return blockWith(v1alpha1.ReasonProviderSuspended, conditions.ProviderSuspended.With(name)), true
 	case p.Spec.Type != f.Outbox.Spec.Payload.Format:
-		return blockWith(v1alpha1.ReasonFormatMismatch, "the body was rendered for a provider of type "+string(f.Outbox.Spec.Payload.Format)+", and "+name+" is now of type "+string(p.Spec.Type)), true
+		return blockWith(v1alpha1.ReasonFormatMismatch, conditions.FormatMismatch.With(name, string(f.Outbox.Spec.Payload.Format), string(p.Spec.Type))), true
 	}
 	if c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Status == metav1.ConditionFalse &&
 		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
@@ -187,22 +187,11 @@ func checkProvider(f Facts) (Decision, bool) {
 			// The last attempt says why, and the time already does not count.
 			return Decision{Action: Wait, At: SoonerWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
 		}
-		d := blockWith(v1alpha1.ReasonProviderNotReady, "the NotificationProvider "+name+" is not Ready: "+pause.Reason)
+		d := blockWith(v1alpha1.ReasonProviderNotReady, conditions.ProviderNotReady.With(name, pause.Reason))
 		d.At = apiutil.TimeOf(pause.Until)
 		return d, true
 	}
 	return Decision{}, false
-}
-
-// lacking holds an outbox up that has no provider. Released versions do not know that one of another namespace must
-// also be shared. Their words stay where they are stored; see blockWith.
-func lacking(f Facts) Decision {
-	name := f.Outbox.Spec.ProviderName
-	d := blockWith(v1alpha1.ReasonProviderNotFound, "waiting for the NotificationProvider "+name+" to be created")
-	if apiutil.DeliveredCondition(&f.Outbox.Status).Message != d.Message {
-		d.Message += apiutil.SharingAdvice(f.Outbox.Namespace, f.CannotReadNamespaces, name)
-	}
-	return d
 }
 
 // IsReplayedSincePause tells whether a person asked to send a notification after its provider was parked.
@@ -241,7 +230,7 @@ func checkDeadline(f Facts) (Decision, bool) {
 		}
 		if !f.RefusesAll { // Otherwise it is tried again, like those that were refused after it.
 			d := finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
-			d.Message = apiutil.DeliveredCondition(st).Message
+			d.Message = conditions.Message{apiutil.DeliveredCondition(st).Message}
 			return d, true
 		}
 	}
@@ -296,9 +285,6 @@ func finishAs(phase v1alpha1.OutboxPhase, reason string) Decision {
 	return Decision{Action: Finish, Phase: phase, Reason: reason}
 }
 
-// blockWith is the decision to hold an outbox up. The message is stored and compared. If two
-// versions of the operator had different words for the same thing, their replicas would
-// overwrite each other's during a rolling update, without end.
-func blockWith(reason, message string) Decision {
+func blockWith(reason string, message conditions.Message) Decision {
 	return Decision{Action: Block, Reason: reason, Message: message}
 }

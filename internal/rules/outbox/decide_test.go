@@ -356,7 +356,7 @@ func TestDecide(t *testing.T) {
 			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(outbox.Decision{}, "Message")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
-			if (got.Action == outbox.Block) != (got.Message != "") {
+			if (got.Action == outbox.Block) != (got.Message.String() != "") {
 				t.Errorf("%+v: a message goes with what is held up, and with nothing else", got)
 			}
 		})

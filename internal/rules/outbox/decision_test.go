@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -228,7 +229,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	ob, start := running(provider, 1)
 	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
 	ob.Status = outbox.RecordDecision(ob, provider, nil, outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
-	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}, noon)
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
 	later := noon.Add(48 * time.Hour)
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: later}); d.Action != outbox.Attempt {
 		t.Errorf("got %+v, want to send", d)

@@ -6,6 +6,7 @@ package outbox
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -70,7 +71,7 @@ func endAtDeadline(st *v1alpha1.NotificationOutboxStatus) Decision {
 	d := finishAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
 	if HasPartialDelivery(st) {
 		d.Reason = outcome.ReasonPartiallyDelivered
-		d.Message = "the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones"
+		d.Message = conditions.Message{"the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones"}
 	}
 	return d
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -46,9 +47,9 @@ func checkQuietHours(f Facts) (Decision, bool) {
 	until, waits := quietUntil(f)
 	switch {
 	case waits && until.IsZero():
-		return blockWith(v1alpha1.ReasonQuietHours, "the quiet hours of the NotificationProvider "+f.Outbox.Spec.ProviderName+" never end"), true
+		return blockWith(v1alpha1.ReasonQuietHours, conditions.QuietForever.With(f.Outbox.Spec.ProviderName)), true
 	case waits:
-		d := blockWith(v1alpha1.ReasonQuietHours, "quiet hours delay it until "+until.UTC().Format(time.RFC3339))
+		d := blockWith(v1alpha1.ReasonQuietHours, conditions.QuietUntil.With(until.UTC().Format(time.RFC3339)))
 		d.At = until
 		return d, true
 	case apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:

@@ -320,7 +320,7 @@ func TestQuietHours_SayUntilWhen(t *testing.T) {
 		s := newScene()
 		s.provider = hook().With(tc.quiet).Obj()
 		d := s.decide()
-		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message, tc.words) {
+		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message.String(), tc.words) {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

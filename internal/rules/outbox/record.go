@@ -226,7 +226,7 @@ func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, p
 func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	finish(&st, d.Phase, provider, now)
-	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message, endMessages[d.Reason]), ob.Generation, now)
+	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message.String(), endMessages[d.Reason]), ob.Generation, now)
 	return st
 }
 
@@ -258,7 +258,8 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 			countRetries(&st, now)
 		}
 	}
-	setDelivered(&st, metav1.ConditionFalse, d.Reason, d.Message, ob.Generation, now)
+	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), d.Reason, ob.Generation)
+	setDelivered(&st, metav1.ConditionFalse, d.Reason, message, ob.Generation, now)
 	return st
 }
 

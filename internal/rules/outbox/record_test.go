@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -277,7 +278,7 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}
+	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}
 	long := noon.Add(-30 * 24 * time.Hour)
 	claimed := noon.Add(-time.Minute)
 	lost := &outbox.LostAttempt{Holder: "b", Since: stampOf(claimed)}
@@ -316,7 +317,7 @@ func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}
+	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}
 	for _, since := range []time.Duration{-time.Hour, time.Minute} {
 		item, _, ob := pair(provider)
 		ob.Status = outbox.RecordBlocked(ob, provider, suspended, noon.Add(since))
@@ -340,8 +341,8 @@ func TestExcusedTimeAddsUp(t *testing.T) {
 		t.Errorf("excused %d s since %s, want 600", ob.Status.ExcusedSeconds, ob.Status.ExcusedSince)
 	}
 	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(503), at(12*time.Minute), at(12*time.Minute))
-	ob.Status = outbox.RecordBlocked(ob, nil, outbox.Decision{Reason: v1alpha1.ReasonProviderNotFound, Message: "gone"}, at(20*time.Minute))
-	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: "suspended"}, at(25*time.Minute))
+	ob.Status = outbox.RecordBlocked(ob, nil, outbox.Decision{Reason: v1alpha1.ReasonProviderNotFound, Message: conditions.Message{"gone"}}, at(20*time.Minute))
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, at(25*time.Minute))
 	ob.Status, _ = outbox.BeginAttempt(ob, provider, nil, "a", at(30*time.Minute))
 	if ob.Status.ExcusedSeconds != 1200 {
 		t.Errorf("excused %d s, want 1200", ob.Status.ExcusedSeconds)
@@ -358,7 +359,7 @@ func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 		v1alpha1.ReasonClaimRefused: false, v1alpha1.ReasonNotRequested: false,
 	} {
 		_, _, ob := pair(provider)
-		d := outbox.Decision{Action: outbox.Block, Reason: reason, Message: "words"}
+		d := outbox.Decision{Action: outbox.Block, Reason: reason, Message: conditions.Message{"words"}}
 		ob.Status = outbox.RecordBlocked(ob, provider, d, noon)
 		if again := outbox.RecordBlocked(ob, provider, d, noon.Add(time.Minute)); !equality.Semantic.DeepEqual(again, ob.Status) {
 			t.Errorf("%s is recorded twice:\n%s", reason, cmp.Diff(ob.Status, again))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -29,9 +30,9 @@ const seeEvents = "; the Events of its own namespace say more"
 
 // NotReadyMessage is what an outbox says of a provider that cannot be called. That of another namespace leaves out the
 // message, which names a Secret.
-func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) string {
+func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) conditions.Message {
 	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
-		return message
+		return conditions.Message{message}
 	}
-	return "the NotificationProvider " + ob.Spec.ProviderName + " is not Ready: " + reason
+	return conditions.ProviderNotReady.With(ob.Spec.ProviderName, reason)
 }

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package conditions
+
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+// The Ready condition of a WorkItem. Arguments are lists of names.
+var (
+	UpToDate           = Message{"the status is up to date with the spec", "the status answers to the spec"}
+	OutboxNameConflict = Message{"another object has the name of the outbox, delete it: $1"}
+	OutboxCreateDenied = Message{"the API server refuses to create the outbox $1"}
+	AwaitingProviders  = Message{"waiting for the NotificationProvider to be created: $1"}
+)
+
+// The ProviderMissing condition of a WorkItem. The argument is a list of providers.
+var (
+	MissingProviderIsDue = Message{"nobody was notified through $1: this namespace has no such NotificationProvider; create it, or correct its name in the item"}
+	MissingProvider      = Message{"this namespace has no NotificationProvider $1; create it before the item is due, or correct its name in the item"}
+)
+
+// The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
+var (
+	DueAt             = Message{"due at $1"}
+	SnoozedUntil      = Message{"due at $1, snoozed until $2"}
+	NoDueTime         = Message{"the item has no dueTime"}
+	Completed         = Message{"the item is completed"}
+	Cancelled         = Message{"the item is cancelled"}
+	Acknowledged      = Message{"somebody has it"}
+	AcknowledgedBy    = Message{"$1 has it"}
+	AcknowledgedUntil = Message{" until $1"}
+)
+
+// The Notified condition of a WorkItem.
+var (
+	FinishedBeforeDue = Message{"the item ended before anybody had to be notified"}
+	NoTargets         = Message{"spec.notify and spec.escalations name nobody"}
+	NothingDue        = Message{"nobody had to be notified yet"}
+	SomePending       = Message{"at least one notification is not finished"}
+	AllSent           = Message{"every notification is Sent"}
+	SomeNotSent       = Message{"at least one notification ended without being sent; see status.notifications"}
+)
+
+// The Delivered condition of a blocked NotificationOutbox. The first argument is the provider, except in QuietUntil
+// and ClaimDenied.
+var (
+	NotRequested      = Message{"no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it"}
+	AwaitingProvider  = Message{"waiting for the NotificationProvider $1 to be created"}
+	ProviderSuspended = Message{"the NotificationProvider $1 is suspended"}
+	ProviderNotReady  = Message{"the NotificationProvider $1 is not Ready: $2"}
+	FormatMismatch    = Message{"the body was rendered for a provider of type $2, and $1 is now of type $3"}
+	QuietForever      = Message{"the quiet hours of the NotificationProvider $1 never end"}
+	QuietUntil        = Message{"quiet hours delay it until $1"}
+	ClaimDenied       = Message{"the API server refuses the claim: $1"}
+)
+
+// Hints about a missing provider in another namespace. fcd4b56 has no shared providers and writes no hint.
+var (
+	mustBeShared         = Message{"; a provider of another namespace must also be shared with this one", ""}
+	cannotReadNamespaces = Message{"; this operator may not read the labels of namespaces, so it uses no provider of another one", ""}
+)
+
+// SharingHint returns the suffix for a message about missing providers. It is the same for a provider that does not
+// exist and one that is not shared, so it reveals nothing about other namespaces.
+func SharingHint(namespace string, isUnreadable bool, providers ...string) Message {
+	switch {
+	case !slices.ContainsFunc(providers, func(name string) bool { return apiutil.IsCrossNamespace(namespace, name) }):
+		return Message{""}
+	case isUnreadable:
+		return cannotReadNamespaces
+	}
+	return mustBeShared
+}

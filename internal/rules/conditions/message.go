@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package conditions is the catalog of the condition messages that WorkItems and NotificationOutboxes recompute in
+// every reconcile.
+//
+// During a rolling update two versions reconcile the same objects. If each insisted on its own wording, they would
+// overwrite each other indefinitely, and every upgrade would rewrite every object. A stored message is therefore kept if
+// it matches any supported wording. To reword a message, put the new text first and keep the old one after it.
+//
+// Messages that are written once, such as the result of an attempt, can be reworded freely. For the other kinds, see
+// kube.MessageGuard.
+package conditions
+
+import (
+	"regexp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+// Message is a list of wordings that mean the same: the current one, followed by those of supported earlier versions.
+type Message []string
+
+var placeholder = regexp.MustCompile(`\$[1-9]`)
+
+// With replaces the placeholders $1 to $9 in every wording.
+func (m Message) With(args ...string) Message {
+	out := make(Message, len(m))
+	for i, text := range m {
+		out[i] = placeholder.ReplaceAllStringFunc(text, func(name string) string { return args[name[1]-'1'] })
+	}
+	return out
+}
+
+// Append returns each wording followed by each wording of suffix.
+func (m Message) Append(suffix Message) Message {
+	var out Message
+	for _, text := range m {
+		for _, end := range suffix {
+			out = append(out, text+end)
+		}
+	}
+	return out
+}
+
+// Truncate shortens every wording to limit bytes.
+func (m Message) Truncate(limit int) Message {
+	out := make(Message, len(m))
+	for i, text := range m {
+		out[i] = apiutil.Truncate(text, limit)
+	}
+	return out
+}
+
+// String returns the current wording.
+func (m Message) String() string {
+	if len(m) == 0 {
+		return ""
+	}
+	return m[0]
+}
+
+// Choose returns the text to write: the stored one if it is a wording of m for the same reason and generation, and
+// otherwise the current one. stored may be nil.
+func (m Message) Choose(stored *metav1.Condition, reason string, generation int64) string {
+	if stored != nil && stored.Reason == reason && stored.ObservedGeneration == generation && slices.Contains(m, stored.Message) {
+		return stored.Message
+	}
+	return m.String()
+}

@@ -48,8 +48,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	if wait > 0 {
 		return later{wait}
 	}
-	last := r.Pauses.Known(f.Provider) // It may be over. f.Pause is the one in force.
-	if wait := r.leaveToProbe(ctx, f, last); wait > 0 {
+	if wait := r.leaveToProbe(ctx, f); wait > 0 {
 		return r.wait(ctx, f, outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)})
 	}
 	ctx, stop := r.carryThrough(ctx)
@@ -66,10 +65,12 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	if err != nil {
 		return err
 	}
-	slot, wait := r.gates.take(f.Provider, newCandidate(f, rank), providerhealth.CallsAtOnce(f.Provider, last))
+	admitted, health := r.Clock.Now(), r.Pauses.Admit(f.Provider)
+	admission := health.Admission(f.Provider, admitted)
+	slot, wait := r.gates.take(f.Provider, newCandidate(f, rank), admission.Concurrency, admission.NotBefore)
 	if slot == nil {
 		d := outbox.WaitUntil(f, f.Now.Add(wait))
-		d.CountsTowardsDeadline = !providerhealth.Probed(f.Provider, last) // Until a probe is accepted the provider may still be parked.
+		d.CountsTowardsDeadline = !admission.NeedsFix
 		return r.waitForSlot(ctx, f, d)
 	}
 	job, err := r.prepare(ctx, f, slot.reservation)
@@ -93,10 +94,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	} else {
 		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}
-	if providerhealth.Alone(f.Outbox, f.Provider, last) {
-		job.alone = f.Provider.Spec.SharedWith == nil || r.Pauses.AcceptedSince(f.Provider, f.Outbox.Status.LastAttempt.StartTime)
-		job.again = !job.alone
-	}
+	job.admitted, job.prior = admitted, health.PriorRejection(f.Outbox, f.Provider)
 	if !r.courier.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) { //nolint:contextcheck // The call outlives this pass; the courier ends it.
 		slot.unused()
 	}

@@ -246,7 +246,7 @@ func TestI10_WhoWaitsForAProbeWritesNothing(t *testing.T) {
 		f.Provider.Status.Pause = providerhealth.PauseAfter(res, f.Provider, "", f.Now)
 		time.Sleep(time.Until(f.Provider.Status.Pause.Until.Time))
 		f.Now = time.Now()
-		if probe, _ := r.gates.take(f.Provider, candidate{key: named("probe")}, 1); probe == nil {
+		if probe, _ := r.gates.take(f.Provider, candidate{key: named("probe")}, 1, time.Time{}); probe == nil {
 			t.Fatal("there is no slot for the probe")
 		}
 		w.fault = &fault{request: writeOutbox}

@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
@@ -55,10 +56,9 @@ type job struct {
 	// timeout is how long the call may take.
 	timeout time.Duration
 	slot    *slot
-	// alone tells that the provider has accepted other notifications since it refused this one.
-	alone bool
-	// again tells that the provider has refused this one before, and may not have accepted any since.
-	again bool
+	// admitted is when the provider's health was checked, and prior is the state of the outbox at that time.
+	admitted time.Time
+	prior    providerhealth.PriorRejection
 }
 
 // deliver makes the call of a job and records its outcome: steps 5 and 6 of the package

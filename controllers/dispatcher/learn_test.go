@@ -4,52 +4,64 @@
 package dispatcher
 
 import (
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// One refusal amid accepted calls speaks for its notification; several in a row, and one for a
-// limit, speak for the provider.
-func TestOneRefusalSpeaksForItsNotification(t *testing.T) {
+// openBreaker records as many failed requests as open the circuit breaker.
+func openBreaker(r *Reconciler, f outbox.Facts) {
+	for range providerhealth.TripAfter {
+		r.learn(&job{outbox: f.Outbox, provider: f.Provider, admitted: time.Now()}, httpcall.FromStatus(500), time.Now())
+	}
+}
+
+// I8: a request that was not sent neither closes the breaker nor uses up its probe.
+func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
-		provider := wrappers.MakeProvider("hook", "ops").Obj()
-		answer := func(res outcome.Result) (alone bool) {
-			t.Helper()
-			p := b.must(provider, "a", 16)
-			b.turn(p)
-			alone = p.othersAccepted(res)
-			p.done(res)
-			return alone
+		w := newWard(t)
+		r := w.process("a")
+		f := w.facts(t, r)
+		openBreaker(r, f)
+		time.Sleep(providerhealth.Break(f.Provider.Spec.Retry))
+		j, err := r.prepare(t.Context(), w.facts(t, r), nil)
+		if err != nil {
+			t.Fatal(err)
 		}
-		busy, minute := asking(503, time.Second), time.Minute
-		steps := []struct {
-			name string
-			res  outcome.Result
-			want bool
-		}{
-			{"the first answer of all", busy, false},
-			{"accepted", well, false},
-			{"one amid accepted calls", busy, true},
-			{"a second one", asking(425, time.Second), true},
-			{"a third one", busy, false},
-			{"accepted again", well, false},
-			{"one again", busy, true},
-			{"a limit", asking(429, 0), false},
+		j.admitted = time.Now()
+		j.slot, _ = r.gates.take(f.Provider, candidate{key: w.key}, 1, time.Time{})
+		r.keepBack(t.Context(), j)
+		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Phase != providerhealth.Probing {
+			t.Errorf("got %+v, want Probing", a)
 		}
-		for _, step := range steps {
-			if got := answer(step.res); got != step.want {
-				t.Errorf("%s: speaks for its notification alone: %t, want %t", step.name, got, step.want)
-			}
+		if s, _ := r.gates.take(f.Provider, candidate{key: w.key}, 1, time.Time{}); s == nil {
+			t.Error("the slot for the probe is still in use")
 		}
-		time.Sleep(2 * minute)
-		if answer(busy) {
-			t.Error("a refusal two minutes after the last accepted call speaks for its notification alone")
+	})
+}
+
+func TestWaitingForTheBreakerCountsTowardsTheDeadline(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w := newWard(t)
+		r := w.process("a")
+		f := w.facts(t, r)
+		f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", At: f.Now}, httpcall.FromStatus(401), f.Now, f.Now)
+		if err := w.Status().Update(t.Context(), f.Outbox); err != nil || f.Outbox.Status.ExcusedSince == nil {
+			t.Fatalf("the deadline is not paused: %v", err)
+		}
+		openBreaker(r, f)
+		if err := r.attempt(t.Context(), f); !errors.Is(err, later{providerhealth.Break(f.Provider.Spec.Retry)}) {
+			t.Errorf("got %v, want to wait for the end of the break", err)
+		}
+		if st := w.facts(t, r).Outbox.Status; st.ExcusedSince != nil || st.Attempts != 1 {
+			t.Errorf("got %+v, want a running deadline and no new attempt", st)
 		}
 	})
 }

@@ -58,7 +58,7 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 		replicas, start := []*bench{newBench(t), newBench(t), newBench(t)}, time.Now()
 		var sent []time.Duration
 		for n := 0; len(sent) < 40; n++ {
-			s, _ := replicas[n%3].take(p, candidate{key: named("next")}, 16)
+			s, _ := replicas[n%3].take(p, candidate{key: named("next")}, 16, time.Time{})
 			if s == nil {
 				time.Sleep(100 * time.Millisecond)
 				continue

@@ -55,13 +55,13 @@ func TestTheLineHasAnOrder(t *testing.T) {
 		{key: named("critical"), since: noon.Add(time.Hour), urgency: kube.Urgency(v1alpha1.PriorityCritical)},
 		{key: named("also old"), since: noon},
 	} {
-		if p, _ := b.take(provider, c, 1); p != nil {
+		if p, _ := b.take(provider, c, 1, time.Time{}); p != nil {
 			t.Fatal("there is a second slot")
 		}
 	}
 	slot.done(well)
 	// Who comes now and is not as urgent as those that wait makes way for them.
-	if p, _ := b.take(provider, candidate{key: named("latest"), since: noon.Add(time.Minute)}, 1); p != nil {
+	if p, _ := b.take(provider, candidate{key: named("latest"), since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
 		t.Error("the latest went first")
 	}
 	for _, name := range []string{"critical", "old", "also old", "new", "latest"} {

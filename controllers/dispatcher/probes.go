@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // probeWithin is how long an outbox has to try a parked provider before another one is chosen.
@@ -43,17 +42,18 @@ type probe struct {
 
 // leaveToProbe is how long an outbox has to wait while another one tries a parked provider. It
 // is 0 if the provider is not parked, if this outbox is the one, or if a person replayed it.
-func (r *Reconciler) leaveToProbe(ctx context.Context, f outbox.Facts, pause *v1alpha1.ProviderPause) time.Duration {
+func (r *Reconciler) leaveToProbe(ctx context.Context, f outbox.Facts) time.Duration {
+	health := r.Pauses.Health(f.Provider)
 	r.probes.mu.Lock()
 	defer r.probes.mu.Unlock()
-	if !providerhealth.Probed(f.Provider, pause) {
+	if !health.Admission(f.Provider, f.Now).NeedsFix {
 		delete(r.probes.of, f.Provider.UID)
 		return 0
 	}
-	if outbox.IsReplayedSincePause(&f.Outbox.Status, pause) {
+	if outbox.IsReplayedSincePause(&f.Outbox.Status, health.Pause) {
 		return 0
 	}
-	p := r.probes.after(f.Provider.UID, pause.Since)
+	p := r.probes.after(f.Provider.UID, health.Pause.Since)
 	if f.Now.Sub(p.at) >= probeWithin {
 		r.choose(ctx, f, p)
 	}

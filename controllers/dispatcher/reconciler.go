@@ -185,8 +185,9 @@ func (r *Reconciler) gather(ctx context.Context, ob *v1alpha1.NotificationOutbox
 		return f, nil
 	}
 	f.Provider = provider
-	f.Pause = r.gates.heard(provider, r.Pauses.InForce(provider, f.Now))
-	f.RefusesAll = r.Pauses.RefusesAll(provider)
+	health := r.Pauses.Health(provider)
+	f.Pause = r.gates.heard(provider, health.Admission(provider, f.Now).Pause)
+	f.RefusesAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, r.provider(ctx, ob.Namespace))
 	f.IsOutboxMissing = func(name string) bool {
 		return apierrors.IsNotFound(r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, &v1alpha1.NotificationOutbox{}))

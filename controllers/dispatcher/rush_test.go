@@ -89,7 +89,7 @@ func (r *rush) send(t *testing.T, candidates []candidate) time.Duration {
 func (r *rush) look(t *testing.T, c candidate) (again time.Duration, done bool) {
 	t.Helper()
 	r.workers <- struct{}{}
-	p, wait := r.take(r.provider, c, 16)
+	p, wait := r.take(r.provider, c, 16, time.Time{})
 	if p != nil {
 		r.takes(r.claim)
 	}

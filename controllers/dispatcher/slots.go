@@ -4,12 +4,10 @@
 package dispatcher
 
 import (
-	"errors"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/sony/gobreaker/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
@@ -30,7 +28,7 @@ const (
 )
 
 // gates hands out the slots of all providers. A provider has as many as it may get calls at
-// once, none while its circuit breaker is open, and fewer once it has said that it gets too
+// once, and fewer once it has said that it gets too
 // many calls. take never blocks; without a slot it returns how long to wait.
 type gates struct {
 	clock clock.WithTicker
@@ -49,8 +47,6 @@ type gate struct {
 	generation int64
 	// corrected is when somebody last corrected the provider.
 	corrected *metav1.Time
-	breaker   *gobreaker.TwoStepCircuitBreaker[struct{}]
-	openUntil time.Time
 	inFlight  int
 	waiting   lines
 	// offered are the outboxes that were woken for a slot of this gate, in their order.
@@ -58,7 +54,6 @@ type gate struct {
 	// limiter is nil if the provider has no rate limit.
 	limiter *limiter
 	pacing
-	verdicts
 }
 
 func newGates(clk clock.WithTicker, wake func(types.NamespacedName)) *gates {
@@ -67,18 +62,11 @@ func newGates(clk clock.WithTicker, wake func(types.NamespacedName)) *gates {
 	}
 }
 
-// What the circuit breaker is told of a call that was not accepted.
-var (
-	errUnhealthy = errors.New("the provider is not well")
-	errNoVerdict = errors.New("the call says nothing about the provider")
-)
-
 // slot is the permission to make one call to a provider.
 type slot struct {
 	gates    *gates
 	gate     *gate
 	provider *v1alpha1.NotificationProvider
-	judge    func(error)
 	once     sync.Once
 	// reservation is nil if the provider has no rate limit.
 	reservation *reservation
@@ -86,9 +74,9 @@ type slot struct {
 }
 
 // take takes a slot for an outbox. Without one it returns how long to wait; the outbox is
-// woken earlier if a slot comes free. limit is how many calls may be in flight at once, as
-// providerhealth.CallsAtOnce says.
-func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit int) (s *slot, wait time.Duration) {
+// woken earlier if a slot comes free. limit is how many calls may be in flight at once. Before
+// notBefore the outbox neither joins the line nor wakes another one.
+func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit int, notBefore time.Time) (s *slot, wait time.Duration) {
 	g.mu.Lock()
 	gt := g.gate(provider)
 	gt.limit = limit
@@ -96,8 +84,12 @@ func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit
 	was, woken := g.came(c.key)
 	c.came = was.came // Without a slot it goes back to its place.
 	var next []types.NamespacedName
+	now := g.clock.Now()
+	isPaused := now.Before(notBefore)
 	switch {
-	case gt.inFlight >= limit || !gt.open(g.clock.Now()):
+	case isPaused:
+		wait = notBefore.Sub(now)
+	case gt.inFlight >= limit || !gt.open(now):
 		wait = gt.queue(c)
 	case !woken && gt.waiting.hasBefore(c):
 		wait = gt.queue(c)
@@ -107,15 +99,15 @@ func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit
 	case gt.inFlight+ahead >= limit: // What is free is for others that were woken.
 		wait = gt.queue(c)
 	default:
-		s, wait = g.admit(gt, provider, c)
-		if s != nil && !woken {
+		s = g.admit(gt, provider, c)
+		if !woken {
 			gt.waiting.served(c.key.Namespace)
 		}
 	}
 	if woken && s == nil {
 		gt.waiting.unserved(was)
 	}
-	if gt.isLimited() {
+	if gt.isLimited() && !isPaused {
 		next = append(next, g.offer(gt, 1)...)
 	}
 	g.mu.Unlock()
@@ -123,24 +115,17 @@ func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit
 	return s, wait
 }
 
-// admit gives away a free slot, if the circuit breaker allows it. The caller holds the mutex.
-func (g *gates) admit(gt *gate, provider *v1alpha1.NotificationProvider, c candidate) (*slot, time.Duration) {
-	judge, err := gt.breaker.Allow()
-	switch {
-	case errors.Is(err, gobreaker.ErrOpenState):
-		return nil, max(gt.openUntil.Sub(g.clock.Now()), 100*time.Millisecond)
-	case err != nil: // One call probes the provider already.
-		return nil, gt.queue(c)
-	}
+// admit gives away a free slot. The caller holds the mutex.
+func (g *gates) admit(gt *gate, provider *v1alpha1.NotificationProvider, c candidate) *slot {
 	gt.waiting.remove(c.key)
 	gt.inFlight++
 	metrics.InFlight(provider.Namespace, provider.Name, 1)
-	s := &slot{gates: g, gate: gt, provider: provider, judge: judge}
+	s := &slot{gates: g, gate: gt, provider: provider}
 	gt.prepare(s, g.clock.Now())
 	if gt.limiter != nil {
 		s.reservation = gt.limiter.newReservation(provider.UID, g.clock.Now())
 	}
-	return s, 0
+	return s
 }
 
 // queue puts an outbox in line for a slot. It returns how long to wait if nobody wakes it.
@@ -178,8 +163,7 @@ func (gt *gate) ahead(c candidate) int {
 	return n
 }
 
-// gate returns the gate of a provider. After a correction of the provider the circuit breaker
-// is closed: earlier failures say nothing about it any more. After a change of the spec the
+// gate returns the gate of a provider. A correction of the provider ends the wait after a 429. After a change of the spec the
 // limit is forgotten, too: it may lead to another receiver.
 func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
 	gt, ok := g.of[provider.UID]
@@ -203,13 +187,11 @@ func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
 		gt.pacing = pacing{pace: &ratelimit.Adaptive{}, alarm: gt.alarm, limit: gt.limit}
 	}
 	gt.generation, gt.corrected = provider.Generation, corrected
-	gt.breaker = g.breaker(gt, provider)
-	metrics.BreakerOpen(provider.Namespace, provider.Name, false)
 	return gt
 }
 
 // sweepAbove is how many gates are kept before those of providers that nobody calls are
-// forgotten. The circuit breaker of a new gate is closed.
+// forgotten.
 const sweepAbove = 1024
 
 func (g *gates) sweep() {
@@ -221,26 +203,6 @@ func (g *gates) sweep() {
 			delete(g.of, uid)
 		}
 	}
-}
-
-func (g *gates) breaker(gt *gate, provider *v1alpha1.NotificationProvider) *gobreaker.TwoStepCircuitBreaker[struct{}] {
-	open := providerhealth.Break(provider.Spec.Retry)
-	return gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
-		Name:        provider.Namespace + "/" + provider.Name,
-		MaxRequests: 1,
-		Timeout:     open,
-		ReadyToTrip: func(c gobreaker.Counts) bool { return c.ConsecutiveFailures >= providerhealth.TripAfter },
-		IsExcluded:  func(err error) bool { return errors.Is(err, errNoVerdict) },
-		OnStateChange: func(_ string, _, to gobreaker.State) {
-			if gt.generation != provider.Generation || !gt.corrected.Equal(providerhealth.LastCorrection(provider)) {
-				return // The call was made before the correction.
-			}
-			metrics.BreakerOpen(provider.Namespace, provider.Name, to != gobreaker.StateClosed)
-			if to == gobreaker.StateOpen {
-				gt.openUntil = g.clock.Now().Add(open)
-			}
-		},
-	})
 }
 
 // patience is how long an outbox waits for a slot if nobody wakes it. The more outboxes wait,
@@ -289,21 +251,15 @@ func (g *gates) endPass(key types.NamespacedName) {
 }
 
 // done gives a slot back after a call, and wakes those that go next.
-func (s *slot) done(res outcome.Result) {
-	s.release(verdict(res), func() {
-		s.answered(res)
-		s.gate.note(res, s.gates.clock.Now())
-	})
-}
+func (s *slot) done(res outcome.Result) { s.release(func() { s.answered(res) }) }
 
 // unused gives a slot back without a call having been made.
-func (s *slot) unused() { s.release(errNoVerdict, func() {}) }
+func (s *slot) unused() { s.release(func() {}) }
 
 // release gives a slot back, once. note takes in what the call has shown.
-func (s *slot) release(verdict error, note func()) {
+func (s *slot) release(note func()) {
 	s.once.Do(func() {
 		s.gates.mu.Lock()
-		s.judge(verdict)
 		s.gate.inFlight--
 		s.gate.prepared(s)
 		s.reservation.release()
@@ -314,16 +270,4 @@ func (s *slot) release(verdict error, note func()) {
 		metrics.InFlight(s.provider.Namespace, s.provider.Name, -1)
 		s.gates.wakeAll(next)
 	})
-}
-
-// verdict is what the circuit breaker is told of an outcome.
-func verdict(res outcome.Result) error {
-	switch outcome.HealthOf(res) {
-	case outcome.Well:
-		return nil
-	case outcome.Unwell:
-		return errUnhealthy
-	case outcome.Unjudged:
-	}
-	return errNoVerdict
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -51,7 +50,7 @@ func named(name string) types.NamespacedName {
 
 func (b *bench) must(provider *v1alpha1.NotificationProvider, name string, limit int) *slot {
 	b.t.Helper()
-	p, wait := b.take(provider, candidate{key: named(name)}, limit)
+	p, wait := b.take(provider, candidate{key: named(name)}, limit, time.Time{})
 	if p == nil {
 		b.t.Fatalf("%s gets no slot, and is to wait %s", name, wait)
 	}
@@ -60,7 +59,7 @@ func (b *bench) must(provider *v1alpha1.NotificationProvider, name string, limit
 
 func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, limit int) time.Duration {
 	b.t.Helper()
-	p, wait := b.take(provider, candidate{key: named(name)}, limit)
+	p, wait := b.take(provider, candidate{key: named(name)}, limit, time.Time{})
 	if p != nil {
 		b.t.Fatalf("%s gets a slot", name)
 	}
@@ -68,14 +67,6 @@ func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, li
 		b.t.Fatalf("%s is to wait %s", name, wait)
 	}
 	return wait
-}
-
-// trip opens the breaker by as many failures as it takes.
-func (b *bench) trip(provider *v1alpha1.NotificationProvider) {
-	b.t.Helper()
-	for range providerhealth.TripAfter {
-		b.must(provider, "trip", 99).done(unwell)
-	}
 }
 
 func TestGatesLimitCallsInFlight(t *testing.T) {
@@ -140,7 +131,7 @@ func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
 		want  []string
 	}{
 		"taken": {func(b *bench, provider *v1alpha1.NotificationProvider) {
-			if p, _ := b.take(provider, urgent, 1); p == nil {
+			if p, _ := b.take(provider, urgent, 1, time.Time{}); p == nil {
 				b.t.Error("the first gets no slot")
 			} else {
 				p.done(well)
@@ -156,13 +147,13 @@ func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
 			provider := wrappers.MakeProvider("hook", "ops").Obj()
 			slot := b.must(provider, "a", 1)
 			for _, c := range []candidate{second, urgent} {
-				if p, _ := b.take(provider, c, 1); p != nil {
+				if p, _ := b.take(provider, c, 1, time.Time{}); p != nil {
 					t.Fatal("there is a second slot")
 				}
 			}
 			slot.done(well)
 			for _, c := range []candidate{second, third} { // One was woken too, one comes by itself.
-				if p, _ := b.take(provider, c, 1); p != nil {
+				if p, _ := b.take(provider, c, 1, time.Time{}); p != nil {
 					t.Fatalf("%s takes the slot of the first", c.key.Name)
 				}
 			}
@@ -170,7 +161,7 @@ func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
 			if !slices.Equal(b.names(), tc.want) {
 				t.Errorf("woken %v, want %v", b.names(), tc.want)
 			}
-			if p, _ := b.take(provider, second, 1); p == nil {
+			if p, _ := b.take(provider, second, 1, time.Time{}); p == nil {
 				t.Error("the second gets no slot after the first")
 			}
 		})
@@ -188,7 +179,7 @@ func TestNoSlotIsKeptForWhoCame(t *testing.T) {
 	second.done(well)
 	first.done(well)
 	b.endPass(named("c"))
-	if p, _ := b.take(anew, candidate{key: named("late"), since: time.Now()}, 1); p == nil {
+	if p, _ := b.take(anew, candidate{key: named("late"), since: time.Now()}, 1, time.Time{}); p == nil {
 		t.Error("a slot is kept for an outbox that had no use for it")
 	}
 }
@@ -199,7 +190,7 @@ func TestAFreeSlotGoesToOnesOwnOutboxesFirst(t *testing.T) {
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
 	slot := b.must(provider, "a", 1)
 	for n, rank := range []int{9, 2, 0, 1, 0} {
-		if p, _ := b.take(provider, candidate{key: named(fmt.Sprintf("%d of %d", n, rank)), rank: rank}, 1); p != nil {
+		if p, _ := b.take(provider, candidate{key: named(fmt.Sprintf("%d of %d", n, rank)), rank: rank}, 1, time.Time{}); p != nil {
 			t.Fatal("there is a second slot")
 		}
 	}
@@ -219,7 +210,7 @@ func TestWhatIsLeftToOthersHasItsTurnBesideABacklog(t *testing.T) {
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
 	slot := b.must(provider, "a", 1)
 	left := candidate{key: named("left"), rank: ranks}
-	if s, _ := b.take(provider, left, 1); s != nil {
+	if s, _ := b.take(provider, left, 1, time.Time{}); s != nil {
 		t.Fatal("there is a second slot")
 	}
 	for n := range ranks * ranks {
@@ -247,113 +238,6 @@ func TestManyWhoWaitLookLessOften(t *testing.T) {
 	}
 }
 
-// Ten failures in a row open the breaker, one probe goes through when its
-// time is over, and the probe decides for all.
-func TestBreakerLetsOneProbeThrough(t *testing.T) {
-	t.Parallel()
-	for name, tc := range map[string]struct {
-		longest, open time.Duration
-	}{
-		"the default":          {10 * time.Minute, providerhealth.LongestBreak},
-		"a short maxBackoff":   {5 * time.Second, 5 * time.Second},
-		"a shorter maxBackoff": {100 * time.Millisecond, providerhealth.ShortestBreak},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			synctest.Test(t, func(t *testing.T) {
-				b := newBench(t)
-				provider := wrappers.MakeProvider("hook", "ops").Retry(time.Hour, 100*time.Millisecond, tc.longest).Obj()
-				for range providerhealth.TripAfter - 1 {
-					b.must(provider, "a", 9).done(unwell)
-				}
-				b.must(provider, "a", 9).done(well) // Nine are not ten in a row.
-				b.trip(provider)
-				if wait := b.mustNot(provider, "a", 9); wait > tc.open || wait < tc.open-time.Second {
-					t.Errorf("is to wait %s, want %s", wait, tc.open)
-				}
-				time.Sleep(tc.open + time.Millisecond)
-				probe := b.must(provider, "probe", 9)
-				if wait := b.mustNot(provider, "b", 9); wait != slotRetry {
-					t.Errorf("beside the probe one is to wait %s", wait)
-				}
-				b.mustNot(provider, "c", 9)
-				probe.done(unwell)
-				if want := []string{"b", "c"}; !slices.Equal(b.woken, want) {
-					t.Errorf("woken %v, want %v", b.woken, want)
-				}
-				b.mustNot(provider, "b", 9)
-				time.Sleep(tc.open + time.Millisecond)
-				b.must(provider, "probe", 9).done(well)
-				b.must(provider, "b", 9)
-				b.must(provider, "c", 9)
-			})
-		})
-	}
-}
-
-// An unused slot, and a call that was cancelled, say nothing about the provider: not
-// that it is well, not that it is not, and they do not use up the probe.
-func TestAnUnusedSlotIsNoVerdict(t *testing.T) {
-	t.Parallel()
-	noVerdict := map[string]func(*slot){
-		"unused":    func(p *slot) { p.unused() },
-		"cancelled": func(p *slot) { p.done(outcome.Unanswered(outcome.ReasonCancelled, "stopping")) },
-		"forbidden": func(p *slot) { p.done(outcome.NotSent(outcome.ReasonAddressForbidden, "guard")) },
-		"senseless": func(p *slot) { p.done(outcome.Unsendable("key")) },
-	}
-	for name, leave := range noVerdict {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			synctest.Test(t, func(t *testing.T) {
-				b := newBench(t)
-				provider := wrappers.MakeProvider("hook", "ops").Obj()
-				for range 3 * providerhealth.TripAfter {
-					leave(b.must(provider, "a", 9))
-				}
-				for range providerhealth.TripAfter - 1 {
-					b.must(provider, "a", 9).done(unwell)
-				}
-				leave(b.must(provider, "a", 9)) // Does not end the row of failures either.
-				b.must(provider, "a", 9).done(unwell)
-				b.mustNot(provider, "a", 9)
-				time.Sleep(providerhealth.LongestBreak + time.Millisecond)
-				for range 5 {
-					leave(b.must(provider, "probe", 9))
-				}
-				probe := b.must(provider, "probe", 9)
-				b.mustNot(provider, "a", 9)
-				probe.done(well)
-				b.must(provider, "a", 9)
-			})
-		})
-	}
-}
-
-// What failed before a change of spec says nothing about what it is now, and
-// neither does a call that was begun before.
-func TestChangeOfSpecClosesTheBreaker(t *testing.T) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
-		provider := wrappers.MakeProvider("hook", "ops")
-		var old []*slot
-		for range providerhealth.TripAfter {
-			old = append(old, b.must(provider.Obj(), "old", 99))
-		}
-		b.trip(provider.Obj())
-		b.mustNot(provider.Obj(), "a", 99)
-		changed := provider.Generation(2).Obj()
-		b.must(changed, "a", 99).done(well)
-		for _, p := range old {
-			p.done(unwell)
-		}
-		b.must(changed, "a", 99)
-		if got := b.of[changed.UID].inFlight; got != 1 {
-			t.Errorf("%d calls are counted as under way, want 1", got)
-		}
-	})
-}
-
 func TestGatesAreSafeForConcurrentUse(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
@@ -362,7 +246,7 @@ func TestGatesAreSafeForConcurrentUse(t *testing.T) {
 		wg.Go(func() {
 			provider := wrappers.MakeProvider("hook", "ops").Generation(int64(1 + i%2)).Obj()
 			for n := range 200 {
-				if p, _ := b.take(provider, candidate{key: named(fmt.Sprint(i))}, 3); p != nil {
+				if p, _ := b.take(provider, candidate{key: named(fmt.Sprint(i))}, 3, time.Time{}); p != nil {
 					p.done([]outcome.Result{well, unwell}[n%2])
 				}
 			}
@@ -385,7 +269,7 @@ func TestNamespacesTakeTurns(t *testing.T) {
 	from := func(namespace, name string, urgency int) candidate {
 		return candidate{key: types.NamespacedName{Namespace: namespace, Name: name}, urgency: urgency}
 	}
-	busy, _ := b.take(provider, from("loud", "first", 9), 1)
+	busy, _ := b.take(provider, from("loud", "first", 9), 1, time.Time{})
 	if busy == nil {
 		t.Fatal("a free provider has no slot")
 	}
@@ -394,7 +278,7 @@ func TestNamespacesTakeTurns(t *testing.T) {
 		from("calm", "calm-2", 1), from("calm", "calm-1", 5), from("quiet", "quiet-1", 0),
 	}
 	for _, c := range waiting {
-		if s, _ := b.take(provider, c, 1); s != nil {
+		if s, _ := b.take(provider, c, 1, time.Time{}); s != nil {
 			t.Fatalf("%s gets a slot that is taken", c.key)
 		}
 	}
@@ -408,15 +292,15 @@ func TestNamespacesTakeTurns(t *testing.T) {
 	}
 	busy.unused()
 	// Who came with much does not take a slot that was kept for another namespace.
-	last, _ := b.take(provider, from("loud", "loud-4", 9), 1)
+	last, _ := b.take(provider, from("loud", "loud-4", 9), 1, time.Time{})
 	for _, c := range []candidate{from("loud", "loud-5", 9), from("calm", "calm-3", 0)} {
-		_, _ = b.take(provider, c, 1)
+		_, _ = b.take(provider, c, 1, time.Time{})
 	}
 	last.unused()
-	if s, _ := b.take(provider, from("loud", "loud-5", 9), 1); s != nil {
+	if s, _ := b.take(provider, from("loud", "loud-5", 9), 1, time.Time{}); s != nil {
 		t.Error("a namespace has two turns in a row while another one waits")
 	}
-	if s, _ := b.take(provider, from("calm", "calm-3", 0), 1); s == nil {
+	if s, _ := b.take(provider, from("calm", "calm-3", 0), 1, time.Time{}); s == nil {
 		t.Error("a namespace does not have its turn")
 	}
 }
@@ -431,7 +315,7 @@ func TestNoNamespaceWaitsForEver(t *testing.T) {
 	calls := map[string]int{}
 	var busy *slot
 	ask := func(key types.NamespacedName) {
-		if s, _ := b.take(provider, candidate{key: key}, 1); s != nil {
+		if s, _ := b.take(provider, candidate{key: key}, 1, time.Time{}); s != nil {
 			busy = s
 			calls[key.Namespace]++
 		}
@@ -456,4 +340,43 @@ func TestNoNamespaceWaitsForEver(t *testing.T) {
 			t.Errorf("%s had %d calls of %d: %v", name, calls[name], rounds, calls)
 		}
 	}
+}
+
+// While a provider is paused, an outbox waits outside the queue, and the queue keeps its members.
+func TestPausedProviderNeitherFillsNorDrainsTheQueue(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		b := newBench(t)
+		provider := wrappers.MakeProvider("hook", "ops").Obj()
+		last := b.must(provider, "a", 1)
+		for _, name := range []string{"b", "c", "d", "e"} {
+			b.mustNot(provider, name, 1)
+		}
+		last.done(unwell)
+		notBefore := time.Now().Add(15 * time.Second)
+		for _, name := range []string{"b", "c", "new"} {
+			if s, wait := b.take(provider, candidate{key: named(name)}, 1, notBefore); s != nil || wait != 15*time.Second {
+				t.Errorf("%s: got slot %t and a wait of %s, want a wait of 15s", name, s != nil, wait)
+			}
+			b.endPass(named(name))
+		}
+		if queued := b.of[provider.UID].waiting.len(); queued != 2 || !slices.Equal(b.names(), []string{"b", "c"}) {
+			t.Errorf("%d are queued and %v were enqueued, want 2 and [b c]", queued, b.names())
+		}
+		time.Sleep(15 * time.Second)
+		if s, _ := b.take(provider, candidate{key: named("d")}, 1, notBefore); s == nil {
+			t.Error("no slot after the pause")
+		}
+	})
+}
+
+func TestSpecChangeKeepsCountingRequestsInFlight(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	provider := wrappers.MakeProvider("hook", "ops")
+	old := b.must(provider.Obj(), "old", 1)
+	changed := provider.Generation(2).Obj()
+	b.mustNot(changed, "new", 1)
+	old.done(unwell)
+	b.must(changed, "new", 1)
 }

@@ -35,7 +35,7 @@ func TestTwoVersionsDoNotFightOverAStatus(t *testing.T) {
 	}
 	pause := pauseOf(v1alpha1.ReasonRefusesAll, time.Hour)
 	pause.Generation, pause.Secrets, pause.Since = 1, "", &metav1.Time{Time: noon}
-	pauses.Set(hook, pause, noon)
+	setPause(pauses, hook, pause)
 	_, p := pass()
 	if p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll {
 		t.Fatalf("the status is %+v", p.Status)

@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -51,7 +52,7 @@ func TestAReplacedProviderIsForgotten(t *testing.T) {
 	pass()
 	pause := pauseOf(outcome.ReasonForbidden, time.Minute)
 	pause.Generation = old.Generation
-	pauses.Set(old, pause, noon)
+	setPause(pauses, old, pause)
 	replacement := old.DeepCopy()
 	replacement.UID, replacement.ResourceVersion = "another", ""
 	if err := api.Delete(t.Context(), old.DeepCopy()); err != nil {
@@ -84,4 +85,12 @@ func TestABrokenExpressionIsNotLookedAtAgain(t *testing.T) {
 	if ready.Reason != v1alpha1.ReasonExpressionInvalid || !strings.Contains(ready.Message, "undefined field 'titel'; event has specversion") {
 		t.Errorf("got %+v", ready)
 	}
+}
+
+// setPause records a pause as if a request had caused it.
+func setPause(store *providerstate.Store, p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) {
+	store.Update(p, func(health providerhealth.State) providerhealth.State {
+		health.Pause = pause
+		return health
+	})
 }

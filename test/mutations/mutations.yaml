@@ -426,11 +426,11 @@ mutations:
     protects: [I8]
     mechanism: a call that was not made says nothing to the breaker
     change: a slot that was given back without a call counts as a success
-    file: controllers/dispatcher/slots.go
-    old: s.release(errNoVerdict, func() {})
-    new: s.release(nil, func() {})
+    file: controllers/dispatcher/deliver.go
+    old: j.slot.unused()
+    new: 'r.learn(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.unused()'
     package: ./controllers/dispatcher
-    tests: ^TestAnUnusedSlotIsNoVerdict$
+    tests: ^TestUnusedSlotDoesNotAffectTheBreaker$
 
   - name: transport-repeats
     protects: [I8, W4]
@@ -651,8 +651,8 @@ mutations:
     mechanism: who waits for another notification's probe goes on being excused, and writes nothing
     change: the time of each counts again while one probes
     file: controllers/dispatcher/attempt.go
-    old: d.CountsTowardsDeadline = !providerhealth.Probed(f.Provider, last)
-    new: d.CountsTowardsDeadline = !providerhealth.Probed(f.Provider, nil)
+    old: d.CountsTowardsDeadline = !admission.NeedsFix
+    new: d.CountsTowardsDeadline = true
     package: ./controllers/dispatcher
     tests: ^TestI10_WhoWaitsForAProbeWritesNothing$
 
@@ -662,7 +662,7 @@ mutations:
     change: the time of each counts again once another one is chosen
     file: controllers/dispatcher/attempt.go
     old: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)}"
-    new: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait), Counting: true}"
+    new: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait), CountsTowardsDeadline: true}"
     package: ./test/integration/delivery
     tests: ^TestProvider_PauseDoesNotCountTowardsTheRetryDeadline$
 

@@ -78,7 +78,8 @@ func (e explainer) explainRateLimit(f outbox.Facts) Answer {
 
 // crowded is the answer when no replica makes another call to a provider for now.
 func (e explainer) crowded(p *v1alpha1.NotificationProvider) (Answer, bool) {
-	if who, n := e.busiest(p); n >= providerhealth.CallsAtOnce(p, p.Status.Pause) {
+	admission := providerhealth.State{Pause: p.Status.Pause}.Admission(p, e.Now)
+	if who, n := e.busiest(p); n >= admission.Concurrency {
 		return Answer{
 			State: SlotsFull,
 			Why:   who + " has " + strconv.Itoa(n) + " calls to " + p.Name + " under way, and makes no more at once (maxInFlight).",

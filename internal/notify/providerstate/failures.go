@@ -22,7 +22,7 @@ type ExpressionFailure struct {
 // NoteFailure takes in that an outbox was rendered although the provider's expression had failed.
 // One event is enough for people to correct the expression, so only the first after a change of
 // the spec leads to anything.
-func (p *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
+func (s *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
 	payload := &ob.Spec.Payload
 	if payload.ExpressionError == "" || payload.ProviderGeneration < provider.Generation ||
 		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // Of an earlier provider of this name.
@@ -32,26 +32,21 @@ func (p *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha
 		said.ObservedGeneration == payload.ProviderGeneration {
 		return
 	}
-	p.mu.Lock()
-	last, known := p.failures[provider.UID]
-	known = known && last.generation >= payload.ProviderGeneration
-	if !known {
-		p.failures[provider.UID] = ExpressionFailure{
-			Key: ob.Spec.IdempotencyKey, Error: payload.ExpressionError, generation: payload.ProviderGeneration,
-		}
-	}
-	p.mu.Unlock()
-	if !known {
-		p.Check(provider)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r := s.records[provider.UID]; r.failure == nil || r.failure.generation < payload.ProviderGeneration {
+		r.failure = &ExpressionFailure{Key: ob.Spec.IdempotencyKey, Error: payload.ExpressionError, generation: payload.ProviderGeneration}
+		s.records[provider.UID] = r
+		s.Check(provider)
 	}
 }
 
-// Failure is an event for which the present expression of a provider failed; nil if none is known.
-func (p *Store) Failure(provider *v1alpha1.NotificationProvider) *ExpressionFailure {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if failure, ok := p.failures[provider.UID]; ok && failure.generation == provider.Generation {
-		return &failure
+// Failure returns an event for which the provider's current expression failed; nil if none is known.
+func (s *Store) Failure(provider *v1alpha1.NotificationProvider) *ExpressionFailure {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if failure := s.records[provider.UID].failure; failure != nil && failure.generation == provider.Generation {
+		return failure
 	}
 	return nil
 }

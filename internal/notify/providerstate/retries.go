@@ -9,31 +9,32 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// AddRetry notes that one more notification waits for its next attempt at a provider.
-// While any does, the provider reconciler keeps looking at the provider's Secrets: a
-// Secret that is corrected ends the wait.
-func (p *Store) AddRetry(provider *v1alpha1.NotificationProvider) {
-	p.mu.Lock()
-	p.retries[provider.UID]++
-	first := p.retries[provider.UID] == 1
-	p.mu.Unlock()
-	if first {
-		p.Check(provider)
+// AddRetry records that one more notification waits for its next attempt. While any does, the provider controller
+// polls the provider's Secrets, because a fixed Secret ends the wait.
+func (s *Store) AddRetry(provider *v1alpha1.NotificationProvider) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r := s.records[provider.UID]
+	r.retries++
+	s.records[provider.UID] = r
+	if r.retries == 1 {
+		s.Check(provider)
 	}
 }
 
-// EndRetry notes that one notification fewer waits for its next attempt at a provider.
-func (p *Store) EndRetry(provider types.UID) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.retries[provider]--; p.retries[provider] <= 0 {
-		delete(p.retries, provider)
+// EndRetry records that one notification fewer waits for its next attempt.
+func (s *Store) EndRetry(provider types.UID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r := s.records[provider]; r.retries > 0 {
+		r.retries--
+		s.records[provider] = r
 	}
 }
 
-// Retrying tells whether a notification waits for its next attempt at a provider.
-func (p *Store) Retrying(provider types.UID) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.retries[provider] > 0
+// Retrying reports whether a notification waits for its next attempt.
+func (s *Store) Retrying(provider types.UID) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.records[provider].retries > 0
 }

@@ -8,11 +8,15 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -43,54 +47,48 @@ func TestWhatIsLearnedHoldsUntilTheStatusSaysIt(t *testing.T) {
 	}{
 		"nothing learned, nothing said":    {func(*providerstate.Store) {}, hook().Obj(), ""},
 		"what the status says":             {func(*providerstate.Store) {}, old, outcome.ReasonUnavailable},
-		"what was learned":                 {func(p *providerstate.Store) { p.Set(old, learned, noon) }, old, outcome.ReasonRateLimited},
-		"written, and the cache is behind": {func(p *providerstate.Store) { p.Set(old, learned, noon); p.Written(written, learned) }, old, outcome.ReasonRateLimited},
-		"written, and the cache shows it":  {func(p *providerstate.Store) { p.Set(old, learned, noon); p.Written(written, learned) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonUnavailable},
-		"something else was written":       {func(p *providerstate.Store) { p.Set(old, learned, noon); p.Written(written, said) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
+		"what was learned":                 {func(p *providerstate.Store) { setPause(p, old, learned) }, old, outcome.ReasonRateLimited},
+		"written, and the cache is behind": {func(p *providerstate.Store) { setPause(p, old, learned); p.Written(written, learned) }, old, outcome.ReasonRateLimited},
+		"written, and the cache shows it":  {func(p *providerstate.Store) { setPause(p, old, learned); p.Written(written, learned) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonUnavailable},
+		"something else was written":       {func(p *providerstate.Store) { setPause(p, old, learned); p.Written(written, said) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
 		"learned anew since": {func(p *providerstate.Store) {
-			p.Set(old, said, noon)
+			setPause(p, old, said)
 			p.Written(written, said)
-			p.Set(old, learned, noon)
+			setPause(p, old, learned)
 		}, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
-		"the spec has changed": {func(p *providerstate.Store) { p.Set(old, learned, noon) }, hook().Generation(2).ResourceVersion("6").Obj(), ""},
-		"forgotten":            {func(p *providerstate.Store) { p.Set(old, learned, noon); p.Forget(old.UID) }, hook().Obj(), ""},
+		"the spec has changed": {func(p *providerstate.Store) { setPause(p, old, learned) }, hook().Generation(2).ResourceVersion("6").Obj(), ""},
+		"forgotten":            {func(p *providerstate.Store) { setPause(p, old, learned); p.Forget(old.UID) }, hook().Obj(), ""},
 		"the status says something that weighs more": {
-			func(p *providerstate.Store) { p.Set(old, learned, noon) },
+			func(p *providerstate.Store) { setPause(p, old, learned) },
 			hook().ResourceVersion("6").Pause(pauseOf(outcome.ReasonForbidden, 1, time.Minute)).Obj(), outcome.ReasonForbidden,
 		},
 		"another replica's weighed more, and is over since": {
 			func(p *providerstate.Store) {
 				longer := pauseOf(outcome.ReasonForbidden, 1, time.Minute+time.Second)
-				p.Set(bare, parked, noon)
+				setPause(p, bare, parked)
 				p.Written(hook().ResourceVersion("9").Pause(longer).Obj(), longer)
 			}, hook().ResourceVersion("10").Obj(), "",
 		},
-		"answers overtake each other: a weaker one changes nothing": {
-			func(p *providerstate.Store) {
-				p.Set(bare, pauseOf(outcome.ReasonEndpointGone, 1, 0), noon)
-				p.Set(bare, learned, noon)
-			}, bare, outcome.ReasonEndpointGone,
-		},
 		"an accepted call ends a parked one": {
-			func(p *providerstate.Store) { p.Set(bare, parked, noon); p.Accepted(bare, noon.Add(time.Second)) }, bare, "",
+			func(p *providerstate.Store) { setPause(p, bare, parked); accept(p, bare, noon.Add(time.Second)) }, bare, "",
 		},
 		"not if it was begun before": {
-			func(p *providerstate.Store) { p.Set(bare, parked, noon); p.Accepted(bare, noon) }, bare, outcome.ReasonForbidden,
+			func(p *providerstate.Store) { setPause(p, bare, parked); accept(p, bare, noon) }, bare, outcome.ReasonForbidden,
 		},
 		"also one that only the status says": {
 			func(p *providerstate.Store) {
-				p.Accepted(hook().ResourceVersion("5").Pause(parked).Obj(), noon.Add(time.Second))
+				accept(p, hook().ResourceVersion("5").Pause(parked).Obj(), noon.Add(time.Second))
 			},
 			hook().ResourceVersion("5").Pause(parked).Obj(), "",
 		},
 		"what is gone stays gone": {
 			func(p *providerstate.Store) {
-				p.Set(bare, pauseOf(outcome.ReasonEndpointGone, 1, 0), noon)
-				p.Accepted(bare, noon.Add(time.Hour))
+				setPause(p, bare, pauseOf(outcome.ReasonEndpointGone, 1, 0))
+				accept(p, bare, noon.Add(time.Hour))
 			}, bare, outcome.ReasonEndpointGone,
 		},
 		"an accepted call ends no polite pause": {
-			func(p *providerstate.Store) { p.Set(bare, learned, noon); p.Accepted(bare, noon.Add(time.Second)) }, bare, outcome.ReasonRateLimited,
+			func(p *providerstate.Store) { setPause(p, bare, learned); accept(p, bare, noon.Add(time.Second)) }, bare, outcome.ReasonRateLimited,
 		},
 	}
 	for name, tc := range cases {
@@ -115,31 +113,18 @@ func TestAnOldCallDoesNotEndANewPause(t *testing.T) {
 	t.Parallel()
 	old, current := hook().ResourceVersion("5").Obj(), hook().Generation(2).ResourceVersion("6").Obj()
 	for name, late := range map[string]func(*providerstate.Store){
-		"it was accepted":     func(p *providerstate.Store) { p.Accepted(old, noon) },
-		"it was rate limited": func(p *providerstate.Store) { p.Set(old, pauseOf(outcome.ReasonRateLimited, 1, time.Second), noon) },
+		"it was accepted":     func(p *providerstate.Store) { accept(p, old, noon) },
+		"it was rate limited": func(p *providerstate.Store) { setPause(p, old, pauseOf(outcome.ReasonRateLimited, 1, time.Second)) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := providerstate.NewStore()
-			p.Set(current, pauseOf(outcome.ReasonUnauthorized, 2, time.Minute), noon)
+			setPause(p, current, pauseOf(outcome.ReasonUnauthorized, 2, time.Minute))
 			late(p)
-			if got := p.InForce(current, noon); got == nil || got.Reason != outcome.ReasonUnauthorized {
+			if got := p.Known(current); got == nil || got.Reason != outcome.ReasonUnauthorized {
 				t.Errorf("in force is %+v, want Unauthorized", got)
 			}
 		})
-	}
-}
-
-func TestInForce(t *testing.T) {
-	t.Parallel()
-	p := providerstate.NewStore()
-	provider := hook().Obj()
-	p.Set(provider, pauseOf(outcome.ReasonRateLimited, 1, time.Minute), noon)
-	if p.InForce(provider, noon.Add(time.Minute-1)) == nil || p.InForce(provider, noon.Add(time.Minute)) != nil {
-		t.Error("the pause does not end when it says")
-	}
-	if p.Known(provider) == nil {
-		t.Error("a pause that is over is still known, so that one call probes")
 	}
 }
 
@@ -148,7 +133,7 @@ func TestChangesNeverBlock(t *testing.T) {
 	t.Parallel()
 	p := providerstate.NewStore()
 	for range 5000 {
-		p.Set(hook().Obj(), pauseOf(outcome.ReasonForbidden, 1, time.Minute), noon)
+		setPause(p, hook().Obj(), pauseOf(outcome.ReasonForbidden, 1, time.Minute))
 	}
 	if e := <-p.Changes(); e.Object.Name != "hook" {
 		t.Errorf("changes tells of %q", e.Object.Name)
@@ -164,13 +149,84 @@ func TestPausesAreSafeForConcurrentUse(t *testing.T) {
 			provider := hook().ResourceVersion("5").Obj()
 			for range 100 {
 				pause := pauseOf(outcome.ReasonForbidden, 1, time.Minute)
-				p.Set(provider, pause, noon)
+				setPause(p, provider, pause)
 				p.Written(provider, pause)
-				p.InForce(provider, noon)
-				p.Accepted(provider, noon)
+				p.Admit(provider)
+				accept(p, provider, noon)
 				p.Forget(provider.UID)
 			}
 		})
 	}
 	wg.Wait()
+}
+
+// setPause records a pause as if a request had caused it.
+func setPause(store *providerstate.Store, p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) {
+	store.Update(p, func(health providerhealth.State) providerhealth.State {
+		health.Pause = pause
+		return health
+	})
+}
+
+func observe(store *providerstate.Store, p *v1alpha1.NotificationProvider, status int, start time.Time) {
+	store.Update(p, func(health providerhealth.State) providerhealth.State {
+		health, _ = providerhealth.Observe(health, providerhealth.Observation{
+			Provider: p, Outbox: &v1alpha1.NotificationOutbox{}, Result: httpcall.FromStatus(status), Admitted: start, Started: start, Now: start,
+		})
+		return health
+	})
+}
+
+func accept(store *providerstate.Store, p *v1alpha1.NotificationProvider, start time.Time) {
+	observe(store, p, 200, start)
+}
+
+func TestBreakerMetric(t *testing.T) {
+	t.Parallel()
+	store := providerstate.NewStore()
+	old, changed := wrappers.MakeProvider("metric", "ops").Obj(), wrappers.MakeProvider("metric", "ops").Generation(2).Obj()
+	fail := func(at time.Time) {
+		for range providerhealth.TripAfter {
+			observe(store, old, 500, at)
+		}
+	}
+	for _, step := range []struct {
+		name string
+		run  func()
+		want float64
+	}{
+		{"first request", func() { store.Admit(old) }, 0},
+		{"breaker opens", func() { fail(noon) }, 1},
+		{"probe is admitted", func() { store.Admit(old) }, 1},
+		{"probe succeeds", func() { accept(store, old, noon.Add(time.Minute)) }, 0},
+		{"breaker opens again", func() { fail(noon.Add(time.Minute)) }, 1},
+		{"spec changes", func() { store.Admit(changed) }, 0},
+		{"late failures of the old spec", func() { fail(noon.Add(time.Hour)) }, 0},
+	} {
+		step.run()
+		if got := readBreakerMetric(t, old.Name); got != step.want {
+			t.Errorf("%s: got %v, want %v", step.name, got, step.want)
+		}
+	}
+}
+
+// readBreakerMetric returns -1 if the provider has no series.
+func readBreakerMetric(t *testing.T, provider string) float64 {
+	t.Helper()
+	registry := prometheus.NewRegistry()
+	if err := metrics.Register(registry); err != nil {
+		t.Fatal(err)
+	}
+	families, err := registry.Gather()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, family := range families {
+		for _, m := range family.GetMetric() {
+			if family.GetName() == "workitem_provider_breaker_open" && m.GetLabel()[1].GetValue() == provider {
+				return m.GetGauge().GetValue()
+			}
+		}
+	}
+	return -1
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // corrected is a provider that was made and corrected at these times; zero is never.
@@ -23,27 +22,6 @@ func corrected(made, at time.Time) *v1alpha1.NotificationProvider {
 		p.Status.Correction = &v1alpha1.ProviderCorrection{Time: stampOf(at)}
 	}
 	return p
-}
-
-// A correction is later than the last one even if this replica's clock is behind.
-func TestNextCorrectionIsLater(t *testing.T) {
-	t.Parallel()
-	for name, tc := range map[string]struct {
-		provider *v1alpha1.NotificationProvider
-		now      time.Time
-		want     time.Time
-	}{
-		"the first":                      {corrected(noon, time.Time{}), noon.Add(time.Hour), noon.Add(time.Hour)},
-		"not before it was noticed":      {corrected(noon, time.Time{}), noon.Add(time.Hour + time.Millisecond), noon.Add(time.Hour + time.Second)},
-		"two within a second":            {corrected(noon, noon.Add(time.Hour)), noon.Add(time.Hour), noon.Add(time.Hour + time.Second)},
-		"by a clock that is behind":      {corrected(noon, noon.Add(time.Hour)), noon, noon.Add(time.Hour + time.Second)},
-		"before the API server's clock":  {corrected(noon, time.Time{}), noon.Add(-time.Hour), noon.Add(time.Second)},
-		"of a provider of no known time": {corrected(time.Time{}, time.Time{}), noon, noon},
-	} {
-		if got := providerhealth.NextCorrection(tc.provider, tc.now); !got.Time.Equal(tc.want) {
-			t.Errorf("%s: %s, want %s", name, got, tc.want)
-		}
-	}
 }
 
 // What was tried before the last correction is due at once, whatever it waits for, and only
@@ -79,25 +57,5 @@ func TestWhatWasTriedBeforeACorrectionIsDue(t *testing.T) {
 	}
 	if got := act(again, before); got != outbox.Wait {
 		t.Errorf("with a provider from an old cache: action %d, want to wait", got)
-	}
-}
-
-// A correction ends every pause of before, and none of a call that knew of it.
-func TestACorrectionEndsAPause(t *testing.T) {
-	t.Parallel()
-	before := corrected(noon.Add(-time.Hour), time.Time{})
-	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))
-	for _, status := range []int{401, 410} {
-		pause := providerhealth.PauseAfter(httpcall.FromStatus(status), before, "", noon)
-		if !providerhealth.IsPauseInForce(pause, before, noon) || providerhealth.IsPauseInForce(pause, after, noon) {
-			t.Errorf("%d: a correction does not end the pause", status)
-		}
-		late := providerhealth.PauseAfter(httpcall.FromStatus(status), after, "", noon)
-		if !providerhealth.IsPauseInForce(late, after, noon) {
-			t.Errorf("%d: a pause ends for a correction that it knew", status)
-		}
-		if providerhealth.StrongerPause(pause, late) != late || providerhealth.StrongerPause(late, pause) != late {
-			t.Errorf("%d: an answer of before the correction outweighs one of after it", status)
-		}
 	}
 }

@@ -59,7 +59,7 @@ type Facts struct {
 	// Pause is the pause that keeps this process from calling the provider; nil if there is
 	// none.
 	Pause *v1alpha1.ProviderPause
-	// RefusesAll tells that the provider has refused different notifications in a row; see InARow.
+	// RefusesAll tells that the provider has refused different notifications in a row; see State.RejectsAll.
 	RefusesAll bool
 	// Quiet has the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours

@@ -8,17 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
-
-// Doubted tells whether a shared provider has just refused an outbox in a way that parks a provider or gives an
-// outbox up, and both go on because no other namespace was refused.
-func Doubted(f Facts) bool {
-	st := &f.Outbox.Status
-	last := st.LastAttempt
-	return f.Provider.Spec.SharedWith != nil && !apiutil.IsFinished(st) && last != nil && last.Outcome == v1alpha1.OutcomeRejected && (providerhealth.NeedsFixReason(last.Reason) || providerhealth.IsPermanentRejection(last.Reason)) &&
-		st.ExcusedSince == nil && last.FinishTime != nil && f.Now.Sub(last.FinishTime.Time) < providerhealth.SuspectFor
-}
 
 // Probe returns the outbox with which a parked provider is tried next; nil if none is due. An
 // outbox that was never tried comes first, then the one whose last attempt is longest ago. So a

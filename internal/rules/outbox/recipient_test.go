@@ -114,17 +114,3 @@ func TestWhoWasTold(t *testing.T) {
 		t.Errorf("a Cleared goes to %q", got)
 	}
 }
-
-// A message in another channel does not show that the usual one is there again.
-func TestWhatAnAcceptedCallVouchesFor(t *testing.T) {
-	t.Parallel()
-	for reason, want := range map[string]bool{
-		outcome.ReasonEndpointNotFound: false, outcome.ReasonForbidden: false,
-		outcome.ReasonUnauthorized: true, v1alpha1.ReasonRefusesAll: true, v1alpha1.ReasonTimesOut: true,
-	} {
-		last := &v1alpha1.ProviderPause{Reason: reason}
-		if got := providerhealth.Vouches(outcome.Result{Apart: true}, last); got != want || !providerhealth.Vouches(outcome.Result{}, last) {
-			t.Errorf("%s: %t", reason, got)
-		}
-	}
-}

@@ -38,9 +38,9 @@ const (
 	// after the backoff or the provider's Retry-After. After an Ambiguous
 	// outcome the provider's policy may turn it into a hold.
 	FollowRetry Follow = "Retry"
-	// FollowInsist is FollowRetry although the provider refused this notification for good. It may be at
-	// fault itself.
-	FollowInsist Follow = "Insist"
+	// FollowRetryRejection means another attempt after the backoff, although the rejection was permanent: a shared
+	// provider may be at fault. With FollowRetry, such a notification would be dead-lettered after a short wait.
+	FollowRetryRejection Follow = "RetryRejection"
 	// FollowPark means that the provider is not Ready. It is tried again when
 	// its spec or one of its Secrets changes, or else at the longest backoff.
 	FollowPark Follow = "Park"

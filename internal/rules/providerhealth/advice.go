@@ -12,6 +12,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
+// pauseMessage returns the cause of a pause and, unless the provider asked for the pause, the remedy.
+func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.NotificationProvider) string {
+	switch class {
+	case classMisconfigured, classGone:
+		return advised(res.Message, adviceFor(res), provider)
+	case classRejected:
+		cause := "it refused several different notifications in the same way; the last answer: " + res.Message
+		return advised(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
+	case classTimeout:
+		field, limit := provider.Spec.AnswerTimeout()
+		return advised("it did not answer within "+field+" ("+limit.String()+")", faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
+	case classNone, classRateLimited, classRetryAfter, classUnreachable:
+	}
+	return res.Message
+}
+
 // parkedAdvice says what to do about an answer that parks a provider, by its reason.
 var parkedAdvice = map[string]string{
 	outcome.ReasonRedirected:       "give the provider the new address",

@@ -4,12 +4,12 @@
 package providerhealth
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // NeedsFixReason tells whether a reason means that the provider or its receiver has to be
@@ -32,33 +32,30 @@ func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.Notificati
 	return pause != nil && !IsPauseOutdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
 }
 
-// PauseAfter is the pause for the whole provider that follows from an answer; nil if there is
+// PauseAfter returns the pause that a result causes on its own, without regard to earlier results; nil if there is
 // none.
 func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
-	pause := newPause(res.Reason, res.Message, provider, secrets, now)
-	switch res.Follow {
-	case outcome.FollowPark:
-		pause.Until = apiutil.TimestampRoundedUp(now.Add(provider.Spec.Retry.MaxBackoff.Duration))
-		pause.Message = advised(res.Message, adviceFor(res), provider)
-	case outcome.FollowClose:
-		pause.Message = advised(res.Message, adviceFor(res), provider)
-	case outcome.FollowRetry:
-		wish := ratelimit.RetryAfter(provider.Spec.Retry, res.RetryAfter)
-		if wish <= 0 || res.Class != outcome.Rejected {
-			return nil
-		}
-		pause.Until = apiutil.TimestampRoundedUp(now.Add(wish))
-	case outcome.FollowNone, outcome.FollowInsist, outcome.FollowDeadLetter, outcome.FollowHold:
+	class := classify(res)
+	if class == classNone || class == classRejected || class == classTimeout {
 		return nil
 	}
-	return pause
+	length := policies[class].backoff(provider.Spec.Retry, res, 0)
+	return newPause(class, Observation{Provider: provider, Secrets: secrets, Result: res, Now: now}, length)
 }
 
-func newPause(reason, message string, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
-	return &v1alpha1.ProviderPause{
-		Reason: reason, Message: apiutil.Truncate(message, 2048), Since: apiutil.Timestamp(now),
-		Generation: provider.Generation, Secrets: secrets, ObservedCorrectionTime: LastCorrection(provider),
+func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1.ProviderPause {
+	pause := &v1alpha1.ProviderPause{
+		Reason:  cmp.Or(policies[class].reason, o.Result.Reason),
+		Message: apiutil.Truncate(pauseMessage(class, o.Result, o.Provider), 2048),
+		Since:   apiutil.Timestamp(o.Now), Generation: o.Provider.Generation, Secrets: o.Secrets, ObservedCorrectionTime: LastCorrection(o.Provider),
 	}
+	switch {
+	case length == 0:
+		pause.Until = pause.Since
+	case length != untilFixed:
+		pause.Until = apiutil.TimestampRoundedUp(o.Now.Add(length))
+	}
+	return pause
 }
 
 // StrongerPause returns the pause that counts if two are known. Answers can overtake each other

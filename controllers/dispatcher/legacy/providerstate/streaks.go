@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/controllers/dispatcher/legacy/providerhealth"
 )
 
 // streak is the row of calls of this replica that a provider has refused since its last

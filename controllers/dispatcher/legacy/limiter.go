@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package legacy
+
+import (
+	"context"
+	"maps"
+	"math/rand/v2"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
+)
+
+// watchTimeout is how long a replica waits to see its own reservation in the Lease watch. After that it
+// goes by what it has seen: a broken watch must not stop notifications.
+const watchTimeout = 15 * time.Second
+
+// limiter enforces the rate limit of one provider across replicas, without additional writes. The claim
+// before each attempt carries a reservation, and a replica sends only once the watch has delivered its own
+// reservation, and with it all earlier ones. The mutex of the gates guards it.
+type limiter struct {
+	limit  v1alpha1.RateLimit
+	ledger ratelimit.Ledger
+	// unconfirmed has this process's reservations that the watch has not delivered yet, by ID.
+	unconfirmed map[string]*reservation
+	// jitter, in [0, 1), changes with each reservation, so that replicas rarely claim at the same moment.
+	jitter float64
+}
+
+// reservation is this process's place in the schedule of a limiter.
+type reservation struct {
+	limiter *limiter
+	// id is the value of the annotation: provider UID, time and a random part, separated by spaces.
+	id string
+	// confirmed is closed once sendAt and isGranted are set.
+	confirmed chan struct{}
+	sendAt    time.Time
+	isGranted bool
+}
+
+func readReservation(lease metav1.Object) string {
+	return lease.GetAnnotations()[v1alpha1.AnnotationReservation]
+}
+
+// withReservation adds a reservation to a Lease that is about to be written. r may be nil.
+func withReservation(lease *coordinationv1.Lease, r *reservation) *coordinationv1.Lease {
+	if r != nil {
+		metav1.SetMetaDataAnnotation(&lease.ObjectMeta, v1alpha1.AnnotationReservation, r.id)
+	}
+	return lease
+}
+
+// getLimiter returns the limiter of a provider. The caller holds the mutex.
+func (g *gates) getLimiter(provider types.UID) *limiter {
+	if g.limiters[provider] == nil {
+		now := g.clock.Now()
+		maps.DeleteFunc(g.limiters, func(uid types.UID, l *limiter) bool { return g.of[uid] == nil && l.ledger.IsExpired(now) })
+		g.limiters[provider] = &limiter{unconfirmed: map[string]*reservation{}}
+	}
+	return g.limiters[provider]
+}
+
+func (l *limiter) newReservation(provider types.UID, now time.Time) *reservation {
+	id := string(provider) + " " + now.UTC().Format(time.RFC3339Nano) + " " + uuid.NewString()
+	l.unconfirmed[id] = &reservation{limiter: l, id: id, confirmed: make(chan struct{})}
+	return l.unconfirmed[id]
+}
+
+// findClaimTime returns when to claim the next outbox, if a claim takes up to lead. ok is false while
+// enough claims are unconfirmed to sustain the rate: more of them would only collide with other replicas.
+func (l *limiter) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
+	interval := ratelimit.Interval(l.limit)
+	inProgress := time.Duration(len(l.unconfirmed)) * interval
+	jitter := time.Duration(l.jitter * float64(min(interval/4, time.Second)))
+	return l.ledger.Next(l.limit).Add(inProgress - lead - jitter), inProgress <= lead
+}
+
+// observeReservation counts a reservation from the Lease watch. Only for those that predate this process
+// does it rely on the clock of their holder.
+func (g *gates) observeReservation(id string, predatesStart bool) {
+	parts := strings.Fields(id)
+	if len(parts) < 2 {
+		return
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	l, at := g.getLimiter(types.UID(parts[0])), g.clock.Now()
+	l.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
+	if own := l.unconfirmed[id]; own != nil {
+		own.confirm(at)
+		return
+	}
+	if written, err := time.Parse(time.RFC3339Nano, parts[1]); err == nil && predatesStart {
+		at = at.Add(-max(at.Sub(written), 0)) // Keeps the monotonic reading.
+	}
+	l.ledger.Observe(at)
+}
+
+// confirm schedules the request, unless that has happened. The caller holds the mutex.
+func (r *reservation) confirm(now time.Time) {
+	if l := r.limiter; l.unconfirmed[r.id] != nil {
+		r.release()
+		r.sendAt, r.isGranted = l.ledger.Reserve(l.limit, now)
+		close(r.confirmed)
+	}
+}
+
+// release stops expecting a reservation in the watch. r may be nil. The caller holds the mutex.
+func (r *reservation) release() {
+	if r != nil {
+		delete(r.limiter.unconfirmed, r.id)
+	}
+}
+
+// awaitReservation waits until the rate limit allows the request. It returns false if the request must not
+// be made.
+func (s *slot) awaitReservation(ctx context.Context) bool {
+	r, g := s.reservation, s.gates
+	if r == nil {
+		return true
+	}
+	if !g.sleep(ctx, watchTimeout, r.confirmed) {
+		return false
+	}
+	g.mu.Lock()
+	r.confirm(g.clock.Now())
+	wait := max(r.sendAt.Sub(g.clock.Now()), 0)
+	s.given = s.given.Add(wait) // The wait is not part of the time that preparing a request takes.
+	next := g.offer(s.gate, 1)
+	g.mu.Unlock()
+	g.wakeAll(next)
+	return r.isGranted && (wait == 0 || g.sleep(ctx, wait, nil))
+}
+
+// estimateBacklog returns about how long the rate limit of a provider delays its queue; 0 if the limit
+// allows a request now.
+func (g *gates) estimateBacklog(provider *v1alpha1.NotificationProvider) time.Duration {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	gt := g.gate(provider)
+	if gt.limiter == nil {
+		return 0
+	}
+	wait := gt.limiter.ledger.Next(gt.limiter.limit).Sub(g.clock.Now())
+	if wait <= 0 {
+		return 0
+	}
+	return wait + time.Duration(max(gt.waiting.len()-1, 0))*ratelimit.Interval(gt.limiter.limit)
+}

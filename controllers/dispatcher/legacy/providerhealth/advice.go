@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providerhealth
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// parkedAdvice says what to do about an answer that parks a provider, by its reason.
+var parkedAdvice = map[string]string{
+	outcome.ReasonRedirected:       "give the provider the new address",
+	outcome.ReasonUnauthorized:     "correct the credentials of the provider",
+	outcome.ReasonForbidden:        "correct the credentials of the provider, or allow them at the receiver",
+	outcome.ReasonEndpointNotFound: "correct the address of the provider",
+	outcome.ReasonEndpointGone:     "the receiver takes no more calls: give the provider another address",
+}
+
+// adviceFor says what to correct after an answer that parks a provider; nothing if the answer's
+// message does.
+func adviceFor(res outcome.Result) string {
+	if res.Advised {
+		return ""
+	}
+	return cmp.Or(parkedAdvice[res.Reason], "correct the provider or its receiver")
+}
+
+// maxAnswer is how many bytes of an answer are kept before the advice. Both must fit into the
+// message of a pause.
+const maxAnswer = 1024
+
+// nextSteps begins the general advice at the end of a pause's message.
+const nextSteps = ". Waiting notifications are sent when "
+
+// advised returns a provider's answer, what to correct, and what to do after the correction.
+func advised(answer, advice string, provider *v1alpha1.NotificationProvider) string {
+	if advice != "" {
+		advice = "; " + advice
+	}
+	return apiutil.Truncate(apiutil.Truncate(answer, maxAnswer)+advice+nextSteps+"the provider or one of its Secrets changes. "+
+		"If you corrected only the receiver, run: "+retryNow(provider), 2048)
+}
+
+// MessageWithoutAdvice returns the message of a pause without the general advice at its end.
+func MessageWithoutAdvice(pause *v1alpha1.ProviderPause) string {
+	words, _, _ := strings.Cut(pause.Message, nextSteps)
+	return words
+}
+
+// retryNow returns the command that makes the operator send everything that waits for a
+// provider.
+func retryNow(provider *v1alpha1.NotificationProvider) string {
+	return "kubectl -n " + provider.Namespace + " annotate notificationproviders.workitem.dev " + provider.Name + " --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
+}
+
+// faultAdvice says what to do about a provider that fails different notifications in the same
+// way.
+func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string {
+	if reason == v1alpha1.ReasonTimesOut {
+		field, _ := provider.Spec.AnswerTimeout()
+		return "set a longer " + field + ", or have the receiver answer before it does its work"
+	}
+	others := ""
+	if provider.Spec.SharedWith != nil {
+		others = ", and in other namespaces with --provider " + provider.Namespace + "/" + provider.Name
+	}
+	return "correct it until this succeeds: " + apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name) +
+		". Then send the notifications again that the operator has given up: " +
+		apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason corrected") + others
+}

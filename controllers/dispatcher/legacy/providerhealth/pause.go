@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providerhealth
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
+)
+
+// NeedsFixReason tells whether a reason means that the provider or its receiver has to be
+// corrected. Nothing is sent until then.
+func NeedsFixReason(reason string) bool {
+	switch reason {
+	case outcome.ReasonRedirected, outcome.ReasonUnauthorized, outcome.ReasonForbidden, outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone,
+		v1alpha1.ReasonRefusesAll, v1alpha1.ReasonTimesOut:
+		return true
+	}
+	return false
+}
+
+// NeedsFix tells whether a pause is for something that has to be corrected. Otherwise the
+// provider asked for the pause.
+func NeedsFix(pause *v1alpha1.ProviderPause) bool { return NeedsFixReason(pause.Reason) }
+
+// IsPauseInForce tells whether a pause keeps the operator from calling the provider now.
+func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider, now time.Time) bool {
+	return pause != nil && !IsPauseOutdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
+}
+
+// PauseAfter is the pause for the whole provider that follows from an answer; nil if there is
+// none.
+func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
+	pause := newPause(res.Reason, res.Message, provider, secrets, now)
+	switch res.Follow {
+	case outcome.FollowPark:
+		pause.Until = apiutil.TimestampRoundedUp(now.Add(provider.Spec.Retry.MaxBackoff.Duration))
+		pause.Message = advised(res.Message, adviceFor(res), provider)
+	case outcome.FollowClose:
+		pause.Message = advised(res.Message, adviceFor(res), provider)
+	case outcome.FollowRetry:
+		wish := ratelimit.RetryAfter(provider.Spec.Retry, res.RetryAfter)
+		if wish <= 0 || res.Class != outcome.Rejected {
+			return nil
+		}
+		pause.Until = apiutil.TimestampRoundedUp(now.Add(wish))
+	case outcome.FollowNone, outcome.FollowRetryRejection, outcome.FollowDeadLetter, outcome.FollowHold:
+		return nil
+	}
+	return pause
+}
+
+func newPause(reason, message string, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
+	return &v1alpha1.ProviderPause{
+		Reason: reason, Message: apiutil.Truncate(message, 2048), Since: apiutil.Timestamp(now),
+		Generation: provider.Generation, Secrets: secrets, ObservedCorrectionTime: LastCorrection(provider),
+	}
+}
+
+// StrongerPause returns the pause that counts if two are known. Answers can overtake each other
+// on their way, so the order in which they arrive does not matter. A pause from after the
+// latest correction counts before one from before it. Then the reason counts: an endpoint that
+// is gone, then anything else that has to be corrected, then a pause that the provider asked
+// for. Of two equal ones the longer one counts.
+func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
+	switch {
+	case a == nil:
+		return b
+	case b == nil:
+		return a
+	case a.Generation != b.Generation:
+		if b.Generation > a.Generation {
+			return b
+		}
+		return a
+	case apiutil.TimeOf(a.ObservedCorrectionTime).Before(apiutil.TimeOf(b.ObservedCorrectionTime)):
+		return b
+	case apiutil.TimeOf(b.ObservedCorrectionTime).Before(apiutil.TimeOf(a.ObservedCorrectionTime)):
+		return a
+	case weight(a) != weight(b):
+		if weight(b) > weight(a) {
+			return b
+		}
+		return a
+	case a.Until != nil && b.Until != nil && b.Until.After(a.Until.Time):
+		return b
+	}
+	return a
+}
+
+func weight(pause *v1alpha1.ProviderPause) int {
+	switch {
+	case pause.Reason == outcome.ReasonEndpointGone:
+		return 2
+	case NeedsFix(pause):
+		return 1
+	}
+	return 0
+}
+
+// ClearsPause tells whether an accepted call ends a pause. It can only end one for something
+// that has to be corrected, and not EndpointGone. For RefusesAll and TimesOut any accepted call
+// is proof enough. For the others, the call must have begun after the pause, which is stored in
+// whole seconds.
+func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
+	switch {
+	case pause == nil || !NeedsFix(pause) || pause.Reason == outcome.ReasonEndpointGone:
+		return false
+	case pause.Reason == v1alpha1.ReasonRefusesAll || pause.Reason == v1alpha1.ReasonTimesOut || pause.Since == nil:
+		return true
+	}
+	return !start.Before(pause.Since.Add(time.Second))
+}

@@ -1,0 +1,330 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package legacy
+
+import (
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/sony/gobreaker/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/controllers/dispatcher/legacy/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+)
+
+const (
+	// slotRetry is the least time that an outbox waits for a slot if it is not woken.
+	slotRetry = 5 * time.Second
+	// slotLooks is how many passes a second the outboxes that wait for one provider make
+	// all together if they are not woken.
+	slotLooks = 100
+)
+
+// gates hands out the slots of all providers. A provider has as many as it may get calls at
+// once, none while its circuit breaker is open, and fewer once it has said that it gets too
+// many calls. take never blocks; without a slot it returns how long to wait.
+type gates struct {
+	gauge bool
+	clock clock.WithTicker
+	wake  func(types.NamespacedName)
+
+	mu sync.Mutex
+	of map[types.UID]*gate
+	// woken are the outboxes that were told of a free slot and have not asked for it yet.
+	woken map[types.NamespacedName]*gate
+	// limiters are kept apart from the gates, because they must outlive an idle gate.
+	limiters map[types.UID]*limiter
+}
+
+// gate hands out the slots of one provider.
+type gate struct {
+	generation int64
+	// corrected is when somebody last corrected the provider.
+	corrected *metav1.Time
+	breaker   *gobreaker.TwoStepCircuitBreaker[struct{}]
+	openUntil time.Time
+	inFlight  int
+	waiting   lines
+	// offered are the outboxes that were woken for a slot of this gate, in their order.
+	offered []candidate
+	// limiter is nil if the provider has no rate limit.
+	limiter *limiter
+	pacing
+	verdicts
+}
+
+func newGates(clk clock.WithTicker, wake func(types.NamespacedName)) *gates {
+	return &gates{
+		clock: clk, wake: wake, of: map[types.UID]*gate{}, woken: map[types.NamespacedName]*gate{}, limiters: map[types.UID]*limiter{},
+	}
+}
+
+// What the circuit breaker is told of a call that was not accepted.
+var (
+	errUnhealthy = errors.New("the provider is not well")
+	errNoVerdict = errors.New("the call says nothing about the provider")
+)
+
+// slot is the permission to make one call to a provider.
+type slot struct {
+	gates    *gates
+	gate     *gate
+	provider *v1alpha1.NotificationProvider
+	judge    func(error)
+	once     sync.Once
+	// reservation is nil if the provider has no rate limit.
+	reservation *reservation
+	paced
+}
+
+// take takes a slot for an outbox. Without one it returns how long to wait; the outbox is
+// woken earlier if a slot comes free. limit is how many calls may be in flight at once, as
+// providerhealth.CallsAtOnce says.
+func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit int) (s *slot, wait time.Duration) {
+	g.mu.Lock()
+	gt := g.gate(provider)
+	gt.limit = limit
+	ahead := gt.ahead(c)
+	was, woken := g.came(c.key)
+	c.came = was.came // Without a slot it goes back to its place.
+	var next []types.NamespacedName
+	switch {
+	case gt.inFlight >= limit || !gt.open(g.clock.Now()):
+		wait = gt.queue(c)
+	case !woken && gt.waiting.hasBefore(c):
+		wait = gt.queue(c)
+		if len(gt.offered) == 0 {
+			next = g.offer(gt, 1)
+		}
+	case gt.inFlight+ahead >= limit: // What is free is for others that were woken.
+		wait = gt.queue(c)
+	default:
+		s, wait = g.admit(gt, provider, c)
+		if s != nil && !woken {
+			gt.waiting.served(c.key.Namespace)
+		}
+	}
+	if woken && s == nil {
+		gt.waiting.unserved(was)
+	}
+	if gt.isLimited() {
+		next = append(next, g.offer(gt, 1)...)
+	}
+	g.mu.Unlock()
+	g.wakeAll(next)
+	return s, wait
+}
+
+// admit gives away a free slot, if the circuit breaker allows it. The caller holds the mutex.
+func (g *gates) admit(gt *gate, provider *v1alpha1.NotificationProvider, c candidate) (*slot, time.Duration) {
+	judge, err := gt.breaker.Allow()
+	switch {
+	case errors.Is(err, gobreaker.ErrOpenState):
+		return nil, max(gt.openUntil.Sub(g.clock.Now()), 100*time.Millisecond)
+	case err != nil: // One call probes the provider already.
+		return nil, gt.queue(c)
+	}
+	gt.waiting.remove(c.key)
+	gt.inFlight++
+	metrics.InFlight(provider.Namespace, provider.Name, 1)
+	s := &slot{gates: g, gate: gt, provider: provider, judge: judge}
+	gt.prepare(s, g.clock.Now())
+	if gt.limiter != nil {
+		s.reservation = gt.limiter.newReservation(provider.UID, g.clock.Now())
+	}
+	return s, 0
+}
+
+// queue puts an outbox in line for a slot. It returns how long to wait if nobody wakes it.
+func (gt *gate) queue(c candidate) time.Duration {
+	gt.waiting.join(c)
+	return gt.patience()
+}
+
+// came notes that an outbox asks for a slot, or has no use for one. It tells whether the
+// outbox was woken for a slot, and as which candidate.
+func (g *gates) came(key types.NamespacedName) (was candidate, woken bool) {
+	gt, woken := g.woken[key]
+	if woken {
+		delete(g.woken, key)
+		i := slices.IndexFunc(gt.offered, func(c candidate) bool { return c.key == key })
+		was = gt.offered[i]
+		gt.offered = slices.Delete(gt.offered, i, i+1)
+	}
+	return was, woken
+}
+
+// ahead is how many of the outboxes that were woken for a slot, and have not asked for it yet,
+// go before a candidate. The workers do not look at them in the order in which they were woken.
+func (gt *gate) ahead(c candidate) int {
+	n := 0
+	for i, other := range gt.offered {
+		if other.key == c.key {
+			return i
+		}
+		// Another namespace was woken because it was its turn.
+		if other.rank <= c.rank && (other.key.Namespace != c.key.Namespace || other.compare(c) < 0) {
+			n++
+		}
+	}
+	return n
+}
+
+// gate returns the gate of a provider. After a correction of the provider the circuit breaker
+// is closed: earlier failures say nothing about it any more. After a change of the spec the
+// limit is forgotten, too: it may lead to another receiver.
+func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
+	gt, ok := g.of[provider.UID]
+	if !ok {
+		g.sweep()
+		gt = &gate{waiting: newLines()}
+		g.of[provider.UID] = gt
+	}
+	gt.limiter = nil
+	if limit := provider.Spec.RateLimit; limit != nil {
+		gt.limiter = g.getLimiter(provider.UID)
+		gt.limiter.limit = *limit
+	}
+	corrected := providerhealth.LastCorrection(provider)
+	if ok && gt.generation == provider.Generation && gt.corrected.Equal(corrected) {
+		return gt
+	}
+	if ok && gt.generation == provider.Generation {
+		gt.pace.Lift(g.clock.Now())
+	} else {
+		gt.pacing = pacing{pace: &ratelimit.Adaptive{}, alarm: gt.alarm, limit: gt.limit}
+	}
+	gt.generation, gt.corrected = provider.Generation, corrected
+	gt.breaker = g.breaker(gt, provider)
+	g.gauge = false
+	return gt
+}
+
+// sweepAbove is how many gates are kept before those of providers that nobody calls are
+// forgotten. The circuit breaker of a new gate is closed.
+const sweepAbove = 1024
+
+func (g *gates) sweep() {
+	if len(g.of) < sweepAbove {
+		return
+	}
+	for uid, gt := range g.of {
+		if gt.inFlight == 0 && gt.waiting.len() == 0 && len(gt.offered) == 0 {
+			delete(g.of, uid)
+		}
+	}
+}
+
+func (g *gates) breaker(gt *gate, provider *v1alpha1.NotificationProvider) *gobreaker.TwoStepCircuitBreaker[struct{}] {
+	open := providerhealth.Break(provider.Spec.Retry)
+	return gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
+		Name:        provider.Namespace + "/" + provider.Name,
+		MaxRequests: 1,
+		Timeout:     open,
+		ReadyToTrip: func(c gobreaker.Counts) bool { return c.ConsecutiveFailures >= providerhealth.TripAfter },
+		IsExcluded:  func(err error) bool { return errors.Is(err, errNoVerdict) },
+		OnStateChange: func(_ string, _, to gobreaker.State) {
+			if gt.generation != provider.Generation || !gt.corrected.Equal(providerhealth.LastCorrection(provider)) {
+				return // The call was made before the correction.
+			}
+			g.gauge = to != gobreaker.StateClosed
+			if to == gobreaker.StateOpen {
+				gt.openUntil = g.clock.Now().Add(open)
+			}
+		},
+	})
+}
+
+// patience is how long an outbox waits for a slot if nobody wakes it. The more outboxes wait,
+// the longer it is: together they make slotLooks passes a second.
+func (gt *gate) patience() time.Duration {
+	return max(slotRetry, time.Duration(gt.waiting.len())*time.Second/slotLooks)
+}
+
+// offer takes up to n outboxes out of the line that may prepare their call now. The caller
+// holds the mutex, and wakes them after it has released it.
+func (g *gates) offer(gt *gate, n int) []types.NamespacedName {
+	if gt.isLimited() {
+		n = g.spaced(gt, n)
+	}
+	if n == 0 {
+		return nil
+	}
+	var out []types.NamespacedName
+	for _, c := range gt.waiting.next(n) {
+		g.came(c.key) // It may have been woken for a slot at an earlier provider of the same name.
+		g.woken[c.key] = gt
+		gt.offered = append(gt.offered, c)
+		out = append(out, c.key)
+	}
+	return out
+}
+
+func (g *gates) wakeAll(keys []types.NamespacedName) {
+	for _, key := range keys {
+		g.wake(key)
+	}
+}
+
+// endPass notes the end of a pass over an outbox. If the outbox was woken for a slot and did
+// not ask for it, because another replica has sent it, the next one is woken.
+func (g *gates) endPass(key types.NamespacedName) {
+	g.mu.Lock()
+	gt := g.woken[key]
+	var next []types.NamespacedName
+	if was, woken := g.came(key); woken {
+		gt.waiting.unserved(was)
+		next = g.offer(gt, 1)
+	}
+	g.mu.Unlock()
+	g.wakeAll(next)
+}
+
+// done gives a slot back after a call, and wakes those that go next.
+func (s *slot) done(res outcome.Result) {
+	s.release(verdict(res), func() {
+		s.answered(res)
+		s.gate.note(res, s.gates.clock.Now())
+	})
+}
+
+// unused gives a slot back without a call having been made.
+func (s *slot) unused() { s.release(errNoVerdict, func() {}) }
+
+// release gives a slot back, once. note takes in what the call has shown.
+func (s *slot) release(verdict error, note func()) {
+	s.once.Do(func() {
+		s.gates.mu.Lock()
+		s.judge(verdict)
+		s.gate.inFlight--
+		s.gate.prepared(s)
+		s.reservation.release()
+		note()
+		// One more than there are slots: the first may have no use for its slot any more.
+		next := s.gates.offer(s.gate, 2)
+		s.gates.mu.Unlock()
+		metrics.InFlight(s.provider.Namespace, s.provider.Name, -1)
+		s.gates.wakeAll(next)
+	})
+}
+
+// verdict is what the circuit breaker is told of an outcome.
+func verdict(res outcome.Result) error {
+	switch outcome.HealthOf(res) {
+	case outcome.Well:
+		return nil
+	case outcome.Unwell:
+		return errUnhealthy
+	case outcome.Unjudged:
+	}
+	return errNoVerdict
+}

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providerhealth_test
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// corrected returns a provider that was created and last changed at these times; zero means never.
+func corrected(created, changed time.Time) *v1alpha1.NotificationProvider {
+	p := wrappers.MakeProvider("hook", "ops").Obj()
+	p.CreationTimestamp = metav1.Time{Time: created}
+	if !changed.IsZero() {
+		p.Status.Correction = &v1alpha1.ProviderCorrection{Time: &metav1.Time{Time: changed}}
+	}
+	return p
+}
+
+// A correction is later than the last one even if this replica's clock is behind.
+func TestNextCorrectionIsLater(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		provider *v1alpha1.NotificationProvider
+		now      time.Time
+		want     time.Time
+	}{
+		"the first":                      {corrected(noon, time.Time{}), noon.Add(time.Hour), noon.Add(time.Hour)},
+		"not before it was noticed":      {corrected(noon, time.Time{}), noon.Add(time.Hour + time.Millisecond), noon.Add(time.Hour + time.Second)},
+		"two within a second":            {corrected(noon, noon.Add(time.Hour)), noon.Add(time.Hour), noon.Add(time.Hour + time.Second)},
+		"by a clock that is behind":      {corrected(noon, noon.Add(time.Hour)), noon, noon.Add(time.Hour + time.Second)},
+		"before the API server's clock":  {corrected(noon, time.Time{}), noon.Add(-time.Hour), noon.Add(time.Second)},
+		"of a provider of no known time": {corrected(time.Time{}, time.Time{}), noon, noon},
+	} {
+		if got := providerhealth.NextCorrection(tc.provider, tc.now); !got.Time.Equal(tc.want) {
+			t.Errorf("%s: %s, want %s", name, got, tc.want)
+		}
+	}
+}
+
+// A correction ends every pause of before, and none of a call that knew of it.
+func TestACorrectionEndsAPause(t *testing.T) {
+	t.Parallel()
+	before := corrected(noon.Add(-time.Hour), time.Time{})
+	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))
+	for _, status := range []int{401, 410} {
+		pause := providerhealth.PauseAfter(httpcall.FromStatus(status), before, "", noon)
+		if !providerhealth.IsPauseInForce(pause, before, noon) || providerhealth.IsPauseInForce(pause, after, noon) {
+			t.Errorf("%d: a correction does not end the pause", status)
+		}
+		late := providerhealth.PauseAfter(httpcall.FromStatus(status), after, "", noon)
+		if !providerhealth.IsPauseInForce(late, after, noon) {
+			t.Errorf("%d: a pause ends for a correction that it knew", status)
+		}
+		if providerhealth.StrongerPause(pause, late) != late || providerhealth.StrongerPause(late, pause) != late {
+			t.Errorf("%d: an answer of before the correction outweighs one of after it", status)
+		}
+	}
+}

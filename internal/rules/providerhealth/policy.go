@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package providerhealth
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
+)
+
+// failureClass groups the failed requests that count against a provider in the same way.
+type failureClass int
+
+const (
+	// classNone is a result that never causes a published pause.
+	classNone failureClass = iota
+	// classMisconfigured is a response that blames the URL or the credentials, such as 401 or 404.
+	classMisconfigured
+	// classGone is a response that the endpoint was removed permanently, such as 410.
+	classGone
+	// classRejected is a permanent rejection of the notification, such as 400.
+	classRejected
+	// classTimeout is a request that was sent and got no response in time.
+	classTimeout
+	// classRateLimited is a 429 with Retry-After. The pace after the pause is up to ratelimit.Adaptive.
+	classRateLimited
+	// classRetryAfter is any other rejection with Retry-After, such as 503.
+	classRetryAfter
+	// classUnreachable is a request that outcome.HealthOf classifies as Unwell. It is counted in addition to
+	// the other classes: a timeout is both.
+	classUnreachable
+)
+
+// policy specifies when a class of failures pauses a provider, and for how long.
+type policy struct {
+	// threshold is the number of consecutive failures that pauses the provider.
+	threshold int
+	backoff   backoff
+	// reason is the reason of the pause. If it is empty, the reason of the result is used.
+	reason string
+	// isPublished is true if the pause is written to status.pause and applies to all replicas. Otherwise it
+	// only opens this replica's circuit breaker.
+	isPublished bool
+}
+
+// policies is the one place that specifies when a provider is paused. docs/providers.md documents the values.
+var policies = map[failureClass]policy{
+	// These count different notifications that failed in the same way, with no request accepted in between.
+	// For a shared provider, the notifications must also come from minNamespaces namespaces.
+	classMisconfigured: {threshold: 1, backoff: maxBackoff, isPublished: true},
+	classGone:          {threshold: 1, backoff: indefinitely, isPublished: true},
+	classRejected:      {threshold: 3, backoff: doubling(firstRejectionBackoff), reason: v1alpha1.ReasonRefusesAll, isPublished: true},
+	classTimeout:       {threshold: 3, backoff: doubling(FirstPatience), reason: v1alpha1.ReasonTimesOut, isPublished: true},
+
+	// These count responses with Retry-After since the last accepted request. If that was not within
+	// acceptedWindow, the first response pauses the provider.
+	classRateLimited: {threshold: 1, backoff: retryAfter, isPublished: true},
+	classRetryAfter:  {threshold: 3, backoff: retryAfter, isPublished: true},
+
+	// This counts requests since the last definite response.
+	classUnreachable: {threshold: TripAfter, backoff: breakerBackoff, isPublished: false},
+}
+
+const (
+	// minNamespaces keeps one tenant's notifications from pausing a shared provider for all tenants.
+	minNamespaces = 2
+	// acceptedWindow is how long an accepted request shows that the provider is available.
+	acceptedWindow = time.Minute
+
+	// FirstPatience is the first pause of a provider that times out.
+	FirstPatience = time.Minute
+	// firstRejectionBackoff is shorter, because a rejection costs the provider less and the next notification
+	// may show that the provider is not at fault.
+	firstRejectionBackoff = 10 * time.Second
+
+	// TripAfter is the number of consecutive failed requests that opens a replica's circuit breaker.
+	TripAfter = 10
+	minBreak  = time.Second
+	maxBreak  = 15 * time.Second
+)
+
+// classify returns the failure class of a result. It never returns classUnreachable.
+func classify(res outcome.Result) failureClass {
+	hasRetryAfter := res.Class == outcome.Rejected && res.Follow == outcome.FollowRetry && res.RetryAfter > 0
+	switch {
+	case res.Follow == outcome.FollowPark:
+		return classMisconfigured
+	case res.Follow == outcome.FollowClose:
+		return classGone
+	case res.Follow == outcome.FollowDeadLetter:
+		return classRejected
+	case TimedOut(res):
+		return classTimeout
+	case hasRetryAfter && res.Reason == outcome.ReasonRateLimited:
+		return classRateLimited
+	case hasRetryAfter:
+		return classRetryAfter
+	}
+	return classNone
+}
+
+// TimedOut reports whether the receiver got the request and did not respond in time.
+func TimedOut(res outcome.Result) bool {
+	return res.Class == outcome.Ambiguous && res.Reason == outcome.ReasonTimeout
+}
+
+// backoff returns the length of a pause. previous is the length of the last pause for the same reason, or 0.
+type backoff func(retry v1alpha1.RetryPolicy, res outcome.Result, previous time.Duration) time.Duration
+
+// untilFixed is the length of a pause that only a configuration change ends.
+const untilFixed time.Duration = -1
+
+func indefinitely(v1alpha1.RetryPolicy, outcome.Result, time.Duration) time.Duration {
+	return untilFixed
+}
+
+func maxBackoff(retry v1alpha1.RetryPolicy, _ outcome.Result, _ time.Duration) time.Duration {
+	return retry.MaxBackoff.Duration
+}
+
+func doubling(first time.Duration) backoff {
+	return func(retry v1alpha1.RetryPolicy, _ outcome.Result, previous time.Duration) time.Duration {
+		return min(max(2*previous, first), retry.MaxBackoff.Duration)
+	}
+}
+
+func retryAfter(retry v1alpha1.RetryPolicy, res outcome.Result, _ time.Duration) time.Duration {
+	return ratelimit.RetryAfter(retry, res.RetryAfter)
+}
+
+func breakerBackoff(retry v1alpha1.RetryPolicy, _ outcome.Result, _ time.Duration) time.Duration {
+	return Break(retry)
+}
+
+// Break returns how long the circuit breaker stays open before one request probes the provider.
+func Break(retry v1alpha1.RetryPolicy) time.Duration {
+	return min(max(retry.MaxBackoff.Duration, minBreak), maxBreak)
+}

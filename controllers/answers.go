@@ -21,7 +21,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 		return nil
 	}
 	server := &answers.Server{Options: answers.Options{
-		Address: s.Options.AnswerAddress, Keys: linkKeys(s.Options), Reader: mgr.GetAPIReader(), Writer: mgr.GetClient(),
+		Address: s.Options.AnswerAddress, Keys: newLinkKeyLoader(s.Options), Reader: mgr.GetAPIReader(), Writer: mgr.GetClient(),
 		Clock: s.Clock, Log: mgr.GetLogger().WithName("answers"),
 	}}
 	if err := mgr.Add(server); err != nil {
@@ -30,8 +30,8 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 	return nil
 }
 
-// linkKeys reads the keys that sign links, each time anew.
-func linkKeys(o options.Options) func() (signedlink.Keys, error) {
+// newLinkKeyLoader reads the keys that sign links, each time anew.
+func newLinkKeyLoader(o options.Options) func() (signedlink.Keys, error) {
 	return func() (signedlink.Keys, error) {
 		keys, err := signedlink.ReadKeys(os.DirFS(o.AnswerKeyDir))
 		if err != nil {

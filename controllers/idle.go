@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // Idle counts the schedules and sources of a cache that are not ready, if this process looks after them. A source
@@ -32,13 +32,13 @@ func Idle(reader client.Reader, o options.Options) metrics.Planner {
 		}
 		counts := map[metrics.Idle]int{}
 		for i := range schedules.Items {
-			if reason := notReady(schedules.Items[i].Status.Conditions); reason != "" {
+			if reason := notReadyReason(schedules.Items[i].Status.Conditions); reason != "" {
 				counts[metrics.Idle{Kind: v1alpha1.KindWorkItemSchedule, Namespace: schedules.Items[i].Namespace, Reason: reason}]++
 			}
 		}
 		for i := range sources.Items {
 			st := &sources.Items[i].Status
-			if reason := notReady(st.Conditions); reason != "" && (reason != v1alpha1.ReasonKindNotInstalled || st.Objects > 0) {
+			if reason := notReadyReason(st.Conditions); reason != "" && (reason != v1alpha1.ReasonKindNotInstalled || st.Objects > 0) {
 				counts[metrics.Idle{Kind: v1alpha1.KindWorkItemSource, Reason: reason}]++
 			}
 		}
@@ -46,8 +46,8 @@ func Idle(reader client.Reader, o options.Options) metrics.Planner {
 	}}
 }
 
-// notReady is the reason of a condition Ready that is False; empty if it is not.
-func notReady(conditions []metav1.Condition) string {
+// notReadyReason is the reason of a condition Ready that is False; empty if it is not.
+func notReadyReason(conditions []metav1.Condition) string {
 	if ready := meta.FindStatusCondition(conditions, v1alpha1.ConditionReady); ready != nil && ready.Status == metav1.ConditionFalse {
 		return ready.Reason
 	}

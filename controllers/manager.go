@@ -34,7 +34,7 @@ func NewScheme() *runtime.Scheme {
 
 // ManagerOptions returns the options of the manager that runs the controllers.
 func ManagerOptions(o options.Options) ctrl.Options {
-	stop := StopTimeout(o)
+	stopTimeout := StopTimeout(o)
 	var namespaces map[string]cache.Config
 	for _, ns := range o.WatchNamespaces {
 		if namespaces == nil {
@@ -61,7 +61,7 @@ func ManagerOptions(o options.Options) ctrl.Options {
 				},
 				&v1alpha1.WorkItem{}:             {Transform: cache.TransformStripManagedFields()},
 				&v1alpha1.NotificationOutbox{}:   {Transform: cache.TransformStripManagedFields()},
-				&v1alpha1.NotificationProvider{}: {Transform: settled},
+				&v1alpha1.NotificationProvider{}: {Transform: defaultProviderTransform},
 			},
 		},
 		// Secrets must not be cached: that would need the right to list and watch them.
@@ -71,26 +71,26 @@ func ManagerOptions(o options.Options) ctrl.Options {
 		PprofBindAddress:       o.ProfileAddress,
 		// The manager's own leader election is off: it would end the process when the
 		// leadership is lost. See addElection.
-		GracefulShutdownTimeout: &stop,
+		GracefulShutdownTimeout: &stopTimeout,
 	}
 }
 
 // metricsOptions returns how metrics are served.
 func metricsOptions(o options.Options) metricsserver.Options {
-	served := metricsserver.Options{BindAddress: o.MetricsAddress}
+	opts := metricsserver.Options{BindAddress: o.MetricsAddress}
 	if o.MetricsSecure {
-		served.SecureServing, served.CertDir, served.FilterProvider = true, o.MetricsCertDir, auth.Metrics
-		served.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
+		opts.SecureServing, opts.CertDir, opts.FilterProvider = true, o.MetricsCertDir, auth.Metrics
+		opts.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
 			// A scrape does not need HTTP/2, whose streams are cheap for a client to open and
 			// expensive to serve.
 			c.MinVersion, c.NextProtos = tls.VersionTLS12, []string{"http/1.1"}
 		}}
 	}
-	return served
+	return opts
 }
 
-// settled has the cache show what a provider's type decides in place of what its user wrote.
-func settled(obj any) (any, error) {
+// defaultProviderTransform has the cache show what a provider's type decides in place of what its user wrote.
+func defaultProviderTransform(obj any) (any, error) {
 	if p, ok := obj.(*v1alpha1.NotificationProvider); ok {
 		provider.ApplyDefaults(p)
 	}

@@ -20,46 +20,46 @@ import (
 // missing.
 func Run(ctx context.Context, mgr ctrl.Manager) error {
 	synced := make(chan struct{})
-	if err := mgr.Add(whenSynced(synced)); err != nil {
+	if err := mgr.Add(cacheSyncSignal(synced)); err != nil {
 		return fmt.Errorf("adding the signal for synced caches: %w", err)
 	}
-	own, stop := context.WithCancel(context.WithoutCancel(ctx))
-	ended := make(chan error, 1)
+	mgrCtx, stop := context.WithCancel(context.WithoutCancel(ctx))
+	done := make(chan error, 1)
 	go func() {
 		defer stop()
-		ended <- mgr.Start(own)
+		done <- mgr.Start(mgrCtx)
 	}()
 	select {
-	case err := <-ended:
+	case err := <-done:
 		return err
 	case <-ctx.Done():
 	}
 	select {
 	case <-synced:
 		stop()
-		return <-ended
+		return <-done
 	default:
 	}
 	go func() { // The caches may still sync. The manager must not begin to work then.
 		select {
 		case <-synced:
 			stop()
-		case <-own.Done():
+		case <-mgrCtx.Done():
 		}
 	}()
 	return nil
 }
 
-// whenSynced is closed when a manager starts the runnables that need its caches.
-type whenSynced chan struct{}
+// cacheSyncSignal is closed when a manager starts the runnables that need its caches.
+type cacheSyncSignal chan struct{}
 
-var _ manager.LeaderElectionRunnable = whenSynced(nil)
+var _ manager.LeaderElectionRunnable = cacheSyncSignal(nil)
 
 // Start implements manager.Runnable.
-func (s whenSynced) Start(context.Context) error {
+func (s cacheSyncSignal) Start(context.Context) error {
 	close(s)
 	return nil
 }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
-func (whenSynced) NeedLeaderElection() bool { return false }
+func (cacheSyncSignal) NeedLeaderElection() bool { return false }

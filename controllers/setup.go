@@ -98,15 +98,15 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if err := provider.New(mgr.GetClient(), providers, resolver, pauses, s.Clock).SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("setting up the provider controller: %w", err)
 	}
-	sends := dispatcher.Options{
+	dispatcherOpts := dispatcher.Options{
 		Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: s.Clock,
 		Events: kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")), Identity: s.Identity,
 		Resolver: resolver, Pauses: pauses, Providers: providers, Grace: s.Options.GracePeriod,
 	}
 	if s.Options.AnswerKeyDir != "" {
-		sends.LinkKeys = linkKeys(s.Options)
+		dispatcherOpts.LinkKeys = newLinkKeyLoader(s.Options)
 	}
-	d := dispatcher.New(sends)
+	d := dispatcher.New(dispatcherOpts)
 	if err := d.SetupWithManager(ctx, mgr); err != nil {
 		return fmt.Errorf("setting up the dispatcher: %w", err)
 	}
@@ -115,11 +115,11 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 
 // addProviders returns what finds the providers that items name.
 func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, error) {
-	parts, err := metadata.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	metadataClient, err := metadata.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return nil, fmt.Errorf("making a client for metadata: %w", err)
 	}
-	namespaces := sharing.NewNamespaces(parts)
+	namespaces := sharing.NewNamespaces(metadataClient)
 	if err := mgr.Add(namespaces); err != nil {
 		return nil, fmt.Errorf("adding the labels of namespaces: %w", err)
 	}

@@ -28,7 +28,7 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	}
 	server := &trigger.Server{Options: trigger.Options{
 		Address: s.Options.TriggerAddress, CertDir: s.Options.TriggerCertDir, Namespaces: s.Options.WatchNamespaces,
-		Passer: passer{r}, Reviewer: reviewer, Clock: s.Clock, Log: mgr.GetLogger().WithName("trigger"),
+		Passer: dueProcessor{r}, Reviewer: reviewer, Clock: s.Clock, Log: mgr.GetLogger().WithName("trigger"),
 	}}
 	if err := mgr.AddReadyzCheck("trigger", server.CheckReady); err != nil {
 		return fmt.Errorf("adding the readiness check of the trigger: %w", err)
@@ -39,37 +39,37 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	return nil
 }
 
-// passer makes the passes of the trigger. It uses the WorkItem controller that also runs on the
+// dueProcessor makes the passes of the trigger. It uses the WorkItem controller that also runs on the
 // schedule.
-type passer struct{ reconciler *workitem.Reconciler }
+type dueProcessor struct{ reconciler *workitem.Reconciler }
 
 // Pass implements trigger.Passer.
-func (p passer) Pass(ctx context.Context, namespace string, wait time.Duration) (trigger.Result, error) {
-	pass, err := p.reconciler.ProcessDue(ctx, namespace)
+func (p dueProcessor) Pass(ctx context.Context, namespace string, wait time.Duration) (trigger.Result, error) {
+	processed, err := p.reconciler.ProcessDue(ctx, namespace)
 	if err != nil {
 		return trigger.Result{}, fmt.Errorf("processing what is due: %w", err)
 	}
-	failed := slices.Clone(pass.Failed)
-	result := trigger.Result{ProcessedCount: len(pass.Committed)}
-	for _, c := range pass.Committed {
+	failed := slices.Clone(processed.Failed)
+	result := trigger.Result{ProcessedCount: len(processed.Committed)}
+	for _, c := range processed.Committed {
 		result.NotificationCount += len(c.Outboxes)
 		if c.Stuck && wait == 0 {
 			failed = append(failed, c.Key)
 		}
 	}
 	if wait > 0 {
-		waiting, stop := context.WithTimeout(ctx, wait)
-		failed = append(failed, p.reconciler.AwaitEnds(waiting, pass.Committed)...)
+		waitCtx, stop := context.WithTimeout(ctx, wait)
+		failed = append(failed, p.reconciler.AwaitEnds(waitCtx, processed.Committed)...)
 		stop()
 		if err := ctx.Err(); err != nil {
 			return trigger.Result{}, fmt.Errorf("waiting for notifications: %w", context.Cause(ctx))
 		}
 	}
-	result.FailedNotificationWorkItemIDs = ids(failed)
+	result.FailedNotificationWorkItemIDs = sortedIDs(failed)
 	return result, nil
 }
 
-func ids(keys []types.NamespacedName) []string {
+func sortedIDs(keys []types.NamespacedName) []string {
 	out := make([]string, 0, len(keys))
 	for _, key := range keys {
 		out = append(out, key.String())

@@ -18,9 +18,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
-// addChecks adds the health and readiness checks to a manager. A replica is ready when its
+// addHealthChecks adds the health and readiness checks to a manager. A replica is ready when its
 // caches are synced and it has the rights that it needs.
-func addChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
+func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return fmt.Errorf("adding the health check: %w", err)
 	}
@@ -32,19 +32,19 @@ func addChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
 	}); err != nil {
 		return fmt.Errorf("adding the readiness check of the caches: %w", err)
 	}
-	var parts []string
-	for controller, part := range map[string]string{options.WorkItem: auth.PartWorkItem, options.Dispatcher: auth.PartDispatcher, options.Schedule: auth.PartPlanner, options.Source: auth.PartPlanner, options.Answers: auth.PartAnswers} {
-		if o.Runs(controller) && !slices.Contains(parts, part) {
-			parts = append(parts, part)
+	var components []string
+	for controller, component := range map[string]string{options.WorkItem: auth.PartWorkItem, options.Dispatcher: auth.PartDispatcher, options.Schedule: auth.PartPlanner, options.Source: auth.PartPlanner, options.Answers: auth.PartAnswers} {
+		if o.Runs(controller) && !slices.Contains(components, component) {
+			components = append(components, component)
 		}
 	}
-	rights, err := auth.Rights(parts...)
+	namespaced, err := auth.Rights(components...)
 	if err != nil {
 		return fmt.Errorf("reading which rights are needed: %w", err)
 	}
-	var everywhere []auth.Right
+	var clusterWide []auth.Right
 	if o.Triggers() || o.MetricsSecure {
-		if everywhere, err = auth.Rights(auth.PartCallers); err != nil {
+		if clusterWide, err = auth.Rights(auth.PartCallers); err != nil {
 			return fmt.Errorf("reading which rights are needed: %w", err)
 		}
 	}
@@ -52,13 +52,13 @@ func addChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
 	if err != nil {
 		return fmt.Errorf("making a client for access reviews: %w", err)
 	}
-	own := auth.NewOwn(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, rights, everywhere)
+	checker := auth.NewOwn(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
 	// This does not wait for the caches: a missing right may be the reason why they do not
 	// sync.
-	go own.Watch(ctx)
+	go checker.Watch(ctx)
 	// Manifests of earlier versions probe /readyz/claims.
 	for _, name := range []string{"rights", "claims"} {
-		if err := mgr.AddReadyzCheck(name, func(*http.Request) error { return own.Ready() }); err != nil {
+		if err := mgr.AddReadyzCheck(name, func(*http.Request) error { return checker.Ready() }); err != nil {
 			return fmt.Errorf("adding the readiness check of %s: %w", name, err)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
@@ -24,36 +24,36 @@ import (
 func newGuard(ctx context.Context, cfg *rest.Config, opts options.Options) *delivery.Guard {
 	servers := kube.NewAPIServers(cfg, net.DefaultResolver.LookupNetIP)
 	guard := delivery.NewGuard(opts.AllowProviderCIDRs, nil)
-	looked, first := make(chan struct{}), sync.Once{}
-	say := teller(ctrl.Log)
+	resolved, first := make(chan struct{}), sync.Once{}
+	logChange := newAddressLogger(ctrl.Log)
 	go servers.Follow(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
 		guard.SetAPIServer(found)
-		say(found, err)
-		first.Do(func() { close(looked) })
+		logChange(found, err)
+		first.Do(func() { close(resolved) })
 	})
 	select {
-	case <-looked:
+	case <-resolved:
 	case <-ctx.Done():
 	}
 	return guard
 }
 
-// teller returns a function that logs once when not all addresses of the API servers are known,
+// newAddressLogger returns a function that logs once when not all addresses of the API servers are known,
 // and once when they are.
-func teller(log logr.Logger) func([]netip.AddrPort, error) {
-	said := ""
+func newAddressLogger(log logr.Logger) func([]netip.AddrPort, error) {
+	lastMessage := ""
 	return func(found []netip.AddrPort, err error) {
-		words := ""
+		message := ""
 		if err != nil {
-			words = err.Error()
+			message = err.Error()
 		}
-		switch words {
-		case said:
+		switch message {
+		case lastMessage:
 		case "":
 			log.Info("Providers cannot reach any API server: all addresses are known", "known", found)
 		default:
-			log.Info("Not all addresses of the API servers are known, so providers may reach some of them", "cause", words, "known", found)
+			log.Info("Not all addresses of the API servers are known, so providers may reach some of them", "cause", message, "known", found)
 		}
-		said = words
+		lastMessage = message
 	}
 }

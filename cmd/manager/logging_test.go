@@ -12,22 +12,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 )
 
-// told counts how often it is asked for its text.
-type told struct{ times *int }
+// countingStringer counts how often it is asked for its text.
+type countingStringer struct{ calls *int }
 
 // String implements fmt.Stringer.
-func (v told) String() string {
-	*v.times++
+func (v countingStringer) String() string {
+	*v.calls++
 	return "told"
 }
 
-func TestALoggerEncodesItsValuesForALineOnly(t *testing.T) {
+func TestLoggerEncodesValuesLazily(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
 	times := 0
 	logger := newLogger(&zap.Options{DestWriter: &out})
-	of := func(l logr.Logger, item string) logr.Logger { return l.WithValues("item", item, "value", told{&times}) }
-	a, b := of(logger, "a"), of(logger, "b")
+	itemLogger := func(l logr.Logger, item string) logr.Logger {
+		return l.WithValues("item", item, "value", countingStringer{&times})
+	}
+	a, b := itemLogger(logger, "a"), itemLogger(logger, "b")
 	a.V(1).Info("Nobody wants to know")
 	if times != 0 || out.Len() != 0 {
 		t.Fatalf("the value was encoded %d times for %q", times, out.String())

@@ -11,9 +11,9 @@ import (
 	"os"
 	_ "time/tzdata" // The image has no time zones, which quiet hours need.
 
+	// The image has no root certificates, so the binary brings some for systems without any.
 	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/google/uuid"
-	// The image has no root certificates, so the binary brings some for systems without any.
 	_ "golang.org/x/crypto/x509roots/fallback"
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
@@ -95,7 +95,7 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	if err := controllers.Setup(ctx, mgr, settings); err != nil {
 		return err
 	}
-	if err := addChecks(ctx, mgr, opts); err != nil {
+	if err := addHealthChecks(ctx, mgr, opts); err != nil {
 		return err
 	}
 	ctrl.Log.Info("Starting manager", "identity", identity, "controllers", opts.Controllers, "namespaces", opts.WatchNamespaces)

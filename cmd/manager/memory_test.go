@@ -13,7 +13,7 @@ import (
 	"github.com/go-logr/logr/testr"
 )
 
-func TestAManagerLeavesATenthOfItsContainersMemory(t *testing.T) {
+func TestLimitMemory(t *testing.T) {
 	const container, none = 1000 << 20, math.MaxInt64
 	before := debug.SetMemoryLimit(-1)
 	t.Cleanup(func() { debug.SetMemoryLimit(before) })

@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers/dispatcher"
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // addMetrics registers the metrics of a manager. A planner does not count what waits: it may read no outboxes.
@@ -25,15 +25,15 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 		return fmt.Errorf("registering metrics: %w", err)
 	}
 	metrics.Runs(o.Controllers)
-	atScrape := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
+	collectors := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
 	if o.Runs(options.WorkItem) || o.Runs(options.Dispatcher) {
-		atScrape = append(atScrape, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetClient(), clock.RealClock{}))
+		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetClient(), clock.RealClock{}))
 	}
 	if o.Runs(options.Source) {
-		atScrape = append(atScrape, source.NewCollector(mgr.GetClient()))
+		collectors = append(collectors, source.NewCollector(mgr.GetClient()))
 	}
-	for _, counted := range atScrape {
-		if err := crmetrics.Registry.Register(counted); err != nil {
+	for _, collector := range collectors {
+		if err := crmetrics.Registry.Register(collector); err != nil {
 			return fmt.Errorf("registering what is counted at each scrape: %w", err)
 		}
 	}

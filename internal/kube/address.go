@@ -28,16 +28,16 @@ import (
 )
 
 const (
-	// lookAgain is how often the API server's name is resolved again, and how soon a failed
+	// resolveInterval is how often the API server's name is resolved again, and how soon a failed
 	// look is repeated.
-	lookAgain = time.Minute
-	// watchAgain is the pause after a watch has ended.
-	watchAgain = time.Second
-	// findWithin is how long one look for all addresses may take.
-	findWithin = 10 * time.Second
-	// servers is the name of the EndpointSlice, in the namespace default, that has the
+	resolveInterval = time.Minute
+	// watchRetryDelay is the pause after a watch has ended.
+	watchRetryDelay = time.Second
+	// resolveTimeout is how long one look for all addresses may take.
+	resolveTimeout = 10 * time.Second
+	// endpointSliceName is the name of the EndpointSlice, in the namespace default, that has the
 	// addresses of all API servers.
-	servers = "kubernetes"
+	endpointSliceName = "kubernetes"
 )
 
 // LookupFunc finds the addresses of a host, as net.Resolver.LookupNetIP does.
@@ -49,8 +49,8 @@ type LookupFunc func(ctx context.Context, network, host string) ([]netip.Addr, e
 type APIServers struct {
 	cfg    *rest.Config
 	lookup LookupFunc
-	// advertised asks the API server for its own address; nil after it has answered.
-	advertised func(ctx context.Context) ([]string, error)
+	// fetchAdvertised asks the API server for its own address; nil after it has answered.
+	fetchAdvertised func(ctx context.Context) ([]string, error)
 	// hosts are names or addresses with ports.
 	hosts []string
 	// known has the addresses that were found last.
@@ -65,7 +65,7 @@ func NewAPIServers(cfg *rest.Config, lookup LookupFunc) *APIServers {
 	}
 	return &APIServers{
 		cfg: cfg, lookup: lookup, hosts: hosts,
-		advertised: func(ctx context.Context) ([]string, error) { return advertisedAddresses(ctx, cfg) },
+		fetchAdvertised: func(ctx context.Context) ([]string, error) { return fetchAdvertisedAddresses(ctx, cfg) },
 	}
 }
 
@@ -73,35 +73,35 @@ func NewAPIServers(cfg *rest.Config, lookup LookupFunc) *APIServers {
 // returns the others, and an error that says what is missing.
 func APIServerAddresses(ctx context.Context, cfg *rest.Config) ([]netip.AddrPort, error) {
 	s := NewAPIServers(cfg, net.DefaultResolver.LookupNetIP)
-	entered, _, err := s.entered(ctx)
-	return s.find(ctx, entered, err)
+	published, _, err := s.listEndpoints(ctx)
+	return s.collectAddresses(ctx, published, err)
 }
 
 // Follow calls found with all addresses, first at once and then whenever they may have changed,
 // until ctx ends. If some cannot be found, the last known ones stay in the list, and the error
 // says what is missing.
-func (s *APIServers) Follow(ctx context.Context, clk clock.Clock, found func([]netip.AddrPort, error)) {
+func (s *APIServers) Follow(ctx context.Context, clk clock.Clock, onUpdate func([]netip.AddrPort, error)) {
 	for ctx.Err() == nil {
-		bounded, stop := context.WithTimeout(ctx, findWithin)
-		entered, version, err := s.entered(bounded)
+		resolveCtx, stop := context.WithTimeout(ctx, resolveTimeout)
+		published, version, err := s.listEndpoints(resolveCtx)
 		var events watch.Interface
 		if err == nil {
 			events, err = s.watch(ctx, version)
 		}
-		all, err := s.find(bounded, entered, err)
+		all, err := s.collectAddresses(resolveCtx, published, err)
 		stop()
-		found(all, err)
-		var again <-chan time.Time
-		if err != nil || slices.ContainsFunc(s.hosts, named) {
-			again = clk.After(lookAgain)
+		onUpdate(all, err)
+		var refresh <-chan time.Time
+		if err != nil || slices.ContainsFunc(s.hosts, isHostname) {
+			refresh = clk.After(resolveInterval)
 		}
-		s.await(ctx, clk, events, again)
+		s.waitForChange(ctx, clk, events, refresh)
 	}
 }
 
-// await waits until the EndpointSlice changes, until it cannot be watched any more, or until it
+// waitForChange waits until the EndpointSlice changes, until it cannot be watched any more, or until it
 // is time to look again.
-func (s *APIServers) await(ctx context.Context, clk clock.Clock, events watch.Interface, again <-chan time.Time) {
+func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events watch.Interface, refresh <-chan time.Time) {
 	var changes <-chan watch.Event
 	if events != nil {
 		defer events.Stop()
@@ -111,13 +111,13 @@ func (s *APIServers) await(ctx context.Context, clk clock.Clock, events watch.In
 		select {
 		case <-ctx.Done():
 			return
-		case <-again:
+		case <-refresh:
 			return
-		case event, going := <-changes:
+		case event, open := <-changes:
 			switch {
-			case !going || event.Type == watch.Error:
+			case !open || event.Type == watch.Error:
 				select {
-				case <-clk.After(watchAgain):
+				case <-clk.After(watchRetryDelay):
 				case <-ctx.Done():
 				}
 				return
@@ -128,24 +128,24 @@ func (s *APIServers) await(ctx context.Context, clk clock.Clock, events watch.In
 	}
 }
 
-// own selects only the EndpointSlice of the API servers, because the right to read it covers no
+// endpointSliceListOptions selects only the EndpointSlice of the API servers, because the right to read it covers no
 // other one.
-func own(version string) metav1.ListOptions {
-	return metav1.ListOptions{FieldSelector: fields.OneTermEqualSelector(metav1.ObjectNameField, servers).String(), ResourceVersion: version}
+func endpointSliceListOptions(version string) metav1.ListOptions {
+	return metav1.ListOptions{FieldSelector: fields.OneTermEqualSelector(metav1.ObjectNameField, endpointSliceName).String(), ResourceVersion: version}
 }
 
-// entered reads the addresses in the EndpointSlice, and its version.
-func (s *APIServers) entered(ctx context.Context) (addresses []netip.AddrPort, version string, err error) {
+// listEndpoints reads the addresses in the EndpointSlice, and its version.
+func (s *APIServers) listEndpoints(ctx context.Context) (addresses []netip.AddrPort, version string, err error) {
 	client, err := discoveryclient.NewForConfig(s.cfg)
 	if err != nil {
 		return nil, "", fmt.Errorf("making a client for EndpointSlices: %w", err)
 	}
-	list, err := client.EndpointSlices(metav1.NamespaceDefault).List(ctx, own(""))
+	list, err := client.EndpointSlices(metav1.NamespaceDefault).List(ctx, endpointSliceListOptions(""))
 	if err != nil {
-		return nil, "", fmt.Errorf("reading the EndpointSlice %s/%s: %w", metav1.NamespaceDefault, servers, err)
+		return nil, "", fmt.Errorf("reading the EndpointSlice %s/%s: %w", metav1.NamespaceDefault, endpointSliceName, err)
 	}
 	for i := range list.Items {
-		addresses = append(addresses, endpoints(&list.Items[i])...)
+		addresses = append(addresses, endpointAddresses(&list.Items[i])...)
 	}
 	return addresses, list.ResourceVersion, nil
 }
@@ -155,14 +155,14 @@ func (s *APIServers) watch(ctx context.Context, version string) (watch.Interface
 	if err != nil {
 		return nil, fmt.Errorf("making a client for EndpointSlices: %w", err)
 	}
-	events, err := client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, own(version))
+	events, err := client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, endpointSliceListOptions(version))
 	if err != nil {
-		return nil, fmt.Errorf("watching the EndpointSlice %s/%s: %w", metav1.NamespaceDefault, servers, err)
+		return nil, fmt.Errorf("watching the EndpointSlice %s/%s: %w", metav1.NamespaceDefault, endpointSliceName, err)
 	}
 	return events, nil
 }
 
-func endpoints(slice *discoveryv1.EndpointSlice) []netip.AddrPort {
+func endpointAddresses(slice *discoveryv1.EndpointSlice) []netip.AddrPort {
 	var out []netip.AddrPort
 	for _, endpoint := range slice.Endpoints {
 		for _, text := range endpoint.Addresses {
@@ -177,20 +177,20 @@ func endpoints(slice *discoveryv1.EndpointSlice) []netip.AddrPort {
 	return out
 }
 
-// find returns the entered addresses and those that the hosts resolve to.
-func (s *APIServers) find(ctx context.Context, entered []netip.AddrPort, err error) ([]netip.AddrPort, error) {
-	if s.advertised != nil {
-		advertised, failed := s.advertised(ctx)
-		if err = errors.Join(err, failed); failed == nil {
-			s.hosts, s.advertised = append(s.hosts, advertised...), nil
+// collectAddresses returns the entered addresses and those that the hosts resolve to.
+func (s *APIServers) collectAddresses(ctx context.Context, published []netip.AddrPort, err error) ([]netip.AddrPort, error) {
+	if s.fetchAdvertised != nil {
+		advertised, lookupErr := s.fetchAdvertised(ctx)
+		if err = errors.Join(err, lookupErr); lookupErr == nil {
+			s.hosts, s.fetchAdvertised = append(s.hosts, advertised...), nil
 		}
 	}
 	var all []netip.AddrPort
 	for _, host := range s.hosts {
-		addresses, failed := s.resolve(ctx, host)
-		all, err = append(all, addresses...), errors.Join(err, failed)
+		addresses, lookupErr := s.resolve(ctx, host)
+		all, err = append(all, addresses...), errors.Join(err, lookupErr)
 	}
-	all = append(all, entered...)
+	all = append(all, published...)
 	if err != nil {
 		all = append(all, s.known...)
 	}
@@ -203,15 +203,15 @@ func (s *APIServers) find(ctx context.Context, entered []netip.AddrPort, err err
 	return slices.Clone(s.known), err
 }
 
-// named tells whether a host is a name and not an address. The address of a name may change.
-func named(hostport string) bool {
+// isHostname tells whether a host is a name and not an address. The address of a name may change.
+func isHostname(hostport string) bool {
 	_, err := netip.ParseAddrPort(hostport)
 	return err != nil
 }
 
-// advertisedAddresses asks the API server for its own address, which is in its answer about
+// fetchAdvertisedAddresses asks the API server for its own address, which is in its answer about
 // /api.
-func advertisedAddresses(ctx context.Context, cfg *rest.Config) ([]string, error) {
+func fetchAdvertisedAddresses(ctx context.Context, cfg *rest.Config) ([]string, error) {
 	client, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
 		return nil, fmt.Errorf("making a discovery client: %w", err)

@@ -23,7 +23,7 @@ import (
 // Whatever form the API server's address has, it is found, so that no
 // provider can be pointed at it. Nothing answers at these addresses; what the process
 // itself uses is known without an answer.
-func TestAPIServerAddressOfAnyForm(t *testing.T) {
+func TestAPIServerAddressFormats(t *testing.T) {
 	for host, want := range map[string]string{
 		"https://127.0.0.1:1":       "127.0.0.1:1",
 		"https://127.0.0.1":         "127.0.0.1:443",
@@ -41,10 +41,10 @@ func TestAPIServerAddressOfAnyForm(t *testing.T) {
 	} {
 		t.Run(host, func(t *testing.T) {
 			t.Setenv("KUBERNETES_SERVICE_HOST", "")
-			refuse := func(http.RoundTripper) http.RoundTripper {
+			failRequests := func(http.RoundTripper) http.RoundTripper {
 				return roundTripper(func(*http.Request) (*http.Response, error) { return nil, context.Canceled })
 			}
-			got, err := addresses(t, &rest.Config{Host: host, WrapTransport: refuse})
+			got, err := resolveOnce(t, &rest.Config{Host: host, WrapTransport: failRequests})
 			if !slices.Equal(got, []netip.AddrPort{netip.MustParseAddrPort(want)}) {
 				t.Errorf("got %v (%v), want %s", got, err, want)
 			}
@@ -52,10 +52,10 @@ func TestAPIServerAddressOfAnyForm(t *testing.T) {
 	}
 }
 
-// addresses are those that are found at first.
-func addresses(t *testing.T, cfg *rest.Config) (found []netip.AddrPort, err error) {
+// resolveOnce are those that are found at first.
+func resolveOnce(t *testing.T, cfg *rest.Config) (found []netip.AddrPort, err error) {
 	t.Helper()
-	servers := kube.NewAPIServers(cfg, literal)
+	servers := kube.NewAPIServers(cfg, lookupIPLiteral)
 	ctx, stop := context.WithCancel(t.Context())
 	servers.Follow(ctx, clock.RealClock{}, func(all []netip.AddrPort, problem error) {
 		found, err = all, problem
@@ -64,8 +64,8 @@ func addresses(t *testing.T, cfg *rest.Config) (found []netip.AddrPort, err erro
 	return found, err
 }
 
-// literal is a name server that knows no names.
-func literal(_ context.Context, _, host string) ([]netip.Addr, error) {
+// lookupIPLiteral is a name server that knows no names.
+func lookupIPLiteral(_ context.Context, _, host string) ([]netip.Addr, error) {
 	address, err := netip.ParseAddr(host)
 	return []netip.Addr{address}, err
 }
@@ -76,10 +76,10 @@ func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { retur
 
 // What the API server says of itself counts, the Service of the cluster too, and a
 // failure to find one hides none of the others.
-func TestEveryAddressOfTheAPIServer(t *testing.T) {
+func TestAPIServerAddressesIncludeAllSources(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "127.0.0.7")
 	t.Setenv("KUBERNETES_SERVICE_PORT", "6443")
-	answer := `{"kind":"APIVersions","versions":["v1"],"serverAddressByClientCIDRs":[
+	response := `{"kind":"APIVersions","versions":["v1"],"serverAddressByClientCIDRs":[
 		{"clientCIDR":"0.0.0.0/0","serverAddress":"127.0.0.8:6443"},{"clientCIDR":"::/0","serverAddress":"[::1]:6443"},
 		{"clientCIDR":"0.0.0.0/0","serverAddress":"127.0.0.9:notaport"},{"clientCIDR":"0.0.0.0/0","serverAddress":"127.0.0.8:6443"}]}`
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -88,10 +88,10 @@ func TestEveryAddressOfTheAPIServer(t *testing.T) {
 			http.NotFound(w, r)
 			return
 		}
-		_, _ = w.Write([]byte(answer))
+		_, _ = w.Write([]byte(response))
 	}))
 	defer server.Close()
-	got, err := addresses(t, &rest.Config{Host: server.URL})
+	got, err := resolveOnce(t, &rest.Config{Host: server.URL})
 	want := []netip.AddrPort{
 		netip.MustParseAddrPort(strings.TrimPrefix(server.URL, "http://")), netip.MustParseAddrPort("127.0.0.7:6443"),
 		netip.MustParseAddrPort("127.0.0.8:6443"), netip.MustParseAddrPort("[::1]:6443"),
@@ -104,15 +104,15 @@ func TestEveryAddressOfTheAPIServer(t *testing.T) {
 	}
 }
 
-// cluster answers as an API server does that has one entry for the API servers.
-type cluster struct {
+// fakeAPIServer answers as an API server does that has one entry for the API servers.
+type fakeAPIServer struct {
 	mu sync.Mutex
 	// servers are the addresses that are entered; nil if nobody may read them.
 	servers []string
 	changed chan struct{}
 }
 
-func (c *cluster) enter(servers ...string) {
+func (c *fakeAPIServer) setAddresses(servers ...string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.servers = servers
@@ -121,7 +121,7 @@ func (c *cluster) enter(servers ...string) {
 }
 
 // ServeHTTP implements http.Handler.
-func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (c *fakeAPIServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	if r.URL.Path == "/api" {
 		_, _ = w.Write([]byte(`{"kind":"APIVersions","versions":["v1"]}`))
@@ -153,24 +153,24 @@ func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // Every API server of a cluster is known, one that comes later too, and one that has gone is
 // not any more. While the entries cannot be read, that is told, and what was known counts on.
-func TestEveryAPIServerOfTheClusterIsFollowed(t *testing.T) {
+func TestAPIServerAddressesTrackEndpointSlice(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
-	c := &cluster{servers: []string{"192.0.2.1", "192.0.2.2"}, changed: make(chan struct{})}
+	c := &fakeAPIServer{servers: []string{"192.0.2.1", "192.0.2.2"}, changed: make(chan struct{})}
 	server := httptest.NewServer(c)
 	defer server.Close()
-	servers := kube.NewAPIServers(&rest.Config{Host: server.URL}, literal)
+	servers := kube.NewAPIServers(&rest.Config{Host: server.URL}, lookupIPLiteral)
 	type look struct {
 		found []netip.AddrPort
 		err   error
 	}
-	looks := make(chan look)
+	updates := make(chan look)
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
 		servers.Follow(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
 			select {
-			case looks <- look{found, err}:
+			case updates <- look{found, err}:
 			case <-ctx.Done():
 			}
 		})
@@ -179,19 +179,19 @@ func TestEveryAPIServerOfTheClusterIsFollowed(t *testing.T) {
 		stop()
 		<-done
 	}()
-	want := func(failed bool, entered ...string) {
+	want := func(failed bool, published ...string) {
 		t.Helper()
 		all := []netip.AddrPort{netip.MustParseAddrPort(strings.TrimPrefix(server.URL, "http://"))}
-		for _, address := range entered {
+		for _, address := range published {
 			all = append(all, netip.MustParseAddrPort(address+":6443"))
 		}
-		if got := <-looks; !slices.Equal(got.found, all) || (got.err != nil) != failed {
+		if got := <-updates; !slices.Equal(got.found, all) || (got.err != nil) != failed {
 			t.Errorf("got %v (%v), want %v", got.found, got.err, all)
 		}
 	}
 	want(false, "192.0.2.1", "192.0.2.2")
-	c.enter("192.0.2.2", "192.0.2.3")
+	c.setAddresses("192.0.2.2", "192.0.2.3")
 	want(false, "192.0.2.2", "192.0.2.3")
-	c.enter()
+	c.setAddresses()
 	want(true, "192.0.2.2", "192.0.2.3")
 }

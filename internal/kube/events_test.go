@@ -13,14 +13,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-func TestARushLeavesNormalEventsOutAndNoWarning(t *testing.T) {
+func TestRecorderRateLimitsOnlyNormalEvents(t *testing.T) {
 	t.Parallel()
-	const rush = 1000
-	fake := events.NewFakeRecorder(2 * rush)
+	const burst = 1000
+	fake := events.NewFakeRecorder(2 * burst)
 	recorder := kube.NewRecorder(fake)
-	for range rush {
-		recorder.Eventf(at("1"), nil, corev1.EventTypeNormal, "Overdue", "Transition", "it is overdue")
-		recorder.Eventf(at("1"), nil, corev1.EventTypeWarning, "Held", "Dispatch", "a person has to look")
+	for range burst {
+		recorder.Eventf(itemWithVersion("1"), nil, corev1.EventTypeNormal, "Overdue", "Transition", "it is overdue")
+		recorder.Eventf(itemWithVersion("1"), nil, corev1.EventTypeWarning, "Held", "Dispatch", "a person has to look")
 	}
 	close(fake.Events)
 	count := map[string]int{}
@@ -28,10 +28,10 @@ func TestARushLeavesNormalEventsOutAndNoWarning(t *testing.T) {
 		kind, _, _ := strings.Cut(line, " ")
 		count[kind]++
 	}
-	if n := count[corev1.EventTypeNormal]; n < 50 || n > rush/2 {
-		t.Errorf("%d of %d Normal Events are written", n, rush)
+	if n := count[corev1.EventTypeNormal]; n < 50 || n > burst/2 {
+		t.Errorf("%d of %d Normal Events are written", n, burst)
 	}
-	if n := count[corev1.EventTypeWarning]; n != rush {
-		t.Errorf("%d of %d Warnings are written", n, rush)
+	if n := count[corev1.EventTypeWarning]; n != burst {
+		t.Errorf("%d of %d Warnings are written", n, burst)
 	}
 }

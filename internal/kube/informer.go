@@ -21,8 +21,8 @@ import (
 const (
 	// pageSize is the number of objects in one page of a list.
 	pageSize = 1000
-	// askAgain is the pause before a namespace is tried again that this process may not read.
-	askAgain = 5 * time.Second
+	// forbiddenRetryInterval is the pause before a namespace is tried again that this process may not read.
+	forbiddenRetryInterval = 5 * time.Second
 )
 
 // NewInformer returns an informer that begins with a list, page by page. By default, client-go
@@ -30,22 +30,22 @@ const (
 // one and a half times as long, because both sides handle the events one after the other.
 func NewInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
 	from := cache.ToListerWatcherWithContext(lw)
-	return cache.NewSharedIndexInformer(paged{&cache.ListWatch{
-		ListWithContextFunc:  pages(from.ListWithContext),
+	return cache.NewSharedIndexInformer(pagedListWatch{&cache.ListWatch{
+		ListWithContextFunc:  paginateList(from.ListWithContext),
 		WatchFuncWithContext: from.WatchWithContext,
 	}}, example, resync, indexers)
 }
 
-// paged is a ListWatch that lists page by page.
-type paged struct{ *cache.ListWatch }
+// pagedListWatch is a ListWatch that lists page by page.
+type pagedListWatch struct{ *cache.ListWatch }
 
 // IsWatchListSemanticsUnSupported makes client-go use a list.
-func (paged) IsWatchListSemanticsUnSupported() bool { return true }
+func (pagedListWatch) IsWatchListSemanticsUnSupported() bool { return true }
 
-// pages makes a list come page by page. client-go first asks for any version, for which the API
+// paginateList makes a list come page by page. client-go first asks for any version, for which the API
 // server ignores the page size, so the version is removed. If the pages have expired, client-go
 // asks again without a page size, and must then get the whole list.
-func pages(list cache.ListWithContextFunc) cache.ListWithContextFunc {
+func paginateList(list cache.ListWithContextFunc) cache.ListWithContextFunc {
 	strip := crcache.TransformStripManagedFields()
 	return func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 		if o.Limit > 0 {
@@ -69,49 +69,49 @@ func pages(list cache.ListWithContextFunc) cache.ListWithContextFunc {
 // because it does not exist, the informer therefore counts as synced and empty. It starts again
 // as soon as the namespace can be read.
 func NewPatientInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
-	return NewInformer(&hopeful{ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw), every: askAgain}, example, resync, indexers)
+	return NewInformer(&tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw), retryInterval: forbiddenRetryInterval}, example, resync, indexers)
 }
 
-// hopeful returns an empty list while listing is forbidden. If it could list once, it returns
+// tolerantListWatch returns an empty list while listing is forbidden. If it could list once, it returns
 // the error instead, so that the informer keeps its objects: nothing says that they are gone.
-type hopeful struct {
+type tolerantListWatch struct {
 	cache.ListerWatcherWithContext
 
-	every           time.Duration
-	read, forbidden atomic.Bool
+	retryInterval          time.Duration
+	hasListed, isForbidden atomic.Bool
 }
 
 // List implements cache.Lister.
-func (h *hopeful) List(o metav1.ListOptions) (runtime.Object, error) {
+func (h *tolerantListWatch) List(o metav1.ListOptions) (runtime.Object, error) {
 	return h.ListWithContext(context.Background(), o)
 }
 
 // Watch implements cache.Watcher.
-func (h *hopeful) Watch(o metav1.ListOptions) (watch.Interface, error) {
+func (h *tolerantListWatch) Watch(o metav1.ListOptions) (watch.Interface, error) {
 	return h.WatchWithContext(context.Background(), o)
 }
 
 // ListWithContext implements cache.ListerWithContext.
-func (h *hopeful) ListWithContext(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+func (h *tolerantListWatch) ListWithContext(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	list, err := h.ListerWatcherWithContext.ListWithContext(ctx, o)
-	if apierrors.IsForbidden(err) && !h.read.Load() {
-		h.forbidden.Store(true)
+	if apierrors.IsForbidden(err) && !h.hasListed.Load() {
+		h.isForbidden.Store(true)
 		return &metav1.List{}, nil
 	}
 	if err == nil {
-		h.read.Store(true)
-		h.forbidden.Store(false)
+		h.hasListed.Store(true)
+		h.isForbidden.Store(false)
 	}
 	return list, err
 }
 
 // WatchWithContext implements cache.WatcherWithContext. While listing is forbidden it waits.
 // Then it makes the informer list again.
-func (h *hopeful) WatchWithContext(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-	if !h.forbidden.Load() {
+func (h *tolerantListWatch) WatchWithContext(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+	if !h.isForbidden.Load() {
 		return h.ListerWatcherWithContext.WatchWithContext(ctx, o)
 	}
-	if err := wait.PollUntilContextCancel(ctx, h.every, false, func(ctx context.Context) (bool, error) {
+	if err := wait.PollUntilContextCancel(ctx, h.retryInterval, false, func(ctx context.Context) (bool, error) {
 		_, err := h.ListerWatcherWithContext.ListWithContext(ctx, metav1.ListOptions{Limit: 1})
 		return !apierrors.IsForbidden(err), nil
 	}); err != nil {

@@ -20,16 +20,16 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// shelf lists objects as an API server does: whole if it is asked for any version, and otherwise in
+// fakeLister lists objects as an API server does: whole if it is asked for any version, and otherwise in
 // pages, of which the later ones may have expired.
-type shelf struct {
-	objects int
-	expired bool
-	asked   []metav1.ListOptions
+type fakeLister struct {
+	objects  int
+	expired  bool
+	requests []metav1.ListOptions
 }
 
-func (s *shelf) list(_ context.Context, o metav1.ListOptions) (runtime.Object, error) {
-	s.asked = append(s.asked, o)
+func (s *fakeLister) list(_ context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	s.requests = append(s.requests, o)
 	from, to := 0, s.objects
 	if o.Continue != "" {
 		if s.expired {
@@ -50,15 +50,15 @@ func (s *shelf) list(_ context.Context, o metav1.ListOptions) (runtime.Object, e
 	return list, nil
 }
 
-func TestAnInformerBeginsWithPages(t *testing.T) {
+func TestInformerPaginatesInitialList(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		shelf  shelf
+		shelf  fakeLister
 		limits []int64
 	}{
-		"none":              {shelf{}, []int64{pageSize}},
-		"some":              {shelf{objects: 2*pageSize + 1}, []int64{pageSize, pageSize, pageSize}},
-		"pages that expire": {shelf{objects: 2*pageSize + 1, expired: true}, []int64{pageSize, pageSize, 0}},
+		"none":              {fakeLister{}, []int64{pageSize}},
+		"some":              {fakeLister{objects: 2*pageSize + 1}, []int64{pageSize, pageSize, pageSize}},
+		"pages that expire": {fakeLister{objects: 2*pageSize + 1, expired: true}, []int64{pageSize, pageSize, 0}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -80,7 +80,7 @@ func TestAnInformerBeginsWithPages(t *testing.T) {
 				}
 			}
 			var limits []int64
-			for _, o := range tc.shelf.asked {
+			for _, o := range tc.shelf.requests {
 				limits = append(limits, o.Limit)
 			}
 			if fmt.Sprint(limits) != fmt.Sprint(tc.limits) {
@@ -90,29 +90,29 @@ func TestAnInformerBeginsWithPages(t *testing.T) {
 	}
 }
 
-// locked is a shelf that nobody may look at until it is open.
-type locked struct {
-	shelf
+// restrictedLister is a shelf that nobody may look at until it is open.
+type restrictedLister struct {
+	fakeLister
 
-	open atomic.Bool
+	allowed atomic.Bool
 }
 
-func (l *locked) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-	if !l.open.Load() {
+func (l *restrictedLister) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	if !l.allowed.Load() {
 		return nil, apierrors.NewForbidden(corev1.Resource("configmaps"), "", errors.New("there is no role"))
 	}
-	return l.shelf.list(ctx, o)
+	return l.fakeLister.list(ctx, o)
 }
 
-func TestAnInformerThatMayNotReadHoldsNobodyUp(t *testing.T) {
+func TestForbiddenInformerSyncsEmptyAndRecovers(t *testing.T) {
 	t.Parallel()
-	l := &locked{shelf: shelf{objects: 3}}
-	informer := NewInformer(&hopeful{every: time.Millisecond, ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{
+	l := &restrictedLister{fakeLister: fakeLister{objects: 3}}
+	informer := NewInformer(&tolerantListWatch{retryInterval: time.Millisecond, ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{
 		ListWithContextFunc:  l.list,
 		WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return watch.NewFake(), nil },
 	})}, &corev1.ConfigMap{}, 0, cache.Indexers{})
-	came := make(chan string, l.objects)
-	if _, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{AddFunc: func(obj any) { came <- obj.(*corev1.ConfigMap).Name }}); err != nil {
+	added := make(chan string, l.objects)
+	if _, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{AddFunc: func(obj any) { added <- obj.(*corev1.ConfigMap).Name }}); err != nil {
 		t.Fatal(err)
 	}
 	go informer.RunWithContext(t.Context())
@@ -122,21 +122,21 @@ func TestAnInformerThatMayNotReadHoldsNobodyUp(t *testing.T) {
 	if n := len(informer.GetStore().List()); n != 0 {
 		t.Fatalf("the informer has %d objects that it may not read", n)
 	}
-	l.open.Store(true)
+	l.allowed.Store(true)
 	for range l.objects {
-		<-came
+		<-added
 	}
 }
 
-func TestWhatWasReadOnceStaysWithoutTheRight(t *testing.T) {
+func TestInformerKeepsObjectsAfterPermissionIsRevoked(t *testing.T) {
 	t.Parallel()
-	l := &locked{shelf: shelf{objects: 1}}
-	p := &hopeful{ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{ListWithContextFunc: l.list})}
-	l.open.Store(true)
+	l := &restrictedLister{fakeLister: fakeLister{objects: 1}}
+	p := &tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{ListWithContextFunc: l.list})}
+	l.allowed.Store(true)
 	if _, err := p.ListWithContext(t.Context(), metav1.ListOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	l.open.Store(false)
+	l.allowed.Store(false)
 	if list, err := p.ListWithContext(t.Context(), metav1.ListOptions{}); !apierrors.IsForbidden(err) {
 		t.Errorf("it lists %v (%v), as if everything was gone", list, err)
 	}

@@ -22,11 +22,11 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-func at(rv string) *v1alpha1.WorkItem {
+func itemWithVersion(rv string) *v1alpha1.WorkItem {
 	return wrappers.MakeWorkItem("renew", "ops").ResourceVersion(rv).Obj()
 }
 
-func TestVersionsKnowWhatACacheDoesNotShowYet(t *testing.T) {
+func TestVersionsDetectStaleCache(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		known func(*kube.Versions)
@@ -35,30 +35,30 @@ func TestVersionsKnowWhatACacheDoesNotShowYet(t *testing.T) {
 		want  bool
 	}{
 		"nothing is known":                           {func(*kube.Versions) {}, "5", 0, false},
-		"older than what was written":                {func(v *kube.Versions) { v.Wrote(at("9"), noon) }, "5", 0, true},
-		"older, and shorter":                         {func(v *kube.Versions) { v.Wrote(at("10"), noon) }, "9", 0, true},
-		"what was written":                           {func(v *kube.Versions) { v.Wrote(at("9"), noon) }, "9", 0, false},
-		"newer than what was written":                {func(v *kube.Versions) { v.Wrote(at("9"), noon) }, "12", 0, false},
-		"the version that conflicted":                {func(v *kube.Versions) { v.Outdated(at("5"), noon) }, "5", 0, true},
-		"newer than the version that conflicted":     {func(v *kube.Versions) { v.Outdated(at("5"), noon) }, "6", 0, false},
-		"written, then conflicted":                   {func(v *kube.Versions) { v.Wrote(at("5"), noon); v.Outdated(at("5"), noon) }, "5", 0, true},
-		"conflicted, then older than what is known":  {func(v *kube.Versions) { v.Wrote(at("9"), noon); v.Outdated(at("9"), noon) }, "7", 0, true},
+		"older than what was written":                {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "5", 0, true},
+		"older, and shorter":                         {func(v *kube.Versions) { v.Wrote(itemWithVersion("10"), noon) }, "9", 0, true},
+		"what was written":                           {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "9", 0, false},
+		"newer than what was written":                {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "12", 0, false},
+		"the version that conflicted":                {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "5", 0, true},
+		"newer than the version that conflicted":     {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "6", 0, false},
+		"written, then conflicted":                   {func(v *kube.Versions) { v.Wrote(itemWithVersion("5"), noon); v.Outdated(itemWithVersion("5"), noon) }, "5", 0, true},
+		"conflicted, then older than what is known":  {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon); v.Outdated(itemWithVersion("9"), noon) }, "7", 0, true},
 		"of another object":                          {func(v *kube.Versions) { v.Wrote(wrappers.MakeWorkItem("b", "ops").ResourceVersion("9").Obj(), noon) }, "5", 0, false},
-		"versions that cannot be compared":           {func(v *kube.Versions) { v.Wrote(at("abc"), noon) }, "5", 0, false},
-		"no version at all":                          {func(v *kube.Versions) { v.Wrote(at("9"), noon) }, "", 0, false},
-		"seen, and so no longer remembered":          {func(v *kube.Versions) { v.Wrote(at("9"), noon); v.Behind(at("9"), noon) }, "5", 0, false},
-		"a write is waited for":                      {func(v *kube.Versions) { v.Wrote(at("9"), noon) }, "5", kube.WrittenFor - 1, true},
-		"a write is not waited for without end":      {func(v *kube.Versions) { v.Wrote(at("9"), noon) }, "5", kube.WrittenFor, false},
-		"a conflict is waited for":                   {func(v *kube.Versions) { v.Outdated(at("5"), noon) }, "5", kube.ConflictFor - 1, true},
-		"a conflict is not waited for without end":   {func(v *kube.Versions) { v.Outdated(at("5"), noon) }, "5", kube.ConflictFor, false},
-		"an older write that is noted after a newer": {func(v *kube.Versions) { v.Wrote(at("9"), noon); v.Wrote(at("7"), noon) }, "8", 0, true},
+		"versions that cannot be compared":           {func(v *kube.Versions) { v.Wrote(itemWithVersion("abc"), noon) }, "5", 0, false},
+		"no version at all":                          {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "", 0, false},
+		"seen, and so no longer remembered":          {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon); v.Behind(itemWithVersion("9"), noon) }, "5", 0, false},
+		"a write is waited for":                      {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "5", kube.WrittenFor - 1, true},
+		"a write is not waited for without end":      {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "5", kube.WrittenFor, false},
+		"a conflict is waited for":                   {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "5", kube.ConflictFor - 1, true},
+		"a conflict is not waited for without end":   {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "5", kube.ConflictFor, false},
+		"an older write that is noted after a newer": {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon); v.Wrote(itemWithVersion("7"), noon) }, "8", 0, true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var v kube.Versions
 			tc.known(&v)
-			if got := v.Behind(at(tc.rv), noon.Add(tc.after)); got != tc.want {
+			if got := v.Behind(itemWithVersion(tc.rv), noon.Add(tc.after)); got != tc.want {
 				t.Errorf("behind: %t, want %t", got, tc.want)
 			}
 		})
@@ -72,7 +72,7 @@ func TestVersionsAreSafeForConcurrentUse(t *testing.T) {
 	for i := range 8 {
 		wg.Go(func() {
 			for n := range 100 {
-				obj := at(fmt.Sprint(i*100 + n + 1))
+				obj := itemWithVersion(fmt.Sprint(i*100 + n + 1))
 				v.Wrote(obj, noon)
 				v.Outdated(obj, noon)
 				v.Behind(obj, noon)
@@ -82,7 +82,7 @@ func TestVersionsAreSafeForConcurrentUse(t *testing.T) {
 	wg.Wait()
 }
 
-func TestRefused(t *testing.T) {
+func TestPermanentRejectionClassification(t *testing.T) {
 	t.Parallel()
 	res := schema.GroupResource{Group: v1alpha1.GroupName, Resource: "notificationoutboxes"}
 	cases := map[string]struct {

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	// firstRetry and lastRetry are the shortest and the longest delay after a failed pass. The
+	// minRetryDelay and maxRetryDelay are the shortest and the longest delay after a failed pass. The
 	// default of the library grows to a quarter of an hour. After an outage of the API server,
 	// items would become overdue that much too late.
-	firstRetry = 5 * time.Millisecond
-	lastRetry  = 10 * time.Second
+	minRetryDelay = 5 * time.Millisecond
+	maxRetryDelay = 10 * time.Second
 	// PassTimeout is how long one pass may take. Without it, an API server that does not answer
 	// would block the workers.
 	PassTimeout = 30 * time.Second
@@ -26,14 +26,14 @@ const (
 func ControllerOptions(workers int) controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: workers,
-		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstRetry, lastRetry),
+		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
 		ReconciliationTimeout:   PassTimeout,
 	}
 }
 
 // EveryReplica makes a controller run in every replica, leader or not.
 func EveryReplica(o controller.Options) controller.Options {
-	no := false
-	o.NeedLeaderElection = &no
+	needLeaderElection := false
+	o.NeedLeaderElection = &needLeaderElection
 	return o
 }

@@ -23,29 +23,29 @@ func NewMapper(cfg *rest.Config, c *http.Client) (meta.RESTMapper, error) {
 	if err != nil {
 		return nil, fmt.Errorf("making a mapper of kinds: %w", err)
 	}
-	return &remembering{RESTMapper: mapper}, nil
+	return &cachingMapper{RESTMapper: mapper}, nil
 }
 
-// remembering caches the mappings of kinds. They cannot become wrong: the scope of a resource
+// cachingMapper caches the mappings of kinds. They cannot become wrong: the scope of a resource
 // never changes while it exists, and those of this operator always keep theirs.
-type remembering struct {
+type cachingMapper struct {
 	meta.RESTMapper
 
-	known sync.Map // of schema.GroupVersionKind to *meta.RESTMapping
+	mappings sync.Map // of schema.GroupVersionKind to *meta.RESTMapping
 }
 
 // RESTMapping implements meta.RESTMapper.
-func (m *remembering) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+func (m *cachingMapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	if len(versions) != 1 {
 		return m.RESTMapper.RESTMapping(kind, versions...)
 	}
 	key := kind.WithVersion(versions[0])
-	if mapping, ok := m.known.Load(key); ok {
+	if mapping, ok := m.mappings.Load(key); ok {
 		return mapping.(*meta.RESTMapping), nil
 	}
 	mapping, err := m.RESTMapper.RESTMapping(kind, versions...)
 	if err == nil {
-		m.known.Store(key, mapping)
+		m.mappings.Store(key, mapping)
 	}
 	return mapping, err
 }

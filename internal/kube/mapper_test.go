@@ -10,28 +10,28 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// asked counts the questions that reach the API server's mapper, which knows one version.
-type asked struct {
+// countingMapper counts the questions that reach the API server's mapper, which knows one version.
+type countingMapper struct {
 	meta.RESTMapper
 
-	times int
-	knows string
+	calls         int
+	servedVersion string
 }
 
-func (a *asked) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
-	a.times++
+func (a *countingMapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+	a.calls++
 	for _, v := range versions {
-		if v != a.knows {
+		if v != a.servedVersion {
 			return nil, &meta.NoKindMatchError{GroupKind: kind, SearchedVersions: versions}
 		}
 	}
-	return &meta.RESTMapping{GroupVersionKind: kind.WithVersion(a.knows)}, nil
+	return &meta.RESTMapping{GroupVersionKind: kind.WithVersion(a.servedVersion)}, nil
 }
 
-func TestTheMapperRemembersWhatThereIs(t *testing.T) {
+func TestMapperCachesOnlySuccessfulLookups(t *testing.T) {
 	t.Parallel()
-	server := &asked{knows: "v1"}
-	m := &remembering{RESTMapper: server}
+	server := &countingMapper{servedVersion: "v1"}
+	m := &cachingMapper{RESTMapper: server}
 	kind := schema.GroupKind{Group: "workitem.dev", Kind: "WorkItem"}
 	for range 3 {
 		mapping, err := m.RESTMapping(kind, "v1")
@@ -39,14 +39,14 @@ func TestTheMapperRemembersWhatThereIs(t *testing.T) {
 			t.Fatalf("the mapping is %v, %v", mapping, err)
 		}
 	}
-	if server.times != 1 {
-		t.Errorf("the API server's mapper was asked %d times, want once", server.times)
+	if server.calls != 1 {
+		t.Errorf("the API server's mapper was asked %d times, want once", server.calls)
 	}
 	// What is missing may be installed a moment later.
 	if _, err := m.RESTMapping(kind, "v2"); !meta.IsNoMatchError(err) {
 		t.Errorf("a version that does not exist: %v", err)
 	}
-	server.knows = "v2"
+	server.servedVersion = "v2"
 	if _, err := m.RESTMapping(kind, "v2"); err != nil {
 		t.Errorf("the version exists by now: %v", err)
 	}

@@ -16,13 +16,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// canWait is the priority of requests that can wait. It is lower than handler.LowPriority, the
+// backgroundPriority is the priority of requests that can wait. It is lower than handler.LowPriority, the
 // priority of objects that exist when a controller starts.
-const canWait = 2 * handler.LowPriority
+const backgroundPriority = 2 * handler.LowPriority
 
-// isAwaited is the priority of requests that somebody waits for. It is higher than every
+// reservedSlotPriority is the priority of requests that somebody waits for. It is higher than every
 // Urgency.
-const isAwaited = 10
+const reservedSlotPriority = 10
 
 // Urgency is the priority in a queue for a WorkItem. Items with a higher priority come first.
 func Urgency(priority v1alpha1.WorkItemPriority) int {
@@ -38,17 +38,23 @@ func Urgency(priority v1alpha1.WorkItemPriority) int {
 	return 0
 }
 
-type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
+type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // Later gives the requests of a handler the lowest priority, except when an object was deleted:
 // it may have to be created again. A request that is also in the queue for another reason keeps
 // its higher priority.
 func Later(h handler.EventHandler) handler.EventHandler {
 	return handler.Funcs{
-		CreateFunc:  func(ctx context.Context, e event.CreateEvent, q requests) { h.Create(ctx, e, patient(q)) },
-		UpdateFunc:  func(ctx context.Context, e event.UpdateEvent, q requests) { h.Update(ctx, e, patient(q)) },
-		DeleteFunc:  h.Delete,
-		GenericFunc: func(ctx context.Context, e event.GenericEvent, q requests) { h.Generic(ctx, e, patient(q)) },
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
+			h.Create(ctx, e, withBackgroundPriority(q))
+		},
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+			h.Update(ctx, e, withBackgroundPriority(q))
+		},
+		DeleteFunc: h.Delete,
+		GenericFunc: func(ctx context.Context, e event.GenericEvent, q requestQueue) {
+			h.Generic(ctx, e, withBackgroundPriority(q))
+		},
 	}
 }
 
@@ -56,40 +62,42 @@ func Later(h handler.EventHandler) handler.EventHandler {
 // is reserved for them.
 func Awaited[T client.Object]() handler.TypedEventHandler[T, reconcile.Request] {
 	return handler.TypedFuncs[T, reconcile.Request]{
-		GenericFunc: func(_ context.Context, e event.TypedGenericEvent[T], q requests) { Ask(q, e.Object, isAwaited) },
+		GenericFunc: func(_ context.Context, e event.TypedGenericEvent[T], q requestQueue) {
+			Ask(q, e.Object, reservedSlotPriority)
+		},
 	}
 }
 
 // Ask adds a request for an object with a priority. If the request is already in the queue, the
 // higher priority counts.
-func Ask(q requests, obj client.Object, priority int) {
+func Ask(q requestQueue, obj client.Object, priority int) {
 	withPriority(q, priority).Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 }
 
 // AskLater adds a request that can wait.
-func AskLater(q requests, req reconcile.Request) { patient(q).Add(req) }
+func AskLater(q requestQueue, req reconcile.Request) { withBackgroundPriority(q).Add(req) }
 
-// patient returns a queue that adds every request with the priority canWait.
-func patient(q requests) requests { return withPriority(q, canWait) }
+// withBackgroundPriority returns a queue that adds every request with the priority backgroundPriority.
+func withBackgroundPriority(q requestQueue) requestQueue { return withPriority(q, backgroundPriority) }
 
 // withPriority returns a queue that adds every request with one priority.
-func withPriority(q requests, priority int) requests {
-	if ranked, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
-		return rankedQueue{ranked, priority}
+func withPriority(q requestQueue, priority int) requestQueue {
+	if pq, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
+		return fixedPriorityQueue{pq, priority}
 	}
 	return q
 }
 
-type rankedQueue struct {
+type fixedPriorityQueue struct {
 	priorityqueue.PriorityQueue[reconcile.Request]
 	priority int
 }
 
 // Add implements workqueue.TypedInterface.
-func (q rankedQueue) Add(req reconcile.Request) { q.AddWithOpts(priorityqueue.AddOpts{}, req) }
+func (q fixedPriorityQueue) Add(req reconcile.Request) { q.AddWithOpts(priorityqueue.AddOpts{}, req) }
 
 // AddWithOpts implements priorityqueue.PriorityQueue.
-func (q rankedQueue) AddWithOpts(o priorityqueue.AddOpts, reqs ...reconcile.Request) {
+func (q fixedPriorityQueue) AddWithOpts(o priorityqueue.AddOpts, reqs ...reconcile.Request) {
 	o.Priority = &q.priority
 	q.PriorityQueue.AddWithOpts(o, reqs...)
 }

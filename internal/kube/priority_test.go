@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestWhatCanWaitComesAfterWhatIsListedAtTheStart(t *testing.T) {
+func TestBackgroundRequestsFollowInitialList(t *testing.T) {
 	t.Parallel()
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
@@ -43,7 +43,7 @@ func TestWhatCanWaitComesAfterWhatIsListedAtTheStart(t *testing.T) {
 	}
 }
 
-func TestWhatIsAwaitedComesFirst(t *testing.T) {
+func TestReservedSlotOutranksItemPriority(t *testing.T) {
 	t.Parallel()
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()

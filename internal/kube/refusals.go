@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// maxWords is how many bytes of the API server's message are kept.
-const maxWords = 800
+// maxMessageBytes is how many bytes of the API server's message are kept.
+const maxMessageBytes = 800
 
 // Refusal says that the API server refused a request, and when to try it again. Its zero value
 // refuses nothing.
@@ -25,11 +25,11 @@ type Refusal struct {
 
 // NewRefusal returns a refusal with the message of an error.
 func NewRefusal(err error, until time.Time) Refusal {
-	words := err.Error()
-	if len(words) > maxWords {
-		words = strings.ToValidUTF8(words[:maxWords], "") + "…"
+	message := err.Error()
+	if len(message) > maxMessageBytes {
+		message = strings.ToValidUTF8(message[:maxMessageBytes], "") + "…"
 	}
-	return Refusal{Words: words, Until: until}
+	return Refusal{Words: message, Until: until}
 }
 
 // Stands tells whether it is too early to try the request again.
@@ -41,35 +41,35 @@ func (r Refusal) Stands(now time.Time) bool { return now.Before(r.Until) }
 // the message stays, until the refusal ends. Its zero value is ready to use; it is safe for
 // concurrent use.
 type Refusals struct {
-	mu sync.Mutex
-	of map[types.NamespacedName]Refusal
+	mu    sync.Mutex
+	byKey map[types.NamespacedName]Refusal
 }
 
 // Note remembers a refusal until a time, and returns the message to store.
 func (r *Refusals) Note(key types.NamespacedName, err error, until time.Time) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.of == nil {
-		r.of = map[types.NamespacedName]Refusal{}
+	if r.byKey == nil {
+		r.byKey = map[types.NamespacedName]Refusal{}
 	}
-	for other, known := range r.of {
+	for other, known := range r.byKey {
 		if until.Sub(known.Until) > time.Hour { // It was not asked for again, so the object is gone.
-			delete(r.of, other)
+			delete(r.byKey, other)
 		}
 	}
 	refusal := NewRefusal(err, until)
-	r.of[key] = refusal
+	r.byKey[key] = refusal
 	return refusal.Words
 }
 
 // Standing returns the message of a refusal and the time at which it ends. stands is false if
 // there is none.
-func (r *Refusals) Standing(key types.NamespacedName, now time.Time) (words string, until time.Time, stands bool) {
+func (r *Refusals) Standing(key types.NamespacedName, now time.Time) (message string, until time.Time, active bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	known, ok := r.of[key]
+	known, ok := r.byKey[key]
 	if ok && !known.Stands(now) {
-		delete(r.of, key)
+		delete(r.byKey, key)
 		return "", time.Time{}, false
 	}
 	return known.Words, known.Until, ok

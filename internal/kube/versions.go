@@ -37,9 +37,9 @@ type Version struct {
 	// and writtenAt is when.
 	written   string
 	writtenAt time.Time
-	// outdated is a version that a write has conflicted with, and outdatedAt is when.
-	outdated   string
-	outdatedAt time.Time
+	// conflicted is a version that a write has conflicted with, and conflictedAt is when.
+	conflicted   string
+	conflictedAt time.Time
 }
 
 // Wrote notes a version that the API server returned, to a write or to a read.
@@ -51,7 +51,7 @@ func (v *Version) Wrote(obj client.Object, now time.Time) {
 
 // Outdated notes that a write based on this version conflicted.
 func (v *Version) Outdated(obj client.Object, now time.Time) {
-	v.outdated, v.outdatedAt = obj.GetResourceVersion(), now
+	v.conflicted, v.conflictedAt = obj.GetResourceVersion(), now
 }
 
 // Behind tells whether an object from a cache is older than the one that the API server has.
@@ -62,7 +62,7 @@ func (v *Version) Behind(obj client.Object, now time.Time) bool {
 	if Older(rv, v.written) && now.Sub(v.writtenAt) < WrittenFor {
 		return true
 	}
-	if rv == v.outdated && now.Sub(v.outdatedAt) < ConflictFor {
+	if rv == v.conflicted && now.Sub(v.conflictedAt) < ConflictFor {
 		return true
 	}
 	*v = Version{}
@@ -73,43 +73,43 @@ func (v *Version) Behind(obj client.Object, now time.Time) bool {
 // safe for concurrent use.
 type Versions struct {
 	mu    sync.Mutex
-	known map[types.UID]Version
+	byUID map[types.UID]Version
 	// sweepAt is the number of objects at which old ones are removed next.
 	sweepAt int
 }
 
 // Wrote is Version.Wrote for the object.
 func (v *Versions) Wrote(obj client.Object, now time.Time) {
-	v.note(obj.GetUID(), func(known *Version) { known.Wrote(obj, now) })
+	v.update(obj.GetUID(), func(known *Version) { known.Wrote(obj, now) })
 }
 
 // Outdated is Version.Outdated for the object.
 func (v *Versions) Outdated(obj client.Object, now time.Time) {
-	v.note(obj.GetUID(), func(known *Version) { known.Outdated(obj, now) })
+	v.update(obj.GetUID(), func(known *Version) { known.Outdated(obj, now) })
 }
 
-func (v *Versions) note(uid types.UID, change func(*Version)) {
+func (v *Versions) update(uid types.UID, change func(*Version)) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if v.known == nil {
-		v.known = map[types.UID]Version{}
+	if v.byUID == nil {
+		v.byUID = map[types.UID]Version{}
 	}
-	known := v.known[uid]
+	known := v.byUID[uid]
 	change(&known)
-	v.known[uid] = known
-	if len(v.known) > max(v.sweepAt, sweepAbove) {
-		v.sweep(datetime.Later(known.writtenAt, known.outdatedAt))
-		v.sweepAt = 2 * len(v.known) // Otherwise each write of a burst would sweep.
+	v.byUID[uid] = known
+	if len(v.byUID) > max(v.sweepAt, minSweepSize) {
+		v.sweep(datetime.Later(known.writtenAt, known.conflictedAt))
+		v.sweepAt = 2 * len(v.byUID) // Otherwise each write of a burst would sweep.
 	}
 }
 
-// sweepAbove is the number of objects up to which old ones are never removed.
-const sweepAbove = 4096
+// minSweepSize is the number of objects up to which old ones are never removed.
+const minSweepSize = 4096
 
 func (v *Versions) sweep(now time.Time) {
-	for uid, known := range v.known {
-		if now.Sub(datetime.Later(known.writtenAt, known.outdatedAt)) > WrittenFor {
-			delete(v.known, uid)
+	for uid, known := range v.byUID {
+		if now.Sub(datetime.Later(known.writtenAt, known.conflictedAt)) > WrittenFor {
+			delete(v.byUID, uid)
 		}
 	}
 }
@@ -118,11 +118,11 @@ func (v *Versions) sweep(now time.Time) {
 func (v *Versions) Behind(obj client.Object, now time.Time) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	known, ok := v.known[obj.GetUID()]
+	known, ok := v.byUID[obj.GetUID()]
 	if ok && known.Behind(obj, now) {
 		return true
 	}
-	delete(v.known, obj.GetUID())
+	delete(v.byUID, obj.GetUID())
 	return false
 }
 

@@ -32,8 +32,8 @@ const (
 	Answers = "answers"
 )
 
-// known are all controllers.
-var known = []string{WorkItem, Dispatcher, Schedule, Source, Answers}
+// knownControllers are all controllers.
+var knownControllers = []string{WorkItem, Dispatcher, Schedule, Source, Answers}
 
 // Options are the manager's flags.
 type Options struct {
@@ -100,8 +100,8 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 
 func (o *Options) setControllers(value string) error {
 	o.Controllers = nil
-	for _, name := range split(value) {
-		if !slices.Contains(known, name) {
+	for _, name := range splitList(value) {
+		if !slices.Contains(knownControllers, name) {
 			return fmt.Errorf("unknown controller %q: write one or more of workitem, dispatcher, schedule, source and answers, separated by commas", name)
 		}
 		if !slices.Contains(o.Controllers, name) {
@@ -116,7 +116,7 @@ func (o *Options) setControllers(value string) error {
 
 func (o *Options) setNamespaces(value string) error {
 	o.WatchNamespaces = nil
-	for _, name := range split(value) {
+	for _, name := range splitList(value) {
 		if problems := validation.IsDNS1123Label(name); len(problems) > 0 {
 			return fmt.Errorf("%q is not the name of a namespace: %s", name, strings.Join(problems, ", "))
 		}
@@ -134,7 +134,7 @@ func (o *Options) addCIDR(value string) error {
 	return nil
 }
 
-func split(value string) []string {
+func splitList(value string) []string {
 	var out []string
 	for part := range strings.SplitSeq(value, ",") {
 		if part = strings.TrimSpace(part); part != "" {
@@ -185,14 +185,14 @@ func (o *Options) validateAnswers() error {
 	}
 	u, err := url.Parse(o.AnswerURL)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
-		len(o.AnswerURL) > maxAnswerURL || strings.ContainsFunc(o.AnswerURL, unsafeInText) {
+		len(o.AnswerURL) > maxAnswerURLLength || strings.ContainsFunc(o.AnswerURL, needsEscaping) {
 		return fmt.Errorf("--answer-url is %q: write an address such as https://workitems.example.com", o.AnswerURL)
 	}
 	return nil
 }
 
-// maxAnswerURL is how many characters the address of the page has at most.
-const maxAnswerURL = 253
+// maxAnswerURLLength is how many characters the address of the page has at most.
+const maxAnswerURLLength = 253
 
-// unsafeInText tells whether a character of an address changes when it is written into HTML or JSON.
-func unsafeInText(c rune) bool { return c <= ' ' || c > '~' || strings.ContainsRune(`"'<>&\`+"`", c) }
+// needsEscaping tells whether a character of an address changes when it is written into HTML or JSON.
+func needsEscaping(c rune) bool { return c <= ' ' || c > '~' || strings.ContainsRune(`"'<>&\`+"`", c) }

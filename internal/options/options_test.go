@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
-func parse(args ...string) (options.Options, error) {
+func parseFlags(args ...string) (options.Options, error) {
 	var o options.Options
 	fs := flag.NewFlagSet("manager", flag.ContinueOnError)
 	fs.SetOutput(io.Discard)
@@ -28,7 +28,7 @@ func parse(args ...string) (options.Options, error) {
 	return o, o.Validate()
 }
 
-func TestGoodFlags(t *testing.T) {
+func TestValidFlags(t *testing.T) {
 	t.Parallel()
 	base := options.Options{
 		MetricsAddress: ":8080", HealthAddress: ":8081", TriggerAddress: "0", ProfileAddress: "0", GracePeriod: 10 * time.Second,
@@ -94,7 +94,7 @@ func TestGoodFlags(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got, err := parse(tc.args...)
+			got, err := parseFlags(tc.args...)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -106,7 +106,7 @@ func TestGoodFlags(t *testing.T) {
 }
 
 // A bad flag is refused with words that say which value is wrong and what to write.
-func TestBadFlags(t *testing.T) {
+func TestInvalidFlags(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		args  []string
@@ -136,7 +136,7 @@ func TestBadFlags(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, err := parse(tc.args...)
+			_, err := parseFlags(tc.args...)
 			if err == nil {
 				t.Fatal("accepted")
 			}
@@ -151,7 +151,7 @@ func TestBadFlags(t *testing.T) {
 
 func TestRuns(t *testing.T) {
 	t.Parallel()
-	o, err := parse("--controllers=dispatcher")
+	o, err := parseFlags("--controllers=dispatcher")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -164,7 +164,7 @@ func FuzzFlags(f *testing.F) {
 	f.Add("workitem", "ops,dev", "10.0.0.0/8")
 	f.Add(",", "", "::1/128")
 	f.Fuzz(func(t *testing.T, controllers, namespaces, cidr string) {
-		o, err := parse("--controllers="+controllers, "--watch-namespaces="+namespaces, "--allow-provider-cidr="+cidr)
+		o, err := parseFlags("--controllers="+controllers, "--watch-namespaces="+namespaces, "--allow-provider-cidr="+cidr)
 		if err != nil {
 			return
 		}

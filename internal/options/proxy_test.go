@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-func TestTheProxyIsAFlag(t *testing.T) {
+func TestProxyFlags(t *testing.T) {
 	t.Parallel()
-	o, err := parse("--provider-proxy=http://team:hunter%3222@proxy.example.com:3128", "--provider-no-proxy=.corp.example.com,10.0.0.0/8")
+	o, err := parseFlags("--provider-proxy=http://team:hunter%3222@proxy.example.com:3128", "--provider-no-proxy=.corp.example.com,10.0.0.0/8")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func TestTheProxyIsAFlag(t *testing.T) {
 		"--provider-no-proxy needs --provider-proxy":            {"--provider-no-proxy=.corp.example.com"},
 		"--provider-proxy: the proxy's URL must be http:// wit": {"--provider-proxy=proxy.example.com:3128"},
 	} {
-		_, err := parse(args...)
+		_, err := parseFlags(args...)
 		if err == nil || !strings.Contains(err.Error(), words) {
 			t.Errorf("%v: %v, want %q", args, err, words)
 		}

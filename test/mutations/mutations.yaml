@@ -955,7 +955,7 @@ mutations:
     mechanism: a replica that begins to lead looks at every item
     change: it looks at those that change from then on
     file: internal/kube/leaderelection/controller.go
-    old: if leads {
-    new: if leads && ctx.Err() != nil {
+    old: if isLeader {
+    new: if isLeader && ctx.Err() != nil {
     package: ./internal/kube/leaderelection
-    tests: ^TestEachTermBeginsWithEverything$
+    tests: ^TestEachTermEnqueuesAllObjects$

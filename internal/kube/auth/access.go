@@ -71,7 +71,7 @@ func NewForConfig(cfg *rest.Config, c *http.Client) (*Reviewer, error) {
 // Authenticate finds out who makes a request. The error is ErrUnauthenticated, or says why the
 // API server could not be asked.
 func (r *Reviewer) Authenticate(ctx context.Context, req *http.Request) (authenticationv1.UserInfo, error) {
-	token := bearer(req)
+	token := bearerToken(req)
 	if token == "" {
 		return authenticationv1.UserInfo{}, ErrUnauthenticated
 	}
@@ -89,8 +89,8 @@ func (r *Reviewer) Authenticate(ctx context.Context, req *http.Request) (authent
 	return review.Status.User, nil
 }
 
-// bearer returns the bearer token of a request (RFC 6750, section 2.1); empty if it has none.
-func bearer(req *http.Request) string {
+// bearerToken returns the bearer token of a request (RFC 6750, section 2.1); empty if it has none.
+func bearerToken(req *http.Request) string {
 	scheme, token, found := strings.Cut(req.Header.Get("Authorization"), " ")
 	if !found || !strings.EqualFold(scheme, "Bearer") {
 		return ""
@@ -108,7 +108,7 @@ type Wanted struct {
 
 // Authorize finds out whether a user may do something. The error is ErrForbidden, or says why
 // the API server could not be asked.
-func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo, wanted Wanted) error {
+func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo, attrs Wanted) error {
 	ctx, stop := context.WithTimeout(ctx, reviewTimeout)
 	defer stop()
 	extra := map[string]authorizationv1.ExtraValue{}
@@ -118,7 +118,7 @@ func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo
 	review, err := r.access.Create(ctx, &authorizationv1.SubjectAccessReview{
 		Spec: authorizationv1.SubjectAccessReviewSpec{
 			User: user.Username, UID: user.UID, Groups: user.Groups, Extra: extra,
-			ResourceAttributes: wanted.Resource, NonResourceAttributes: wanted.Path,
+			ResourceAttributes: attrs.Resource, NonResourceAttributes: attrs.Path,
 		},
 	}, metav1.CreateOptions{})
 	switch {

@@ -19,9 +19,9 @@ import (
 
 const secretToken = "eyJhbGciOi.secret"
 
-type tokens struct{ err error }
+type fakeTokenReviews struct{ err error }
 
-func (f tokens) Create(_ context.Context, review *authenticationv1.TokenReview, _ metav1.CreateOptions) (*authenticationv1.TokenReview, error) {
+func (f fakeTokenReviews) Create(_ context.Context, review *authenticationv1.TokenReview, _ metav1.CreateOptions) (*authenticationv1.TokenReview, error) {
 	review.Status.Authenticated = review.Spec.Token == secretToken
 	review.Status.User = authenticationv1.UserInfo{
 		Username: "prometheus", Groups: []string{"scrapers"}, Extra: map[string]authenticationv1.ExtraValue{"pod": {"p-1"}},
@@ -29,38 +29,38 @@ func (f tokens) Create(_ context.Context, review *authenticationv1.TokenReview, 
 	return review, f.err
 }
 
-type rights struct {
-	asked *authorizationv1.SubjectAccessReviewSpec
-	err   error
-	path  string
+type fakeAccessReviews struct {
+	lastSpec *authorizationv1.SubjectAccessReviewSpec
+	err      error
+	path     string
 }
 
-func (f *rights) Create(_ context.Context, review *authorizationv1.SubjectAccessReview, _ metav1.CreateOptions) (*authorizationv1.SubjectAccessReview, error) {
-	f.asked = &review.Spec
+func (f *fakeAccessReviews) Create(_ context.Context, review *authorizationv1.SubjectAccessReview, _ metav1.CreateOptions) (*authorizationv1.SubjectAccessReview, error) {
+	f.lastSpec = &review.Spec
 	review.Status.Allowed = review.Spec.NonResourceAttributes != nil && review.Spec.NonResourceAttributes.Path == f.path
 	return review, f.err
 }
 
-func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
+func TestMetricsFilterRequiresAuthorization(t *testing.T) {
 	t.Parallel()
 	down := errors.New("the API server is away")
 	for name, c := range map[string]struct {
 		header    string
-		tokens    tokens
-		rights    rights
+		tokens    fakeTokenReviews
+		rights    fakeAccessReviews
 		want      int
 		challenge string
 	}{
-		"a right":                 {header: "Bearer " + secretToken, rights: rights{path: "/metrics"}, want: 200},
-		"a scheme in small":       {header: "bearer " + secretToken, rights: rights{path: "/metrics"}, want: 200},
+		"a right":                 {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
+		"a scheme in small":       {header: "bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
 		"no token":                {want: 401, challenge: "Bearer"},
 		"another scheme":          {header: "Basic " + secretToken, want: 401, challenge: "Bearer"},
 		"an empty token":          {header: "Bearer  ", want: 401, challenge: "Bearer"},
-		"an unknown token":        {header: "Bearer other", rights: rights{path: "/metrics"}, want: 401, challenge: "Bearer"},
-		"another right":           {header: "Bearer " + secretToken, rights: rights{path: "/debug"}, want: 403},
-		"tokens cannot be asked":  {header: "Bearer " + secretToken, tokens: tokens{err: down}, want: 500},
-		"rights cannot be asked":  {header: "Bearer " + secretToken, rights: rights{err: down, path: "/metrics"}, want: 500},
-		"an error is not allowed": {header: "Bearer " + secretToken, rights: rights{err: down}, want: 500},
+		"an unknown token":        {header: "Bearer other", rights: fakeAccessReviews{path: "/metrics"}, want: 401, challenge: "Bearer"},
+		"another right":           {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/debug"}, want: 403},
+		"tokens cannot be asked":  {header: "Bearer " + secretToken, tokens: fakeTokenReviews{err: down}, want: 500},
+		"rights cannot be asked":  {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down, path: "/metrics"}, want: 500},
+		"an error is not allowed": {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down}, want: 500},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -74,22 +74,22 @@ func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 			if c.header != "" {
 				req.Header.Set("Authorization", c.header)
 			}
-			answer := httptest.NewRecorder()
-			handler.ServeHTTP(answer, req)
-			if answer.Code != c.want || answer.Header().Get("WWW-Authenticate") != c.challenge {
-				t.Errorf("answered %d with the challenge %q, want %d and %q", answer.Code, answer.Header().Get("WWW-Authenticate"), c.want, c.challenge)
+			response := httptest.NewRecorder()
+			handler.ServeHTTP(response, req)
+			if response.Code != c.want || response.Header().Get("WWW-Authenticate") != c.challenge {
+				t.Errorf("answered %d with the challenge %q, want %d and %q", response.Code, response.Header().Get("WWW-Authenticate"), c.want, c.challenge)
 			}
-			if strings.Contains(answer.Body.String(), secretToken) {
+			if strings.Contains(response.Body.String(), secretToken) {
 				t.Error("the answer tells the token")
 			}
 		})
 	}
 }
 
-func TestARightIsAskedForWithEverythingThatIsKnownOfTheCaller(t *testing.T) {
+func TestAuthorizeSendsFullUserInfo(t *testing.T) {
 	t.Parallel()
-	r := &rights{}
-	reviewer := New(tokens{}, r)
+	r := &fakeAccessReviews{}
+	reviewer := New(fakeTokenReviews{}, r)
 	req := httptest.NewRequest(http.MethodPost, "/", http.NoBody)
 	req.Header.Set("Authorization", "Bearer "+secretToken)
 	user, err := reviewer.Authenticate(t.Context(), req)
@@ -100,7 +100,7 @@ func TestARightIsAskedForWithEverythingThatIsKnownOfTheCaller(t *testing.T) {
 	if err := reviewer.Authorize(t.Context(), user, wanted); !errors.Is(err, ErrForbidden) {
 		t.Errorf("the answer is %v", err)
 	}
-	if r.asked.User != "prometheus" || r.asked.Groups[0] != "scrapers" || r.asked.Extra["pod"][0] != "p-1" || r.asked.ResourceAttributes.Namespace != "ops" {
-		t.Errorf("asked about %+v", r.asked)
+	if r.lastSpec.User != "prometheus" || r.lastSpec.Groups[0] != "scrapers" || r.lastSpec.Extra["pod"][0] != "p-1" || r.lastSpec.ResourceAttributes.Namespace != "ops" {
+		t.Errorf("asked about %+v", r.lastSpec)
 	}
 }

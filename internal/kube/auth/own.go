@@ -23,11 +23,11 @@ import (
 )
 
 const (
-	// askAgain is the pause before the API server is asked again for missing rights.
-	askAgain = 5 * time.Second
-	// lookAgain is the shortest pause before it is asked whether the others are still there. The longest
+	// missingRetryInterval is the pause before the API server is asked again for missing rights.
+	missingRetryInterval = 5 * time.Second
+	// recheckInterval is the shortest pause before it is asked whether the others are still there. The longest
 	// one is half as long again, so that replicas that started together do not ask together.
-	lookAgain = 5 * time.Minute
+	recheckInterval = 5 * time.Minute
 )
 
 // SelfReviews asks the API server whether this process has a right.
@@ -46,82 +46,82 @@ type Own struct {
 	reviews SelfReviews
 	rules   SelfRules
 	log     logr.Logger
-	// needed has the rights that this process needs, by namespace.
-	needed map[string][]Right
+	// required has the rights that this process needs, by namespace.
+	required map[string][]Right
 
 	mu sync.Mutex
-	// asked tells that the API server has answered for every right at least once.
-	asked bool
+	// checked tells that the API server has answered for every right at least once.
+	checked bool
 	// namespaces are the namespaces that this process watches.
 	namespaces []string
 	// missing has the rights that this process does not have yet, by namespace.
 	missing map[string][]Right
-	// told has the missing rights that were logged last, by namespace.
-	told map[string]string
+	// lastLogged has the missing rights that were logged last, by namespace.
+	lastLogged map[string]string
 }
 
 // NewOwn returns an Own for rights that this process needs in each of these namespaces, or in
 // all namespaces if there are none, and for rights that it needs everywhere: in the whole
 // cluster.
-func NewOwn(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, rights, everywhere []Right) *Own {
+func NewOwn(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, namespaced, clusterWide []Right) *Own {
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
 	}
-	needed := map[string][]Right{metav1.NamespaceAll: everywhere}
+	required := map[string][]Right{metav1.NamespaceAll: clusterWide}
 	for _, namespace := range namespaces {
-		needed[namespace] = slices.Concat(needed[namespace], rights)
+		required[namespace] = slices.Concat(required[namespace], namespaced)
 	}
 	return &Own{
 		reviews: reviews, rules: rules, log: log, namespaces: namespaces,
-		needed: needed, missing: maps.Clone(needed), told: map[string]string{},
+		required: required, missing: maps.Clone(required), lastLogged: map[string]string{},
 	}
 }
 
 // Watch asks until ctx ends: soon for rights that are missing, and now and then for all of them.
 func (o *Own) Watch(ctx context.Context) {
-	again, look := time.NewTimer(0), time.NewTimer(wait.Jitter(lookAgain, 0.5))
-	defer again.Stop()
-	defer look.Stop()
+	retry, recheck := time.NewTimer(0), time.NewTimer(wait.Jitter(recheckInterval, 0.5))
+	defer retry.Stop()
+	defer recheck.Stop()
 	for {
 		var complete bool
 		select {
 		case <-ctx.Done():
 			return
-		case <-again.C:
-			complete = o.Ask(ctx)
-		case <-look.C:
-			complete = o.Look(ctx)
-			look.Reset(wait.Jitter(lookAgain, 0.5))
+		case <-retry.C:
+			complete = o.CheckMissing(ctx)
+		case <-recheck.C:
+			complete = o.CheckAll(ctx)
+			recheck.Reset(wait.Jitter(recheckInterval, 0.5))
 		}
-		if again.Stop(); !complete {
-			again.Reset(askAgain)
+		if retry.Stop(); !complete {
+			retry.Reset(missingRetryInterval)
 		}
 	}
 }
 
-// Ask asks once for every right that is known to be missing. It returns whether all rights are there, and
+// CheckMissing asks once for every right that is known to be missing. It returns whether all rights are there, and
 // logs what has changed.
-func (o *Own) Ask(ctx context.Context) (complete bool) {
+func (o *Own) CheckMissing(ctx context.Context) (complete bool) {
 	o.mu.Lock()
-	wanted := maps.Clone(o.missing)
+	toCheck := maps.Clone(o.missing)
 	o.mu.Unlock()
-	return o.ask(ctx, wanted)
+	return o.check(ctx, toCheck)
 }
 
-// Look does the same for every right, in case one was taken away. While that is not so, it makes one request
+// CheckAll does the same for every right, in case one was taken away. While that is not so, it makes one request
 // for each namespace.
-func (o *Own) Look(ctx context.Context) (complete bool) {
-	wanted := map[string][]Right{}
-	for namespace, rights := range o.needed {
-		wanted[namespace] = o.unlisted(ctx, namespace, rights)
+func (o *Own) CheckAll(ctx context.Context) (complete bool) {
+	toCheck := map[string][]Right{}
+	for namespace, permissions := range o.required {
+		toCheck[namespace] = o.filterUnlisted(ctx, namespace, permissions)
 	}
-	return o.ask(ctx, wanted)
+	return o.check(ctx, toCheck)
 }
 
-// unlisted returns the rights that no rule gives to this process. It may have them all the same: not every
+// filterUnlisted returns the rights that no rule gives to this process. It may have them all the same: not every
 // authorizer lists its rules.
-func (o *Own) unlisted(ctx context.Context, namespace string, rights []Right) []Right {
-	if len(rights) == 0 {
+func (o *Own) filterUnlisted(ctx context.Context, namespace string, permissions []Right) []Right {
+	if len(permissions) == 0 {
 		return nil
 	}
 	if namespace == metav1.NamespaceAll {
@@ -132,100 +132,100 @@ func (o *Own) unlisted(ctx context.Context, namespace string, rights []Right) []
 	defer stop()
 	review, err := o.rules.Create(ctx, &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}, metav1.CreateOptions{})
 	if err != nil {
-		return rights
+		return permissions
 	}
-	return slices.DeleteFunc(slices.Clone(rights), func(right Right) bool {
-		return slices.ContainsFunc(review.Status.ResourceRules, right.listed)
+	return slices.DeleteFunc(slices.Clone(permissions), func(permission Right) bool {
+		return slices.ContainsFunc(review.Status.ResourceRules, permission.isGrantedBy)
 	})
 }
 
-// ask asks for these rights, by namespace.
-func (o *Own) ask(ctx context.Context, wanted map[string][]Right) (complete bool) {
+// check asks for these rights, by namespace.
+func (o *Own) check(ctx context.Context, toCheck map[string][]Right) (complete bool) {
 	complete = true
-	for namespace, rights := range wanted {
-		missing, err := o.review(ctx, namespace, rights)
+	for namespace, permissions := range toCheck {
+		missing, err := o.findMissing(ctx, namespace, permissions)
 		if err != nil {
 			o.log.V(1).Info("Could not ask the API server for the rights of this process, trying again", "cause", err.Error())
 			return false
 		}
 		complete = complete && len(missing) == 0
-		o.note(namespace, missing)
+		o.recordMissing(namespace, missing)
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.asked = true
+	o.checked = true
 	return complete
 }
 
-// review returns the rights that this process does not have.
-func (o *Own) review(ctx context.Context, namespace string, rights []Right) (missing []Right, err error) {
-	for _, right := range rights {
+// findMissing returns the rights that this process does not have.
+func (o *Own) findMissing(ctx context.Context, namespace string, permissions []Right) (missing []Right, err error) {
+	for _, permission := range permissions {
 		ctx, stop := context.WithTimeout(ctx, reviewTimeout)
-		resource, subresource, _ := strings.Cut(right.Resource, "/")
+		resource, subresource, _ := strings.Cut(permission.Resource, "/")
 		review, err := o.reviews.Create(ctx, &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
 			ResourceAttributes: &authorizationv1.ResourceAttributes{
-				Namespace: namespace, Verb: right.Verb, Group: right.Group, Resource: resource, Subresource: subresource, Name: right.Name,
+				Namespace: namespace, Verb: permission.Verb, Group: permission.Group, Resource: resource, Subresource: subresource, Name: permission.Name,
 			},
 		}}, metav1.CreateOptions{})
 		stop()
 		if err != nil {
-			return nil, fmt.Errorf("asking for the right to %s: %w", right, err)
+			return nil, fmt.Errorf("asking for the right to %s: %w", permission, err)
 		}
 		if !review.Status.Allowed {
-			missing = append(missing, right)
+			missing = append(missing, permission)
 		}
 	}
 	return missing, nil
 }
 
-func (o *Own) note(namespace string, missing []Right) {
+func (o *Own) recordMissing(namespace string, missing []Right) {
 	metrics.MissingRights(namespace, len(missing))
-	words := join(missing)
+	summary := formatPermissions(missing)
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.missing[namespace] = missing
-	before := o.told[namespace]
-	o.told[namespace] = words
+	previous := o.lastLogged[namespace]
+	o.lastLogged[namespace] = summary
 	switch {
-	case words == before:
-	case words == "":
+	case summary == previous:
+	case summary == "":
 		o.log.Info("This process has the rights that were missing", "namespace", namespace)
-	case slices.ContainsFunc(missing, Right.vital):
-		o.log.Error(errNotAllowed, "Cannot work in a namespace: the namespace, a role or a role binding is missing", "namespace", namespace, "missing", words)
+	case slices.ContainsFunc(missing, Right.isEssential):
+		o.log.Error(errMissingPermissions, "Cannot work in a namespace: the namespace, a role or a role binding is missing", "namespace", namespace, "missing", summary)
 	default:
-		o.log.Error(errNotAllowed, "Cannot do everything, because some rights are missing", "namespace", namespace, "missing", words)
+		o.log.Error(errMissingPermissions, "Cannot do everything, because some rights are missing", "namespace", namespace, "missing", summary)
 	}
 }
 
-var errNotAllowed = errors.New("this process does not have all rights that it needs")
+var errMissingPermissions = errors.New("this process does not have all rights that it needs")
 
 // Ready returns nil if this process can work in at least one namespace. So one broken namespace
 // does not stop the work in the others. Otherwise the error lists the missing rights.
 func (o *Own) Ready() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if !o.asked {
+	if !o.checked {
 		return errors.New("the API server has not answered yet which rights this process has")
 	}
-	var lacking []string
+	var problems []string
 	for _, namespace := range o.namespaces {
 		missing := o.missing[namespace]
-		if !slices.ContainsFunc(missing, Right.vital) {
+		if !slices.ContainsFunc(missing, Right.isEssential) {
 			return nil
 		}
-		lacking = append(lacking, fmt.Sprintf("in namespace %q: %s", namespace, join(missing)))
+		problems = append(problems, fmt.Sprintf("in namespace %q: %s", namespace, formatPermissions(missing)))
 	}
-	slices.Sort(lacking)
-	return fmt.Errorf("rights are missing %s", strings.Join(lacking, "; "))
+	slices.Sort(problems)
+	return fmt.Errorf("rights are missing %s", strings.Join(problems, "; "))
 }
 
-// join lists rights in one line, sorted.
-func join(rights []Right) string {
-	words := make([]string, 0, len(rights))
-	for _, right := range slices.SortedFunc(slices.Values(rights), func(a, b Right) int {
+// formatPermissions lists rights in one line, sorted.
+func formatPermissions(permissions []Right) string {
+	names := make([]string, 0, len(permissions))
+	for _, permission := range slices.SortedFunc(slices.Values(permissions), func(a, b Right) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Verb, b.Verb))
 	}) {
-		words = append(words, right.String())
+		names = append(names, permission.String())
 	}
-	return strings.Join(words, ", ")
+	return strings.Join(names, ", ")
 }

@@ -21,18 +21,18 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// authorizer allows everything but what is denied: a verb and a resource, in a namespace.
-type authorizer struct {
+// fakeAuthorizer allows everything but what is denied: a verb and a resource, in a namespace.
+type fakeAuthorizer struct {
 	mu     sync.Mutex
 	denied []string
 	err    error
-	asked  int
+	calls  int
 }
 
-func (a *authorizer) Create(_ context.Context, review *authorizationv1.SelfSubjectAccessReview, _ metav1.CreateOptions) (*authorizationv1.SelfSubjectAccessReview, error) {
+func (a *fakeAuthorizer) Create(_ context.Context, review *authorizationv1.SelfSubjectAccessReview, _ metav1.CreateOptions) (*authorizationv1.SelfSubjectAccessReview, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.asked++
+	a.calls++
 	r := review.Spec.ResourceAttributes
 	resource := r.Resource
 	if r.Subresource != "" {
@@ -42,25 +42,25 @@ func (a *authorizer) Create(_ context.Context, review *authorizationv1.SelfSubje
 	return review, a.err
 }
 
-func TestAProcessIsReadyWhenItMayDoItsWork(t *testing.T) {
+func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 	t.Parallel()
-	away := errors.New("the API server is away")
+	errUnavailable := errors.New("the API server is away")
 	for name, c := range map[string]struct {
 		namespaces []string
-		authorizer *authorizer
+		authorizer *fakeAuthorizer
 		// lacks is what the readiness check names; empty if it is ready.
 		lacks string
 		// log is what is logged.
 		log string
 	}{
-		"everything":                {authorizer: &authorizer{}},
-		"no status of items":        {authorizer: &authorizer{denied: []string{": update workitems/status"}}, lacks: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
-		"no status of outboxes":     {authorizer: &authorizer{denied: []string{": update notificationoutboxes/status"}}, lacks: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
-		"no claims":                 {authorizer: &authorizer{denied: []string{": create leases"}}, lacks: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
-		"no Events":                 {authorizer: &authorizer{denied: []string{": create events"}}, log: "create events.events.k8s.io"},
-		"nobody can be asked":       {authorizer: &authorizer{err: away}, lacks: "has not answered yet"},
-		"one of several namespaces": {namespaces: []string{"a", "b"}, authorizer: &authorizer{denied: []string{"b: list workitems"}}, log: `"namespace"="b"`},
-		"all of several":            {namespaces: []string{"a", "b"}, authorizer: &authorizer{denied: []string{"a: list workitems", "b: list workitems"}}, lacks: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
+		"everything":                {authorizer: &fakeAuthorizer{}},
+		"no status of items":        {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, lacks: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
+		"no status of outboxes":     {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, lacks: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
+		"no claims":                 {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, lacks: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
+		"no Events":                 {authorizer: &fakeAuthorizer{denied: []string{": create events"}}, log: "create events.events.k8s.io"},
+		"nobody can be asked":       {authorizer: &fakeAuthorizer{err: errUnavailable}, lacks: "has not answered yet"},
+		"one of several namespaces": {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"b: list workitems"}}, log: `"namespace"="b"`},
+		"all of several":            {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"a: list workitems", "b: list workitems"}}, lacks: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -73,43 +73,43 @@ func TestAProcessIsReadyWhenItMayDoItsWork(t *testing.T) {
 			if own.Ready() == nil {
 				t.Error("it is ready before anything was asked")
 			}
-			complete := own.Ask(t.Context())
+			complete := own.CheckMissing(t.Context())
 			if err := own.Ready(); (err == nil) != (c.lacks == "") || (err != nil && !strings.Contains(err.Error(), c.lacks)) {
 				t.Errorf("the readiness check says %v, want %q", err, c.lacks)
 			}
 			if !strings.Contains(log.String(), c.log) || (c.log == "") != (log.Len() == 0) {
 				t.Errorf("logged %q, want %q", log.String(), c.log)
 			}
-			asked := c.authorizer.asked
+			asked := c.authorizer.calls
 			c.authorizer.denied, c.authorizer.err = nil, nil
-			if !own.Ask(t.Context()) || own.Ready() != nil {
+			if !own.CheckMissing(t.Context()) || own.Ready() != nil {
 				t.Errorf("it is not ready with all rights: %v", own.Ready())
 			}
-			if complete && c.authorizer.asked != asked {
+			if complete && c.authorizer.calls != asked {
 				t.Error("it asks again for what it has")
 			}
 		})
 	}
 }
 
-// lister lists the rules of an authorizer that has the installed roles and allows what it lists.
-type lister struct {
-	*authorizer
+// fakeRulesReviews lists the rules of an authorizer that has the installed roles and allows what it lists.
+type fakeRulesReviews struct {
+	*fakeAuthorizer
 
-	rules []authorizationv1.ResourceRule
-	asked []string
+	rules      []authorizationv1.ResourceRule
+	namespaces []string
 }
 
-func (l *lister) Create(_ context.Context, review *authorizationv1.SelfSubjectRulesReview, _ metav1.CreateOptions) (*authorizationv1.SelfSubjectRulesReview, error) {
+func (l *fakeRulesReviews) Create(_ context.Context, review *authorizationv1.SelfSubjectRulesReview, _ metav1.CreateOptions) (*authorizationv1.SelfSubjectRulesReview, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.asked = append(l.asked, review.Spec.Namespace)
+	l.namespaces = append(l.namespaces, review.Spec.Namespace)
 	review.Status.ResourceRules = l.rules
 	return review, l.err
 }
 
-// rulesOf are rules that give these rights, and some more.
-func rulesOf(rights []Right) []authorizationv1.ResourceRule {
+// rulesGranting are rules that give these rights, and some more.
+func rulesGranting(rights []Right) []authorizationv1.ResourceRule {
 	out := []authorizationv1.ResourceRule{{Verbs: []string{"*"}, APIGroups: []string{"example.com"}, Resources: []string{"*"}}}
 	for _, r := range rights {
 		rule := authorizationv1.ResourceRule{Verbs: []string{"watch", r.Verb}, APIGroups: []string{r.Group}, Resources: []string{r.Resource}}
@@ -121,7 +121,7 @@ func rulesOf(rights []Right) []authorizationv1.ResourceRule {
 	return out
 }
 
-func TestRightsThatAreTakenAwayAreMissed(t *testing.T) {
+func TestRevokedPermissionsAreDetected(t *testing.T) {
 	t.Parallel()
 	rights, err := Rights(PartWorkItem, PartDispatcher)
 	if err != nil {
@@ -132,43 +132,43 @@ func TestRightsThatAreTakenAwayAreMissed(t *testing.T) {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {
-		reviews := &authorizer{}
-		list := &lister{authorizer: reviews, rules: rulesOf(slices.Concat(rights, callers))}
+		reviews := &fakeAuthorizer{}
+		list := &fakeRulesReviews{fakeAuthorizer: reviews, rules: rulesGranting(slices.Concat(rights, callers))}
 		own := NewOwn(reviews, list, logr.Discard(), nil, rights, callers)
 		ctx, stop := context.WithCancel(t.Context())
 		defer synctest.Wait()
 		defer stop()
 		go own.Watch(ctx)
 		synctest.Wait()
-		first := reviews.asked
+		first := reviews.calls
 		if own.Ready() != nil || first == 0 {
 			t.Fatalf("after %d requests it is not ready: %v", first, own.Ready())
 		}
-		const longest = lookAgain * 3 / 2
+		const longest = recheckInterval * 3 / 2
 		time.Sleep(4 * longest)
 		synctest.Wait()
-		if n := len(list.asked); reviews.asked != first || n < 4 || n > 6 {
-			t.Errorf("while all rights are there, it made %d requests for single ones and %d for rules", reviews.asked-first, n)
+		if n := len(list.namespaces); reviews.calls != first || n < 4 || n > 6 {
+			t.Errorf("while all rights are there, it made %d requests for single ones and %d for rules", reviews.calls-first, n)
 		}
 
-		first = reviews.asked
+		first = reviews.calls
 		reviews.mu.Lock()
 		reviews.denied = []string{": update workitems/status"}
-		list.rules = rulesOf(slices.DeleteFunc(slices.Concat(rights, callers), func(r Right) bool { return r.Resource == "workitems/status" }))
+		list.rules = rulesGranting(slices.DeleteFunc(slices.Concat(rights, callers), func(r Right) bool { return r.Resource == "workitems/status" }))
 		reviews.mu.Unlock()
 		time.Sleep(longest)
 		synctest.Wait()
 		if err := own.Ready(); err == nil || !strings.Contains(err.Error(), "update workitems.workitem.dev/status") {
 			t.Errorf("it misses %v", err)
 		}
-		if n := time.Duration(reviews.asked - first); n > longest/askAgain {
+		if n := time.Duration(reviews.calls - first); n > longest/missingRetryInterval {
 			t.Errorf("it made %d requests for one right", n)
 		}
 
 		reviews.mu.Lock()
 		reviews.denied = nil
 		reviews.mu.Unlock()
-		time.Sleep(askAgain)
+		time.Sleep(missingRetryInterval)
 		synctest.Wait()
 		if err := own.Ready(); err != nil {
 			t.Errorf("soon after it has all rights, it misses %v", err)
@@ -177,29 +177,29 @@ func TestRightsThatAreTakenAwayAreMissed(t *testing.T) {
 }
 
 // Not every authorizer lists its rules, and a process need not be allowed to ask for them.
-func TestRightsThatNoRuleGivesAreAskedFor(t *testing.T) {
+func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 	t.Parallel()
 	rights, err := Rights(PartDispatcher)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, list := range map[string]*lister{
-		"no rules":    {authorizer: &authorizer{}},
-		"not allowed": {authorizer: &authorizer{err: errors.New("forbidden")}, rules: rulesOf(rights)},
+	for name, list := range map[string]*fakeRulesReviews{
+		"no rules":    {fakeAuthorizer: &fakeAuthorizer{}},
+		"not allowed": {fakeAuthorizer: &fakeAuthorizer{err: errors.New("forbidden")}, rules: rulesGranting(rights)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			reviews := &authorizer{}
+			reviews := &fakeAuthorizer{}
 			own := NewOwn(reviews, list, logr.Discard(), []string{"a"}, rights, nil)
-			if !own.Look(t.Context()) || reviews.asked != len(rights) || !slices.Equal(list.asked, []string{"a"}) {
-				t.Errorf("it asked for %d of %d rights, and for the rules in %q", reviews.asked, len(rights), list.asked)
+			if !own.CheckAll(t.Context()) || reviews.calls != len(rights) || !slices.Equal(list.namespaces, []string{"a"}) {
+				t.Errorf("it asked for %d of %d rights, and for the rules in %q", reviews.calls, len(rights), list.namespaces)
 			}
 		})
 	}
 }
 
 // What is asked for are the rights of the installed roles.
-func TestRightsAreThoseOfTheRoles(t *testing.T) {
+func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 	t.Parallel()
 	for _, part := range []string{PartWorkItem, PartDispatcher, PartCallers} {
 		installed, err := os.ReadFile(filepath.Join("..", "..", "..", "config", "rbac", part, "role.yaml"))

@@ -60,15 +60,15 @@ func (r Right) String() string {
 	return out
 }
 
-// vital tells whether notifications are not delivered without the right. Without the right to
+// isEssential tells whether notifications are not delivered without the right. Without the right to
 // create Events, only the Events are missing. The right to read Secrets may be limited to those
 // that providers need.
-func (r Right) vital() bool {
+func (r Right) isEssential() bool {
 	return r.Group == v1alpha1.GroupName || r.Group == "coordination.k8s.io"
 }
 
-// listed tells whether a rule gives the right.
-func (r Right) listed(rule authorizationv1.ResourceRule) bool {
+// isGrantedBy tells whether a rule gives the right.
+func (r Right) isGrantedBy(rule authorizationv1.ResourceRule) bool {
 	has := func(all []string, one string) bool {
 		return slices.Contains(all, one) || slices.Contains(all, rbacv1.VerbAll)
 	}
@@ -77,26 +77,26 @@ func (r Right) listed(rule authorizationv1.ResourceRule) bool {
 }
 
 // Rights returns the rights in the roles of these parts, each once.
-func Rights(parts ...string) ([]Right, error) {
+func Rights(components ...string) ([]Right, error) {
 	var out []Right
-	for _, part := range parts {
-		content, err := roles.ReadFile("roles/" + part + ".yaml")
+	for _, component := range components {
+		content, err := roles.ReadFile("roles/" + component + ".yaml")
 		if err != nil {
 			return nil, fmt.Errorf("reading a role: %w", err)
 		}
 		role := &rbacv1.ClusterRole{}
 		if err := yaml.UnmarshalStrict(content, role); err != nil {
-			return nil, fmt.Errorf("decoding the role of %s: %w", part, err)
+			return nil, fmt.Errorf("decoding the role of %s: %w", component, err)
 		}
 		for _, rule := range role.Rules {
-			out = append(out, ofRule(rule)...)
+			out = append(out, expandRule(rule)...)
 		}
 	}
 	slices.SortFunc(out, func(a, b Right) int { return strings.Compare(a.String(), b.String()) })
 	return slices.Compact(out), nil
 }
 
-func ofRule(rule rbacv1.PolicyRule) []Right {
+func expandRule(rule rbacv1.PolicyRule) []Right {
 	names := rule.ResourceNames
 	if len(names) == 0 {
 		names = []string{""}

@@ -27,15 +27,15 @@ func (e *Election) Only(next reconcile.Reconciler) reconcile.Reconciler {
 
 // EachTerm makes a controller reconcile everything at the beginning of each term, as it does
 // when it starts. all lists the requests.
-func (e *Election) EachTerm(all func(ctx context.Context) []reconcile.Request) source.Source {
+func (e *Election) EachTerm(listRequests func(ctx context.Context) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		go func() {
-			for leads, begins := e.next(); ; leads, begins = e.next() {
-				if leads {
-					add(queue, all(ctx))
+			for isLeader, nextTerm := e.leaderState(); ; isLeader, nextTerm = e.leaderState() {
+				if isLeader {
+					enqueueLowPriority(queue, listRequests(ctx))
 				}
 				select {
-				case <-begins:
+				case <-nextTerm:
 				case <-ctx.Done():
 					return
 				}
@@ -45,15 +45,15 @@ func (e *Election) EachTerm(all func(ctx context.Context) []reconcile.Request) s
 	})
 }
 
-// add adds requests with the low priority that objects have when a controller starts. So new
+// enqueueLowPriority adds requests with the low priority that objects have when a controller starts. So new
 // changes come first.
-func add(queue workqueue.TypedRateLimitingInterface[reconcile.Request], all []reconcile.Request) {
-	if ranked, ok := queue.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
+func enqueueLowPriority(queue workqueue.TypedRateLimitingInterface[reconcile.Request], requests []reconcile.Request) {
+	if pq, ok := queue.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
 		priority := handler.LowPriority
-		ranked.AddWithOpts(priorityqueue.AddOpts{Priority: &priority}, all...)
+		pq.AddWithOpts(priorityqueue.AddOpts{Priority: &priority}, requests...)
 		return
 	}
-	for _, req := range all {
+	for _, req := range requests {
 		queue.Add(req)
 	}
 }

@@ -40,8 +40,8 @@ type Election struct {
 	mu sync.Mutex
 	// term is closed when the latest term of this replica ends; nil before the first term.
 	term <-chan struct{}
-	// begins is closed when the next term begins.
-	begins chan struct{}
+	// nextTerm is closed when the next term begins.
+	nextTerm chan struct{}
 }
 
 // Election does not need the manager's own leader election, which is off. So the manager starts
@@ -51,13 +51,13 @@ var _ manager.Runnable = &Election{}
 // New returns an election for a lock. name is its label in the metric
 // leader_election_master_status.
 func New(name string, lock resourcelock.Interface, log logr.Logger) (*Election, error) {
-	e := &Election{log: log, begins: make(chan struct{})}
+	e := &Election{log: log, nextTerm: make(chan struct{})}
 	var err error
 	e.elector, err = leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
-		Name: name, Lock: &explainedLock{Interface: lock, log: log},
+		Name: name, Lock: &diagnosticLock{Interface: lock, log: log},
 		LeaseDuration: leaseDuration, RenewDeadline: RenewDeadline, RetryPeriod: retryPeriod,
 		ReleaseOnCancel: true,
-		Callbacks:       leaderelection.LeaderCallbacks{OnStartedLeading: e.lead, OnStoppedLeading: func() {}},
+		Callbacks:       leaderelection.LeaderCallbacks{OnStartedLeading: e.onStartedLeading, OnStoppedLeading: func() {}},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("making an elector: %w", err)
@@ -71,10 +71,10 @@ func (e *Election) Start(ctx context.Context) error {
 	return nil
 }
 
-// lead begins a term, which lasts as long as its context. It runs in a goroutine of its own, so
+// onStartedLeading begins a term, which lasts as long as its context. It runs in a goroutine of its own, so
 // the term may already be over.
-func (e *Election) lead(term context.Context) {
-	if !e.begin(term) {
+func (e *Election) onStartedLeading(term context.Context) {
+	if !e.beginTerm(term) {
 		return
 	}
 	e.log.Info("This replica leads and commits transitions")
@@ -82,15 +82,15 @@ func (e *Election) lead(term context.Context) {
 	e.log.Info("This replica leads no longer, and goes on delivering")
 }
 
-func (e *Election) begin(term context.Context) bool {
+func (e *Election) beginTerm(term context.Context) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if term.Err() != nil {
 		return false
 	}
 	e.term = term.Done()
-	close(e.begins)
-	e.begins = make(chan struct{})
+	close(e.nextTerm)
+	e.nextTerm = make(chan struct{})
 	return true
 }
 
@@ -98,11 +98,11 @@ func (e *Election) begin(term context.Context) bool {
 func (e *Election) Leads() bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	return e.leads()
+	return e.isLeaderLocked()
 }
 
-// leads is Leads for a caller that holds the mutex.
-func (e *Election) leads() bool {
+// isLeaderLocked is Leads for a caller that holds the mutex.
+func (e *Election) isLeaderLocked() bool {
 	if e.term == nil {
 		return false
 	}
@@ -114,10 +114,10 @@ func (e *Election) leads() bool {
 	}
 }
 
-// next returns whether this replica leads, and a channel that is closed when its next term
+// leaderState returns whether this replica leads, and a channel that is closed when its next term
 // begins.
-func (e *Election) next() (leads bool, begins <-chan struct{}) {
+func (e *Election) leaderState() (isLeader bool, nextTerm <-chan struct{}) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	return e.leads(), e.begins
+	return e.isLeaderLocked(), e.nextTerm
 }

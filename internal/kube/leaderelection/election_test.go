@@ -30,8 +30,8 @@ import (
 // electionName is what the elections of the tests are called.
 const electionName = "test"
 
-// server keeps the one record that replicas elect by.
-type server struct {
+// fakeLockServer keeps the one record that replicas elect by.
+type fakeLockServer struct {
 	// name is the election's; electionName if empty.
 	name    string
 	mu      sync.Mutex
@@ -39,41 +39,41 @@ type server struct {
 	version int
 }
 
-// lock is how a replica reaches the server.
-type lock struct {
-	server *server
+// fakeLock is how a replica reaches the server.
+type fakeLock struct {
+	server *fakeLockServer
 	name   string
-	// away says what becomes of requests while the server cannot be reached.
-	away func(ctx context.Context) error
+	// outage says what becomes of requests while the server cannot be reached.
+	outage func(ctx context.Context) error
 	// version is the one that was read or written last.
 	version int
 }
 
-var _ resourcelock.Interface = &lock{}
+var _ resourcelock.Interface = &fakeLock{}
 
-// refused and hanging are the ways in which a server can be away.
-func refused(context.Context) error { return errors.New("connection refused") }
+// refuseConnection and hanging are the ways in which a server can be away.
+func refuseConnection(context.Context) error { return errors.New("connection refused") }
 
-func hanging(ctx context.Context) error {
+func hangUntilTimeout(ctx context.Context) error {
 	bounded, stop := context.WithTimeout(ctx, leaderelection.RenewDeadline/2)
 	defer stop()
 	<-bounded.Done()
 	return bounded.Err()
 }
 
-func (l *lock) part(away func(context.Context) error) {
+func (l *fakeLock) setOutage(outage func(context.Context) error) {
 	l.server.mu.Lock()
 	defer l.server.mu.Unlock()
-	l.away = away
+	l.outage = outage
 }
 
 // do makes a request, unless the server is away.
-func (l *lock) do(ctx context.Context, request func() error) error {
+func (l *fakeLock) do(ctx context.Context, request func() error) error {
 	l.server.mu.Lock()
-	away := l.away
+	outage := l.outage
 	l.server.mu.Unlock()
-	if away != nil {
-		return away(ctx)
+	if outage != nil {
+		return outage(ctx)
 	}
 	l.server.mu.Lock()
 	defer l.server.mu.Unlock()
@@ -83,7 +83,7 @@ func (l *lock) do(ctx context.Context, request func() error) error {
 var leases = schema.GroupResource{Group: "coordination.k8s.io", Resource: "leases"}
 
 // Get implements resourcelock.Interface.
-func (l *lock) Get(ctx context.Context) (record *resourcelock.LeaderElectionRecord, raw []byte, err error) {
+func (l *fakeLock) Get(ctx context.Context) (record *resourcelock.LeaderElectionRecord, raw []byte, err error) {
 	err = l.do(ctx, func() error {
 		if l.server.record == nil {
 			return apierrors.NewNotFound(leases, "election")
@@ -97,7 +97,7 @@ func (l *lock) Get(ctx context.Context) (record *resourcelock.LeaderElectionReco
 }
 
 // Create implements resourcelock.Interface.
-func (l *lock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+func (l *fakeLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
 	return l.do(ctx, func() error {
 		if l.server.record != nil {
 			return apierrors.NewAlreadyExists(leases, "election")
@@ -108,7 +108,7 @@ func (l *lock) Create(ctx context.Context, record resourcelock.LeaderElectionRec
 }
 
 // Update implements resourcelock.Interface.
-func (l *lock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+func (l *fakeLock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
 	return l.do(ctx, func() error {
 		if l.version != l.server.version {
 			return apierrors.NewConflict(leases, "election", errors.New("it has changed"))
@@ -118,38 +118,38 @@ func (l *lock) Update(ctx context.Context, record resourcelock.LeaderElectionRec
 	})
 }
 
-func (l *lock) write(record resourcelock.LeaderElectionRecord) {
+func (l *fakeLock) write(record resourcelock.LeaderElectionRecord) {
 	l.server.version++
 	l.server.record, l.version = &record, l.server.version
 }
 
 // RecordEvent implements resourcelock.Interface.
-func (l *lock) RecordEvent(string) {}
+func (l *fakeLock) RecordEvent(string) {}
 
 // Identity implements resourcelock.Interface.
-func (l *lock) Identity() string { return l.name }
+func (l *fakeLock) Identity() string { return l.name }
 
 // Describe implements resourcelock.Interface.
-func (l *lock) Describe() string { return "the test's election" }
+func (l *fakeLock) Describe() string { return "the test's election" }
 
 // replica is one that takes part in an election.
 type replica struct {
-	*lock
+	*fakeLock
 	*leaderelection.Election
 	stop  context.CancelFunc
 	ended chan struct{}
 }
 
 // join has another replica take part, until the end of the test.
-func (s *server) join(t *testing.T, name string) *replica {
+func (s *fakeLockServer) join(t *testing.T, name string) *replica {
 	t.Helper()
-	l := &lock{server: s, name: name}
+	l := &fakeLock{server: s, name: name}
 	election, err := leaderelection.New(cmp.Or(s.name, electionName), l, logr.Discard())
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithCancel(t.Context())
-	r := &replica{lock: l, Election: election, stop: stop, ended: make(chan struct{})}
+	r := &replica{fakeLock: l, Election: election, stop: stop, ended: make(chan struct{})}
 	go func() {
 		defer close(r.ended)
 		if err := election.Start(ctx); err != nil {
@@ -177,49 +177,49 @@ func wantLeaders(t *testing.T, after time.Duration, all []*replica, want ...stri
 
 // The longest times between an event and what follows from it.
 const (
-	// retries is how soon a free lock is taken; a request that hangs is given up as soon.
-	retries = 5 * time.Second
-	// lasts is how long a lock that is not renewed lasts for the others. They need one retry to observe
+	// acquireTimeout is how soon a free lock is taken; a request that hangs is given up as soon.
+	acquireTimeout = 5 * time.Second
+	// failoverTimeout is how long a lock that is not renewed lasts for the others. They need one retry to observe
 	// the last renewal, and another one to take the lock after it has expired.
-	lasts = 15*time.Second + 2*retries
+	failoverTimeout = 15*time.Second + 2*acquireTimeout
 )
 
-func TestALeaderThatLosesItsLockLeadsAgain(t *testing.T) {
+func TestLeaderReacquiresLostLock(t *testing.T) {
 	t.Parallel()
-	for name, away := range map[string]func(context.Context) error{"refused": refused, "hanging": hanging} {
+	for name, outage := range map[string]func(context.Context) error{"refused": refuseConnection, "hanging": hangUntilTimeout} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
-				only := (&server{}).join(t, "a")
+				only := (&fakeLockServer{}).join(t, "a")
 				all := []*replica{only}
 				for range 3 {
-					wantLeaders(t, 2*retries, all, "a")
-					only.part(away)
+					wantLeaders(t, 2*acquireTimeout, all, "a")
+					only.setOutage(outage)
 					wantLeaders(t, time.Minute, all)
-					only.part(nil)
+					only.setOutage(nil)
 				}
-				wantLeaders(t, 2*retries, all, "a")
+				wantLeaders(t, 2*acquireTimeout, all, "a")
 			})
 		})
 	}
 }
 
-func TestAnotherReplicaLeadsWhileTheLeaderIsCutOff(t *testing.T) {
+func TestFailoverWhenLeaderIsPartitioned(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := &server{}
+		s := &fakeLockServer{}
 		a := s.join(t, "a")
 		wantLeaders(t, time.Second, []*replica{a}, "a")
 		b := s.join(t, "b")
 		all := []*replica{a, b}
 		wantLeaders(t, time.Minute, all, "a")
-		a.part(refused)
-		wantLeaders(t, lasts, all, "b")
-		a.part(nil)
+		a.setOutage(refuseConnection)
+		wantLeaders(t, failoverTimeout, all, "b")
+		a.setOutage(nil)
 		wantLeaders(t, time.Minute, all, "b")
 		b.stop()
 		<-b.ended
-		wantLeaders(t, retries, all, "a")
+		wantLeaders(t, acquireTimeout, all, "a")
 	})
 }
 
@@ -244,31 +244,31 @@ func masterStatus(t *testing.T, election string) float64 {
 	return 0
 }
 
-func TestTheMetricFollowsEachTerm(t *testing.T) {
+func TestLeaderMetricTracksEachTerm(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		const name = "measured"
-		leader := (&server{name: name}).join(t, "a")
+		leader := (&fakeLockServer{name: name}).join(t, "a")
 		all := []*replica{leader}
 		for range 2 {
-			wantLeaders(t, 2*retries, all, "a")
+			wantLeaders(t, 2*acquireTimeout, all, "a")
 			if got := masterStatus(t, name); got != 1 {
 				t.Errorf("the metric of a leader is %v", got)
 			}
-			leader.part(refused)
+			leader.setOutage(refuseConnection)
 			wantLeaders(t, time.Minute, all)
 			if got := masterStatus(t, name); got != 0 {
 				t.Errorf("the metric of a replica that leads no longer is %v", got)
 			}
-			leader.part(nil)
+			leader.setOutage(nil)
 		}
 	})
 }
 
-func TestEachTermBeginsWithEverything(t *testing.T) {
+func TestEachTermEnqueuesAllObjects(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		leader := (&server{}).join(t, "a")
+		leader := (&fakeLockServer{}).join(t, "a")
 		queue := priorityqueue.New[reconcile.Request]("test")
 		defer queue.ShutDown()
 		request := func(name string) reconcile.Request {
@@ -299,13 +299,13 @@ func TestEachTermBeginsWithEverything(t *testing.T) {
 				t.Fatalf("reconciled %v, want %v", done, want)
 			}
 		}
-		work(retries, "a", "b")
-		leader.part(refused)
+		work(acquireTimeout, "a", "b")
+		leader.setOutage(refuseConnection)
 		time.Sleep(time.Minute)
 		queue.Add(request("b")) // It is due, and nobody leads.
 		work(time.Second)
-		leader.part(nil)
-		work(2*retries, "a", "b")
+		leader.setOutage(nil)
+		work(2*acquireTimeout, "a", "b")
 		work(time.Hour)
 	})
 }

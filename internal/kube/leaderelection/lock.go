@@ -11,24 +11,24 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 )
 
-// explainedLock is a lock that tells in the log why nobody can lead, if its namespace does not
+// diagnosticLock is a lock that tells in the log why nobody can lead, if its namespace does not
 // exist. client-go only repeats the API server's answer, every two seconds.
-type explainedLock struct {
+type diagnosticLock struct {
 	resourcelock.Interface
 
 	log logr.Logger
-	// told keeps it to one line for as long as the namespace is missing.
-	told bool
+	// logged keeps it to one line for as long as the namespace is missing.
+	logged bool
 }
 
 // Create implements resourcelock.Interface.
-func (l *explainedLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+func (l *diagnosticLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
 	err := l.Interface.Create(ctx, record)
 	missing := apierrors.IsNotFound(err)
-	if missing && !l.told {
+	if missing && !l.logged {
 		l.log.Error(err, "No replica can lead, so no WorkItem becomes overdue on schedule: the namespace of the election's Lease does not exist. Create it, or name another one with --leader-election-namespace",
 			"lease", l.Describe())
 	}
-	l.told = missing
+	l.logged = missing
 	return err
 }

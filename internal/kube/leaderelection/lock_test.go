@@ -19,22 +19,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 )
 
-// lostLock is a lock whose namespace does not exist until found is true.
-type lostLock struct {
-	*lock
+// missingNamespaceLock is a lock whose namespace does not exist until found is true.
+type missingNamespaceLock struct {
+	*fakeLock
 
-	found atomic.Bool
+	namespaceExists atomic.Bool
 }
 
 // Create implements resourcelock.Interface.
-func (l *lostLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
-	if !l.found.Load() {
+func (l *missingNamespaceLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	if !l.namespaceExists.Load() {
 		return apierrors.NewNotFound(schema.GroupResource{Resource: "namespaces"}, "team-a")
 	}
-	return l.lock.Create(ctx, record)
+	return l.fakeLock.Create(ctx, record)
 }
 
-func TestTheLogSaysWhyNobodyCanLead(t *testing.T) {
+func TestMissingLeaseNamespaceIsLoggedOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		var advice atomic.Int32
@@ -43,7 +43,7 @@ func TestTheLogSaysWhyNobodyCanLead(t *testing.T) {
 				advice.Add(1)
 			}
 		}, funcr.Options{})
-		l := &lostLock{lock: &lock{server: &server{}, name: "a"}}
+		l := &missingNamespaceLock{fakeLock: &fakeLock{server: &fakeLockServer{}, name: "a"}}
 		election, err := leaderelection.New("lost", l, log)
 		if err != nil {
 			t.Fatal(err)
@@ -58,8 +58,8 @@ func TestTheLogSaysWhyNobodyCanLead(t *testing.T) {
 		if election.Leads() || advice.Load() != 1 {
 			t.Errorf("leads: %t; the log names the flag %d times, want once", election.Leads(), advice.Load())
 		}
-		l.found.Store(true)
-		time.Sleep(retries)
+		l.namespaceExists.Store(true)
+		time.Sleep(acquireTimeout)
 		synctest.Wait()
 		if !election.Leads() {
 			t.Error("nobody leads although the namespace exists")

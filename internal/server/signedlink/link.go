@@ -23,15 +23,15 @@ import (
 const (
 	// Lifetime is how long a link can be used.
 	Lifetime = 30 * 24 * time.Hour
-	// path stands between the address of the page and a token.
-	path = "/a/"
+	// pathPrefix stands between the address of the page and a token.
+	pathPrefix = "/a/"
 	// signatureBytes is the length of a signature. Without padding, it is signatureLength letters.
 	signatureBytes  = 18
 	signatureLength = signatureBytes / 3 * 4
 )
 
-// blank stands for a signature until a message is sent.
-var blank = strings.Repeat("x", signatureLength)
+// signaturePlaceholder stands for a signature until a message is sent.
+var signaturePlaceholder = strings.Repeat("x", signatureLength)
 
 // ErrInvalid means that a token was not made with one of the keys, or is not complete.
 var ErrInvalid = errors.New("the token is not valid")
@@ -51,13 +51,13 @@ type Grant struct {
 // Expired tells whether the link is too old.
 func (g Grant) Expired(now time.Time) bool { return !now.Before(g.Since.Add(Lifetime)) }
 
-// text is the grant as a token has it. The provider comes last, because its name may have a slash.
-func (g Grant) text() string {
+// encode is the grant as a token has it. The provider comes last, because its name may have a slash.
+func (g Grant) encode() string {
 	fields := strings.Join([]string{g.Namespace, g.Name, g.UID, strconv.Itoa(int(g.Occurrence)), strconv.FormatInt(g.Since.Unix(), 10), g.Provider}, "/")
 	return base64.RawURLEncoding.EncodeToString([]byte(fields))
 }
 
-func parse(text string) (Grant, error) {
+func decodeGrant(text string) (Grant, error) {
 	fields, err := base64.RawURLEncoding.Strict().DecodeString(text)
 	if err != nil {
 		return Grant{}, ErrInvalid
@@ -82,16 +82,16 @@ func parse(text string) (Grant, error) {
 // Frozen is the URL for a grant, at the address of the page, as the body of a message is frozen with it.
 // Nobody can use it before it is signed.
 func (g Grant) Frozen(address string) string {
-	return strings.TrimSuffix(address, "/") + path + g.text() + blank
+	return strings.TrimSuffix(address, "/") + pathPrefix + g.encode() + signaturePlaceholder
 }
 
 // Token is the token for a grant.
-func (g Grant) Token(keys Keys) string { return g.text() + keys.signature(g) }
+func (g Grant) Token(keys Keys) string { return g.encode() + keys.tokenSignature(g) }
 
 // Sign puts the signature into the frozen body of a message, wherever it has the URL for a grant. A body
 // without that stays as it is.
 func (g Grant) Sign(body []byte, keys Keys) []byte {
-	unsigned := []byte(g.text() + blank)
+	unsigned := []byte(g.encode() + signaturePlaceholder)
 	if len(keys) == 0 || !bytes.Contains(body, unsigned) {
 		return body
 	}
@@ -101,7 +101,7 @@ func (g Grant) Sign(body []byte, keys Keys) []byte {
 // Hide takes the signature out of a text that may repeat a message, even if only the beginning is left.
 func (g Grant) Hide(text string) string {
 	const hidden = "[REDACTED]"
-	before, rest, found := strings.Cut(text, g.text())
+	before, rest, found := strings.Cut(text, g.encode())
 	if !found {
 		return text
 	}
@@ -117,11 +117,11 @@ func Read(token string, keys Keys) (Grant, error) {
 		return Grant{}, ErrInvalid
 	}
 	text, signature := token[:len(token)-signatureLength], token[len(token)-signatureLength:]
-	g, err := parse(text)
+	g, err := decodeGrant(text)
 	if err != nil {
 		return Grant{}, err
 	}
-	if g.text() != text || !hmac.Equal([]byte(signature), []byte(keys.signature(g))) {
+	if g.encode() != text || !hmac.Equal([]byte(signature), []byte(keys.tokenSignature(g))) {
 		return Grant{}, ErrInvalid
 	}
 	return g, nil
@@ -129,23 +129,23 @@ func Read(token string, keys Keys) (Grant, error) {
 
 // TokenIn is the token in the path of a URL; empty if it has none.
 func TokenIn(urlPath string) string {
-	at := strings.LastIndex(urlPath, path)
+	at := strings.LastIndex(urlPath, pathPrefix)
 	if at < 0 {
 		return ""
 	}
-	return urlPath[at+len(path):]
+	return urlPath[at+len(pathPrefix):]
 }
 
 // Seal is a signature for something that belongs to a grant, such as a form on its page.
-func (g Grant) Seal(what string, keys Keys) string {
-	return keys.sign(g.Since, "seal/"+g.text()+"/"+what)
+func (g Grant) Seal(data string, keys Keys) string {
+	return keys.sign(g.Since, "seal/"+g.encode()+"/"+data)
 }
 
-// signature is that of a token.
-func (k Keys) signature(g Grant) string { return k.sign(g.Since, "token/"+g.text()) }
+// tokenSignature is that of a token.
+func (k Keys) tokenSignature(g Grant) string { return k.sign(g.Since, "token/"+g.encode()) }
 
 func (k Keys) sign(since time.Time, text string) string {
-	mac := hmac.New(sha256.New, k.at(since))
+	mac := hmac.New(sha256.New, k.secretAt(since))
 	mac.Write([]byte(text))
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:signatureBytes])
 }

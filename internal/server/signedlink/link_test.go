@@ -24,7 +24,7 @@ var (
 
 const address = "https://workitems.example.com"
 
-func TestATokenSaysWhatItIsGoodFor(t *testing.T) {
+func TestTokenRoundTripAndExpiry(t *testing.T) {
 	t.Parallel()
 	got, err := signedlink.Read(grant.Token(keys), keys)
 	if err != nil || got != grant {
@@ -36,21 +36,21 @@ func TestATokenSaysWhatItIsGoodFor(t *testing.T) {
 }
 
 // Whoever has one link, or reads an outbox, can make no other link.
-func TestNoOtherTokenIsValid(t *testing.T) {
+func TestTamperedTokensAreRejected(t *testing.T) {
 	t.Parallel()
 	token := grant.Token(keys)
 	frozen := strings.TrimPrefix(grant.Frozen(address), address+"/a/")
 	other := grant
 	other.Name = "approve-payment"
 	forged := other.Token(keys)
-	wrong := map[string]string{
+	invalid := map[string]string{
 		"": "", "frozen": frozen, "of another item": forged[:len(forged)-24] + token[len(token)-24:], "longer": token + "A", "signature alone": token[len(token)-24:],
 		"in other letters": strings.ToUpper(token), "a seal": token[:len(token)-24] + grant.Seal("", keys),
 	}
 	for cut := range token {
-		wrong["cut off at "+token[:cut]] = token[:cut]
+		invalid["cut off at "+token[:cut]] = token[:cut]
 	}
-	for name, text := range wrong {
+	for name, text := range invalid {
 		if got, err := signedlink.Read(text, keys); !errors.Is(err, signedlink.ErrInvalid) || got != (signedlink.Grant{}) {
 			t.Errorf("%s: got %+v, %v", name, got, err)
 		}
@@ -61,7 +61,7 @@ func TestNoOtherTokenIsValid(t *testing.T) {
 }
 
 // A receiver that keeps keys compares the bytes of each attempt.
-func TestEveryAttemptSendsTheSameLinkThroughARotation(t *testing.T) {
+func TestLinkIsStableAcrossKeyRotation(t *testing.T) {
 	t.Parallel()
 	frozen := []byte(`{"url":"` + grant.Frozen(address+"/") + `","again":"` + grant.Frozen(address) + `"}`)
 	dir := fstest.MapFS{"key": {Data: []byte(secret + "\n")}, "..data": {Data: []byte("no key")}}
@@ -96,7 +96,7 @@ func TestEveryAttemptSendsTheSameLinkThroughARotation(t *testing.T) {
 	}
 }
 
-func TestABodyWithoutTheLinkStaysAsItIs(t *testing.T) {
+func TestSignLeavesBodyWithoutLinkUnchanged(t *testing.T) {
 	t.Parallel()
 	other := grant
 	other.Occurrence++
@@ -110,13 +110,13 @@ func TestABodyWithoutTheLinkStaysAsItIs(t *testing.T) {
 }
 
 // What a receiver answers is kept in the outbox, and may repeat what it was sent.
-func TestAnswersOfReceiversDoNotShowASignature(t *testing.T) {
+func TestSignatureIsRedactedFromResponses(t *testing.T) {
 	t.Parallel()
 	token := grant.Token(keys)
 	signature := token[len(token)-24:]
-	said := `400 "` + address + "/a/" + token + `" and ` + token
-	for cut := len(said) - 23; cut <= len(said); cut++ {
-		got := grant.Hide(said[:cut])
+	response := `400 "` + address + "/a/" + token + `" and ` + token
+	for cut := len(response) - 23; cut <= len(response); cut++ {
+		got := grant.Hide(response[:cut])
 		if strings.Contains(got, signature[:1]+signature[1:4]) || strings.Count(got, "[REDACTED]") != 2 {
 			t.Errorf("got %s", got)
 		}
@@ -126,23 +126,23 @@ func TestAnswersOfReceiversDoNotShowASignature(t *testing.T) {
 	}
 }
 
-func TestWhatKeysMustBe(t *testing.T) {
+func TestReadKeysReportsInvalidKeys(t *testing.T) {
 	t.Parallel()
 	good := &fstest.MapFile{Data: []byte(secret)}
-	for says, dir := range map[string]fstest.MapFS{
+	for wantErr, dir := range map[string]fstest.MapFS{
 		"there is no key":                          {"..data": good},
 		`"new" for links must be called key, or`:   {"key": good, "new": good},
 		`"key" for links has 3 characters`:         {"key": {Data: []byte("abc\n")}},
 		`"2026-12-02" for links has 0 characters:`: {"key": good, "2026-12-02": {}},
 	} {
-		right := 0
+		wantKeys := 0
 		for name, file := range dir {
 			if name == "key" && file == good {
-				right++ // One wrong key does not break the links of the others.
+				wantKeys++ // One wrong key does not break the links of the others.
 			}
 		}
-		if found, err := signedlink.ReadKeys(dir); err == nil || len(found) != right || !strings.Contains(err.Error(), says) {
-			t.Errorf("got %v, %v; want %d and %q", found, err, right, says)
+		if found, err := signedlink.ReadKeys(dir); err == nil || len(found) != wantKeys || !strings.Contains(err.Error(), wantErr) {
+			t.Errorf("got %v, %v; want %d and %q", found, err, wantKeys, wantErr)
 		}
 	}
 }

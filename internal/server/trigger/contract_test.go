@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// document is what the tests read of the contract.
-type document struct {
+// openAPIDocument is what the tests read of the contract.
+type openAPIDocument struct {
 	OpenAPI string `json:"openapi"`
 	Paths   map[string]map[string]struct {
 		OperationID string `json:"operationId"`
@@ -32,22 +32,22 @@ type document struct {
 	} `json:"components"`
 }
 
-func contractOf(t *testing.T) document {
+func fetchOpenAPISpec(t *testing.T) openAPIDocument {
 	t.Helper()
-	answer := call(newHandler(nil, nil), http.MethodGet, ContractPath, "", "")
-	if answer.Code != http.StatusOK || answer.Header().Get("Content-Type") != "application/yaml" {
-		t.Fatalf("the contract is answered %d %v", answer.Code, answer.Header())
+	response := doRequest(newHandler(nil, nil), http.MethodGet, ContractPath, "", "")
+	if response.Code != http.StatusOK || response.Header().Get("Content-Type") != "application/yaml" {
+		t.Fatalf("the contract is answered %d %v", response.Code, response.Header())
 	}
-	var doc document
-	if err := yaml.Unmarshal(answer.Body.Bytes(), &doc); err != nil {
+	var doc openAPIDocument
+	if err := yaml.Unmarshal(response.Body.Bytes(), &doc); err != nil {
 		t.Fatal(err)
 	}
 	return doc
 }
 
-func TestTheContractIsWhatIsServed(t *testing.T) {
+func TestOpenAPISpecMatchesHandler(t *testing.T) {
 	t.Parallel()
-	doc := contractOf(t)
+	doc := fetchOpenAPISpec(t)
 	if !strings.HasPrefix(doc.OpenAPI, "3.1.") {
 		t.Errorf("the document is of OpenAPI %s", doc.OpenAPI)
 	}
@@ -86,7 +86,7 @@ func TestTheContractIsWhatIsServed(t *testing.T) {
 	}
 }
 
-func TestTheNamesOfAResultAreStable(t *testing.T) {
+func TestResultJSONIsStable(t *testing.T) {
 	t.Parallel()
 	body, err := json.Marshal(Result{ProcessedCount: 2, NotificationCount: 1, FailedNotificationWorkItemIDs: []string{"ops/report"}})
 	if err != nil {

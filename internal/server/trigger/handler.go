@@ -28,10 +28,10 @@ const (
 	Verb = "process"
 )
 
-// Contract is the OpenAPI 3.1 document of the trigger.
+// OpenAPISpec is the OpenAPI 3.1 document of the trigger.
 //
 //go:embed openapi.yaml
-var Contract []byte
+var OpenAPISpec []byte
 
 // Result is the answer to a pass.
 type Result struct {
@@ -63,99 +63,99 @@ type Reviewer interface {
 
 // handler answers HTTP requests.
 type handler struct {
-	passer   Passer
-	reviewer Reviewer
-	limits   *limits
-	watched  []string
-	log      logr.Logger
-	clock    clock.PassiveClock
-	// wire is how long the client may take to receive an answer.
-	wire time.Duration
+	processor Passer
+	reviewer  Reviewer
+	limiter   *limiter
+	watched   []string
+	log       logr.Logger
+	clock     clock.PassiveClock
+	// writeTimeout is how long the client may take to receive an answer.
+	writeTimeout time.Duration
 }
 
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	switch req.URL.Path {
 	case ContractPath:
-		contract(w, req)
+		serveOpenAPISpec(w, req)
 	case Path:
 		// The time limit for the answer begins when the answer is ready, because nobody knows
 		// how long a pass takes. HTTP/2 would end the stream when the limit is over. Without a
 		// connection, as in tests, setting the limit fails, and then it is not needed.
-		answer := http.NewResponseController(w)
-		_ = answer.SetWriteDeadline(time.Time{})
-		result, refused := h.process(w, req)
-		_ = answer.SetWriteDeadline(h.clock.Now().Add(h.wire))
-		if refused != nil {
-			refused.write(w)
+		rc := http.NewResponseController(w)
+		_ = rc.SetWriteDeadline(time.Time{})
+		result, prob := h.process(w, req)
+		_ = rc.SetWriteDeadline(h.clock.Now().Add(h.writeTimeout))
+		if prob != nil {
+			prob.write(w)
 			return
 		}
-		write(w, http.StatusOK, "application/json", result)
+		writeJSON(w, http.StatusOK, "application/json", result)
 	default:
-		refuse(http.StatusNotFound, "this path does not exist: use POST "+Path+" or GET "+ContractPath).write(w)
+		newProblem(http.StatusNotFound, "this path does not exist: use POST "+Path+" or GET "+ContractPath).write(w)
 	}
 }
 
-func contract(w http.ResponseWriter, req *http.Request) {
+func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
-		refuse(http.StatusMethodNotAllowed, "this document can only be read: use GET").write(w)
+		newProblem(http.StatusMethodNotAllowed, "this document can only be read: use GET").write(w)
 		return
 	}
 	w.Header().Set("Content-Type", "application/yaml")
-	_, _ = w.Write(Contract)
+	_, _ = w.Write(OpenAPISpec)
 }
 
 // process makes a pass. It first checks what is cheap to check.
 func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *problem) {
 	if req.Method != http.MethodPost {
 		w.Header().Set("Allow", http.MethodPost)
-		return nil, refuse(http.StatusMethodNotAllowed, "a pass changes items: use POST")
+		return nil, newProblem(http.StatusMethodNotAllowed, "a pass changes items: use POST")
 	}
-	leave, refused := h.limits.enter(w)
-	if refused != nil {
-		return nil, refused
+	release, prob := h.limiter.acquire(w)
+	if prob != nil {
+		return nil, prob
 	}
-	defer leave()
+	defer release()
 	user, err := h.reviewer.Authenticate(req.Context(), req)
 	if err != nil {
-		return nil, h.unknown(w, err)
+		return nil, h.authenticationProblem(w, err)
 	}
-	asked, refused := parse(w, req, h.watched)
-	if refused != nil {
-		return nil, refused
+	params, prob := parseRequest(w, req, h.watched)
+	if prob != nil {
+		return nil, prob
 	}
-	if refused := h.authorize(req.Context(), user, asked.namespace); refused != nil {
-		return nil, refused
+	if prob := h.authorize(req.Context(), user, params.namespace); prob != nil {
+		return nil, prob
 	}
 	ctx, done := tracing.Request(req.Context(), req, Path)
-	result, err := h.passer.Pass(ctx, asked.namespace, asked.wait)
+	result, err := h.processor.Pass(ctx, params.namespace, params.wait)
 	if err != nil {
 		done(http.StatusServiceUnavailable)
-		h.log.Info("Pass was not finished", "user", user.Username, "namespace", asked.namespace, "cause", err.Error())
-		return nil, refuse(http.StatusServiceUnavailable, "the pass was not finished; nothing is lost: the schedule, or another call, goes on from here")
+		h.log.Info("Pass was not finished", "user", user.Username, "namespace", params.namespace, "cause", err.Error())
+		return nil, newProblem(http.StatusServiceUnavailable, "the pass was not finished; nothing is lost: the schedule, or another call, goes on from here")
 	}
 	done(http.StatusOK)
 	if result.FailedNotificationWorkItemIDs == nil {
 		result.FailedNotificationWorkItemIDs = []string{}
 	}
-	h.log.Info("Made a pass", "user", user.Username, "namespace", asked.namespace, "processed", result.ProcessedCount,
+	h.log.Info("Made a pass", "user", user.Username, "namespace", params.namespace, "processed", result.ProcessedCount,
 		"notifications", result.NotificationCount, "failed", len(result.FailedNotificationWorkItemIDs))
 	return &result, nil
 }
 
-// unknown is the answer to a caller who could not be authenticated.
-func (h *handler) unknown(w http.ResponseWriter, err error) *problem {
+// authenticationProblem is the answer to a caller who could not be authenticated.
+func (h *handler) authenticationProblem(w http.ResponseWriter, err error) *problem {
 	if errors.Is(err, auth.ErrUnauthenticated) {
 		w.Header().Set("WWW-Authenticate", "Bearer")
-		return refuse(http.StatusUnauthorized, "send the header Authorization: Bearer TOKEN, with a token that the API server accepts, for example one from kubectl create token")
+		return newProblem(http.StatusUnauthorized, "send the header Authorization: Bearer TOKEN, with a token that the API server accepts, for example one from kubectl create token")
 	}
-	return h.cannotAsk(err)
+	return h.reviewProblem(err)
 }
 
-func (h *handler) cannotAsk(err error) *problem {
+func (h *handler) reviewProblem(err error) *problem {
 	h.log.Info("Could not ask the API server about a caller", "cause", err.Error())
-	return refuse(http.StatusServiceUnavailable, "the API server could not be asked who you are; try again")
+	return newProblem(http.StatusServiceUnavailable, "the API server could not be asked who you are; try again")
 }
 
 // authorize checks the caller's right in a namespace. If namespace is empty, it checks the
@@ -171,11 +171,11 @@ func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo,
 		}})
 		switch {
 		case errors.Is(err, auth.ErrForbidden) && ns == "":
-			return refuse(http.StatusForbidden, `you need the right to "process" workitems.workitem.dev in all namespaces; if you have it in one, add ?namespace=NAME`)
+			return newProblem(http.StatusForbidden, `you need the right to "process" workitems.workitem.dev in all namespaces; if you have it in one, add ?namespace=NAME`)
 		case errors.Is(err, auth.ErrForbidden):
-			return refuse(http.StatusForbidden, `you need the right to "process" workitems.workitem.dev in namespace `+ns)
+			return newProblem(http.StatusForbidden, `you need the right to "process" workitems.workitem.dev in namespace `+ns)
 		case err != nil:
-			return h.cannotAsk(err)
+			return h.reviewProblem(err)
 		}
 	}
 	return nil

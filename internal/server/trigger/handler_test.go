@@ -22,21 +22,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 )
 
-// person is a reviewer who knows one token and gives its owner rights in some
+// fakeReviewer is a reviewer who knows one token and gives its owner rights in some
 // namespaces.
-type person struct {
+type fakeReviewer struct {
 	namespaces []string
-	down       error
+	err        error
 }
 
-func (p person) Authenticate(_ context.Context, req *http.Request) (authenticationv1.UserInfo, error) {
+func (p fakeReviewer) Authenticate(_ context.Context, req *http.Request) (authenticationv1.UserInfo, error) {
 	if req.Header.Get("Authorization") != "Bearer good" {
 		return authenticationv1.UserInfo{}, auth.ErrUnauthenticated
 	}
-	return authenticationv1.UserInfo{Username: "ann"}, p.down
+	return authenticationv1.UserInfo{Username: "ann"}, p.err
 }
 
-func (p person) Authorize(_ context.Context, user authenticationv1.UserInfo, wanted auth.Wanted) error {
+func (p fakeReviewer) Authorize(_ context.Context, user authenticationv1.UserInfo, wanted auth.Wanted) error {
 	a := wanted.Resource
 	if user.Username != "ann" || a.Verb != "process" || a.Resource != "workitems" || a.Group != "workitem.dev" || !slices.Contains(p.namespaces, a.Namespace) {
 		return auth.ErrForbidden
@@ -44,8 +44,8 @@ func (p person) Authorize(_ context.Context, user authenticationv1.UserInfo, wan
 	return nil
 }
 
-// passes notes what it was asked for.
-type passes struct {
+// fakeProcessor notes what it was asked for.
+type fakeProcessor struct {
 	namespace string
 	wait      time.Duration
 	result    Result
@@ -53,34 +53,34 @@ type passes struct {
 	calls     int
 }
 
-func (p *passes) Pass(_ context.Context, namespace string, wait time.Duration) (Result, error) {
+func (p *fakeProcessor) Pass(_ context.Context, namespace string, wait time.Duration) (Result, error) {
 	p.namespace, p.wait = namespace, wait
 	p.calls++
 	return p.result, p.err
 }
 
 func newHandler(p Passer, r Reviewer, watched ...string) *handler {
-	return &handler{passer: p, reviewer: r, limits: newLimits(clock.RealClock{}), watched: watched, log: logr.Discard(), clock: clock.RealClock{}}
+	return &handler{processor: p, reviewer: r, limiter: newLimiter(clock.RealClock{}), watched: watched, log: logr.Discard(), clock: clock.RealClock{}}
 }
 
-func call(h http.Handler, method, target, token, body string) *httptest.ResponseRecorder {
+func doRequest(h http.Handler, method, target, token, body string) *httptest.ResponseRecorder {
 	req := httptest.NewRequest(method, target, strings.NewReader(body))
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
-	answer := httptest.NewRecorder()
-	h.ServeHTTP(answer, req)
-	return answer
+	response := httptest.NewRecorder()
+	h.ServeHTTP(response, req)
+	return response
 }
 
-func TestWhatIsRefusedSaysWhatToDoInstead(t *testing.T) {
+func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 	t.Parallel()
-	everywhere := person{namespaces: []string{"", "ops", "dev"}}
+	everywhere := fakeReviewer{namespaces: []string{"", "ops", "dev"}}
 	for name, c := range map[string]struct {
 		method, target, token, body string
-		reviewer                    person
+		reviewer                    fakeReviewer
 		watched                     []string
-		passer                      passes
+		passer                      fakeProcessor
 		status                      int
 		words                       string
 		header                      [2]string
@@ -88,8 +88,8 @@ func TestWhatIsRefusedSaysWhatToDoInstead(t *testing.T) {
 		"no token":               {method: "POST", target: Path, reviewer: everywhere, status: 401, words: "kubectl create token", header: [2]string{"WWW-Authenticate", "Bearer"}},
 		"an unknown token":       {method: "POST", target: Path, token: "bad", reviewer: everywhere, status: 401, words: "token", header: [2]string{"WWW-Authenticate", "Bearer"}},
 		"no right":               {method: "POST", target: Path + "?namespace=ops", token: "good", status: 403, words: "in namespace ops"},
-		"a right in one only":    {method: "POST", target: Path, token: "good", reviewer: person{namespaces: []string{"ops"}}, status: 403, words: "?namespace="},
-		"not in each watched":    {method: "POST", target: Path, token: "good", reviewer: person{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, words: "in namespace dev"},
+		"a right in one only":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, status: 403, words: "?namespace="},
+		"not in each watched":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, words: "in namespace dev"},
 		"GET":                    {method: "GET", target: Path, token: "good", reviewer: everywhere, status: 405, words: "POST", header: [2]string{"Allow", "POST"}},
 		"writing the contract":   {method: "POST", target: ContractPath, status: 405, words: "GET", header: [2]string{"Allow", "GET, HEAD"}},
 		"another path":           {method: "POST", target: "/v1/overdue", token: "good", status: 404, words: Path},
@@ -104,26 +104,26 @@ func TestWhatIsRefusedSaysWhatToDoInstead(t *testing.T) {
 		"a wait without end":     {method: "POST", target: Path + "?wait=5m1s", token: "good", reviewer: everywhere, status: 400, words: "5m"},
 		"a body":                 {method: "POST", target: Path, token: "good", body: `{"namespace":"ops"}`, reviewer: everywhere, status: 400, words: "query"},
 		"a large body":           {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: everywhere, status: 413, words: "4096"},
-		"an unfinished pass":     {method: "POST", target: Path, token: "good", reviewer: everywhere, passer: passes{err: errors.New("stopped")}, status: 503, words: "nothing is lost"},
-		"nobody to ask":          {method: "POST", target: Path, token: "good", reviewer: person{down: errors.New("connection refused to 10.0.0.1")}, status: 503, words: "API server"},
+		"an unfinished pass":     {method: "POST", target: Path, token: "good", reviewer: everywhere, passer: fakeProcessor{err: errors.New("stopped")}, status: 503, words: "nothing is lost"},
+		"nobody to ask":          {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, words: "API server"},
 		"the contract elsewhere": {method: "GET", target: "/openapi.json", status: 404, words: ContractPath},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			answer := call(newHandler(&c.passer, c.reviewer, c.watched...), c.method, c.target, c.token, c.body)
+			response := doRequest(newHandler(&c.passer, c.reviewer, c.watched...), c.method, c.target, c.token, c.body)
 			var p problem
-			if err := json.Unmarshal(answer.Body.Bytes(), &p); err != nil {
-				t.Fatalf("the answer is no problem: %v: %s", err, answer.Body)
+			if err := json.Unmarshal(response.Body.Bytes(), &p); err != nil {
+				t.Fatalf("the answer is no problem: %v: %s", err, response.Body)
 			}
-			if answer.Code != c.status || p.Status != c.status || p.Title != http.StatusText(c.status) || p.Type != "about:blank" ||
-				answer.Header().Get("Content-Type") != "application/problem+json" {
-				t.Errorf("answered %d %v: %s", answer.Code, answer.Header(), answer.Body)
+			if response.Code != c.status || p.Status != c.status || p.Title != http.StatusText(c.status) || p.Type != "about:blank" ||
+				response.Header().Get("Content-Type") != "application/problem+json" {
+				t.Errorf("answered %d %v: %s", response.Code, response.Header(), response.Body)
 			}
 			if !strings.Contains(p.Detail, c.words) {
 				t.Errorf("%q does not say %q", p.Detail, c.words)
 			}
-			if c.header[0] != "" && answer.Header().Get(c.header[0]) != c.header[1] {
-				t.Errorf("the header %s is %q", c.header[0], answer.Header().Get(c.header[0]))
+			if c.header[0] != "" && response.Header().Get(c.header[0]) != c.header[1] {
+				t.Errorf("the header %s is %q", c.header[0], response.Header().Get(c.header[0]))
 			}
 			if strings.Contains(p.Detail, "10.0.0.1") {
 				t.Error("the answer tells what is inside")
@@ -135,7 +135,7 @@ func TestWhatIsRefusedSaysWhatToDoInstead(t *testing.T) {
 	}
 }
 
-func TestAPassIsMadeForWhoMayAskForIt(t *testing.T) {
+func TestAuthorizedRequestsAreProcessed(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		target    string
@@ -152,11 +152,11 @@ func TestAPassIsMadeForWhoMayAskForIt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := &passes{result: Result{ProcessedCount: 2, NotificationCount: 3}}
-			answer := call(newHandler(p, person{namespaces: c.rights}, c.watched...), http.MethodPost, c.target, "good", "{}")
+			p := &fakeProcessor{result: Result{ProcessedCount: 2, NotificationCount: 3}}
+			response := doRequest(newHandler(p, fakeReviewer{namespaces: c.rights}, c.watched...), http.MethodPost, c.target, "good", "{}")
 			want := `{"processedCount":2,"notificationCount":3,"failedNotificationWorkItemIds":[]}` + "\n"
-			if answer.Code != 200 || answer.Body.String() != want || answer.Header().Get("Content-Type") != "application/json" {
-				t.Errorf("answered %d %v: %s", answer.Code, answer.Header(), answer.Body)
+			if response.Code != 200 || response.Body.String() != want || response.Header().Get("Content-Type") != "application/json" {
+				t.Errorf("answered %d %v: %s", response.Code, response.Header(), response.Body)
 			}
 			if p.namespace != c.namespace || p.wait != c.wait {
 				t.Errorf("the pass was over %q, waiting %s", p.namespace, p.wait)
@@ -165,44 +165,44 @@ func TestAPassIsMadeForWhoMayAskForIt(t *testing.T) {
 	}
 }
 
-func TestTooManyRequestsAreToldWhenToComeBack(t *testing.T) {
+func TestRateLimitSetsRetryAfter(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakePassiveClock(time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC))
-	h := newHandler(&passes{}, person{namespaces: []string{""}})
-	h.limits = newLimits(clk)
+	h := newHandler(&fakeProcessor{}, fakeReviewer{namespaces: []string{""}})
+	h.limiter = newLimiter(clk)
 	for range maxBurst {
-		if answer := call(h, http.MethodPost, Path, "good", ""); answer.Code != 200 {
-			t.Fatalf("answered %d", answer.Code)
+		if response := doRequest(h, http.MethodPost, Path, "good", ""); response.Code != 200 {
+			t.Fatalf("answered %d", response.Code)
 		}
 	}
-	answer := call(h, http.MethodPost, Path, "good", "")
-	if answer.Code != 429 || answer.Header().Get("Retry-After") != "1" {
-		t.Errorf("answered %d %v", answer.Code, answer.Header())
+	response := doRequest(h, http.MethodPost, Path, "good", "")
+	if response.Code != 429 || response.Header().Get("Retry-After") != "1" {
+		t.Errorf("answered %d %v", response.Code, response.Header())
 	}
 	clk.SetTime(clk.Now().Add(time.Second))
-	if answer := call(h, http.MethodPost, Path, "good", ""); answer.Code != 200 {
-		t.Errorf("answered %d a second later", answer.Code)
+	if response := doRequest(h, http.MethodPost, Path, "good", ""); response.Code != 200 {
+		t.Errorf("answered %d a second later", response.Code)
 	}
 }
 
-func TestTooManyThatWaitAreRefused(t *testing.T) {
+func TestInFlightLimitRejectsExcessRequests(t *testing.T) {
 	t.Parallel()
-	l := newLimits(clock.RealClock{})
-	l.bucket.SetBurst(2 * maxOpen)
+	l := newLimiter(clock.RealClock{})
+	l.bucket.SetBurst(2 * maxInFlight)
 	l.bucket.SetLimit(1e9)
-	var leave func()
-	for range maxOpen {
-		var refused *problem
-		if leave, refused = l.enter(httptest.NewRecorder()); refused != nil {
-			t.Fatal(refused)
+	var release func()
+	for range maxInFlight {
+		var prob *problem
+		if release, prob = l.acquire(httptest.NewRecorder()); prob != nil {
+			t.Fatal(prob)
 		}
 	}
-	answer := httptest.NewRecorder()
-	if _, refused := l.enter(answer); refused == nil || refused.Status != 429 || answer.Header().Get("Retry-After") != "5" {
-		t.Errorf("one more was answered %v", refused)
+	response := httptest.NewRecorder()
+	if _, prob := l.acquire(response); prob == nil || prob.Status != 429 || response.Header().Get("Retry-After") != "5" {
+		t.Errorf("one more was answered %v", prob)
 	}
-	leave()
-	if _, refused := l.enter(httptest.NewRecorder()); refused != nil {
-		t.Errorf("after one has left: %v", refused)
+	release()
+	if _, prob := l.acquire(httptest.NewRecorder()); prob != nil {
+		t.Errorf("after one has left: %v", prob)
 	}
 }

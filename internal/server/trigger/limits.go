@@ -16,34 +16,34 @@ const (
 	// about each caller.
 	maxRate  = 50
 	maxBurst = 400
-	// maxOpen is how many requests a replica handles at the same time, including those that
+	// maxInFlight is how many requests a replica handles at the same time, including those that
 	// wait.
-	maxOpen = 512
+	maxInFlight = 512
 )
 
-// limits protect the operator and the API server from a caller that asks too often.
-type limits struct {
-	clock  clock.PassiveClock
-	bucket *rate.Limiter
-	open   chan struct{}
+// limiter protect the operator and the API server from a caller that asks too often.
+type limiter struct {
+	clock    clock.PassiveClock
+	bucket   *rate.Limiter
+	inFlight chan struct{}
 }
 
-func newLimits(clk clock.PassiveClock) *limits {
-	return &limits{clock: clk, bucket: rate.NewLimiter(maxRate, maxBurst), open: make(chan struct{}, maxOpen)}
+func newLimiter(clk clock.PassiveClock) *limiter {
+	return &limiter{clock: clk, bucket: rate.NewLimiter(maxRate, maxBurst), inFlight: make(chan struct{}, maxInFlight)}
 }
 
-// enter admits a request, or refuses it because there are too many. If it is admitted, the
+// acquire admits a request, or refuses it because there are too many. If it is admitted, the
 // caller must call leave afterwards.
-func (l *limits) enter(w http.ResponseWriter) (leave func(), refused *problem) {
+func (l *limiter) acquire(w http.ResponseWriter) (release func(), prob *problem) {
 	if !l.bucket.AllowN(l.clock.Now(), 1) {
 		w.Header().Set("Retry-After", "1")
-		return nil, refuse(http.StatusTooManyRequests, "too many requests: one pass processes everything that is due, so call again in a second")
+		return nil, newProblem(http.StatusTooManyRequests, "too many requests: one pass processes everything that is due, so call again in a second")
 	}
 	select {
-	case l.open <- struct{}{}:
-		return func() { <-l.open }, nil
+	case l.inFlight <- struct{}{}:
+		return func() { <-l.inFlight }, nil
 	default:
 		w.Header().Set("Retry-After", "5")
-		return nil, refuse(http.StatusTooManyRequests, "too many requests are waiting: call again later, or without wait")
+		return nil, newProblem(http.StatusTooManyRequests, "too many requests are waiting: call again later, or without wait")
 	}
 }

@@ -20,16 +20,16 @@ type problem struct {
 
 func (p *problem) Error() string { return p.Detail }
 
-func refuse(status int, detail string) *problem {
+func newProblem(status int, detail string) *problem {
 	return &problem{Type: "about:blank", Title: http.StatusText(status), Status: status, Detail: detail}
 }
 
 func (p *problem) write(w http.ResponseWriter) {
-	write(w, p.Status, "application/problem+json", p)
+	writeJSON(w, p.Status, "application/problem+json", p)
 }
 
-// write answers with a JSON document.
-func write(w http.ResponseWriter, status int, contentType string, document any) {
+// writeJSON answers with a JSON document.
+func writeJSON(w http.ResponseWriter, status int, contentType string, document any) {
 	body, err := json.Marshal(document)
 	if err != nil {
 		panic("encoding strings and numbers cannot fail: " + err.Error())

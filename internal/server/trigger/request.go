@@ -19,74 +19,74 @@ import (
 const (
 	// MaxWait is the longest time that a caller may wait for the notifications to end.
 	MaxWait = 5 * time.Minute
-	// maxBody is the size of the longest body that is read, in bytes. A request needs none.
-	maxBody = 4096
+	// maxBodyBytes is the size of the longest body that is read, in bytes. A request needs none.
+	maxBodyBytes = 4096
 )
 
-// order is what a caller asks for.
-type order struct {
+// requestParams is what a caller asks for.
+type requestParams struct {
 	// namespace is the namespace to process; empty for all that the operator watches.
 	namespace string
 	// wait is how long to wait for the notifications to end.
 	wait time.Duration
 }
 
-// parse reads a request. watched lists the namespaces that the operator watches; empty for all.
-func parse(w http.ResponseWriter, req *http.Request, watched []string) (order, *problem) {
+// parseRequest reads a request. watched lists the namespaces that the operator watches; empty for all.
+func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (requestParams, *problem) {
 	query, err := url.ParseQuery(req.URL.RawQuery)
 	if err != nil {
-		return order{}, refuse(http.StatusBadRequest, "the query cannot be read: "+err.Error())
+		return requestParams{}, newProblem(http.StatusBadRequest, "the query cannot be read: "+err.Error())
 	}
-	var o order
+	var params requestParams
 	for name, values := range query {
 		if len(values) != 1 {
-			return order{}, refuse(http.StatusBadRequest, fmt.Sprintf("give the parameter %q once", name))
+			return requestParams{}, newProblem(http.StatusBadRequest, fmt.Sprintf("give the parameter %q once", name))
 		}
 		var p *problem
 		switch name {
 		case "namespace":
-			o.namespace, p = namespace(values[0], watched)
+			params.namespace, p = parseNamespace(values[0], watched)
 		case "wait":
-			o.wait, p = wait(values[0])
+			params.wait, p = parseWait(values[0])
 		default:
-			p = refuse(http.StatusBadRequest, fmt.Sprintf("there is no parameter %q: use namespace or wait", name))
+			p = newProblem(http.StatusBadRequest, fmt.Sprintf("there is no parameter %q: use namespace or wait", name))
 		}
 		if p != nil {
-			return order{}, p
+			return requestParams{}, p
 		}
 	}
-	return o, empty(w, req)
+	return params, checkEmptyBody(w, req)
 }
 
-func namespace(value string, watched []string) (string, *problem) {
+func parseNamespace(value string, watched []string) (string, *problem) {
 	if problems := validation.IsDNS1123Label(value); len(problems) > 0 {
-		return "", refuse(http.StatusBadRequest, fmt.Sprintf("%q is not the name of a namespace: %s", value, strings.Join(problems, ", ")))
+		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("%q is not the name of a namespace: %s", value, strings.Join(problems, ", ")))
 	}
 	if len(watched) > 0 && !slices.Contains(watched, value) {
-		return "", refuse(http.StatusBadRequest, fmt.Sprintf("this operator does not watch the namespace %s, only %s", value, strings.Join(watched, ", ")))
+		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("this operator does not watch the namespace %s, only %s", value, strings.Join(watched, ", ")))
 	}
 	return value, nil
 }
 
-func wait(value string) (time.Duration, *problem) {
+func parseWait(value string) (time.Duration, *problem) {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < 0 || d > MaxWait {
-		return 0, refuse(http.StatusBadRequest, fmt.Sprintf("wait is %q, but must be a duration from 0s to %s, such as 30s", value, MaxWait))
+		return 0, newProblem(http.StatusBadRequest, fmt.Sprintf("wait is %q, but must be a duration from 0s to %s, such as 30s", value, MaxWait))
 	}
 	return d, nil
 }
 
-// empty checks that the request has no body, or an empty one.
-func empty(w http.ResponseWriter, req *http.Request) *problem {
-	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBody))
+// checkEmptyBody checks that the request has no body, or an empty one.
+func checkEmptyBody(w http.ResponseWriter, req *http.Request) *problem {
+	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBodyBytes))
 	if _, large := errors.AsType[*http.MaxBytesError](err); large {
-		return refuse(http.StatusRequestEntityTooLarge, fmt.Sprintf("the body is larger than %d bytes: send none", maxBody))
+		return newProblem(http.StatusRequestEntityTooLarge, fmt.Sprintf("the body is larger than %d bytes: send none", maxBodyBytes))
 	}
 	if err != nil {
-		return refuse(http.StatusBadRequest, "the body cannot be read: send none")
+		return newProblem(http.StatusBadRequest, "the body cannot be read: send none")
 	}
 	if text := strings.TrimSpace(string(body)); text != "" && text != "{}" {
-		return refuse(http.StatusBadRequest, "send no body: namespace and wait belong into the query")
+		return newProblem(http.StatusBadRequest, "send no body: namespace and wait belong into the query")
 	}
 	return nil
 }

@@ -21,14 +21,14 @@ import (
 )
 
 const (
-	// wireTimeout is how long a request may take to arrive, and how long an answer may take to
+	// ioTimeout is how long a request may take to arrive, and how long an answer may take to
 	// leave.
-	wireTimeout = 15 * time.Second
+	ioTimeout   = 15 * time.Second
 	idleTimeout = time.Minute
-	// maxHeader is the size limit for all headers together, in bytes. A token that names its
+	// maxHeaderBytes is the size limit for all headers together, in bytes. A token that names its
 	// owner's groups has 8 to 16 KiB, and more in large companies. The API server takes 1 MiB.
 	// Proxies on the way take at most 60 KiB.
-	maxHeader = 64 << 10
+	maxHeaderBytes = 64 << 10
 	// drainTimeout is how long running requests may continue when the server stops.
 	drainTimeout = 3 * time.Second
 	// stopTimeout is how long they then have to respond that they were cancelled.
@@ -72,11 +72,11 @@ func (s *Server) NeedLeaderElection() bool { return false }
 
 // Start serves until ctx ends. Requests that are still running drainTimeout later are cancelled
 // and get a 503 response.
-func (s *Server) Start(ctx context.Context) error { return s.serve(ctx, wireTimeout, drainTimeout) }
+func (s *Server) Start(ctx context.Context) error { return s.serve(ctx, ioTimeout, drainTimeout) }
 
-// serve is Start with another wireTimeout and drainTimeout.
-func (s *Server) serve(ctx context.Context, wire, drain time.Duration) error {
-	config, err := s.tls(ctx)
+// serve is Start with another ioTimeout and drainTimeout.
+func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error {
+	config, err := s.loadTLSConfig(ctx)
 	if err != nil {
 		return err
 	}
@@ -89,11 +89,11 @@ func (s *Server) serve(ctx context.Context, wire, drain time.Duration) error {
 	defer cancelRequests()
 	server := &http.Server{
 		Handler: &handler{
-			passer: s.Passer, reviewer: s.Reviewer, limits: newLimits(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock, wire: wire,
+			processor: s.Passer, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock, writeTimeout: timeout,
 		},
 		BaseContext:       func(net.Listener) context.Context { return requests },
-		ReadHeaderTimeout: wire, ReadTimeout: wire, WriteTimeout: wire, IdleTimeout: idleTimeout,
-		MaxHeaderBytes: maxHeader,
+		ReadHeaderTimeout: timeout, ReadTimeout: timeout, WriteTimeout: timeout, IdleTimeout: idleTimeout,
+		MaxHeaderBytes: maxHeaderBytes,
 		TLSConfig:      config,
 	}
 	stopped := make(chan struct{})
@@ -101,9 +101,9 @@ func (s *Server) serve(ctx context.Context, wire, drain time.Duration) error {
 		defer close(stopped)
 		<-ctx.Done()
 		defer time.AfterFunc(drain, cancelRequests).Stop()
-		bounded, stop := context.WithTimeout(context.WithoutCancel(ctx), drain+stopTimeout)
+		shutdownCtx, stop := context.WithTimeout(context.WithoutCancel(ctx), drain+stopTimeout)
 		defer stop()
-		_ = server.Shutdown(bounded)
+		_ = server.Shutdown(shutdownCtx)
 	}()
 	s.Log.Info("Serving the trigger", "address", listener.Addr().String())
 	if err := server.ServeTLS(listener, "", ""); !errors.Is(err, http.ErrServerClosed) {
@@ -113,8 +113,8 @@ func (s *Server) serve(ctx context.Context, wire, drain time.Duration) error {
 	return nil
 }
 
-// tls returns the TLS configuration, with the certificate.
-func (s *Server) tls(ctx context.Context) (*tls.Config, error) {
+// loadTLSConfig returns the TLS configuration, with the certificate.
+func (s *Server) loadTLSConfig(ctx context.Context) (*tls.Config, error) {
 	// HTTP/1.1 comes first; net/http adds HTTP/2, for clients that speak nothing else.
 	config := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}}
 	if s.CertDir == "" {

@@ -24,29 +24,29 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// soon is how long a test waits for what happens by itself.
-const soon = time.Minute
+// testTimeout is how long a test waits for what happens by itself.
+const testTimeout = time.Minute
 
-// serve starts a Server and returns its address. It is stopped at the end of the test.
-func serve(t *testing.T, dir string) string {
+// startServerWithCertDir starts a Server and returns its address. It is stopped at the end of the test.
+func startServerWithCertDir(t *testing.T, dir string) string {
 	t.Helper()
-	return serveWith(t, &Server{Options: Options{CertDir: dir, Passer: &passes{}, Reviewer: person{}}})
+	return startServer(t, &Server{Options: Options{CertDir: dir, Passer: &fakeProcessor{}, Reviewer: fakeReviewer{}}})
 }
 
-// serveWith starts this Server, which lacks an address, a clock and a log.
-func serveWith(t *testing.T, server *Server) string {
+// startServer starts this Server, which lacks an address, a clock and a log.
+func startServer(t *testing.T, server *Server) string {
 	t.Helper()
-	return serveWithin(t, server, wireTimeout)
+	return startServerWithTimeout(t, server, ioTimeout)
 }
 
-// serveWithin is serveWith, with the time that a request may take to arrive, and an answer to leave.
-func serveWithin(t *testing.T, server *Server, wire time.Duration) string {
+// startServerWithTimeout is startServer, with the time that a request may take to arrive, and an answer to leave.
+func startServerWithTimeout(t *testing.T, server *Server, timeout time.Duration) string {
 	t.Helper()
-	return serveUntil(t.Context(), t, server, wire)
+	return startServerWithContext(t.Context(), t, server, timeout)
 }
 
-// serveUntil is serveWithin for a server that stops when ctx ends.
-func serveUntil(ctx context.Context, t *testing.T, server *Server, wire time.Duration) string {
+// startServerWithContext is startServerWithTimeout for a server that stops when ctx ends.
+func startServerWithContext(ctx context.Context, t *testing.T, server *Server, timeout time.Duration) string {
 	t.Helper()
 	addresses := make(chan string, 1)
 	address := regexp.MustCompile(`"address"="([^"]*)"`)
@@ -58,7 +58,7 @@ func serveUntil(ctx context.Context, t *testing.T, server *Server, wire time.Dur
 	server.Address, server.Clock, server.Log = "127.0.0.1:0", clock.RealClock{}, log
 	ctx, stop := context.WithCancel(ctx)
 	ended := make(chan error, 1)
-	go func() { ended <- server.serve(ctx, wire, soon) }()
+	go func() { ended <- server.serve(ctx, timeout, testTimeout) }()
 	t.Cleanup(func() {
 		stop()
 		if err := <-ended; err != nil {
@@ -68,14 +68,14 @@ func serveUntil(ctx context.Context, t *testing.T, server *Server, wire time.Dur
 	select {
 	case a := <-addresses:
 		return a
-	case <-time.After(soon):
+	case <-time.After(testTimeout):
 		t.Fatal("the server does not say where it listens")
 		return ""
 	}
 }
 
-// keyPair writes a certificate for a name and returns a pool that trusts it.
-func keyPair(t *testing.T, dir, name string) *x509.CertPool {
+// writeKeyPair writes a certificate for a name and returns a pool that trusts it.
+func writeKeyPair(t *testing.T, dir, name string) *x509.CertPool {
 	t.Helper()
 	cert, key, err := certutil.GenerateSelfSignedCertKey(name, []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
 	if err != nil {
@@ -92,7 +92,7 @@ func keyPair(t *testing.T, dir, name string) *x509.CertPool {
 	return pool
 }
 
-func read(t *testing.T, address string, pool *x509.CertPool) error {
+func getOverTLS(t *testing.T, address string, pool *x509.CertPool) error {
 	t.Helper()
 	c := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}, DisableKeepAlives: true}}
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+address+ContractPath, http.NoBody)
@@ -106,18 +106,18 @@ func read(t *testing.T, address string, pool *x509.CertPool) error {
 	return resp.Body.Close()
 }
 
-func TestACertificateThatChangesIsServed(t *testing.T) {
+func TestCertificateIsReloaded(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	first := keyPair(t, dir, "first")
-	address := serve(t, dir)
-	if err := read(t, address, first); err != nil {
+	first := writeKeyPair(t, dir, "first")
+	address := startServerWithCertDir(t, dir)
+	if err := getOverTLS(t, address, first); err != nil {
 		t.Fatal(err)
 	}
-	second := keyPair(t, dir, "second")
-	deadline := time.Now().Add(soon)
+	second := writeKeyPair(t, dir, "second")
+	deadline := time.Now().Add(testTimeout)
 	for {
-		err := read(t, address, second)
+		err := getOverTLS(t, address, second)
 		if err == nil {
 			return
 		}
@@ -128,10 +128,10 @@ func TestACertificateThatChangesIsServed(t *testing.T) {
 	}
 }
 
-func TestWithoutACertificateOneIsMade(t *testing.T) {
+func TestSelfSignedCertificateByDefault(t *testing.T) {
 	t.Parallel()
-	address := serve(t, "")
-	if err := read(t, address, x509.NewCertPool()); err == nil {
+	address := startServerWithCertDir(t, "")
+	if err := getOverTLS(t, address, x509.NewCertPool()); err == nil {
 		t.Error("a certificate that nobody has signed is trusted")
 	}
 	conn, err := (&tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}).DialContext(t.Context(), "tcp", address)
@@ -141,7 +141,7 @@ func TestWithoutACertificateOneIsMade(t *testing.T) {
 	_ = conn.Close()
 }
 
-func TestACertificateThatIsNotThereIsAnError(t *testing.T) {
+func TestMissingCertificateFailsStart(t *testing.T) {
 	t.Parallel()
 	server := &Server{Options: Options{Address: "127.0.0.1:0", CertDir: t.TempDir(), Clock: clock.RealClock{}}}
 	if err := server.Start(t.Context()); err == nil {
@@ -149,27 +149,27 @@ func TestACertificateThatIsNotThereIsAnError(t *testing.T) {
 	}
 }
 
-// slow makes a pass that takes its time, unless nobody waits for it any more.
-type slow struct{ takes time.Duration }
+// slowProcessor makes a pass that takes its time, unless nobody waits for it any more.
+type slowProcessor struct{ delay time.Duration }
 
 // Pass implements Passer.
-func (s slow) Pass(ctx context.Context, _ string, _ time.Duration) (Result, error) {
+func (s slowProcessor) Pass(ctx context.Context, _ string, _ time.Duration) (Result, error) {
 	select {
-	case <-time.After(s.takes):
+	case <-time.After(s.delay):
 		return Result{ProcessedCount: 1}, nil
 	case <-ctx.Done():
 		return Result{}, context.Cause(ctx)
 	}
 }
 
-// ask asks a server for a pass, as ann.
-func ask(t *testing.T, address, token string) (status int, body string) {
+// postTrigger asks a server for a pass, as ann.
+func postTrigger(t *testing.T, address, token string) (status int, body string) {
 	t.Helper()
-	return askOver(t, nil, address, token)
+	return postTriggerWithProtocols(t, nil, address, token)
 }
 
-// askOver is ask, by a client that speaks these protocols; nil is what clients speak by default.
-func askOver(t *testing.T, protocols *http.Protocols, address, token string) (status int, body string) {
+// postTriggerWithProtocols is ask, by a client that speaks these protocols; nil is what clients speak by default.
+func postTriggerWithProtocols(t *testing.T, protocols *http.Protocols, address, token string) (status int, body string) {
 	t.Helper()
 	c := &http.Client{Transport: &http.Transport{
 		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true, Protocols: protocols,
@@ -191,31 +191,31 @@ func askOver(t *testing.T, protocols *http.Protocols, address, token string) (st
 	return resp.StatusCode, string(raw)
 }
 
-func TestThePassMayTakeLongerThanTheWire(t *testing.T) {
+func TestProcessingMayExceedWriteTimeout(t *testing.T) {
 	t.Parallel()
-	const wire = 200 * time.Millisecond
+	const timeout = 200 * time.Millisecond
 	only1, only2 := &http.Protocols{}, &http.Protocols{}
 	only1.SetHTTP1(true)
 	only2.SetHTTP2(true)
 	for name, protocols := range map[string]*http.Protocols{"HTTP/1.1": only1, "only HTTP/2": only2} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			server := &Server{Options: Options{Passer: slow{takes: 4 * wire}, Reviewer: person{namespaces: []string{""}}}}
-			if status, body := askOver(t, protocols, serveWithin(t, server, wire), "good"); status != http.StatusOK {
+			server := &Server{Options: Options{Passer: slowProcessor{delay: 4 * timeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
+			if status, body := postTriggerWithProtocols(t, protocols, startServerWithTimeout(t, server, timeout), "good"); status != http.StatusOK {
 				t.Errorf("the pass is answered %d: %s", status, body)
 			}
 		})
 	}
 }
 
-// longToken is a reviewer who looks at nothing but how long a token is.
-type longToken struct {
-	person
+// tokenLengthReviewer is a reviewer who looks at nothing but how long a token is.
+type tokenLengthReviewer struct {
+	fakeReviewer
 	bytes int
 }
 
 // Authenticate implements Reviewer.
-func (l longToken) Authenticate(_ context.Context, req *http.Request) (authenticationv1.UserInfo, error) {
+func (l tokenLengthReviewer) Authenticate(_ context.Context, req *http.Request) (authenticationv1.UserInfo, error) {
 	if got := len(req.Header.Get("Authorization")) - len("Bearer "); got != l.bytes {
 		return authenticationv1.UserInfo{}, fmt.Errorf("the token has %d bytes", got)
 	}
@@ -223,7 +223,7 @@ func (l longToken) Authenticate(_ context.Context, req *http.Request) (authentic
 }
 
 // A token of an identity provider names every group of its owner.
-func TestATokenWithManyGroupsIsTaken(t *testing.T) {
+func TestLargeTokensAreAcceptedUpToHeaderLimit(t *testing.T) {
 	t.Parallel()
 	for bytes, want := range map[int]int{
 		8 << 10: http.StatusOK, 16 << 10: http.StatusOK, 48 << 10: http.StatusOK, 63 << 10: http.StatusOK,
@@ -231,10 +231,10 @@ func TestATokenWithManyGroupsIsTaken(t *testing.T) {
 	} {
 		t.Run(fmt.Sprintf("%d KiB", bytes>>10), func(t *testing.T) {
 			t.Parallel()
-			address := serveWith(t, &Server{Options: Options{
-				Passer: &passes{}, Reviewer: longToken{person: person{namespaces: []string{""}}, bytes: bytes},
+			address := startServer(t, &Server{Options: Options{
+				Passer: &fakeProcessor{}, Reviewer: tokenLengthReviewer{fakeReviewer: fakeReviewer{namespaces: []string{""}}, bytes: bytes},
 			}})
-			if status, body := ask(t, address, strings.Repeat("x", bytes)); status != want {
+			if status, body := postTrigger(t, address, strings.Repeat("x", bytes)); status != want {
 				t.Errorf("answered %d, want %d: %s", status, want, body)
 			}
 		})

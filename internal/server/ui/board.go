@@ -20,21 +20,21 @@ var (
 	//go:embed delivery.html
 	deliveryPage string
 
-	// live has a page follow what it shows: with a script, in place, and without one by loading it again.
-	live = `{{define "head"}}<noscript><meta http-equiv="refresh" content="10"></noscript>
+	// liveRefreshBlocks has a page follow what it shows: with a script, in place, and without one by loading it again.
+	liveRefreshBlocks = `{{define "head"}}<noscript><meta http-equiv="refresh" content="10"></noscript>
 <style>` + boardStyle + `</style>{{end}}
 {{define "live"}}<p class="news bad" id="ended" role="alert" hidden>This page is no longer kept up to date: its command has ended. Run "kubectl workitem board" again.</p>
 <script>` + boardScript + `</script>{{end}}`
 
-	boards      = New(live + boardPage)
-	deliveries  = New(live + deliveryPage)
-	liveNotices = New(live + noticePage)
+	boardTemplate      = NewTemplate(liveRefreshBlocks + boardPage)
+	deliveryTemplate   = NewTemplate(liveRefreshBlocks + deliveryPage)
+	liveNoticeTemplate = NewTemplate(liveRefreshBlocks + noticePage)
 )
 
 // LivePolicy is the Content-Security-Policy of a Board, a Delivery and a LiveNotice: that of every page, and they may ask the server
 // that they came from for news.
 var LivePolicy = strings.NewReplacer(
-	"style-src ", "style-src "+hashOf(boardStyle)+" ", "script-src ", "script-src "+hashOf(boardScript)+" ",
+	"style-src ", "style-src "+cspHash(boardStyle)+" ", "script-src ", "script-src "+cspHash(boardScript)+" ",
 ).Replace(Policy) + "; connect-src 'self'"
 
 // Board is the page of many work items.
@@ -88,7 +88,7 @@ type Row struct {
 type LiveNotice Notice
 
 // Write writes the page.
-func (n LiveNotice) Write(w io.Writer) error { return write(w, liveNotices, n) }
+func (n LiveNotice) Write(w io.Writer) error { return render(w, liveNoticeTemplate, n) }
 
 // Write writes the page.
-func (b Board) Write(w io.Writer) error { return write(w, boards, b) }
+func (b Board) Write(w io.Writer) error { return render(w, boardTemplate, b) }

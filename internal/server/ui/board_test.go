@@ -36,7 +36,7 @@ func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	}
 }
 
-func sheet(t *testing.T, name, text string) string {
+func renderLivePage(t *testing.T, name, text string) string {
 	t.Helper()
 	var b strings.Builder
 	if err := livePages(text)[name].Write(&b); err != nil {
@@ -45,10 +45,10 @@ func sheet(t *testing.T, name, text string) string {
 	return b.String()
 }
 
-func TestThePolicyFitsPagesThatFollowTheCluster(t *testing.T) {
+func TestLivePolicyMatchesLivePages(t *testing.T) {
 	t.Parallel()
 	for name := range livePages("") {
-		text := sheet(t, name, "x")
+		text := renderLivePage(t, name, "x")
 		for _, tag := range []string{"style", "script"} {
 			found := regexp.MustCompile(`(?s)<`+tag+`>(.*?)</`+tag+`>`).FindAllStringSubmatch(text, -1)
 			if len(found) != 2 {
@@ -67,12 +67,12 @@ func TestThePolicyFitsPagesThatFollowTheCluster(t *testing.T) {
 	}
 }
 
-func TestUsersTextsAreTextInPagesThatFollowTheCluster(t *testing.T) {
+func TestLivePagesEscapeUserInput(t *testing.T) {
 	t.Parallel()
 	for name := range livePages("") {
-		want := shape(t, sheet(t, name, "x"))
+		want := documentStructure(t, renderLivePage(t, name, "x"))
 		for _, text := range []string{`</style></title><script>alert(1)</script>`, `"><b onclick='a'>`, `{{.Title}}</svg><a href=//evil.example>`, "' x=\"1\""} {
-			if got := shape(t, sheet(t, name, text)); got != want {
+			if got := documentStructure(t, renderLivePage(t, name, text)); got != want {
 				t.Errorf("%s with %s is\n%s\nwant\n%s", name, text, got, want)
 			}
 		}

@@ -19,16 +19,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
-// faults is a script that gives what somebody cannot read, reach or understand on a page.
+// accessibilityScript is a script that gives what somebody cannot read, reach or understand on a page.
 //
 //go:embed testdata/faults.js
-var faults string
+var accessibilityScript string
 
 // document is a page.
 type document = interface{ Write(w io.Writer) error }
 
-// open starts a browser.
-func open(t *testing.T) *browser.Browser {
+// startBrowser starts a browser.
+func startBrowser(t *testing.T) *browser.Browser {
 	t.Helper()
 	path, ok := browser.Find()
 	if !ok {
@@ -43,23 +43,23 @@ func open(t *testing.T) *browser.Browser {
 }
 
 // Everybody can read each page: on a phone, with large letters, and in the dark.
-func TestEverybodyCanReadThePages(t *testing.T) {
+func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
-	window := open(t)
+	window := startBrowser(t)
 	pages := livePages("A text that is as long as people write them when nobody stops them, with a_word_that_is_longer_than_any_line_of_a_phone_has_room_for")
 	for _, good := range []bool{false, true} {
-		item := full("Renew the certificate")
+		item := fullItem("Renew the certificate")
 		item.Late, item.News.Good = !good, good
 		pages[fmt.Sprintf("item, good: %t", good)] = item
 		pages[fmt.Sprintf("notice, good: %t", good)] = ui.Notice{Title: "It is done", Says: ui.Sentence{Before: "It was done at", At: noon}, Do: "Nothing", Good: good}
 	}
-	for name, sheet := range pages {
-		address, _ := serve(t, sheet)
+	for name, page := range pages {
+		address, _ := servePage(t, page)
 		must(t, window.Look(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address))
 		for _, view := range []browser.View{{Width: 320, Scale: 1}, {Width: 640, Scale: 2, Dark: true}, {Width: 1280, Scale: 1}} {
 			view.Zone = "Asia/Kolkata"
 			var found []string
-			must(t, window.Look(view), window.Evaluate(faults, &found))
+			must(t, window.Look(view), window.Evaluate(accessibilityScript, &found))
 			if len(found) > 0 {
 				t.Errorf("%s, %+v:\n%s", name, view, strings.Join(found, "\n"))
 			}
@@ -67,15 +67,15 @@ func TestEverybodyCanReadThePages(t *testing.T) {
 	}
 }
 
-// serve serves a page, and then whatever is in its place.
-func serve(t *testing.T, sheet document) (address string, replace func(document)) {
+// servePage serves a page, and then whatever is in its place.
+func servePage(t *testing.T, page document) (address string, replace func(document)) {
 	t.Helper()
 	var mu sync.Mutex
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		mu.Lock()
 		defer mu.Unlock()
 		w.Header().Set("Content-Security-Policy", ui.LivePolicy)
-		_ = sheet.Write(w)
+		_ = page.Write(w)
 	}))
 	t.Cleanup(server.Close)
 	return server.URL, func(next document) {
@@ -85,7 +85,7 @@ func serve(t *testing.T, sheet document) (address string, replace func(document)
 		}
 		mu.Lock()
 		defer mu.Unlock()
-		sheet = next
+		page = next
 	}
 }
 
@@ -97,9 +97,9 @@ func must(t *testing.T, errs ...error) {
 }
 
 // Whoever reads the board by keyboard stays where they are while it changes, and sees when it does not any more.
-func TestTheBoardFollowsTheClusterInPlace(t *testing.T) {
+func TestBoardRefreshesInPlace(t *testing.T) {
 	t.Parallel()
-	window := open(t)
+	window := startBrowser(t)
 	board := func(sum string, items ...string) ui.Board {
 		part := ui.Part{Name: "Overdue"}
 		for _, item := range items {
@@ -107,7 +107,7 @@ func TestTheBoardFollowsTheClusterInPlace(t *testing.T) {
 		}
 		return ui.Board{Sum: sum, Parts: []ui.Part{part}}
 	}
-	address, replace := serve(t, board("1 is overdue", "mine"))
+	address, replace := servePage(t, board("1 is overdue", "mine"))
 	await := func(what string) {
 		t.Helper()
 		must(t, window.Evaluate("new Promise(seen => { const look = () => "+what+" ? seen() : setTimeout(look, 50); look(); })", nil))

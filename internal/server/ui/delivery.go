@@ -96,4 +96,4 @@ type Call struct {
 }
 
 // Write writes the page.
-func (d Delivery) Write(w io.Writer) error { return write(w, deliveries, d) }
+func (d Delivery) Write(w io.Writer) error { return render(w, deliveryTemplate, d) }

@@ -85,4 +85,4 @@ type Event struct {
 }
 
 // Write writes the page.
-func (i Item) Write(w io.Writer) error { return write(w, items, i) }
+func (i Item) Write(w io.Writer) error { return render(w, itemTemplate, i) }

@@ -33,31 +33,31 @@ var (
 	//go:embed notice.html
 	noticePage string
 
-	items   = New(itemPage)
-	notices = New(noticePage)
+	itemTemplate   = NewTemplate(itemPage)
+	noticeTemplate = NewTemplate(noticePage)
 )
 
 // Policy is the Content-Security-Policy of every page: nothing is loaded, no other page can show it in a frame,
 // and forms go to where the page came from.
-var Policy = "default-src 'none'; img-src data:; style-src " + hashOf(style) + "; script-src " + hashOf(script) +
+var Policy = "default-src 'none'; img-src data:; style-src " + cspHash(style) + "; script-src " + cspHash(script) +
 	"; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
-func hashOf(text string) string {
+func cspHash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// New makes a kind of page from the templates title and main, which page defines. Beside what html/template
+// NewTemplate makes a kind of page from the templates title and main, which page defines. Beside what html/template
 // has, there are the functions time, when, day and clock, which show a time in full, in short, with its weekday, and to the second;
 // dated, which does so with those in a sentence; known, which tells whether there is a time; and lines,
 // which divides a text; and the template sentence for a Sentence. Templates cannot call methods.
-func New(page string) *template.Template {
+func NewTemplate(page string) *template.Template {
 	t := template.New("layout").Funcs(template.FuncMap{
-		"time":  func(t time.Time) template.HTML { return element(t, "", Written(t)) },
-		"when":  func(t time.Time) template.HTML { return element(t, "when", t.Format("2 Jan, 15:04 MST")) },
-		"day":   func(t time.Time) template.HTML { return element(t, "day", t.Format("Mon 2 Jan, 15:04 MST")) },
-		"clock": func(t time.Time) template.HTML { return element(t, "clock", t.Format("15:04:05 MST")) },
-		"dated": dated,
+		"time":  func(t time.Time) template.HTML { return timeElement(t, "", FormatTime(t)) },
+		"when":  func(t time.Time) template.HTML { return timeElement(t, "when", t.Format("2 Jan, 15:04 MST")) },
+		"day":   func(t time.Time) template.HTML { return timeElement(t, "day", t.Format("Mon 2 Jan, 15:04 MST")) },
+		"clock": func(t time.Time) template.HTML { return timeElement(t, "clock", t.Format("15:04:05 MST")) },
+		"dated": renderTimestamps,
 		"known": func(t time.Time) bool { return !t.IsZero() },
 		"lines": func(s string) []string { return strings.Split(s, "\n") },
 	})
@@ -65,11 +65,11 @@ func New(page string) *template.Template {
 	return template.Must(t.Parse(page))
 }
 
-// Written is a time as pages show it without a script.
-func Written(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
+// FormatTime is a time as pages show it without a script.
+func FormatTime(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
-// element is a time that the script shows in the zone of the reader, in the form that it has for the class.
-func element(t time.Time, class, text string) template.HTML {
+// timeElement is a time that the script shows in the zone of the reader, in the form that it has for the class.
+func timeElement(t time.Time, class, text string) template.HTML {
 	if class != "" {
 		class = ` class="` + class + `"`
 	}
@@ -77,16 +77,16 @@ func element(t time.Time, class, text string) template.HTML {
 	return template.HTML(`<time datetime="` + t.UTC().Format(time.RFC3339) + `"` + class + `>` + template.HTMLEscapeString(text) + `</time>`)
 }
 
-// stamp is a time as sentences have it that are also for a terminal.
-var stamp = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
+// timestampPattern is a time as sentences have it that are also for a terminal.
+var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 
-// dated is a sentence whose times are shown as all others.
-func dated(sentence string) template.HTML {
+// renderTimestamps is a sentence whose times are shown as all others.
+func renderTimestamps(sentence string) template.HTML {
 	var b strings.Builder
 	rest := 0
-	for _, at := range stamp.FindAllStringIndex(sentence, -1) {
+	for _, at := range timestampPattern.FindAllStringIndex(sentence, -1) {
 		if t, err := time.Parse(time.RFC3339, sentence[at[0]:at[1]]); err == nil {
-			b.WriteString(template.HTMLEscapeString(sentence[rest:at[0]]) + string(element(t, "moment", t.Local().Format("Mon 2 Jan, 15:04:05 MST"))))
+			b.WriteString(template.HTMLEscapeString(sentence[rest:at[0]]) + string(timeElement(t, "moment", t.Local().Format("Mon 2 Jan, 15:04:05 MST"))))
 			rest = at[1]
 		}
 	}
@@ -115,9 +115,9 @@ type Notice struct {
 }
 
 // Write writes the page.
-func (n Notice) Write(w io.Writer) error { return write(w, notices, n) }
+func (n Notice) Write(w io.Writer) error { return render(w, noticeTemplate, n) }
 
-func write(w io.Writer, t *template.Template, data any) error {
+func render(w io.Writer, t *template.Template, data any) error {
 	if err := t.Execute(w, data); err != nil {
 		return fmt.Errorf("writing a page: %w", err)
 	}

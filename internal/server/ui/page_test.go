@@ -18,8 +18,8 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// full is an item with everything that a page can have, and each text as bad as it gets.
-func full(text string) ui.Item {
+// fullItem is an item with everything that a page can have, and each text as bad as it gets.
+func fullItem(text string) ui.Item {
 	return ui.Item{
 		News: &ui.News{Says: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, Snoozed: noon,
 		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
@@ -29,7 +29,7 @@ func full(text string) ui.Item {
 	}
 }
 
-func written(t *testing.T, item ui.Item) string {
+func renderItem(t *testing.T, item ui.Item) string {
 	t.Helper()
 	var b strings.Builder
 	if err := item.Write(&b); err != nil {
@@ -39,9 +39,9 @@ func written(t *testing.T, item ui.Item) string {
 }
 
 // The policy lets run and apply what is in the page, and nothing else.
-func TestThePolicyFitsThePage(t *testing.T) {
+func TestPolicyMatchesItemPage(t *testing.T) {
 	t.Parallel()
-	text := written(t, full("x"))
+	text := renderItem(t, fullItem("x"))
 	for _, tag := range []string{"style", "script"} {
 		found := regexp.MustCompile(`(?s)<`+tag+`>(.*?)</`+tag+`>`).FindAllStringSubmatch(text, -1)
 		if len(found) != 1 || len(found[0][1]) < 100 {
@@ -58,24 +58,24 @@ func TestThePolicyFitsThePage(t *testing.T) {
 }
 
 // Whatever users write adds no element and no attribute to a page.
-func TestUsersTextsAreText(t *testing.T) {
+func TestItemPageEscapesUserInput(t *testing.T) {
 	t.Parallel()
-	want := shape(t, written(t, full("x")))
+	want := documentStructure(t, renderItem(t, fullItem("x")))
 	for _, text := range []string{
 		`</style></title><script>alert(1)</script><img src=x onerror=alert(1)>`, `"><b onclick='a'>`, `{{.Form.Seal}} </textarea><form action=//evil.example>`, "&lt;b&gt; \u202e",
 	} {
-		got := written(t, full(text))
-		if shaped := shape(t, got); shaped != want {
+		got := renderItem(t, fullItem(text))
+		if shaped := documentStructure(t, got); shaped != want {
 			t.Errorf("%s: the page is\n%s\nwant\n%s", text, shaped, want)
 		}
 	}
-	if got := written(t, ui.Item{Title: "a", Links: []ui.Link{{Title: "b", URL: "javascript:alert(1)"}}}); strings.Contains(got, "javascript:") {
+	if got := renderItem(t, ui.Item{Title: "a", Links: []ui.Link{{Title: "b", URL: "javascript:alert(1)"}}}); strings.Contains(got, "javascript:") {
 		t.Error("a link runs a script")
 	}
 }
 
-// shape is the tree of a page without its texts and the values of attributes.
-func shape(t *testing.T, text string) string {
+// documentStructure is the tree of a page without its texts and the values of attributes.
+func documentStructure(t *testing.T, text string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(text))
 	if err != nil {
@@ -95,9 +95,9 @@ func shape(t *testing.T, text string) string {
 }
 
 // Screen readers and phones need these; a page without scripts names the zone of each time.
-func TestAPageSaysWhatItIs(t *testing.T) {
+func TestPagesHaveSemanticMarkup(t *testing.T) {
 	t.Parallel()
-	text := written(t, full("x"))
+	text := renderItem(t, fullItem("x"))
 	for _, part := range []string{
 		`<html lang="en">`, `name="viewport"`, `<title>x: x</title>`, `<h1 dir="auto">`, `role="status"`, `<legend>`, `<label>Your name<input`,
 		`<time datetime="2026-12-01T12:00:00Z">Tuesday, 1 December 2026, 12:00 UTC</time>`, `<span class="zone"> UTC</span>`,

@@ -17,8 +17,8 @@ import (
 // CountWithin is how long a scrape of the metrics may wait for the cache.
 const CountWithin = 5 * time.Second
 
-// sinceDue are the buckets of times that begin with a due time.
-var sinceDue = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400}
+// sinceDueBuckets are the buckets of times that begin with a due time.
+var sinceDueBuckets = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400}
 
 var (
 	transitions = prometheus.NewCounterVec(prometheus.CounterOpts{
@@ -41,7 +41,7 @@ var (
 		Name: "workitem_claims_total",
 		Help: "Attempts to claim a NotificationOutbox, by result.",
 	}, []string{"result"})
-	delay = prometheus.NewHistogramVec(prometheus.HistogramOpts{
+	transitionToSent = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_transition_to_sent_seconds",
 		Help:    "Time from the transition of a WorkItem until the provider accepted the notification.",
 		Buckets: []float64{.05, .1, .25, .5, 1, 2.5, 5, 10, 30, 60, 300, 1800, 7200, 86400},
@@ -49,12 +49,12 @@ var (
 	dueToCall = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_due_to_call_seconds",
 		Help:    "Time from the due time of a WorkItem until the first call that tells the provider of it.",
-		Buckets: sinceDue,
+		Buckets: sinceDueBuckets,
 	}, []string{"namespace", "provider"})
 	dueToAccepted = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_due_to_accepted_seconds",
 		Help:    "Time from the due time of a WorkItem until the provider accepted the notification.",
-		Buckets: sinceDue,
+		Buckets: sinceDueBuckets,
 	}, []string{"namespace", "provider"})
 	inFlight = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_notification_calls_in_flight",
@@ -64,7 +64,7 @@ var (
 		Name: "workitem_provider_breaker_open",
 		Help: "Whether this replica's circuit breaker for a provider is open or probing: 1 if it is, 0 if not.",
 	}, []string{"namespace", "provider"})
-	late = prometheus.NewCounter(prometheus.CounterOpts{
+	lateResults = prometheus.NewCounter(prometheus.CounterOpts{
 		Name: "workitem_late_results_total",
 		Help: "Outcomes that were not recorded, because another replica had taken over the NotificationOutbox.",
 	})
@@ -73,7 +73,7 @@ var (
 		Help:    "How long requests to the page for answers took, by outcome: shown, answered, refused or unavailable.",
 		Buckets: []float64{.01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
 	}, []string{"outcome"})
-	missingRights = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	missingPermissions = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_missing_rights",
 		Help: "Permissions that this replica needs but does not have, by namespace. An empty namespace means the whole cluster.",
 	}, []string{"namespace"})
@@ -90,7 +90,7 @@ var (
 // Register adds every metric of the operator to a registry, except Outboxes, Untold and Planner,
 // which need a cache.
 func Register(registry prometheus.Registerer) error {
-	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, delay, dueToCall, dueToAccepted, inFlight, breakerOpen, late, answerRequests, missingRights, controllerInfo, buildInfo} {
+	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, inFlight, breakerOpen, lateResults, answerRequests, missingPermissions, controllerInfo, buildInfo} {
 		if err := registry.Register(c); err != nil {
 			return err
 		}
@@ -117,18 +117,18 @@ func Finished(namespace, provider, phase string) {
 }
 
 // Sent observes how long a notification took from its transition to its acceptance.
-func Sent(namespace, provider string, took time.Duration) {
-	delay.WithLabelValues(namespace, provider).Observe(took.Seconds())
+func Sent(namespace, provider string, latency time.Duration) {
+	transitionToSent.WithLabelValues(namespace, provider).Observe(latency.Seconds())
 }
 
 // Called observes how long after the due time the first call to a provider was made.
-func Called(namespace, provider string, late time.Duration) {
-	dueToCall.WithLabelValues(namespace, provider).Observe(late.Seconds())
+func Called(namespace, provider string, delay time.Duration) {
+	dueToCall.WithLabelValues(namespace, provider).Observe(delay.Seconds())
 }
 
 // Accepted observes how long after the due time a provider accepted the notification.
-func Accepted(namespace, provider string, late time.Duration) {
-	dueToAccepted.WithLabelValues(namespace, provider).Observe(late.Seconds())
+func Accepted(namespace, provider string, delay time.Duration) {
+	dueToAccepted.WithLabelValues(namespace, provider).Observe(delay.Seconds())
 }
 
 // Runs records which controllers this process runs.
@@ -143,8 +143,8 @@ func Runs(controllers []string) {
 func Claim(result string) { claims.WithLabelValues(result).Inc() }
 
 // InFlight changes the number of calls that this replica is making to a provider.
-func InFlight(namespace, provider string, change float64) {
-	inFlight.WithLabelValues(namespace, provider).Add(change)
+func InFlight(namespace, provider string, delta float64) {
+	inFlight.WithLabelValues(namespace, provider).Add(delta)
 }
 
 // BreakerOpen records whether the circuit breaker of a provider is open.
@@ -159,18 +159,18 @@ func BreakerOpen(namespace, provider string, open bool) {
 // ForgetProvider removes the metrics of a provider that was deleted, so that they do not add up where
 // namespaces come and go. The number of its calls in flight stays: they may still end.
 func ForgetProvider(namespace, provider string) {
-	own := prometheus.Labels{"namespace": namespace, "provider": provider}
-	borrowed := prometheus.Labels{"provider": namespace + "/" + provider}
+	local := prometheus.Labels{"namespace": namespace, "provider": provider}
+	crossNamespace := prometheus.Labels{"provider": namespace + "/" + provider}
 	for _, vector := range []*prometheus.MetricVec{
-		attempts.MetricVec, finished.MetricVec, delay.MetricVec, dueToCall.MetricVec, dueToAccepted.MetricVec, breakerOpen.MetricVec,
+		attempts.MetricVec, finished.MetricVec, transitionToSent.MetricVec, dueToCall.MetricVec, dueToAccepted.MetricVec, breakerOpen.MetricVec,
 	} {
-		vector.DeletePartialMatch(own)
-		vector.DeletePartialMatch(borrowed)
+		vector.DeletePartialMatch(local)
+		vector.DeletePartialMatch(crossNamespace)
 	}
 }
 
 // LateResult counts an outcome that came too late to be recorded.
-func LateResult() { late.Inc() }
+func LateResult() { lateResults.Inc() }
 
 // AnswerRequests observes how many seconds requests to the page for answers took that had an outcome. Series
 // exist from the first call on.
@@ -181,5 +181,5 @@ func AnswerRequests(outcome string) prometheus.Observer {
 // MissingRights records how many permissions this process lacks in a namespace; empty for the
 // whole cluster.
 func MissingRights(namespace string, n int) {
-	missingRights.WithLabelValues(namespace).Set(float64(n))
+	missingPermissions.WithLabelValues(namespace).Set(float64(n))
 }

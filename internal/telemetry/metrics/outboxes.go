@@ -18,15 +18,15 @@ type Outboxes struct {
 	Count func() map[Depth]int
 }
 
-var depth = prometheus.NewDesc("workitem_outboxes", "NotificationOutboxes that exist now, by provider and phase.",
+var outboxesDesc = prometheus.NewDesc("workitem_outboxes", "NotificationOutboxes that exist now, by provider and phase.",
 	[]string{"namespace", "provider", "phase"}, nil)
 
 // Describe makes Outboxes a prometheus.Collector.
-func (o Outboxes) Describe(ch chan<- *prometheus.Desc) { ch <- depth }
+func (o Outboxes) Describe(ch chan<- *prometheus.Desc) { ch <- outboxesDesc }
 
 // Collect makes Outboxes a prometheus.Collector.
 func (o Outboxes) Collect(ch chan<- prometheus.Metric) {
 	for d, n := range o.Count() {
-		ch <- prometheus.MustNewConstMetric(depth, prometheus.GaugeValue, float64(n), d.Namespace, d.Provider, d.Phase)
+		ch <- prometheus.MustNewConstMetric(outboxesDesc, prometheus.GaugeValue, float64(n), d.Namespace, d.Provider, d.Phase)
 	}
 }

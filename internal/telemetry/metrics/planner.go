@@ -18,16 +18,16 @@ type Planner struct {
 	Count func() map[Idle]int
 }
 
-var idle = prometheus.NewDesc("workitem_planner_not_ready",
+var plannerNotReadyDesc = prometheus.NewDesc("workitem_planner_not_ready",
 	"WorkItemSchedules and WorkItemSources whose condition Ready is False, by its reason. Sources that wait for a kind that never was there do not count.",
 	[]string{"kind", "namespace", "reason"}, nil)
 
 // Describe makes Planner a prometheus.Collector.
-func (p Planner) Describe(ch chan<- *prometheus.Desc) { ch <- idle }
+func (p Planner) Describe(ch chan<- *prometheus.Desc) { ch <- plannerNotReadyDesc }
 
 // Collect makes Planner a prometheus.Collector.
 func (p Planner) Collect(ch chan<- prometheus.Metric) {
-	for of, n := range p.Count() {
-		ch <- prometheus.MustNewConstMetric(idle, prometheus.GaugeValue, float64(n), of.Kind, of.Namespace, of.Reason)
+	for key, n := range p.Count() {
+		ch <- prometheus.MustNewConstMetric(plannerNotReadyDesc, prometheus.GaugeValue, float64(n), key.Kind, key.Namespace, key.Reason)
 	}
 }

@@ -15,26 +15,26 @@ type SourceProblems struct {
 type Sources func() map[string]SourceProblems
 
 var (
-	failedObjects = prometheus.NewDesc("workitem_source_failed_objects",
+	failedObjectsDesc = prometheus.NewDesc("workitem_source_failed_objects",
 		"Objects whose WorkItem the source could not create or update.", []string{"source"}, nil)
-	outdatedItems = prometheus.NewDesc("workitem_source_outdated_items",
+	outdatedItemsDesc = prometheus.NewDesc("workitem_source_outdated_items",
 		"Open WorkItems that have values from an earlier template of the source.", []string{"source"}, nil)
-	orphanedItems = prometheus.NewDesc("workitem_source_orphaned_items",
+	orphanedItemsDesc = prometheus.NewDesc("workitem_source_orphaned_items",
 		"Open WorkItems that are no longer updated because the source does not exist.", []string{"source"}, nil)
 )
 
 // Describe implements prometheus.Collector.
 func (Sources) Describe(ch chan<- *prometheus.Desc) {
-	ch <- failedObjects
-	ch <- outdatedItems
-	ch <- orphanedItems
+	ch <- failedObjectsDesc
+	ch <- outdatedItemsDesc
+	ch <- orphanedItemsDesc
 }
 
 // Collect implements prometheus.Collector.
 func (s Sources) Collect(ch chan<- prometheus.Metric) {
 	for source, n := range s() {
-		ch <- prometheus.MustNewConstMetric(failedObjects, prometheus.GaugeValue, float64(n.FailedObjects), source)
-		ch <- prometheus.MustNewConstMetric(outdatedItems, prometheus.GaugeValue, float64(n.OutdatedItems), source)
-		ch <- prometheus.MustNewConstMetric(orphanedItems, prometheus.GaugeValue, float64(n.OrphanedItems), source)
+		ch <- prometheus.MustNewConstMetric(failedObjectsDesc, prometheus.GaugeValue, float64(n.FailedObjects), source)
+		ch <- prometheus.MustNewConstMetric(outdatedItemsDesc, prometheus.GaugeValue, float64(n.OutdatedItems), source)
+		ch <- prometheus.MustNewConstMetric(orphanedItemsDesc, prometheus.GaugeValue, float64(n.OrphanedItems), source)
 	}
 }

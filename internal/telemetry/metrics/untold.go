@@ -40,34 +40,34 @@ type Waiting struct {
 }
 
 var (
-	missingProvider = prometheus.NewDesc("workitem_items_with_missing_provider",
+	missingProviderDesc = prometheus.NewDesc("workitem_items_with_missing_provider",
 		"WorkItems of which somebody was not notified, because a NotificationProvider that they name does not exist.",
 		[]string{"namespace"}, nil)
-	untold = prometheus.NewDesc("workitem_items_untold",
+	undeliveredItemsDesc = prometheus.NewDesc("workitem_items_untold",
 		"Overdue WorkItems of which somebody was not notified yet, by priority and by the reason that needs a person most.",
 		[]string{"namespace", "priority", "reason"}, nil)
-	oldest = prometheus.NewDesc("workitem_notification_oldest_wait_seconds",
+	oldestWaitDesc = prometheus.NewDesc("workitem_notification_oldest_wait_seconds",
 		"How long the oldest notification waits that no provider has accepted yet, by provider and reason.",
 		[]string{"namespace", "provider", "reason"}, nil)
 )
 
 // Describe makes Untold a prometheus.Collector.
 func (u Untold) Describe(ch chan<- *prometheus.Desc) {
-	ch <- missingProvider
-	ch <- untold
-	ch <- oldest
+	ch <- missingProviderDesc
+	ch <- undeliveredItemsDesc
+	ch <- oldestWaitDesc
 }
 
 // Collect makes Untold a prometheus.Collector.
 func (u Untold) Collect(ch chan<- prometheus.Metric) {
-	now := u.Look()
-	for namespace, n := range now.MissingProvider {
-		ch <- prometheus.MustNewConstMetric(missingProvider, prometheus.GaugeValue, float64(n), namespace)
+	stats := u.Look()
+	for namespace, n := range stats.MissingProvider {
+		ch <- prometheus.MustNewConstMetric(missingProviderDesc, prometheus.GaugeValue, float64(n), namespace)
 	}
-	for k, n := range now.Items {
-		ch <- prometheus.MustNewConstMetric(untold, prometheus.GaugeValue, float64(n), k.Namespace, k.Priority, k.Reason)
+	for k, n := range stats.Items {
+		ch <- prometheus.MustNewConstMetric(undeliveredItemsDesc, prometheus.GaugeValue, float64(n), k.Namespace, k.Priority, k.Reason)
 	}
-	for k, age := range now.Oldest {
-		ch <- prometheus.MustNewConstMetric(oldest, prometheus.GaugeValue, age.Seconds(), k.Namespace, k.Provider, k.Reason)
+	for k, age := range stats.Oldest {
+		ch <- prometheus.MustNewConstMetric(oldestWaitDesc, prometheus.GaugeValue, age.Seconds(), k.Namespace, k.Provider, k.Reason)
 	}
 }

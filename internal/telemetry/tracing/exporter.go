@@ -27,12 +27,12 @@ import (
 // newExporter returns the OTLP/HTTP exporter. It validates the OTEL_EXPORTER_OTLP_* variables first, because
 // otlptracehttp ignores an invalid one and logs its value, which may be a credential.
 func newExporter(ctx context.Context, endpoint *url.URL) (*otlptrace.Exporter, error) {
-	if err := validateHeaders(variable("HEADERS")); err != nil {
+	if err := validateHeaders(exporterEnv("HEADERS")); err != nil {
 		return nil, err
 	}
-	timeout, err := strconv.Atoi(cmp.Or(variable("TIMEOUT"), "10000"))
+	timeout, err := strconv.Atoi(cmp.Or(exporterEnv("TIMEOUT"), "10000"))
 	if err != nil || timeout <= 0 {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_TIMEOUT is %q: give a number of milliseconds", variable("TIMEOUT"))
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_TIMEOUT is %q: give a number of milliseconds", exporterEnv("TIMEOUT"))
 	}
 	config, err := loadTLSConfig()
 	if err != nil {
@@ -89,7 +89,7 @@ func parseEndpoint() (*url.URL, error) {
 	name, raw := "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"))
 	isBase := raw == ""
 	if isBase {
-		name, raw = "OTEL_EXPORTER_OTLP_ENDPOINT", cmp.Or(variable("ENDPOINT"), "http://localhost:4318")
+		name, raw = "OTEL_EXPORTER_OTLP_ENDPOINT", cmp.Or(exporterEnv("ENDPOINT"), "http://localhost:4318")
 	}
 	u, err := url.Parse(raw)
 	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" {
@@ -116,7 +116,7 @@ func validateHeaders(list string) error {
 
 func loadTLSConfig() (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if file := variable("CERTIFICATE"); file != "" {
+	if file := exporterEnv("CERTIFICATE"); file != "" {
 		bundle, err := os.ReadFile(file) //nolint:gosec // The administrator selects the file.
 		if err != nil {
 			return nil, fmt.Errorf("reading OTEL_EXPORTER_OTLP_CERTIFICATE: %w", err)
@@ -126,7 +126,7 @@ func loadTLSConfig() (*tls.Config, error) {
 			return nil, errors.New("the file in OTEL_EXPORTER_OTLP_CERTIFICATE has no PEM certificate")
 		}
 	}
-	if cert, key := variable("CLIENT_CERTIFICATE"), variable("CLIENT_KEY"); cert != "" || key != "" {
+	if cert, key := exporterEnv("CLIENT_CERTIFICATE"), exporterEnv("CLIENT_KEY"); cert != "" || key != "" {
 		pair, err := tls.LoadX509KeyPair(cert, key)
 		if err != nil {
 			return nil, fmt.Errorf("reading OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE and _CLIENT_KEY: %w", err)

@@ -19,12 +19,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// header is the W3C's name of what carries a trace on.
-const header = "traceparent"
+// traceParentHeader is the W3C's name of what carries a trace on.
+const traceParentHeader = "traceparent"
 
-// start begins a span. Its ID is made from seed, and so is that of its trace if ctx has none. An empty seed
+// startSpan begins a span. Its ID is made from seed, and so is that of its trace if ctx has none. An empty seed
 // stands for random ones. A zero time is now.
-func start(ctx context.Context, seed, name string, at time.Time, options ...trace.SpanStartOption) (context.Context, trace.Span) {
+func startSpan(ctx context.Context, seed, name string, at time.Time, options ...trace.SpanStartOption) (context.Context, trace.Span) {
 	if !at.IsZero() {
 		options = append(options, trace.WithTimestamp(at))
 	}
@@ -38,7 +38,7 @@ func Request(ctx context.Context, req *http.Request, route string) (_ context.Co
 		return ctx, func(int) {}
 	}
 	ctx = propagation.TraceContext{}.Extract(ctx, propagation.HeaderCarrier(req.Header))
-	ctx, span := start(ctx, "", req.Method+" "+route, time.Time{}, trace.WithSpanKind(trace.SpanKindServer), trace.WithAttributes(
+	ctx, span := startSpan(ctx, "", req.Method+" "+route, time.Time{}, trace.WithSpanKind(trace.SpanKindServer), trace.WithAttributes(
 		attribute.String("http.request.method", req.Method), attribute.String("http.route", route),
 	))
 	return ctx, func(status int) {
@@ -52,57 +52,57 @@ func Request(ctx context.Context, req *http.Request, route string) (_ context.Co
 
 // Committed tells of a status write that has added the intents fired to the item before. The pass began at the
 // time began, and the request at the time asked.
-func Committed(ctx context.Context, before *v1alpha1.WorkItem, fired []v1alpha1.Intent, began, asked time.Time) {
+func Committed(ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.Intent, reconcileStart, writeStart time.Time) {
 	if tracer == nil {
 		return
 	}
-	told := map[string]bool{}
+	traced := map[string]bool{}
 	for i := range before.Status.Notifications { // A provider may be added to a transition later.
-		told[subjectOf(before.Status.Notifications[i].IdempotencyKey)] = true
+		traced[transitionKey(before.Status.Notifications[i].IdempotencyKey)] = true
 	}
-	for i := range fired {
-		if subject := subjectOf(fired[i].IdempotencyKey); !told[subject] {
-			told[subject] = true
-			_, schedule, transition := birth(ctx, fired[i].IdempotencyKey, began, asked)
-			transition.SetAttributes(about(before.Namespace, before.Name, fired[i].Transition)...)
+	for i := range added {
+		if transitionID := transitionKey(added[i].IdempotencyKey); !traced[transitionID] {
+			traced[transitionID] = true
+			_, schedule, transition := startCommitSpans(ctx, added[i].IdempotencyKey, reconcileStart, writeStart)
+			transition.SetAttributes(itemAttributes(before.Namespace, before.Name, added[i].Transition)...)
 			transition.End()
 			schedule.End()
 		}
 	}
 }
 
-// subjectOf is an idempotency key without the provider: all notifications of a transition have it in common.
-func subjectOf(key string) string { return key[:max(strings.LastIndexByte(key, ':'), 0)] }
+// transitionKey is an idempotency key without the provider: all notifications of a transition have it in common.
+func transitionKey(key string) string { return key[:max(strings.LastIndexByte(key, ':'), 0)] }
 
-// birth begins the spans of the write that committed a notification. Every process makes the same ones, as
+// startCommitSpans begins the spans of the write that committed a notification. Every process makes the same ones, as
 // parents of others. Only the process that made the write ends them, which sends them.
-func birth(ctx context.Context, key string, began, asked time.Time) (_ context.Context, schedule, transition trace.Span) {
-	subject := subjectOf(key)
+func startCommitSpans(ctx context.Context, key string, reconcileStart, writeStart time.Time) (_ context.Context, schedule, transition trace.Span) {
+	transitionID := transitionKey(key)
 	schedule = trace.SpanFromContext(context.Background()) // It does nothing: the trigger's request is in its place.
 	if !trace.SpanContextFromContext(ctx).IsValid() {
-		ctx, schedule = start(ctx, subject, "schedule", began)
+		ctx, schedule = startSpan(ctx, transitionID, "schedule", reconcileStart)
 	}
-	ctx, transition = start(ctx, subject+":transition", "transition", asked)
+	ctx, transition = startSpan(ctx, transitionID+":transition", "transition", writeStart)
 	return ctx, schedule, transition
 }
 
 // Outbox begins the creation of an outbox, and notes the trace in it. Call created once the API server has it.
 // here tells that this pass has committed the intent: then the outbox belongs to the trace in ctx, if there is one.
-func Outbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, here bool) (created func()) {
+func Outbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committedHere bool) (created func()) {
 	if tracer == nil {
 		return func() {}
 	}
-	if !here {
+	if !committedHere {
 		ctx = trace.ContextWithSpanContext(ctx, trace.SpanContext{})
 	}
-	ctx, _, _ = birth(ctx, ob.Spec.IdempotencyKey, time.Time{}, time.Time{})
-	ctx, span := start(ctx, ob.Spec.IdempotencyKey, "outbox", time.Time{}, trace.WithAttributes(of(ob)...))
+	ctx, _, _ = startCommitSpans(ctx, ob.Spec.IdempotencyKey, time.Time{}, time.Time{})
+	ctx, span := startSpan(ctx, ob.Spec.IdempotencyKey, "outbox", time.Time{}, trace.WithAttributes(outboxAttributes(ob)...))
 	carrier := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(ctx, carrier)
 	if ob.Annotations == nil {
 		ob.Annotations = map[string]string{}
 	}
-	ob.Annotations[v1alpha1.AnnotationTraceParent] = carrier[header]
+	ob.Annotations[v1alpha1.AnnotationTraceParent] = carrier[traceParentHeader]
 	return func() { span.End() }
 }
 
@@ -115,24 +115,24 @@ func Begin(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, b
 	if tracer == nil {
 		return ctx, Attempt{}
 	}
-	inAttempt, inCall, a := begin(ctx, ob, number, began, time.Time{})
-	_, claim := start(inAttempt, seedOf(ob, number)+":claim", "claim", began)
+	attemptCtx, callCtx, a := startAttemptSpans(ctx, ob, number, began, time.Time{})
+	_, claim := startSpan(attemptCtx, attemptSeed(ob, number)+":claim", "claim", began)
 	claim.End(trace.WithTimestamp(claimed))
-	return inCall, a
+	return callCtx, a
 }
 
-func begin(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, called time.Time) (inAttempt, inCall context.Context, a Attempt) {
-	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{header: ob.Annotations[v1alpha1.AnnotationTraceParent]})
+func startAttemptSpans(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, called time.Time) (attemptCtx, callCtx context.Context, a Attempt) {
+	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{traceParentHeader: ob.Annotations[v1alpha1.AnnotationTraceParent]})
 	if !trace.SpanContextFromContext(ctx).IsValid() { // It was created while tracing was off.
-		ctx, _, _ = birth(ctx, ob.Spec.IdempotencyKey, time.Time{}, time.Time{})
+		ctx, _, _ = startCommitSpans(ctx, ob.Spec.IdempotencyKey, time.Time{}, time.Time{})
 	}
-	inAttempt, a.attempt = start(ctx, seedOf(ob, number), "attempt", began, trace.WithAttributes(append(of(ob), attribute.Int("workitem.attempt", int(number)))...))
-	inCall, a.call = start(inAttempt, seedOf(ob, number)+":call", "call", called,
+	attemptCtx, a.attempt = startSpan(ctx, attemptSeed(ob, number), "attempt", began, trace.WithAttributes(append(outboxAttributes(ob), attribute.Int("workitem.attempt", int(number)))...))
+	callCtx, a.call = startSpan(attemptCtx, attemptSeed(ob, number)+":call", "call", called,
 		trace.WithSpanKind(trace.SpanKindClient), trace.WithAttributes(attribute.String("workitem.provider", ob.Spec.ProviderName)))
-	return inAttempt, inCall, a
+	return attemptCtx, callCtx, a
 }
 
-func seedOf(ob *v1alpha1.NotificationOutbox, number int32) string {
+func attemptSeed(ob *v1alpha1.NotificationOutbox, number int32) string {
 	return ob.Spec.IdempotencyKey + ":" + strconv.Itoa(int(number))
 }
 
@@ -144,7 +144,7 @@ func (a Attempt) Answered(res outcome.Result) {
 	if res.HTTPStatus != 0 {
 		a.call.SetAttributes(attribute.Int("http.response.status_code", res.HTTPStatus))
 	}
-	a.judge(string(res.Class), res.Reason)
+	a.setOutcome(string(res.Class), res.Reason)
 	a.call.End()
 }
 
@@ -158,23 +158,23 @@ func (a Attempt) Recorded() {
 // Abandoned tells of an attempt that another process left without an outcome, in its place: that process may be
 // dead, and the receiver may know the call as the parent of its own spans. found is the outbox, and judged what
 // became of it.
-func Abandoned(found, judged *v1alpha1.NotificationOutbox) {
-	last := judged.Status.LastAttempt
-	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost || found.Status.LastAttempt != nil && found.Status.LastAttempt.Outcome != "" {
+func Abandoned(observed, updated *v1alpha1.NotificationOutbox) {
+	last := updated.Status.LastAttempt
+	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost || observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != "" {
 		return
 	}
 	var at time.Time
 	if last.StartTime != nil {
 		at = last.StartTime.Time
 	}
-	_, _, a := begin(context.Background(), judged, last.Number, at, at)
-	a.judge(string(last.Outcome), last.Reason)
+	_, _, a := startAttemptSpans(context.Background(), updated, last.Number, at, at)
+	a.setOutcome(string(last.Outcome), last.Reason)
 	a.call.End()
 	a.attempt.End()
 }
 
-// judge writes an outcome into both spans.
-func (a Attempt) judge(class, reason string) {
+// setOutcome writes an outcome into both spans.
+func (a Attempt) setOutcome(class, reason string) {
 	for _, span := range []trace.Span{a.attempt, a.call} {
 		span.SetAttributes(attribute.String("workitem.outcome", class))
 		if class != string(outcome.Accepted) {
@@ -184,12 +184,12 @@ func (a Attempt) judge(class, reason string) {
 	}
 }
 
-// of are the attributes of an outbox.
-func of(ob *v1alpha1.NotificationOutbox) []attribute.KeyValue {
-	return append(about(ob.Namespace, ob.Spec.WorkItemRef.Name, ob.Spec.Transition), attribute.String("workitem.provider", ob.Spec.ProviderName))
+// outboxAttributes are the attributes of an outbox.
+func outboxAttributes(ob *v1alpha1.NotificationOutbox) []attribute.KeyValue {
+	return append(itemAttributes(ob.Namespace, ob.Spec.WorkItemRef.Name, ob.Spec.Transition), attribute.String("workitem.provider", ob.Spec.ProviderName))
 }
 
-func about(namespace, item string, transition v1alpha1.Transition) []attribute.KeyValue {
+func itemAttributes(namespace, item string, transition v1alpha1.Transition) []attribute.KeyValue {
 	return []attribute.KeyValue{
 		attribute.String("k8s.namespace.name", namespace), attribute.String("workitem.name", item), attribute.String("workitem.transition", string(transition)),
 	}

@@ -61,7 +61,7 @@ type Process struct {
 // Start turns tracing on if the environment asks for it, by the variables of OpenTelemetry. stop sends what is
 // left. An error says what is wrong with the variables; tracing is off then.
 func Start(ctx context.Context, p Process) (stop func(), err error) {
-	if on, err := wanted(); !on || err != nil {
+	if on, err := isEnabled(); !on || err != nil {
 		return func() {}, err
 	}
 	endpoint, err := parseEndpoint()
@@ -83,21 +83,21 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Traces are not complete", "cause", err.Error()) }))
 	// The SDK reads OTEL_TRACES_SAMPLER, OTEL_BSP_* and the limits by itself.
-	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(source), sdktrace.WithIDGenerator(ids{}))
+	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(source), sdktrace.WithIDGenerator(seededIDGenerator{}))
 	tracer = provider.Tracer("github.com/workitem-operator/workitem-operator")
 	p.Log.Info("Sending traces", "endpoint", endpoint.Scheme+"://"+endpoint.Host)
 	return func() {
-		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), flushTimeout)
+		flushCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), flushTimeout)
 		defer cancel()
-		if err := provider.Shutdown(bounded); err != nil {
+		if err := provider.Shutdown(flushCtx); err != nil {
 			p.Log.Info("The last traces were not sent", "cause", err.Error())
 		}
 	}, nil
 }
 
-// wanted tells whether the environment asks for traces. OpenTelemetry would send them to this machine by
+// isEnabled tells whether the environment asks for traces. OpenTelemetry would send them to this machine by
 // default; here somebody has to say so.
-func wanted() (bool, error) {
+func isEnabled() (bool, error) {
 	if strings.EqualFold(os.Getenv("OTEL_SDK_DISABLED"), "true") {
 		return false, nil
 	}
@@ -106,19 +106,19 @@ func wanted() (bool, error) {
 	case "none":
 		return false, nil
 	case "":
-		if variable("ENDPOINT") == "" {
+		if exporterEnv("ENDPOINT") == "" {
 			return false, nil
 		}
 	default:
 		return false, fmt.Errorf("OTEL_TRACES_EXPORTER is %q: only otlp and none are supported", exporter)
 	}
-	if protocol := variable("PROTOCOL"); protocol != "" && protocol != "http/protobuf" {
+	if protocol := exporterEnv("PROTOCOL"); protocol != "" && protocol != "http/protobuf" {
 		return false, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL is %q: only http/protobuf is supported, usually at port 4318", protocol)
 	}
 	return true, nil
 }
 
-// variable is a variable of the exporter: the one for traces, or else the one for all signals.
-func variable(name string) string {
+// exporterEnv is a variable of the exporter: the one for traces, or else the one for all signals.
+func exporterEnv(name string) string {
 	return cmp.Or(strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_"+name)), strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_"+name)))
 }

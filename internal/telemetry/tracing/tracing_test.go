@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-func TestTheEnvironmentTurnsTracesOn(t *testing.T) {
+func TestEnvironmentEnablesTracing(t *testing.T) {
 	const url, protocol = "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_PROTOCOL"
 	for name, tc := range map[string]struct {
 		env   map[string]string
@@ -34,7 +34,7 @@ func TestTheEnvironmentTurnsTracesOn(t *testing.T) {
 			for key, value := range tc.env {
 				t.Setenv(key, value)
 			}
-			on, err := wanted()
+			on, err := isEnabled()
 			if on != tc.on || (err != nil) != (tc.wrong != "") || err != nil && !strings.Contains(err.Error(), tc.wrong) {
 				t.Errorf("on is %t, and the error %v", on, err)
 			}
@@ -42,7 +42,7 @@ func TestTheEnvironmentTurnsTracesOn(t *testing.T) {
 	}
 }
 
-func TestTheURLOfTheCollector(t *testing.T) {
+func TestParseEndpoint(t *testing.T) {
 	const all, traces = "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"
 	for name, tc := range map[string]struct {
 		env  map[string]string
@@ -65,7 +65,7 @@ func TestTheURLOfTheCollector(t *testing.T) {
 	}
 }
 
-func TestWrongVariablesAreNamedAndNotShown(t *testing.T) {
+func TestInvalidVariableErrorsOmitSecrets(t *testing.T) {
 	for name, value := range map[string]string{
 		"OTEL_EXPORTER_OTLP_ENDPOINT":           "hunter2",
 		"OTEL_EXPORTER_OTLP_HEADERS":            "hunter2",
@@ -84,7 +84,7 @@ func TestWrongVariablesAreNamedAndNotShown(t *testing.T) {
 }
 
 // Whoever sends no traces pays nothing for them.
-func TestOffCostsNothing(t *testing.T) {
+func TestDisabledTracingDoesNotAllocate(t *testing.T) {
 	ob := &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{IdempotencyKey: "work-item:1:status:Overdue:1:ops"}}
 	item, fired := &v1alpha1.WorkItem{}, []v1alpha1.Intent{{IdempotencyKey: ob.Spec.IdempotencyKey}}
 	ctx, now := t.Context(), time.Unix(1796115600, 0)
@@ -92,10 +92,10 @@ func TestOffCostsNothing(t *testing.T) {
 		Committed(ctx, item, fired, now, now)
 		Outbox(ctx, ob, true)()
 		Abandoned(ob, ob)
-		inCall, attempt := Begin(ctx, ob, 1, now, now)
+		callCtx, attempt := Begin(ctx, ob, 1, now, now)
 		attempt.Answered(outcome.Result{})
 		attempt.Recorded()
-		if inCall != ctx {
+		if callCtx != ctx {
 			t.Error("the context of a call has changed")
 		}
 	})

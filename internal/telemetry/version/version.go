@@ -38,15 +38,15 @@ func Get() Info {
 		GoVersion: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH,
 	}
 	if build, ok := debug.ReadBuildInfo(); ok {
-		info.complete(build)
+		info.fillFromBuildInfo(build)
 	}
 	info.Version = cmp.Or(info.Version, "devel")
 	info.Commit = cmp.Or(info.Commit, "unknown")
 	return info
 }
 
-// complete adds what the linker did not set.
-func (i *Info) complete(build *debug.BuildInfo) {
+// fillFromBuildInfo adds what the linker did not set.
+func (i *Info) fillFromBuildInfo(build *debug.BuildInfo) {
 	if i.Version == "" && build.Main.Version != "(devel)" {
 		i.Version = build.Main.Version
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestComplete(t *testing.T) {
+func TestFillFromBuildInfo(t *testing.T) {
 	stamped := []debug.BuildSetting{{Key: "vcs.revision", Value: "abc"}, {Key: "vcs.modified", Value: "false"}}
 	changed := []debug.BuildSetting{{Key: "vcs.modified", Value: "true"}, {Key: "vcs.revision", Value: "abc"}}
 	for name, tc := range map[string]struct {
@@ -33,7 +33,7 @@ func TestComplete(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := tc.linked
-			got.complete(&tc.build)
+			got.fillFromBuildInfo(&tc.build)
 			if got != tc.want {
 				t.Errorf("got %+v, want %+v", got, tc.want)
 			}

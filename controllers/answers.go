@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// addAnswers adds the page on which people answer messages, if the options name it. It reads items from
-// the API server, because it has no right to list them.
+// addAnswers adds the answer page server if it is enabled. The server reads items directly from the API server, because
+// it has no permission to list them for a cache.
 func addAnswers(mgr ctrl.Manager, s Settings) error {
 	if !s.Options.Runs(options.Answers) {
 		return nil
@@ -30,7 +30,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 	return nil
 }
 
-// newLinkKeyLoader reads the keys that sign links, each time anew.
+// newLinkKeyLoader returns a function that re-reads the link signing keys on every call.
 func newLinkKeyLoader(o options.Options) func() (signedlink.Keys, error) {
 	return func() (signedlink.Keys, error) {
 		keys, err := signedlink.ReadKeys(os.DirFS(o.AnswerKeyDir))

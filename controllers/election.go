@@ -21,8 +21,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
-// addElection adds the election of the replica that commits transitions. It returns nil if the
-// options turn the election off: then every replica commits.
+// addElection adds the leader election for committing transitions. It returns nil if leader election is disabled, in
+// which case every replica commits.
 func addElection(mgr ctrl.Manager, s Settings) (*leaderelection.Election, error) {
 	if !s.Options.LeaderElect {
 		return nil, nil
@@ -44,8 +44,8 @@ func addElection(mgr ctrl.Manager, s Settings) (*leaderelection.Election, error)
 	return election, nil
 }
 
-// newLock returns the lock that controller-runtime makes, because managers of earlier versions
-// use it. Its client gives up a request before the leadership is lost.
+// newLock returns controller-runtime's resource lock, for compatibility with earlier versions of the manager. Its
+// client times out a request before leadership is lost.
 func newLock(mgr ctrl.Manager, o options.Options) (resourcelock.Interface, error) {
 	lock, err := crleaderelection.NewResourceLock(rest.CopyConfig(mgr.GetConfig()), mgr, crleaderelection.Options{
 		LeaderElection: true, LeaderElectionID: electionID(o), LeaderElectionNamespace: electionNamespace(o),
@@ -57,11 +57,11 @@ func newLock(mgr ctrl.Manager, o options.Options) (resourcelock.Interface, error
 	return lock, nil
 }
 
-// ElectionName is the end of the name of every election's Lease.
+// ElectionName is the suffix of every leader election Lease name.
 const ElectionName = "workitem-operator.workitem.dev"
 
-// electionID is the name of the election's Lease. Managers that watch other namespaces have an
-// election of their own.
+// electionID returns the name of the leader election Lease. Managers that watch different namespaces have separate
+// elections.
 func electionID(o options.Options) string {
 	if len(o.WatchNamespaces) == 0 {
 		return ElectionName
@@ -70,9 +70,8 @@ func electionID(o options.Options) string {
 	return hex.EncodeToString(sum[:4]) + "." + ElectionName
 }
 
-// electionNamespace is the namespace of the election's Lease. In a cluster it may be empty:
-// controller-runtime then finds the manager's own namespace. Outside of a cluster it has to be
-// named.
+// electionNamespace returns the namespace of the leader election Lease. In a cluster it may be empty, and
+// controller-runtime uses the manager's own namespace. Outside a cluster it must be explicit.
 func electionNamespace(o options.Options) string {
 	switch {
 	case o.LeaderElectionNamespace != "" || os.Getenv("KUBERNETES_SERVICE_HOST") != "":

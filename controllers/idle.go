@@ -15,9 +15,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// Idle counts the schedules and sources of a cache that are not ready, if this process looks after them. A source
-// that waits for a kind that it has never seen does not count: people apply all of config/sources, whatever is
-// installed.
+// Idle returns a collector that counts the cached schedules and sources that are not ready, for the controllers that
+// this process runs. A source whose kind was never installed is not counted, because users apply all of config/sources
+// regardless of what is installed.
 func Idle(reader client.Reader, o options.Options) metrics.Planner {
 	return metrics.Planner{Count: func() map[metrics.Idle]int {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.CountWithin)
@@ -46,7 +46,7 @@ func Idle(reader client.Reader, o options.Options) metrics.Planner {
 	}}
 }
 
-// notReadyReason is the reason of a condition Ready that is False; empty if it is not.
+// notReadyReason returns the reason of the Ready condition if it is False, and "" otherwise.
 func notReadyReason(conditions []metav1.Condition) string {
 	if ready := meta.FindStatusCondition(conditions, v1alpha1.ConditionReady); ready != nil && ready.Status == metav1.ConditionFalse {
 		return ready.Reason

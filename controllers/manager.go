@@ -53,8 +53,8 @@ func ManagerOptions(o options.Options) ctrl.Options {
 			DefaultNamespaces: namespaces,
 			NewInformer:       newInformer,
 			ByObject: map[client.Object]cache.ByObject{
-				// Without the selector, this process would watch the Leases of all nodes, each
-				// of which changes every ten seconds.
+				// Without the selector, this process would watch every node's Lease, each of which changes every ten
+				// seconds.
 				&coordinationv1.Lease{}: {
 					Label:     labels.SelectorFromSet(labels.Set{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}),
 					Transform: cache.TransformStripManagedFields(),
@@ -64,32 +64,31 @@ func ManagerOptions(o options.Options) ctrl.Options {
 				&v1alpha1.NotificationProvider{}: {Transform: defaultProviderTransform},
 			},
 		},
-		// Secrets must not be cached: that would need the right to list and watch them.
+		// Secrets must not be cached, which would require permission to list and watch them.
 		Client:                 client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}}}},
 		Metrics:                metricsOptions(o),
 		HealthProbeBindAddress: o.HealthAddress,
 		PprofBindAddress:       o.ProfileAddress,
-		// The manager's own leader election is off: it would end the process when the
-		// leadership is lost. See addElection.
+		// The built-in leader election stays disabled because it exits the process when leadership is lost. See
+		// addElection.
 		GracefulShutdownTimeout: &stopTimeout,
 	}
 }
 
-// metricsOptions returns how metrics are served.
 func metricsOptions(o options.Options) metricsserver.Options {
 	opts := metricsserver.Options{BindAddress: o.MetricsAddress}
 	if o.MetricsSecure {
 		opts.SecureServing, opts.CertDir, opts.FilterProvider = true, o.MetricsCertDir, auth.Metrics
 		opts.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
-			// A scrape does not need HTTP/2, whose streams are cheap for a client to open and
-			// expensive to serve.
+			// Scrapes do not need HTTP/2, whose streams are cheap for a client to open and expensive to serve.
 			c.MinVersion, c.NextProtos = tls.VersionTLS12, []string{"http/1.1"}
 		}}
 	}
 	return opts
 }
 
-// defaultProviderTransform has the cache show what a provider's type decides in place of what its user wrote.
+// defaultProviderTransform is a cache transform that applies the defaults of a provider's type, which override the
+// user's values, and strips managed fields.
 func defaultProviderTransform(obj any) (any, error) {
 	if p, ok := obj.(*v1alpha1.NotificationProvider); ok {
 		provider.ApplyDefaults(p)

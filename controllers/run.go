@@ -11,13 +11,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// Run runs a manager until ctx ends, and then waits until everything that had begun is
-// finished.
+// Run runs mgr until ctx is done, and then waits for its graceful shutdown.
 //
-// If the manager's caches have not synced when ctx ends, nothing has begun. Then Run returns at
-// once and leaves the manager behind. controller-runtime (v0.25.2) would otherwise wait for the
-// caches for ever, in a busy loop. That happens when the API server is away or a permission is
-// missing.
+// If the caches have not synced by then, no work has started, and Run returns immediately without stopping the manager.
+// controller-runtime (v0.25.2) would otherwise wait for the caches forever, in a busy loop. That happens when the API
+// server is unavailable or a permission is missing.
 func Run(ctx context.Context, mgr ctrl.Manager) error {
 	synced := make(chan struct{})
 	if err := mgr.Add(cacheSyncSignal(synced)); err != nil {
@@ -40,7 +38,7 @@ func Run(ctx context.Context, mgr ctrl.Manager) error {
 		return <-done
 	default:
 	}
-	go func() { // The caches may still sync. The manager must not begin to work then.
+	go func() { // If the caches sync later, the manager must not start working.
 		select {
 		case <-synced:
 			stop()
@@ -50,7 +48,7 @@ func Run(ctx context.Context, mgr ctrl.Manager) error {
 	return nil
 }
 
-// cacheSyncSignal is closed when a manager starts the runnables that need its caches.
+// cacheSyncSignal is closed when the manager starts the runnables that depend on its caches.
 type cacheSyncSignal chan struct{}
 
 var _ manager.LeaderElectionRunnable = cacheSyncSignal(nil)

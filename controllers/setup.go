@@ -1,16 +1,15 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package controllers says what a manager runs.
+// Package controllers configures a manager and adds the enabled controllers to it.
 //
 //	controller             writes                                     runs in
 //	workitem               WorkItem.status, creates outboxes          the leader, or every replica
 //	notificationprovider   NotificationProvider.status                every replica
 //	dispatcher             NotificationOutbox.status, claims (Leases) every replica
 //
-// No two controllers write the same field. They learn from each other through the API server,
-// with one exception: the dispatcher tells the provider controller of its own replica about a
-// provider's answers, through providerstate.Store.
+// No two controllers write the same field. They communicate through the API server, with one exception: the dispatcher
+// reports provider responses to the provider controller in the same replica through providerstate.Store.
 package controllers
 
 import (
@@ -36,8 +35,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
-// These rights serve to find out who asks for metrics or for a pass, and whether they may. The
-// readiness check asks what this process may do, which needs no right.
+// These permissions are for authenticating and authorizing callers of the metrics and trigger endpoints. The readiness
+// check uses self-subject reviews, which need no permission.
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 
@@ -45,23 +44,23 @@ import (
 // addresses.
 // +kubebuilder:rbac:groups=discovery.k8s.io,resources=endpointslices,resourceNames=kubernetes,verbs=list;watch
 
-// Settings are what the controllers need.
+// Settings holds the configuration and dependencies of the controllers.
 type Settings struct {
 	// Options are the manager's flags.
 	Options options.Options
-	// Identity names this process, unique per start.
+	// Identity is unique to each start of the process.
 	Identity string
-	// Guard keeps providers from addresses that they must not reach.
+	// Guard blocks provider requests to forbidden addresses.
 	Guard *delivery.Guard
-	// UserAgent is the header User-Agent of calls to providers.
+	// UserAgent is the User-Agent header of requests to providers.
 	UserAgent string
 	// Clock is the clock of every controller.
 	Clock clock.WithTicker
-	// Lock is the lock of the leader election; nil for the Lease that the options name.
+	// Lock overrides the leader election lock. If it is nil, the Lease that Options specifies is used.
 	Lock resourcelock.Interface
 }
 
-// Setup adds the controllers that the options name to a manager.
+// Setup adds the enabled controllers to mgr.
 func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	providers, err := addProviders(mgr, s.Options)
 	if err != nil {
@@ -70,8 +69,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if s.Options.Runs(options.WorkItem) {
 		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")), providers)
 		r.LinkTo(s.Options.AnswerURL)
-		// A process without this controller must not become the leader: nothing would be
-		// committed.
+		// Only processes that run this controller join the election. Any other leader would commit nothing.
 		election, err := addElection(mgr, s)
 		if err != nil {
 			return err
@@ -113,7 +111,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	return nil
 }
 
-// addProviders returns what finds the providers that items name.
+// addProviders returns the resolver for provider references, and adds the namespace label lookup it needs to mgr.
 func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, error) {
 	metadataClient, err := metadata.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
@@ -126,8 +124,8 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 	return sharing.New(mgr.GetClient(), namespaces, o.WatchNamespaces), nil
 }
 
-// addPlanner adds the controllers that make items from schedules and dates. They need no election: the names
-// of items follow from their dates.
+// addPlanner adds the schedule and source controllers. They need no leader election, because item names are derived
+// from their dates.
 func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if s.Options.Runs(options.Schedule) {
 		r := schedule.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")))
@@ -144,8 +142,8 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	return nil
 }
 
-// StopTimeout is how long a manager may take to stop: the grace period for running calls, and
-// the time to record their outcomes.
+// StopTimeout returns the manager's shutdown timeout: the grace period for in-flight delivery attempts, plus the time
+// to record their outcomes.
 func StopTimeout(o options.Options) time.Duration {
 	return o.GracePeriod + dispatcher.RecordGrace + 5*time.Second
 }

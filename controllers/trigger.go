@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
-// addTrigger adds the HTTP trigger to a manager, if the options turn it on.
+// addTrigger adds the HTTP trigger server if it is enabled.
 func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	if !s.Options.Triggers() {
 		return nil
@@ -39,8 +39,7 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	return nil
 }
 
-// dueProcessor makes the passes of the trigger. It uses the WorkItem controller that also runs on the
-// schedule.
+// dueProcessor serves trigger requests with the same WorkItem reconciler that the controller runs.
 type dueProcessor struct{ reconciler *workitem.Reconciler }
 
 // Pass implements trigger.Passer.

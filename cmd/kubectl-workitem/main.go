@@ -20,9 +20,9 @@ import (
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// After the first signal the default is back, so that a second one ends the program at once.
+	// Restore the default handlers after the first signal, so that a second one exits immediately.
 	context.AfterFunc(ctx, stop)
-	// The client would complain, with a stack trace, that nobody gave it a logger.
+	// Without a logger, controller-runtime prints a warning with a stack trace.
 	log.SetLogger(logr.Discard())
 	os.Exit(cli.Run(ctx, os.Args[1:], genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}))
 }

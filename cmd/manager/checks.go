@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
-// addHealthChecks adds the health and readiness checks to a manager. A replica is ready when its
-// caches are synced and it has the rights that it needs.
+// addHealthChecks adds the liveness and readiness checks. A replica is ready once its caches have synced and it has the
+// permissions it needs.
 func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) error {
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return fmt.Errorf("adding the health check: %w", err)
@@ -53,8 +53,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 		return fmt.Errorf("making a client for access reviews: %w", err)
 	}
 	checker := auth.NewOwn(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
-	// This does not wait for the caches: a missing right may be the reason why they do not
-	// sync.
+	// Do not wait for the caches: a missing permission may be what keeps them from syncing.
 	go checker.Watch(ctx)
 	// Manifests of earlier versions probe /readyz/claims.
 	for _, name := range []string{"rights", "claims"} {

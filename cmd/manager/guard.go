@@ -19,8 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
-// newGuard returns a guard that keeps providers from the addresses of all API servers. It
-// follows these addresses until ctx ends, and returns after the first look.
+// newGuard returns a guard that blocks provider requests to any API server address (SSRF protection). It returns after
+// the first lookup and keeps the addresses up to date until ctx is done.
 func newGuard(ctx context.Context, cfg *rest.Config, opts options.Options) *delivery.Guard {
 	servers := kube.NewAPIServers(cfg, net.DefaultResolver.LookupNetIP)
 	guard := delivery.NewGuard(opts.AllowProviderCIDRs, nil)
@@ -38,8 +38,8 @@ func newGuard(ctx context.Context, cfg *rest.Config, opts options.Options) *deli
 	return guard
 }
 
-// newAddressLogger returns a function that logs once when not all addresses of the API servers are known,
-// and once when they are.
+// newAddressLogger returns a function that logs when the API server address lookup fails with a new error, and when it
+// recovers.
 func newAddressLogger(log logr.Logger) func([]netip.AddrPort, error) {
 	lastMessage := ""
 	return func(found []netip.AddrPort, err error) {

@@ -14,7 +14,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// newLogger makes the logger of the manager.
 func newLogger(o *zap.Options) logr.Logger {
 	logger := zap.New(zap.UseFlagOptions(o), zap.RawZapOpts(uberzap.WrapCore(func(core zapcore.Core) zapcore.Core {
 		return lazyCore{Core: core}

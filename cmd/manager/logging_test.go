@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 )
 
-// countingStringer counts how often it is asked for its text.
+// countingStringer counts the calls to String.
 type countingStringer struct{ calls *int }
 
 // String implements fmt.Stringer.

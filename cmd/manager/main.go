@@ -62,20 +62,20 @@ func run() error {
 	if err != nil {
 		return fmt.Errorf("loading the kubeconfig: %w", err)
 	}
-	// The first signal stops the manager in order. A second one ends the process at once.
+	// The first signal starts a graceful shutdown. A second one exits immediately.
 	return serve(ctrl.SetupSignalHandler(), cfg, opts)
 }
 
 func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
-	// This client has no rate limit of its own: the API server limits it by priority and
-	// fairness. A burst of due items must not wait for 20 requests a second.
+	// Disable client-side rate limiting and rely on API Priority and Fairness. A burst of due items must not be
+	// throttled to 20 requests per second.
 	cfg.QPS = -1
 	cfg.UserAgent = "workitem-operator/" + version.Get().Version
 	mgr, err := ctrl.NewManager(cfg, controllers.ManagerOptions(opts))
 	if err != nil {
 		return fmt.Errorf("making the manager: %w", err)
 	}
-	//nolint:contextcheck // A scrape of the metrics gives no context.
+	//nolint:contextcheck // Prometheus collectors receive no context.
 	if err := addMetrics(mgr, opts); err != nil {
 		return err
 	}
@@ -85,11 +85,11 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	}
 	stop, err := tracing.Start(ctx, tracing.Process{Version: version.Get().Version, Identity: identity, Log: ctrl.Log.WithName("tracing")})
 	if err != nil {
-		ctrl.Log.Error(err, "Sending no traces") // People must be notified all the same.
+		ctrl.Log.Error(err, "Sending no traces") // Not fatal: notifications must still be delivered.
 	}
 	defer stop()
 	settings := controllers.Settings{Options: opts, Identity: identity, UserAgent: cfg.UserAgent, Clock: clock.RealClock{}}
-	if opts.Runs(options.Dispatcher) || opts.Runs(options.WorkItem) { // The others may not look up the API servers.
+	if opts.Runs(options.Dispatcher) || opts.Runs(options.WorkItem) { // Other controllers lack the RBAC for this.
 		settings.Guard = newGuard(ctx, cfg, opts)
 	}
 	if err := controllers.Setup(ctx, mgr, settings); err != nil {
@@ -105,8 +105,8 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	return nil
 }
 
-// newIdentity returns the name of this process: the host name, for people, and a random part.
-// Another process may have the same host name.
+// newIdentity returns a unique name for this process: the hostname, for readability, and a random suffix, because
+// another process may have the same hostname.
 func newIdentity() (string, error) {
 	host, err := os.Hostname()
 	if err != nil {

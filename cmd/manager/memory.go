@@ -11,10 +11,9 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// limitMemory sets the limit at which the garbage collector works harder, so that the kernel
-// does not end the process. It is nine tenths of the container's limit, or what AUTOMEMLIMIT or
-// GOMEMLIMIT say. A GOMEMLIMIT that is not below the container's limit is ignored: it leaves
-// nothing for stacks and buffers.
+// limitMemory sets the Go runtime's soft memory limit to avoid OOM kills. It is 90% of the container's limit unless
+// AUTOMEMLIMIT or GOMEMLIMIT overrides it. A GOMEMLIMIT at or above the container's limit is ignored, because it leaves
+// no room for stacks and buffers.
 func limitMemory(logger logr.Logger, container memlimit.Provider) {
 	limit, err := container()
 	if err != nil {

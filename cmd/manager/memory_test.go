@@ -18,7 +18,7 @@ func TestLimitMemory(t *testing.T) {
 	before := debug.SetMemoryLimit(-1)
 	t.Cleanup(func() { debug.SetMemoryLimit(before) })
 	for name, c := range map[string]struct {
-		// given is GOMEMLIMIT, and ratio AUTOMEMLIMIT.
+		// given is GOMEMLIMIT, and ratio is AUTOMEMLIMIT.
 		given       int64
 		ratio       string
 		limit, want int64

@@ -19,7 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// addMetrics registers the metrics of a manager. A planner does not count what waits: it may read no outboxes.
+// addMetrics registers the manager's metrics. A planner does not report on pending notifications, because it has no
+// permission to read outboxes.
 func addMetrics(mgr ctrl.Manager, o options.Options) error {
 	if err := metrics.Register(crmetrics.Registry); err != nil {
 		return fmt.Errorf("registering metrics: %w", err)

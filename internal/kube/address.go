@@ -28,36 +28,33 @@ import (
 )
 
 const (
-	// resolveInterval is how often the API server's name is resolved again, and how soon a failed
-	// look is repeated.
+	// resolveInterval is how often API server hostnames are re-resolved and failed lookups are retried.
 	resolveInterval = time.Minute
-	// watchRetryDelay is the pause after a watch has ended.
+	// watchRetryDelay is the delay before restarting a watch that has ended.
 	watchRetryDelay = time.Second
-	// resolveTimeout is how long one look for all addresses may take.
+	// resolveTimeout limits one lookup of all addresses.
 	resolveTimeout = 10 * time.Second
-	// endpointSliceName is the name of the EndpointSlice, in the namespace default, that has the
-	// addresses of all API servers.
+	// endpointSliceName names the EndpointSlice in the default namespace that lists all API servers.
 	endpointSliceName = "kubernetes"
 )
 
-// LookupFunc finds the addresses of a host, as net.Resolver.LookupNetIP does.
+// LookupFunc resolves a host to its addresses, like net.Resolver.LookupNetIP.
 type LookupFunc func(ctx context.Context, network, host string) ([]netip.Addr, error)
 
-// APIServers finds the addresses of the API servers: the one that this process uses, that of
-// the in-cluster Service, the one that the API server itself reports, and those in the
-// EndpointSlice of all API servers.
+// APIServers discovers the addresses of the API servers: the one this process connects to, the in-cluster Service, the
+// address the API server advertises, and those in the kubernetes EndpointSlice.
 type APIServers struct {
 	cfg    *rest.Config
 	lookup LookupFunc
-	// fetchAdvertised asks the API server for its own address; nil after it has answered.
+	// fetchAdvertised requests the API server's advertised addresses. It is set to nil once it has succeeded.
 	fetchAdvertised func(ctx context.Context) ([]string, error)
-	// hosts are names or addresses with ports.
+	// hosts holds host:port pairs. A host is a hostname or an IP address.
 	hosts []string
-	// known has the addresses that were found last.
+	// known is the result of the last lookup.
 	known []netip.AddrPort
 }
 
-// NewAPIServers returns an APIServers that asks the API server of a configuration.
+// NewAPIServers returns an APIServers for the cluster that cfg points to.
 func NewAPIServers(cfg *rest.Config, lookup LookupFunc) *APIServers {
 	hosts := []string{hostPort(cfg.Host)}
 	if host, port := os.Getenv("KUBERNETES_SERVICE_HOST"), os.Getenv("KUBERNETES_SERVICE_PORT"); host != "" && port != "" {
@@ -69,17 +66,16 @@ func NewAPIServers(cfg *rest.Config, lookup LookupFunc) *APIServers {
 	}
 }
 
-// APIServerAddresses finds the addresses of the API servers once. If some cannot be found, it
-// returns the others, and an error that says what is missing.
+// APIServerAddresses looks up the API server addresses once. On partial failure it returns the addresses it found
+// together with an error.
 func APIServerAddresses(ctx context.Context, cfg *rest.Config) ([]netip.AddrPort, error) {
 	s := NewAPIServers(cfg, net.DefaultResolver.LookupNetIP)
 	published, _, err := s.listEndpoints(ctx)
 	return s.collectAddresses(ctx, published, err)
 }
 
-// Follow calls found with all addresses, first at once and then whenever they may have changed,
-// until ctx ends. If some cannot be found, the last known ones stay in the list, and the error
-// says what is missing.
+// Follow calls onUpdate with all addresses, immediately and then whenever they may have changed, until ctx is done. If
+// a lookup fails, the list keeps the last known addresses and the error describes the failure.
 func (s *APIServers) Follow(ctx context.Context, clk clock.Clock, onUpdate func([]netip.AddrPort, error)) {
 	for ctx.Err() == nil {
 		resolveCtx, stop := context.WithTimeout(ctx, resolveTimeout)
@@ -99,8 +95,7 @@ func (s *APIServers) Follow(ctx context.Context, clk clock.Clock, onUpdate func(
 	}
 }
 
-// waitForChange waits until the EndpointSlice changes, until it cannot be watched any more, or until it
-// is time to look again.
+// waitForChange blocks until the EndpointSlice changes, the watch ends, or refresh fires.
 func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events watch.Interface, refresh <-chan time.Time) {
 	var changes <-chan watch.Event
 	if events != nil {
@@ -128,13 +123,12 @@ func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events 
 	}
 }
 
-// endpointSliceListOptions selects only the EndpointSlice of the API servers, because the right to read it covers no
-// other one.
+// endpointSliceListOptions selects the API servers' EndpointSlice by name, because RBAC allows reading no other.
 func endpointSliceListOptions(version string) metav1.ListOptions {
 	return metav1.ListOptions{FieldSelector: fields.OneTermEqualSelector(metav1.ObjectNameField, endpointSliceName).String(), ResourceVersion: version}
 }
 
-// listEndpoints reads the addresses in the EndpointSlice, and its version.
+// listEndpoints returns the addresses in the EndpointSlice and the resourceVersion of the list.
 func (s *APIServers) listEndpoints(ctx context.Context) (addresses []netip.AddrPort, version string, err error) {
 	client, err := discoveryclient.NewForConfig(s.cfg)
 	if err != nil {
@@ -177,7 +171,7 @@ func endpointAddresses(slice *discoveryv1.EndpointSlice) []netip.AddrPort {
 	return out
 }
 
-// collectAddresses returns the entered addresses and those that the hosts resolve to.
+// collectAddresses merges the published addresses with those that the hosts resolve to.
 func (s *APIServers) collectAddresses(ctx context.Context, published []netip.AddrPort, err error) ([]netip.AddrPort, error) {
 	if s.fetchAdvertised != nil {
 		advertised, lookupErr := s.fetchAdvertised(ctx)
@@ -203,14 +197,13 @@ func (s *APIServers) collectAddresses(ctx context.Context, published []netip.Add
 	return slices.Clone(s.known), err
 }
 
-// isHostname tells whether a host is a name and not an address. The address of a name may change.
+// isHostname reports whether hostport has a DNS name, whose address may change, rather than an IP address.
 func isHostname(hostport string) bool {
 	_, err := netip.ParseAddrPort(hostport)
 	return err != nil
 }
 
-// fetchAdvertisedAddresses asks the API server for its own address, which is in its answer about
-// /api.
+// fetchAdvertisedAddresses returns the addresses that the API server advertises at /api.
 func fetchAdvertisedAddresses(ctx context.Context, cfg *rest.Config) ([]string, error) {
 	client, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
@@ -227,7 +220,7 @@ func fetchAdvertisedAddresses(ctx context.Context, cfg *rest.Config) ([]string, 
 	return out, nil
 }
 
-// hostPort returns the host and the port of a URL, or of a host with or without a port.
+// hostPort normalizes a URL, or a host with an optional port, to host:port.
 func hostPort(s string) string {
 	if u, err := url.Parse(s); err == nil && u.Host != "" {
 		s = u.Host

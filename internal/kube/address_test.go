@@ -20,9 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// Whatever form the API server's address has, it is found, so that no
-// provider can be pointed at it. Nothing answers at these addresses; what the process
-// itself uses is known without an answer.
+// Every address format must be recognized, so that no provider can be pointed at the API server. The transport fails
+// all requests, because the configured address must be known without a response.
 func TestAPIServerAddressFormats(t *testing.T) {
 	for host, want := range map[string]string{
 		"https://127.0.0.1:1":       "127.0.0.1:1",
@@ -52,7 +51,7 @@ func TestAPIServerAddressFormats(t *testing.T) {
 	}
 }
 
-// resolveOnce are those that are found at first.
+// resolveOnce returns the first result that Follow reports.
 func resolveOnce(t *testing.T, cfg *rest.Config) (found []netip.AddrPort, err error) {
 	t.Helper()
 	servers := kube.NewAPIServers(cfg, lookupIPLiteral)
@@ -64,7 +63,7 @@ func resolveOnce(t *testing.T, cfg *rest.Config) (found []netip.AddrPort, err er
 	return found, err
 }
 
-// lookupIPLiteral is a name server that knows no names.
+// lookupIPLiteral is a resolver that accepts only IP literals.
 func lookupIPLiteral(_ context.Context, _, host string) ([]netip.Addr, error) {
 	address, err := netip.ParseAddr(host)
 	return []netip.Addr{address}, err
@@ -74,8 +73,7 @@ type roundTripper func(*http.Request) (*http.Response, error)
 
 func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// What the API server says of itself counts, the Service of the cluster too, and a
-// failure to find one hides none of the others.
+// The advertised addresses and the in-cluster Service are included, and one invalid address does not hide the others.
 func TestAPIServerAddressesIncludeAllSources(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "127.0.0.7")
 	t.Setenv("KUBERNETES_SERVICE_PORT", "6443")
@@ -104,10 +102,10 @@ func TestAPIServerAddressesIncludeAllSources(t *testing.T) {
 	}
 }
 
-// fakeAPIServer answers as an API server does that has one entry for the API servers.
+// fakeAPIServer serves /api and the kubernetes EndpointSlice.
 type fakeAPIServer struct {
 	mu sync.Mutex
-	// servers are the addresses that are entered; nil if nobody may read them.
+	// servers are the addresses in the EndpointSlice. If it is nil, reading them is forbidden.
 	servers []string
 	changed chan struct{}
 }
@@ -151,8 +149,8 @@ func (c *fakeAPIServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		"endpoints":[{"addresses":["%s"]}],"ports":[{"name":"https","port":6443}]}]}`, slice, strings.Join(servers, `"]},{"addresses":["`))
 }
 
-// Every API server of a cluster is known, one that comes later too, and one that has gone is
-// not any more. While the entries cannot be read, that is told, and what was known counts on.
+// Added and removed API servers are tracked. While the EndpointSlice is unreadable, an error is reported and the last
+// known addresses are kept.
 func TestAPIServerAddressesTrackEndpointSlice(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
 	c := &fakeAPIServer{servers: []string{"192.0.2.1", "192.0.2.2"}, changed: make(chan struct{})}

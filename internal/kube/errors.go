@@ -10,9 +10,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// Refused tells whether the API server will refuse a request until somebody changes something,
-// such as a quota, an admission policy, a permission, or a namespace that is being deleted.
-// Then it does not help to repeat the request at once.
+// Refused reports whether the API server rejected a request for a reason that persists until the cluster changes, such
+// as a quota, an admission policy, RBAC or a terminating namespace. Retrying such a request immediately does not help.
 func Refused(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {

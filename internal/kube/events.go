@@ -13,24 +13,21 @@ import (
 	"k8s.io/client-go/tools/events"
 )
 
-// maxNoteBytes is the longest note of an Event, in bytes. The API server refuses an Event with a
-// longer one.
+// maxNoteBytes is the API server's size limit for the note of an Event.
 const maxNoteBytes = 1024
 
 const (
-	// normalEventRate is how many Normal Events one Recorder writes per second in the long run,
-	// and normalEventBurst how many in a burst. To the API server, an Event costs as much as the
-	// write that it is about, and it says nothing that is not in the status.
+	// normalEventRate (per second) and normalEventBurst limit the Normal Events of one Recorder. An Event costs the API
+	// server as much as the write it describes, and only repeats what the status shows.
 	normalEventRate  = 5
 	normalEventBurst = 50
 )
 
-// Recorder records Events. It shortens notes that are too long.
+// Recorder records Events and truncates notes that are too long.
 type Recorder struct {
-	// Events takes the Events.
+	// Events is the underlying recorder.
 	Events events.EventRecorder
-	// Limiter limits the rate of Normal Events; those above it are dropped. Warnings are never
-	// dropped. nil means no limit.
+	// Limiter rate-limits Normal Events; excess ones are dropped. Warnings are never dropped. Nil means no limit.
 	Limiter *rate.Limiter
 }
 

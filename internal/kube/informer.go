@@ -19,15 +19,15 @@ import (
 )
 
 const (
-	// pageSize is the number of objects in one page of a list.
+	// pageSize is the number of objects per list page.
 	pageSize = 1000
-	// forbiddenRetryInterval is the pause before a namespace is tried again that this process may not read.
+	// forbiddenRetryInterval is how often a forbidden list is retried.
 	forbiddenRetryInterval = 5 * time.Second
 )
 
-// NewInformer returns an informer that begins with a list, page by page. By default, client-go
-// asks the API server for one watch event per existing object. For custom resources that takes
-// one and a half times as long, because both sides handle the events one after the other.
+// NewInformer returns an informer that fills its cache with a paginated list. By default, client-go streams one watch
+// event per existing object. For custom resources that takes 1.5 times as long, because both sides process the events
+// sequentially.
 func NewInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
 	from := cache.ToListerWatcherWithContext(lw)
 	return cache.NewSharedIndexInformer(pagedListWatch{&cache.ListWatch{
@@ -36,15 +36,15 @@ func NewInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Dur
 	}}, example, resync, indexers)
 }
 
-// pagedListWatch is a ListWatch that lists page by page.
+// pagedListWatch is a ListWatch that opts out of streaming lists.
 type pagedListWatch struct{ *cache.ListWatch }
 
 // IsWatchListSemanticsUnSupported makes client-go use a list.
 func (pagedListWatch) IsWatchListSemanticsUnSupported() bool { return true }
 
-// paginateList makes a list come page by page. client-go first asks for any version, for which the API
-// server ignores the page size, so the version is removed. If the pages have expired, client-go
-// asks again without a page size, and must then get the whole list.
+// paginateList makes list use pagination. The first request from client-go accepts any resourceVersion, for which the
+// API server ignores the limit, so the resourceVersion is cleared. If the continue token expires, client-go retries
+// without a limit and must then get the full list.
 func paginateList(list cache.ListWithContextFunc) cache.ListWithContextFunc {
 	strip := crcache.TransformStripManagedFields()
 	return func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
@@ -55,8 +55,7 @@ func paginateList(list cache.ListWithContextFunc) cache.ListWithContextFunc {
 		if err != nil {
 			return nil, err
 		}
-		// The informer strips managed fields only when all pages are there, which is too late
-		// to save memory.
+		// The informer strips managed fields only after the last page, which is too late to save memory.
 		return page, meta.EachListItem(page, func(obj runtime.Object) error {
 			_, err := strip(obj)
 			return err
@@ -64,16 +63,15 @@ func paginateList(list cache.ListWithContextFunc) cache.ListWithContextFunc {
 	}
 }
 
-// NewPatientInformer returns such an informer for one of several namespaces. The controllers
-// wait until every informer has synced. If this process may not read the namespace, for example
-// because it does not exist, the informer therefore counts as synced and empty. It starts again
-// as soon as the namespace can be read.
+// NewPatientInformer is like NewInformer, for use when several namespaces are watched. Controllers wait for every
+// informer to sync, so if listing a namespace is forbidden (for example because it does not exist), the informer
+// reports itself synced and empty. It relists as soon as the namespace becomes readable.
 func NewPatientInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
 	return NewInformer(&tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw), retryInterval: forbiddenRetryInterval}, example, resync, indexers)
 }
 
-// tolerantListWatch returns an empty list while listing is forbidden. If it could list once, it returns
-// the error instead, so that the informer keeps its objects: nothing says that they are gone.
+// tolerantListWatch returns an empty list while listing is forbidden. Once a list has succeeded it returns the error
+// instead, so that the informer keeps its objects, which may still exist.
 type tolerantListWatch struct {
 	cache.ListerWatcherWithContext
 
@@ -105,8 +103,8 @@ func (h *tolerantListWatch) ListWithContext(ctx context.Context, o metav1.ListOp
 	return list, err
 }
 
-// WatchWithContext implements cache.WatcherWithContext. While listing is forbidden it waits.
-// Then it makes the informer list again.
+// WatchWithContext implements cache.WatcherWithContext. While listing is forbidden it blocks, and then forces the
+// informer to relist.
 func (h *tolerantListWatch) WatchWithContext(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 	if !h.isForbidden.Load() {
 		return h.ListerWatcherWithContext.WatchWithContext(ctx, o)

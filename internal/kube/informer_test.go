@@ -20,8 +20,8 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// fakeLister lists objects as an API server does: whole if it is asked for any version, and otherwise in
-// pages, of which the later ones may have expired.
+// fakeLister lists like an API server: everything at once for resourceVersion "0", and otherwise in pages, whose
+// continue tokens may have expired.
 type fakeLister struct {
 	objects  int
 	expired  bool
@@ -90,7 +90,7 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 	}
 }
 
-// restrictedLister is a shelf that nobody may look at until it is open.
+// restrictedLister is a fakeLister that returns Forbidden until allowed is set.
 type restrictedLister struct {
 	fakeLister
 

@@ -12,17 +12,15 @@ import (
 )
 
 const (
-	// minRetryDelay and maxRetryDelay are the shortest and the longest delay after a failed pass. The
-	// default of the library grows to a quarter of an hour. After an outage of the API server,
-	// items would become overdue that much too late.
+	// minRetryDelay and maxRetryDelay bound the backoff after a failed reconcile. The default backoff grows to about 15
+	// minutes, which would delay overdue transitions by that much after an API server outage.
 	minRetryDelay = 5 * time.Millisecond
 	maxRetryDelay = 10 * time.Second
-	// PassTimeout is how long one pass may take. Without it, an API server that does not answer
-	// would block the workers.
+	// PassTimeout limits one reconcile, so that an unresponsive API server cannot block the workers.
 	PassTimeout = 30 * time.Second
 )
 
-// ControllerOptions returns the options that all controllers have in common.
+// ControllerOptions returns the options shared by all controllers.
 func ControllerOptions(workers int) controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: workers,

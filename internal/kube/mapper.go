@@ -14,10 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// NewMapper returns a mapper that asks the API server about kinds, as that of
-// controller-runtime does, and also caches the answers. A cache that is limited to some
-// namespaces asks for a mapping at each read. Without this, a quarter of the manager's
-// allocations came from searching the discovery information.
+// NewMapper returns controller-runtime's dynamic RESTMapper with a cache in front. A namespace-restricted informer
+// cache looks up a mapping on every read, and searching the discovery data each time accounts for a quarter of the
+// manager's allocations.
 func NewMapper(cfg *rest.Config, c *http.Client) (meta.RESTMapper, error) {
 	mapper, err := apiutil.NewDynamicRESTMapper(cfg, c)
 	if err != nil {
@@ -26,12 +25,12 @@ func NewMapper(cfg *rest.Config, c *http.Client) (meta.RESTMapper, error) {
 	return &cachingMapper{RESTMapper: mapper}, nil
 }
 
-// cachingMapper caches the mappings of kinds. They cannot become wrong: the scope of a resource
-// never changes while it exists, and those of this operator always keep theirs.
+// cachingMapper caches REST mappings. They cannot go stale: the scope of a resource does not change while it exists,
+// and the scopes of this operator's resources never change.
 type cachingMapper struct {
 	meta.RESTMapper
 
-	mappings sync.Map // of schema.GroupVersionKind to *meta.RESTMapping
+	mappings sync.Map // schema.GroupVersionKind -> *meta.RESTMapping
 }
 
 // RESTMapping implements meta.RESTMapper.

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// countingMapper counts the questions that reach the API server's mapper, which knows one version.
+// countingMapper is a RESTMapper that serves one version and counts its lookups.
 type countingMapper struct {
 	meta.RESTMapper
 
@@ -42,7 +42,7 @@ func TestMapperCachesOnlySuccessfulLookups(t *testing.T) {
 	if server.calls != 1 {
 		t.Errorf("the API server's mapper was asked %d times, want once", server.calls)
 	}
-	// What is missing may be installed a moment later.
+	// Misses are not cached, because the kind may be installed later.
 	if _, err := m.RESTMapping(kind, "v2"); !meta.IsNoMatchError(err) {
 		t.Errorf("a version that does not exist: %v", err)
 	}

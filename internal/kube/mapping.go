@@ -14,15 +14,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// ByIndex maps an object to the objects of its namespace that an index has under its name.
-// newList creates an empty list of their kind.
+// ByIndex maps an object to the objects in its namespace that are indexed under its name. newList returns an empty list
+// of their kind.
 func ByIndex(reader client.Reader, newList func() client.ObjectList, index string) handler.MapFunc {
 	return func(ctx context.Context, obj client.Object) []reconcile.Request {
 		return Listed(ctx, reader, newList(), client.InNamespace(obj.GetNamespace()), client.MatchingFields{index: obj.GetName()})
 	}
 }
 
-// Listed returns a request for each object of a list. The cache has the indexes that the options name.
+// Listed returns a reconcile request for each listed object. The cache must have the indexes that the options use.
 func Listed(ctx context.Context, reader client.Reader, list client.ObjectList, options ...client.ListOption) []reconcile.Request {
 	var out []reconcile.Request
 	// Only names are read, so nothing needs to be copied.

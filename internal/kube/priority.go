@@ -16,15 +16,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// backgroundPriority is the priority of requests that can wait. It is lower than handler.LowPriority, the
-// priority of objects that exist when a controller starts.
+// backgroundPriority is for requests that are not urgent. It is below handler.LowPriority, the priority of a
+// controller's initial list.
 const backgroundPriority = 2 * handler.LowPriority
 
-// reservedSlotPriority is the priority of requests that somebody waits for. It is higher than every
-// Urgency.
+// reservedSlotPriority is for requests that have a slot reserved. It is above every Urgency.
 const reservedSlotPriority = 10
 
-// Urgency is the priority in a queue for a WorkItem. Items with a higher priority come first.
+// Urgency maps a WorkItem priority to a workqueue priority. Higher values are dequeued first.
 func Urgency(priority v1alpha1.WorkItemPriority) int {
 	switch priority {
 	case v1alpha1.PriorityCritical:
@@ -40,9 +39,8 @@ func Urgency(priority v1alpha1.WorkItemPriority) int {
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// Later gives the requests of a handler the lowest priority, except when an object was deleted:
-// it may have to be created again. A request that is also in the queue for another reason keeps
-// its higher priority.
+// Later wraps h to enqueue with the lowest priority, except for deletions, after which the object may have to be
+// recreated. A request that is also queued for another reason keeps its higher priority.
 func Later(h handler.EventHandler) handler.EventHandler {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
@@ -58,8 +56,8 @@ func Later(h handler.EventHandler) handler.EventHandler {
 	}
 }
 
-// Awaited is a handler that gives the objects of a channel the highest priority, because a slot
-// is reserved for them.
+// Awaited returns a handler that enqueues objects from a channel source with the highest priority, because a slot is
+// reserved for them.
 func Awaited[T client.Object]() handler.TypedEventHandler[T, reconcile.Request] {
 	return handler.TypedFuncs[T, reconcile.Request]{
 		GenericFunc: func(_ context.Context, e event.TypedGenericEvent[T], q requestQueue) {
@@ -68,19 +66,17 @@ func Awaited[T client.Object]() handler.TypedEventHandler[T, reconcile.Request] 
 	}
 }
 
-// Ask adds a request for an object with a priority. If the request is already in the queue, the
-// higher priority counts.
+// Ask enqueues obj with the given priority. If it is already queued, the higher priority applies.
 func Ask(q requestQueue, obj client.Object, priority int) {
 	withPriority(q, priority).Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 }
 
-// AskLater adds a request that can wait.
+// AskLater enqueues req with the lowest priority.
 func AskLater(q requestQueue, req reconcile.Request) { withBackgroundPriority(q).Add(req) }
 
-// withBackgroundPriority returns a queue that adds every request with the priority backgroundPriority.
 func withBackgroundPriority(q requestQueue) requestQueue { return withPriority(q, backgroundPriority) }
 
-// withPriority returns a queue that adds every request with one priority.
+// withPriority wraps q so that every request is added with the given priority.
 func withPriority(q requestQueue, priority int) requestQueue {
 	if pq, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
 		return fixedPriorityQueue{pq, priority}

@@ -11,19 +11,18 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// maxMessageBytes is how many bytes of the API server's message are kept.
+// maxMessageBytes is the length to which the API server's message is truncated.
 const maxMessageBytes = 800
 
-// Refusal says that the API server refused a request, and when to try it again. Its zero value
-// refuses nothing.
+// Refusal records that the API server rejected a request, and when to retry it. The zero value means no rejection.
 type Refusal struct {
 	// Words is the API server's message.
 	Words string
-	// Until is when the request may be tried again.
+	// Until is the earliest time to retry.
 	Until time.Time
 }
 
-// NewRefusal returns a refusal with the message of an error.
+// NewRefusal returns a Refusal with the truncated message of err.
 func NewRefusal(err error, until time.Time) Refusal {
 	message := err.Error()
 	if len(message) > maxMessageBytes {
@@ -32,20 +31,19 @@ func NewRefusal(err error, until time.Time) Refusal {
 	return Refusal{Words: message, Until: until}
 }
 
-// Stands tells whether it is too early to try the request again.
+// Stands reports whether it is too early to retry.
 func (r Refusal) Stands(now time.Time) bool { return now.Before(r.Until) }
 
-// Refusals remembers which requests the API server refused. The operator stores the API
-// server's message in a status. That message may be different each time, each difference would
-// be a change, and each change would cause the next try. So the request is not repeated, and
-// the message stays, until the refusal ends. Its zero value is ready to use; it is safe for
-// concurrent use.
+// Refusals tracks requests that the API server rejected. The operator stores the rejection message in a status. The
+// message may differ on every attempt, and each status change would trigger another attempt. To avoid that loop, the
+// request is not retried and the message is kept until the rejection expires. The zero value is ready to use and safe
+// for concurrent use.
 type Refusals struct {
 	mu    sync.Mutex
 	byKey map[types.NamespacedName]Refusal
 }
 
-// Note remembers a refusal until a time, and returns the message to store.
+// Note records a rejection that expires at until, and returns the message to store.
 func (r *Refusals) Note(key types.NamespacedName, err error, until time.Time) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -53,7 +51,7 @@ func (r *Refusals) Note(key types.NamespacedName, err error, until time.Time) st
 		r.byKey = map[types.NamespacedName]Refusal{}
 	}
 	for other, known := range r.byKey {
-		if until.Sub(known.Until) > time.Hour { // It was not asked for again, so the object is gone.
+		if until.Sub(known.Until) > time.Hour { // Never retried, so the object has been deleted.
 			delete(r.byKey, other)
 		}
 	}
@@ -62,8 +60,8 @@ func (r *Refusals) Note(key types.NamespacedName, err error, until time.Time) st
 	return refusal.Words
 }
 
-// Standing returns the message of a refusal and the time at which it ends. stands is false if
-// there is none.
+// Standing returns the message and expiry time of the rejection for key. active is false if there is none or it has
+// expired.
 func (r *Refusals) Standing(key types.NamespacedName, now time.Time) (message string, until time.Time, active bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

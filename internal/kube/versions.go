@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package kube has what every controller needs for the API server and that has nothing to do
-// with work items: it knows which objects in the caches are out of date, and what an error of
-// the API server means.
+// Package kube provides controller helpers that are independent of the WorkItem rules, such as detecting stale cache
+// entries and classifying API server errors.
 //
-// Nothing here makes a write safe: the resourceVersion in every write does that. This package
-// only saves requests that could not succeed.
+// Write safety comes from the resourceVersion in every write, not from this package, which only avoids requests that
+// could not succeed.
 package kube
 
 import (
@@ -21,42 +20,39 @@ import (
 )
 
 const (
-	// ConflictFor is how long a version counts as out of date after a write has conflicted with
-	// it. It is short, because a conflict can have another cause. Then no newer version comes.
+	// ConflictFor is how long a resourceVersion is considered stale after a write based on it conflicted. It is short
+	// because a conflict can have other causes, in which case no newer version arrives.
 	ConflictFor = 2 * time.Second
-	// WrittenFor is how long to wait until the cache has a version that this process wrote. If
-	// it takes longer, waiting does not help. An example is an etcd that was restored from a
-	// backup.
+	// WrittenFor is how long to wait for the cache to observe a write by this process. Waiting longer does not help,
+	// for example after etcd was restored from a backup.
 	WrittenFor = time.Minute
 )
 
-// Version has what this process knows about the newest version of one object, which may not be
-// in its cache yet. Its zero value knows nothing.
+// Version tracks the latest known resourceVersion of one object, which the cache may not have observed yet. The zero
+// value is ready to use.
 type Version struct {
-	// written is the newest version that this process has written, or got from the API server,
-	// and writtenAt is when.
+	// written is the latest resourceVersion that this process wrote or read from the API server, at writtenAt.
 	written   string
 	writtenAt time.Time
-	// conflicted is a version that a write has conflicted with, and conflictedAt is when.
+	// conflicted is a resourceVersion whose write conflicted, at conflictedAt.
 	conflicted   string
 	conflictedAt time.Time
 }
 
-// Wrote notes a version that the API server returned, to a write or to a read.
+// Wrote records a resourceVersion that the API server returned for a write or a read.
 func (v *Version) Wrote(obj client.Object, now time.Time) {
 	if !Older(obj.GetResourceVersion(), v.written) {
 		v.written, v.writtenAt = obj.GetResourceVersion(), now
 	}
 }
 
-// Outdated notes that a write based on this version conflicted.
+// Outdated records that a write based on obj's resourceVersion conflicted.
 func (v *Version) Outdated(obj client.Object, now time.Time) {
 	v.conflicted, v.conflictedAt = obj.GetResourceVersion(), now
 }
 
-// Behind tells whether an object from a cache is older than the one that the API server has.
-// The newer one normally comes soon. If it does not, the answer changes after ConflictFor or
-// WrittenFor.
+// Behind reports whether a cached object is stale. The cache normally catches up quickly. If it does not, Behind
+// returns false again after ConflictFor or WrittenFor.
 func (v *Version) Behind(obj client.Object, now time.Time) bool {
 	rv := obj.GetResourceVersion()
 	if Older(rv, v.written) && now.Sub(v.writtenAt) < WrittenFor {
@@ -69,12 +65,11 @@ func (v *Version) Behind(obj client.Object, now time.Time) bool {
 	return false
 }
 
-// Versions remembers the Version of each object. Its zero value is ready to use; it is
-// safe for concurrent use.
+// Versions tracks a Version per object. The zero value is ready to use and safe for concurrent use.
 type Versions struct {
 	mu    sync.Mutex
 	byUID map[types.UID]Version
-	// sweepAt is the number of objects at which old ones are removed next.
+	// sweepAt is the map size above which expired entries are next removed.
 	sweepAt int
 }
 
@@ -103,7 +98,7 @@ func (v *Versions) update(uid types.UID, change func(*Version)) {
 	}
 }
 
-// minSweepSize is the number of objects up to which old ones are never removed.
+// minSweepSize is the map size up to which expired entries are never swept.
 const minSweepSize = 4096
 
 func (v *Versions) sweep(now time.Time) {
@@ -126,8 +121,8 @@ func (v *Versions) Behind(obj client.Object, now time.Time) bool {
 	return false
 }
 
-// Older tells whether version a of an object is older than b. It is false if they cannot be
-// compared: then the precondition of the write decides.
+// Older reports whether resourceVersion a is older than b. It returns false if they are not comparable, which leaves
+// the decision to the write's precondition.
 func Older(a, b string) bool {
 	if b == "" {
 		return false

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package options reads the manager's flags. The manager has no other configuration, except the
-// objects in the cluster.
+// Package options defines and validates the manager's command-line flags.
 package options
 
 import (
@@ -24,59 +23,52 @@ const (
 	WorkItem = "workitem"
 	// Dispatcher is the controller that sends notifications and reports the state of providers.
 	Dispatcher = "dispatcher"
-	// Schedule is the controller that makes items that come back.
+	// Schedule is the controller that creates recurring items.
 	Schedule = "schedule"
-	// Source is the controller that makes items from the dates of other objects.
+	// Source is the controller that creates items from dates in other objects.
 	Source = "source"
-	// Answers is the page on which people answer messages.
+	// Answers serves the answer page, where users act on notifications.
 	Answers = "answers"
 )
 
-// knownControllers are all controllers.
 var knownControllers = []string{WorkItem, Dispatcher, Schedule, Source, Answers}
 
 // Options are the manager's flags.
 type Options struct {
-	// MetricsAddress, HealthAddress and TriggerAddress are the addresses that the manager
-	// listens on; "0" turns one off.
+	// MetricsAddress, HealthAddress and TriggerAddress are bind addresses. "0" disables the listener.
 	MetricsAddress, HealthAddress, TriggerAddress string
-	// ProfileAddress is the address for profiles of the manager; "0" turns it off.
+	// ProfileAddress is the pprof bind address. "0" disables it.
 	ProfileAddress string
-	// MetricsSecure serves metrics over HTTPS, to users who may get /metrics.
+	// MetricsSecure serves metrics over HTTPS, and only to users authorized to get /metrics.
 	MetricsSecure bool
-	// MetricsCertDir is the directory with tls.crt and tls.key for the metrics, which are read
-	// again when they change. If it is empty, the manager makes a self-signed certificate.
+	// MetricsCertDir holds tls.crt and tls.key for the metrics server. They are reloaded when they change. If it is
+	// empty, a self-signed certificate is generated.
 	MetricsCertDir string
-	// TriggerCertDir is the same for the HTTP trigger.
+	// TriggerCertDir is like MetricsCertDir, for the HTTP trigger.
 	TriggerCertDir string
-	// LeaderElect makes one replica at a time commit transitions. That is not needed for
-	// safety. It saves the other replicas writes that would lose a race.
+	// LeaderElect lets only the leader commit transitions. It is not needed for safety, but avoids conflicting writes.
 	LeaderElect bool
-	// LeaderElectionNamespace is the namespace of the election's Lease. If it is empty, the
-	// manager's own namespace is used.
+	// LeaderElectionNamespace is the namespace of the leader election Lease. It defaults to the manager's own.
 	LeaderElectionNamespace string
-	// Controllers are the controllers that run.
+	// Controllers lists the enabled controllers.
 	Controllers []string
-	// WatchNamespaces are the namespaces that the manager watches; empty for all.
+	// WatchNamespaces restricts the manager to these namespaces. Empty means all.
 	WatchNamespaces []string
-	// AllowProviderCIDRs are address ranges that providers may have although they are blocked
-	// by default.
+	// AllowProviderCIDRs lists address ranges that providers may connect to although they are blocked by default.
 	AllowProviderCIDRs []netip.Prefix
-	// Proxy is the HTTP proxy for calls to providers.
+	// Proxy is the HTTP proxy for requests to providers.
 	Proxy Proxy
-	// AnswerURL is the address of the page on which people answer messages; empty for messages without
-	// a link to it.
+	// AnswerURL is the external base URL of the answer page. If it is empty, messages contain no answer links.
 	AnswerURL string
-	// AnswerKeyDir is the directory with the keys that sign these links. It is read again each time.
+	// AnswerKeyDir holds the keys that sign answer links. It is re-read on every use.
 	AnswerKeyDir string
-	// AnswerAddress is the address that the page is served on.
+	// AnswerAddress is the bind address of the answer page.
 	AnswerAddress string
-	// GracePeriod is how long running calls may go on when the manager stops.
+	// GracePeriod is how long in-flight delivery attempts may continue during shutdown.
 	GracePeriod time.Duration
 }
 
-// Bind adds the flags to a flag set. The flags for the kubeconfig and for the logger are added
-// by the libraries that own them.
+// Bind adds the flags to fs. The kubeconfig and logging flags are added by the libraries that own them.
 func (o *Options) Bind(fs *flag.FlagSet) {
 	o.Controllers = []string{WorkItem, Dispatcher}
 	fs.StringVar(&o.MetricsAddress, "metrics-bind-address", ":8080", "The address to serve metrics on. 0 turns them off.")
@@ -144,10 +136,10 @@ func splitList(value string) []string {
 	return out
 }
 
-// Runs tells whether the manager runs a controller.
+// Runs reports whether the named controller is enabled.
 func (o *Options) Runs(controller string) bool { return slices.Contains(o.Controllers, controller) }
 
-// Triggers tells whether the manager serves the HTTP trigger.
+// Triggers reports whether the HTTP trigger is enabled.
 func (o *Options) Triggers() bool { return o.TriggerAddress != "0" && o.TriggerAddress != "" }
 
 // Validate checks flags that depend on each other.
@@ -191,8 +183,7 @@ func (o *Options) validateAnswers() error {
 	return nil
 }
 
-// maxAnswerURLLength is how many characters the address of the page has at most.
 const maxAnswerURLLength = 253
 
-// needsEscaping tells whether a character of an address changes when it is written into HTML or JSON.
+// needsEscaping reports whether c would have to be escaped in a URL embedded in HTML or JSON.
 func needsEscaping(c rune) bool { return c <= ' ' || c > '~' || strings.ContainsRune(`"'<>&\`+"`", c) }

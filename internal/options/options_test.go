@@ -105,7 +105,7 @@ func TestValidFlags(t *testing.T) {
 	}
 }
 
-// A bad flag is refused with words that say which value is wrong and what to write.
+// The error for an invalid flag names the wrong value and the remedy.
 func TestInvalidFlags(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {

@@ -12,20 +12,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 )
 
-// Proxy is the HTTP proxy for calls to providers.
+// Proxy configures the HTTP proxy for requests to providers.
 type Proxy struct {
-	// URL is the address of the proxy; empty for none. It may have a user and a password, so it
-	// must never be printed.
+	// URL is the proxy URL, or empty for no proxy. It may contain credentials and must never be printed.
 	URL string
-	// Exceptions are the receivers that are called directly, in the format of NO_PROXY.
+	// Exceptions lists the receivers that bypass the proxy, in NO_PROXY format.
 	Exceptions string
-	// Parsed is the result of Validate; nil for no proxy.
+	// Parsed is set by Validate. It is nil if there is no proxy.
 	Parsed delivery.Proxy
 }
 
 func (p *Proxy) bind(fs *flag.FlagSet) {
-	// validate checks the URL, not the flag package: that would print a wrong one, with its
-	// password.
+	// The URL is checked in validate because the flag package would print an invalid value, including its password.
 	fs.StringVar(&p.URL, "provider-proxy", "", "The HTTP proxy for calls to providers, such as http://proxy.example.com:3128. Take a user and a password from environment variables, as in http://$(PROXY_USER):$(PROXY_PASSWORD)@proxy.example.com:3128.")
 	fs.StringVar(&p.Exceptions, "provider-no-proxy", "", "The hosts, domains and address ranges to call without --provider-proxy, separated by commas, such as .corp.example.com,10.0.0.0/8. Names that end in .svc or .cluster.local are always called without it.")
 }

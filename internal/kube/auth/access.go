@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package auth authenticates and authorizes HTTP requests with the API server: a TokenReview
-// says who sent a bearer token, and a SubjectAccessReview says what that user may do. Nothing
-// is cached, so a token or a right that is revoked has no effect any more.
+// Package auth authenticates and authorizes HTTP requests through the API server, using a TokenReview for the bearer
+// token and a SubjectAccessReview for the user. Results are not cached, so revoking a token or permission takes effect
+// immediately.
 //
-// It also finds out which rights this process has itself; see Own.
+// It also checks the permissions of this process itself; see Own.
 package auth
 
 import (
@@ -24,27 +24,27 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// reviewTimeout is how long a request to the API server may take.
+// reviewTimeout limits each review request to the API server.
 const reviewTimeout = 10 * time.Second
 
 var (
 	// ErrUnauthenticated means that a request has no bearer token that the API server accepts.
 	ErrUnauthenticated = errors.New("a bearer token that the API server accepts is needed")
-	// ErrForbidden means that the caller may not do what the request asks for.
+	// ErrForbidden means that the caller is not authorized for the request.
 	ErrForbidden = errors.New("not allowed")
 )
 
-// TokenReviews asks the API server whose token it is.
+// TokenReviews is a client for TokenReviews.
 type TokenReviews interface {
 	Create(ctx context.Context, review *authenticationv1.TokenReview, opts metav1.CreateOptions) (*authenticationv1.TokenReview, error)
 }
 
-// SubjectReviews asks the API server what a user may do.
+// SubjectReviews is a client for SubjectAccessReviews.
 type SubjectReviews interface {
 	Create(ctx context.Context, review *authorizationv1.SubjectAccessReview, opts metav1.CreateOptions) (*authorizationv1.SubjectAccessReview, error)
 }
 
-// Reviewer asks the API server about callers. Its methods are safe for concurrent use.
+// Reviewer authenticates and authorizes callers through the API server. It is safe for concurrent use.
 type Reviewer struct {
 	tokens TokenReviews
 	access SubjectReviews
@@ -55,7 +55,7 @@ func New(tokens TokenReviews, access SubjectReviews) *Reviewer {
 	return &Reviewer{tokens: tokens, access: access}
 }
 
-// NewForConfig returns a Reviewer for the API server of a configuration.
+// NewForConfig returns a Reviewer for the cluster that cfg points to.
 func NewForConfig(cfg *rest.Config, c *http.Client) (*Reviewer, error) {
 	tokens, err := authenticationclient.NewForConfigAndClient(cfg, c)
 	if err != nil {
@@ -68,8 +68,7 @@ func NewForConfig(cfg *rest.Config, c *http.Client) (*Reviewer, error) {
 	return New(tokens.TokenReviews(), access.SubjectAccessReviews()), nil
 }
 
-// Authenticate finds out who makes a request. The error is ErrUnauthenticated, or says why the
-// API server could not be asked.
+// Authenticate returns the user who sent req. The error is ErrUnauthenticated unless the review itself failed.
 func (r *Reviewer) Authenticate(ctx context.Context, req *http.Request) (authenticationv1.UserInfo, error) {
 	token := bearerToken(req)
 	if token == "" {
@@ -89,7 +88,7 @@ func (r *Reviewer) Authenticate(ctx context.Context, req *http.Request) (authent
 	return review.Status.User, nil
 }
 
-// bearerToken returns the bearer token of a request (RFC 6750, section 2.1); empty if it has none.
+// bearerToken returns the bearer token of req (RFC 6750, section 2.1), or "" if there is none.
 func bearerToken(req *http.Request) string {
 	scheme, token, found := strings.Cut(req.Header.Get("Authorization"), " ")
 	if !found || !strings.EqualFold(scheme, "Bearer") {
@@ -98,16 +97,15 @@ func bearerToken(req *http.Request) string {
 	return strings.TrimSpace(token)
 }
 
-// Wanted is what a user wants to do. Either Resource or Path is set.
+// Wanted describes the action to authorize. Exactly one of Resource and Path is set.
 type Wanted struct {
-	// Resource is the verb and the resource; nil for a path.
+	// Resource is set for a resource request.
 	Resource *authorizationv1.ResourceAttributes
-	// Path is the verb and the path; nil for a resource.
+	// Path is set for a non-resource request.
 	Path *authorizationv1.NonResourceAttributes
 }
 
-// Authorize finds out whether a user may do something. The error is ErrForbidden, or says why
-// the API server could not be asked.
+// Authorize checks that user may perform the action. The error is ErrForbidden unless the review itself failed.
 func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo, attrs Wanted) error {
 	ctx, stop := context.WithTimeout(ctx, reviewTimeout)
 	defer stop()

@@ -13,9 +13,9 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
 
-// Metrics is the filter of a metrics server. It admits users who may get the requested path,
-// such as /metrics, by a rule with nonResourceURLs in a ClusterRole. It answers 401 without a
-// valid token, 403 without the right, and 500 if the API server could not be asked.
+// Metrics returns a metrics server filter that admits users whose ClusterRole allows get on the requested path, such as
+// /metrics, through nonResourceURLs. It responds with 401 without a valid token, 403 without the permission, and 500 if
+// a review fails.
 func Metrics(cfg *rest.Config, c *http.Client) (metricsserver.Filter, error) {
 	reviewer, err := NewForConfig(cfg, c)
 	if err != nil {

@@ -23,46 +23,44 @@ import (
 )
 
 const (
-	// missingRetryInterval is the pause before the API server is asked again for missing rights.
+	// missingRetryInterval is how often missing permissions are checked again.
 	missingRetryInterval = 5 * time.Second
-	// recheckInterval is the shortest pause before it is asked whether the others are still there. The longest
-	// one is half as long again, so that replicas that started together do not ask together.
+	// recheckInterval is the minimum interval between checks of all permissions. Up to 50% jitter is added so that
+	// replicas that started together do not check at the same time.
 	recheckInterval = 5 * time.Minute
 )
 
-// SelfReviews asks the API server whether this process has a right.
+// SelfReviews is a client for SelfSubjectAccessReviews.
 type SelfReviews interface {
 	Create(ctx context.Context, review *authorizationv1.SelfSubjectAccessReview, opts metav1.CreateOptions) (*authorizationv1.SelfSubjectAccessReview, error)
 }
 
-// SelfRules asks the API server for the rules that give this process its rights in a namespace.
+// SelfRules is a client for SelfSubjectRulesReviews.
 type SelfRules interface {
 	Create(ctx context.Context, review *authorizationv1.SelfSubjectRulesReview, opts metav1.CreateOptions) (*authorizationv1.SelfSubjectRulesReview, error)
 }
 
-// Own checks whether this process has every right that it needs, in every namespace that it
-// watches. Its methods are safe for concurrent use.
+// Own checks that this process has the permissions it needs in every watched namespace. It is safe for concurrent use.
 type Own struct {
 	reviews SelfReviews
 	rules   SelfRules
 	log     logr.Logger
-	// required has the rights that this process needs, by namespace.
+	// required holds the required permissions by namespace.
 	required map[string][]Right
 
 	mu sync.Mutex
-	// checked tells that the API server has answered for every right at least once.
+	// checked is true once every permission has been checked at least once.
 	checked bool
-	// namespaces are the namespaces that this process watches.
+	// namespaces are the watched namespaces.
 	namespaces []string
-	// missing has the rights that this process does not have yet, by namespace.
+	// missing holds the missing permissions by namespace.
 	missing map[string][]Right
-	// lastLogged has the missing rights that were logged last, by namespace.
+	// lastLogged holds the most recently logged list of missing permissions by namespace.
 	lastLogged map[string]string
 }
 
-// NewOwn returns an Own for rights that this process needs in each of these namespaces, or in
-// all namespaces if there are none, and for rights that it needs everywhere: in the whole
-// cluster.
+// NewOwn returns an Own that requires the namespaced permissions in each of namespaces (in all namespaces if there are
+// none) and the clusterWide permissions at cluster scope.
 func NewOwn(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, namespaced, clusterWide []Right) *Own {
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
@@ -77,7 +75,7 @@ func NewOwn(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []
 	}
 }
 
-// Watch asks until ctx ends: soon for rights that are missing, and now and then for all of them.
+// Watch checks permissions until ctx is done: missing ones frequently, and all of them periodically.
 func (o *Own) Watch(ctx context.Context) {
 	retry, recheck := time.NewTimer(0), time.NewTimer(wait.Jitter(recheckInterval, 0.5))
 	defer retry.Stop()
@@ -99,8 +97,8 @@ func (o *Own) Watch(ctx context.Context) {
 	}
 }
 
-// CheckMissing asks once for every right that is known to be missing. It returns whether all rights are there, and
-// logs what has changed.
+// CheckMissing checks the permissions known to be missing and logs any change. It reports whether all permissions are
+// now granted.
 func (o *Own) CheckMissing(ctx context.Context) (complete bool) {
 	o.mu.Lock()
 	toCheck := maps.Clone(o.missing)
@@ -108,8 +106,8 @@ func (o *Own) CheckMissing(ctx context.Context) (complete bool) {
 	return o.check(ctx, toCheck)
 }
 
-// CheckAll does the same for every right, in case one was taken away. While that is not so, it makes one request
-// for each namespace.
+// CheckAll is like CheckMissing but checks every permission, to detect revocations. As long as the rules grant them
+// all, it needs only one request per namespace.
 func (o *Own) CheckAll(ctx context.Context) (complete bool) {
 	toCheck := map[string][]Right{}
 	for namespace, permissions := range o.required {
@@ -118,14 +116,14 @@ func (o *Own) CheckAll(ctx context.Context) (complete bool) {
 	return o.check(ctx, toCheck)
 }
 
-// filterUnlisted returns the rights that no rule gives to this process. It may have them all the same: not every
+// filterUnlisted returns the permissions that no listed rule grants. The process may still have them, because not every
 // authorizer lists its rules.
 func (o *Own) filterUnlisted(ctx context.Context, namespace string, permissions []Right) []Right {
 	if len(permissions) == 0 {
 		return nil
 	}
 	if namespace == metav1.NamespaceAll {
-		// There are no rules without a namespace. Nobody gives a right in this one alone.
+		// A rules review requires a namespace. Use one in which only cluster-wide bindings are expected to apply.
 		namespace = "kube-node-lease"
 	}
 	ctx, stop := context.WithTimeout(ctx, reviewTimeout)
@@ -139,7 +137,7 @@ func (o *Own) filterUnlisted(ctx context.Context, namespace string, permissions 
 	})
 }
 
-// check asks for these rights, by namespace.
+// check reviews the given permissions, keyed by namespace, and records the missing ones.
 func (o *Own) check(ctx context.Context, toCheck map[string][]Right) (complete bool) {
 	complete = true
 	for namespace, permissions := range toCheck {
@@ -157,7 +155,7 @@ func (o *Own) check(ctx context.Context, toCheck map[string][]Right) (complete b
 	return complete
 }
 
-// findMissing returns the rights that this process does not have.
+// findMissing returns the permissions that the API server denies.
 func (o *Own) findMissing(ctx context.Context, namespace string, permissions []Right) (missing []Right, err error) {
 	for _, permission := range permissions {
 		ctx, stop := context.WithTimeout(ctx, reviewTimeout)
@@ -199,8 +197,8 @@ func (o *Own) recordMissing(namespace string, missing []Right) {
 
 var errMissingPermissions = errors.New("this process does not have all rights that it needs")
 
-// Ready returns nil if this process can work in at least one namespace. So one broken namespace
-// does not stop the work in the others. Otherwise the error lists the missing rights.
+// Ready returns nil if this process can work in at least one namespace, so that one misconfigured namespace does not
+// block the others. Otherwise the error lists the missing permissions.
 func (o *Own) Ready() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -219,7 +217,7 @@ func (o *Own) Ready() error {
 	return fmt.Errorf("rights are missing %s", strings.Join(problems, "; "))
 }
 
-// formatPermissions lists rights in one line, sorted.
+// formatPermissions returns a sorted, comma-separated list.
 func formatPermissions(permissions []Right) string {
 	names := make([]string, 0, len(permissions))
 	for _, permission := range slices.SortedFunc(slices.Values(permissions), func(a, b Right) int {

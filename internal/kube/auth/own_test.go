@@ -21,7 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// fakeAuthorizer allows everything but what is denied: a verb and a resource, in a namespace.
+// fakeAuthorizer allows everything except the entries in denied, which have the form "namespace: verb resource".
 type fakeAuthorizer struct {
 	mu     sync.Mutex
 	denied []string
@@ -48,9 +48,9 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 	for name, c := range map[string]struct {
 		namespaces []string
 		authorizer *fakeAuthorizer
-		// lacks is what the readiness check names; empty if it is ready.
+		// lacks is the expected part of the readiness error, or empty if the check should pass.
 		lacks string
-		// log is what is logged.
+		// log is the expected part of the log output.
 		log string
 	}{
 		"everything":                {authorizer: &fakeAuthorizer{}},
@@ -92,7 +92,7 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 	}
 }
 
-// fakeRulesReviews lists the rules of an authorizer that has the installed roles and allows what it lists.
+// fakeRulesReviews responds to SelfSubjectRulesReviews with the configured rules.
 type fakeRulesReviews struct {
 	*fakeAuthorizer
 
@@ -108,7 +108,7 @@ func (l *fakeRulesReviews) Create(_ context.Context, review *authorizationv1.Sel
 	return review, l.err
 }
 
-// rulesGranting are rules that give these rights, and some more.
+// rulesGranting returns rules that grant the given permissions and a few unrelated ones.
 func rulesGranting(rights []Right) []authorizationv1.ResourceRule {
 	out := []authorizationv1.ResourceRule{{Verbs: []string{"*"}, APIGroups: []string{"example.com"}, Resources: []string{"*"}}}
 	for _, r := range rights {
@@ -176,7 +176,7 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 	})
 }
 
-// Not every authorizer lists its rules, and a process need not be allowed to ask for them.
+// Not every authorizer lists its rules, and the rules review itself may be forbidden.
 func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 	t.Parallel()
 	rights, err := Rights(PartDispatcher)
@@ -198,7 +198,6 @@ func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 	}
 }
 
-// What is asked for are the rights of the installed roles.
 func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 	t.Parallel()
 	for _, part := range []string{PartWorkItem, PartDispatcher, PartCallers} {

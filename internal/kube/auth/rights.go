@@ -16,35 +16,35 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// The parts of the manager. Each has a role of its own.
+// The components of the manager. Each has its own role.
 const (
 	// PartWorkItem commits transitions.
 	PartWorkItem = "workitem"
 	// PartDispatcher sends notifications and reports the state of providers.
 	PartDispatcher = "dispatcher"
-	// PartPlanner makes items from schedules and dates.
+	// PartPlanner creates items from schedules and sources.
 	PartPlanner = "planner"
-	// PartAnswers takes answers from people who have a link.
+	// PartAnswers applies the actions that users submit through answer links.
 	PartAnswers = "answers"
-	// PartCallers authenticates callers and finds the addresses of the API servers.
+	// PartCallers authenticates callers and discovers the API server addresses.
 	PartCallers = "callers"
 )
 
-// roles has copies of the roles that are installed. make manifests writes both.
+// roles holds copies of the installed roles. "make manifests" generates both.
 //
 //go:embed roles
 var roles embed.FS
 
-// Right is a verb on a resource.
+// Right is an RBAC permission: one verb on one resource.
 type Right struct {
-	// Verb, Group and Resource are written as in a role, with a subresource after a slash.
+	// Verb, Group and Resource use RBAC rule syntax, in which a subresource follows a slash.
 	Verb, Group, Resource string
-	// Name is the name of the only object that the right is for; empty for all objects.
+	// Name restricts the permission to one object. Empty means all objects.
 	Name string
 }
 
-// String returns the right as kubectl auth can-i takes it: update
-// workitems.workitem.dev/status.
+// String formats the permission like the arguments of "kubectl auth can-i", for example "update
+// workitems.workitem.dev/status".
 func (r Right) String() string {
 	resource, subresource, found := strings.Cut(r.Resource, "/")
 	out := r.Verb + " " + resource
@@ -60,14 +60,13 @@ func (r Right) String() string {
 	return out
 }
 
-// isEssential tells whether notifications are not delivered without the right. Without the right to
-// create Events, only the Events are missing. The right to read Secrets may be limited to those
-// that providers need.
+// isEssential reports whether delivery depends on the permission. Without permission to create Events, only the Events
+// are lost, and access to Secrets may be restricted to those that providers use.
 func (r Right) isEssential() bool {
 	return r.Group == v1alpha1.GroupName || r.Group == "coordination.k8s.io"
 }
 
-// isGrantedBy tells whether a rule gives the right.
+// isGrantedBy reports whether rule grants the permission.
 func (r Right) isGrantedBy(rule authorizationv1.ResourceRule) bool {
 	has := func(all []string, one string) bool {
 		return slices.Contains(all, one) || slices.Contains(all, rbacv1.VerbAll)
@@ -76,7 +75,7 @@ func (r Right) isGrantedBy(rule authorizationv1.ResourceRule) bool {
 		(len(rule.ResourceNames) == 0 || slices.Contains(rule.ResourceNames, r.Name))
 }
 
-// Rights returns the rights in the roles of these parts, each once.
+// Rights returns the deduplicated permissions in the roles of the given components.
 func Rights(components ...string) ([]Right, error) {
 	var out []Right
 	for _, component := range components {

@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Only makes a controller reconcile only while this replica leads. Requests at other times are
-// dropped, so the controller also needs EachTerm as a source. A pass that is running when a
-// term ends goes on. That is safe: its writes carry the version that it has read.
+// Only wraps a reconciler so that it runs only while this replica is the leader. Other requests are dropped, so the
+// controller also needs EachTerm as a source. A reconcile that is running when the term ends continues. That is safe
+// because its writes carry the resourceVersion it read.
 func (e *Election) Only(next reconcile.Reconciler) reconcile.Reconciler {
 	return reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 		if !e.Leads() {
@@ -25,8 +25,8 @@ func (e *Election) Only(next reconcile.Reconciler) reconcile.Reconciler {
 	})
 }
 
-// EachTerm makes a controller reconcile everything at the beginning of each term, as it does
-// when it starts. all lists the requests.
+// EachTerm returns a source that enqueues the result of listRequests at the start of each term, so that the controller
+// reconciles all objects as it does at startup.
 func (e *Election) EachTerm(listRequests func(ctx context.Context) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		go func() {
@@ -45,8 +45,8 @@ func (e *Election) EachTerm(listRequests func(ctx context.Context) []reconcile.R
 	})
 }
 
-// enqueueLowPriority adds requests with the low priority that objects have when a controller starts. So new
-// changes come first.
+// enqueueLowPriority enqueues requests with the priority of a controller's initial list, so that new changes are
+// reconciled first.
 func enqueueLowPriority(queue workqueue.TypedRateLimitingInterface[reconcile.Request], requests []reconcile.Request) {
 	if pq, ok := queue.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
 		priority := handler.LowPriority

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package leaderelection lets one replica at a time commit transitions on schedule.
+// Package leaderelection elects one replica to commit transitions when they become due.
 //
-// That saves the other replicas the writes that would lose a race. Nothing else depends on it:
-// the resourceVersion that a write carries makes the write safe. So a process that loses the
-// leadership goes on. It finishes its calls, records their outcomes, and may lead again.
+// The election is only an optimization that spares the other replicas conflicting writes. Safety comes from the
+// resourceVersion in each write. A replica that loses leadership therefore keeps running: it finishes its delivery
+// attempts, records their outcomes, and may be elected again.
 package leaderelection
 
 import (
@@ -21,35 +21,34 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// These are the defaults of controller-runtime, which managers of earlier versions use. All
-// replicas must use the same values, or two could lead at the same time.
+// These are the controller-runtime defaults, which earlier versions of the manager use. All replicas must use the same
+// values, or there could be two leaders at once.
 const (
-	// leaseDuration is how long other replicas wait for a leader that does not renew its lock.
+	// leaseDuration is how long other replicas wait for a leader that stops renewing its lock.
 	leaseDuration = 15 * time.Second
-	// RenewDeadline is how long a leader tries to renew its lock before it stops leading.
+	// RenewDeadline is how long the leader tries to renew its lock before it steps down.
 	RenewDeadline = 10 * time.Second
-	// retryPeriod is the pause between two attempts to get the lock or to renew it.
+	// retryPeriod is the interval between attempts to acquire or renew the lock.
 	retryPeriod = 2 * time.Second
 )
 
-// Election makes a replica take part in an election for as long as it runs.
+// Election keeps a replica in a leader election for as long as it runs.
 type Election struct {
 	elector *leaderelection.LeaderElector
 	log     logr.Logger
 
 	mu sync.Mutex
-	// term is closed when the latest term of this replica ends; nil before the first term.
+	// term is closed when this replica's latest term ends. It is nil before the first term.
 	term <-chan struct{}
 	// nextTerm is closed when the next term begins.
 	nextTerm chan struct{}
 }
 
-// Election does not need the manager's own leader election, which is off. So the manager starts
-// it at once and stops it last: a replica that stops leads until its calls have ended.
+// The manager's built-in leader election is disabled, so it starts an Election immediately and stops it last. During
+// shutdown a replica remains the leader until its delivery attempts have finished.
 var _ manager.Runnable = &Election{}
 
-// New returns an election for a lock. name is its label in the metric
-// leader_election_master_status.
+// New returns an Election that uses lock. name is its label in the leader_election_master_status metric.
 func New(name string, lock resourcelock.Interface, log logr.Logger) (*Election, error) {
 	e := &Election{log: log, nextTerm: make(chan struct{})}
 	var err error
@@ -65,14 +64,14 @@ func New(name string, lock resourcelock.Interface, log logr.Logger) (*Election, 
 	return e, nil
 }
 
-// Start implements manager.Runnable. After it has lost a term, it lets the others try first.
+// Start implements manager.Runnable. After losing leadership it waits, so that other replicas can try first.
 func (e *Election) Start(ctx context.Context) error {
 	wait.UntilWithContext(logr.NewContext(ctx, e.log), e.elector.Run, retryPeriod)
 	return nil
 }
 
-// onStartedLeading begins a term, which lasts as long as its context. It runs in a goroutine of its own, so
-// the term may already be over.
+// onStartedLeading begins a term, which lasts until its context is done. It runs in its own goroutine, so the term may
+// already be over.
 func (e *Election) onStartedLeading(term context.Context) {
 	if !e.beginTerm(term) {
 		return
@@ -94,14 +93,14 @@ func (e *Election) beginTerm(term context.Context) bool {
 	return true
 }
 
-// Leads tells whether this replica leads.
+// Leads reports whether this replica is the leader.
 func (e *Election) Leads() bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.isLeaderLocked()
 }
 
-// isLeaderLocked is Leads for a caller that holds the mutex.
+// isLeaderLocked is Leads for callers that hold e.mu.
 func (e *Election) isLeaderLocked() bool {
 	if e.term == nil {
 		return false
@@ -114,8 +113,7 @@ func (e *Election) isLeaderLocked() bool {
 	}
 }
 
-// leaderState returns whether this replica leads, and a channel that is closed when its next term
-// begins.
+// leaderState returns whether this replica is the leader, and a channel that is closed when its next term begins.
 func (e *Election) leaderState() (isLeader bool, nextTerm <-chan struct{}) {
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -27,31 +27,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 )
 
-// electionName is what the elections of the tests are called.
 const electionName = "test"
 
-// fakeLockServer keeps the one record that replicas elect by.
+// fakeLockServer stores the leader election record that the replicas share.
 type fakeLockServer struct {
-	// name is the election's; electionName if empty.
+	// name is the election name. It defaults to electionName.
 	name    string
 	mu      sync.Mutex
 	record  *resourcelock.LeaderElectionRecord
 	version int
 }
 
-// fakeLock is how a replica reaches the server.
+// fakeLock is one replica's client for a fakeLockServer.
 type fakeLock struct {
 	server *fakeLockServer
 	name   string
-	// outage says what becomes of requests while the server cannot be reached.
+	// outage, if set, handles all requests in place of the server.
 	outage func(ctx context.Context) error
-	// version is the one that was read or written last.
+	// version is the record version last read or written.
 	version int
 }
 
 var _ resourcelock.Interface = &fakeLock{}
 
-// refuseConnection and hanging are the ways in which a server can be away.
+// refuseConnection and hangUntilTimeout simulate two kinds of outage.
 func refuseConnection(context.Context) error { return errors.New("connection refused") }
 
 func hangUntilTimeout(ctx context.Context) error {
@@ -67,7 +66,7 @@ func (l *fakeLock) setOutage(outage func(context.Context) error) {
 	l.outage = outage
 }
 
-// do makes a request, unless the server is away.
+// do runs request, unless there is an outage.
 func (l *fakeLock) do(ctx context.Context, request func() error) error {
 	l.server.mu.Lock()
 	outage := l.outage
@@ -132,7 +131,7 @@ func (l *fakeLock) Identity() string { return l.name }
 // Describe implements resourcelock.Interface.
 func (l *fakeLock) Describe() string { return "the test's election" }
 
-// replica is one that takes part in an election.
+// replica is a participant in an election.
 type replica struct {
 	*fakeLock
 	*leaderelection.Election
@@ -140,7 +139,7 @@ type replica struct {
 	ended chan struct{}
 }
 
-// join has another replica take part, until the end of the test.
+// join starts a replica that runs until the test ends.
 func (s *fakeLockServer) join(t *testing.T, name string) *replica {
 	t.Helper()
 	l := &fakeLock{server: s, name: name}
@@ -159,7 +158,7 @@ func (s *fakeLockServer) join(t *testing.T, name string) *replica {
 	return r
 }
 
-// wantLeaders waits for a time, and fails the test unless these replicas lead then.
+// wantLeaders waits for the given duration and then checks that exactly the named replicas are leaders.
 func wantLeaders(t *testing.T, after time.Duration, all []*replica, want ...string) {
 	t.Helper()
 	time.Sleep(after)
@@ -175,12 +174,12 @@ func wantLeaders(t *testing.T, after time.Duration, all []*replica, want ...stri
 	}
 }
 
-// The longest times between an event and what follows from it.
+// Upper bounds for leadership changes.
 const (
-	// acquireTimeout is how soon a free lock is taken; a request that hangs is given up as soon.
+	// acquireTimeout bounds acquiring a free lock. It is also the timeout of a hanging request.
 	acquireTimeout = 5 * time.Second
-	// failoverTimeout is how long a lock that is not renewed lasts for the others. They need one retry to observe
-	// the last renewal, and another one to take the lock after it has expired.
+	// failoverTimeout bounds taking over a lock that is no longer renewed. The other replicas need one retry to observe
+	// the last renewal, and another to acquire the lock after it expires.
 	failoverTimeout = 15*time.Second + 2*acquireTimeout
 )
 
@@ -223,7 +222,7 @@ func TestFailoverWhenLeaderIsPartitioned(t *testing.T) {
 	})
 }
 
-// masterStatus is the metric by which people see which replica leads.
+// masterStatus returns the value of leader_election_master_status for an election.
 func masterStatus(t *testing.T, election string) float64 {
 	t.Helper()
 	families, err := crmetrics.Registry.Gather()
@@ -302,7 +301,7 @@ func TestEachTermEnqueuesAllObjects(t *testing.T) {
 		work(acquireTimeout, "a", "b")
 		leader.setOutage(refuseConnection)
 		time.Sleep(time.Minute)
-		queue.Add(request("b")) // It is due, and nobody leads.
+		queue.Add(request("b")) // The item becomes due while there is no leader.
 		work(time.Second)
 		leader.setOutage(nil)
 		work(2*acquireTimeout, "a", "b")

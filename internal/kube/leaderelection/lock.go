@@ -11,13 +11,13 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 )
 
-// diagnosticLock is a lock that tells in the log why nobody can lead, if its namespace does not
-// exist. client-go only repeats the API server's answer, every two seconds.
+// diagnosticLock logs an actionable error if the namespace of the Lease does not exist. client-go only logs the API
+// server's response, every two seconds.
 type diagnosticLock struct {
 	resourcelock.Interface
 
 	log logr.Logger
-	// logged keeps it to one line for as long as the namespace is missing.
+	// logged suppresses repeats while the namespace stays missing.
 	logged bool
 }
 

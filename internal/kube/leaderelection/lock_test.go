@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 )
 
-// missingNamespaceLock is a lock whose namespace does not exist until found is true.
+// missingNamespaceLock fails with NotFound until namespaceExists is set.
 type missingNamespaceLock struct {
 	*fakeLock
 

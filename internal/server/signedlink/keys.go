@@ -14,27 +14,26 @@ import (
 )
 
 const (
-	// initialKeyName is the name of the key that needs no date: there is none before it.
+	// initialKeyName is the file name of the first key, which needs no start date.
 	initialKeyName = "key"
-	// minKeyBytes is how many bytes a key has at least.
+	// minKeyBytes and maxKeyBytes bound the length of a key.
 	minKeyBytes = 32
-	// maxKeyBytes is how many bytes of a key are read.
 	maxKeyBytes = 4096
 )
 
-// Key is a key that signs links.
+// Key is a link signing key.
 type Key struct {
-	// From is the day from which on it does; zero for the first key.
+	// From is the date on which the key takes effect. It is zero for the initial key.
 	From time.Time
-	// Secret is the key.
+	// Secret is the HMAC key.
 	Secret []byte
 }
 
-// Keys are the keys that sign links, the oldest first.
+// Keys is a list of signing keys, oldest first.
 type Keys []Key
 
-// secretAt is the key for what was committed at a time. A key that is added for a day to come changes no
-// signature of anything before.
+// secretAt returns the secret for transitions committed at t. Adding a key with a future date therefore changes no
+// existing signature.
 func (k Keys) secretAt(t time.Time) []byte {
 	for _, key := range slices.Backward(k) {
 		if !t.Before(key.From) {
@@ -44,9 +43,9 @@ func (k Keys) secretAt(t time.Time) []byte {
 	return k[0].Secret
 }
 
-// ReadKeys reads keys from files, as a mounted Secret has them. The first one is called key, and each
-// further one as the day from which on it counts, such as 2027-03-01. The error names those that cannot be
-// used; the others are returned all the same.
+// ReadKeys reads the keys from a directory such as a mounted Secret. The initial key is named "key", and each later one
+// after the date on which it takes effect, such as 2027-03-01. If some keys are invalid, ReadKeys returns the valid
+// ones together with an error that names the others.
 func ReadKeys(dir fs.FS) (Keys, error) {
 	entries, err := fs.ReadDir(dir, ".")
 	if err != nil {
@@ -57,7 +56,7 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 	for _, entry := range entries {
 		name := entry.Name()
 		if strings.HasPrefix(name, ".") {
-			continue // The kubelet keeps the versions of a Secret there.
+			continue // The kubelet keeps Secret revisions in dot-prefixed entries.
 		}
 		key := Key{}
 		if name != initialKeyName {
@@ -67,7 +66,7 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 			}
 		}
 		if key.Secret, err = readKey(dir, name); errors.Is(err, fs.ErrNotExist) {
-			continue // It is being removed.
+			continue // The key is being removed.
 		} else if err != nil {
 			errs = append(errs, err)
 			continue
@@ -86,7 +85,7 @@ func readKey(dir fs.FS, name string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading a key for links: %w", err)
 	}
-	content = bytes.TrimSpace(content) // A file, and so a Secret, often ends with a line break.
+	content = bytes.TrimSpace(content) // Key files often end with a newline.
 	if len(content) < minKeyBytes || len(content) > maxKeyBytes {
 		return nil, fmt.Errorf("the key %q for links has %d characters: it needs %d or more, at most %d; make one with: openssl rand -hex 32", name, len(content), minKeyBytes, maxKeyBytes)
 	}

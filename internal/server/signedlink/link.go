@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package signedlink makes and reads the links in messages, by which people answer without kubectl.
+// Package signedlink creates and verifies answer links, which let recipients act on an item without kubectl.
 //
-// A link ends with a token: what it is good for, and a signature. The body of a message is frozen with
-// a blank in place of the signature, and the signature is put in when the message is sent. So nobody
-// can answer who reads an outbox. The signature follows from the token and a key alone, so that every
-// attempt sends the same bytes, also while the keys are replaced.
+// A link ends with a token that consists of a grant and its signature. The frozen message body has a placeholder for
+// the signature, which is filled in at send time, so read access to an outbox does not yield a usable link. The
+// signature depends only on the grant and a key, so every attempt sends the same bytes, even during key rotation.
 package signedlink
 
 import (
@@ -21,37 +20,37 @@ import (
 )
 
 const (
-	// Lifetime is how long a link can be used.
+	// Lifetime is how long a link is valid.
 	Lifetime = 30 * 24 * time.Hour
-	// pathPrefix stands between the address of the page and a token.
+	// pathPrefix separates the base URL from the token.
 	pathPrefix = "/a/"
-	// signatureBytes is the length of a signature. Without padding, it is signatureLength letters.
+	// signatureBytes is the size of a raw signature, and signatureLength its length in unpadded base64.
 	signatureBytes  = 18
 	signatureLength = signatureBytes / 3 * 4
 )
 
-// signaturePlaceholder stands for a signature until a message is sent.
+// signaturePlaceholder replaces the signature until a message is sent.
 var signaturePlaceholder = strings.Repeat("x", signatureLength)
 
-// ErrInvalid means that a token was not made with one of the keys, or is not complete.
+// ErrInvalid means that a token is malformed or was not signed with one of the keys.
 var ErrInvalid = errors.New("the token is not valid")
 
-// Grant is what a link is good for: the answers to one notification of a work item.
+// Grant is the scope of a link: it authorizes actions in response to one notification of a work item.
 type Grant struct {
 	// Namespace, Name and UID identify the item.
 	Namespace, Name, UID string
-	// Occurrence is the one that the notification belongs to. For a reminder, that is the one to come.
+	// Occurrence is the occurrence that the notification belongs to. For a reminder it is the upcoming one.
 	Occurrence int32
-	// Provider is the name of the provider that was notified, as the item has it.
+	// Provider is the notified provider, as the item refers to it.
 	Provider string
 	// Since is when the transition was committed, in whole seconds.
 	Since time.Time
 }
 
-// Expired tells whether the link is too old.
+// Expired reports whether the link has reached its Lifetime.
 func (g Grant) Expired(now time.Time) bool { return !now.Before(g.Since.Add(Lifetime)) }
 
-// encode is the grant as a token has it. The provider comes last, because its name may have a slash.
+// encode returns the grant part of a token. The provider comes last because its name may contain a slash.
 func (g Grant) encode() string {
 	fields := strings.Join([]string{g.Namespace, g.Name, g.UID, strconv.Itoa(int(g.Occurrence)), strconv.FormatInt(g.Since.Unix(), 10), g.Provider}, "/")
 	return base64.RawURLEncoding.EncodeToString([]byte(fields))
@@ -79,17 +78,17 @@ func decodeGrant(text string) (Grant, error) {
 	}, nil
 }
 
-// Frozen is the URL for a grant, at the address of the page, as the body of a message is frozen with it.
-// Nobody can use it before it is signed.
+// Frozen returns the unsigned link under the base URL address, as stored in the frozen message body. It is unusable
+// until it is signed.
 func (g Grant) Frozen(address string) string {
 	return strings.TrimSuffix(address, "/") + pathPrefix + g.encode() + signaturePlaceholder
 }
 
-// Token is the token for a grant.
+// Token returns the signed token for the grant.
 func (g Grant) Token(keys Keys) string { return g.encode() + keys.tokenSignature(g) }
 
-// Sign puts the signature into the frozen body of a message, wherever it has the URL for a grant. A body
-// without that stays as it is.
+// Sign replaces each unsigned link for the grant in a frozen message body with the signed link. A body without such a
+// link is returned unchanged.
 func (g Grant) Sign(body []byte, keys Keys) []byte {
 	unsigned := []byte(g.encode() + signaturePlaceholder)
 	if len(keys) == 0 || !bytes.Contains(body, unsigned) {
@@ -98,7 +97,7 @@ func (g Grant) Sign(body []byte, keys Keys) []byte {
 	return bytes.ReplaceAll(body, unsigned, []byte(g.Token(keys)))
 }
 
-// Hide takes the signature out of a text that may repeat a message, even if only the beginning is left.
+// Hide redacts the grant's token from text that may echo a message, even if the signature is truncated.
 func (g Grant) Hide(text string) string {
 	const hidden = "[REDACTED]"
 	before, rest, found := strings.Cut(text, g.encode())
@@ -111,7 +110,7 @@ func (g Grant) Hide(text string) string {
 	return before + hidden + g.Hide(rest)
 }
 
-// Read is the grant of a token. The error is ErrInvalid.
+// Read verifies a token and returns its grant. The only possible error is ErrInvalid.
 func Read(token string, keys Keys) (Grant, error) {
 	if len(token) <= signatureLength || len(keys) == 0 {
 		return Grant{}, ErrInvalid
@@ -127,7 +126,7 @@ func Read(token string, keys Keys) (Grant, error) {
 	return g, nil
 }
 
-// TokenIn is the token in the path of a URL; empty if it has none.
+// TokenIn returns the token in a URL path, or "" if there is none.
 func TokenIn(urlPath string) string {
 	at := strings.LastIndex(urlPath, pathPrefix)
 	if at < 0 {
@@ -136,12 +135,11 @@ func TokenIn(urlPath string) string {
 	return urlPath[at+len(pathPrefix):]
 }
 
-// Seal is a signature for something that belongs to a grant, such as a form on its page.
+// Seal signs data that is tied to the grant, such as the state of a form on its page.
 func (g Grant) Seal(data string, keys Keys) string {
 	return keys.sign(g.Since, "seal/"+g.encode()+"/"+data)
 }
 
-// tokenSignature is that of a token.
 func (k Keys) tokenSignature(g Grant) string { return k.sign(g.Since, "token/"+g.encode()) }
 
 func (k Keys) sign(since time.Time, text string) string {

@@ -35,7 +35,7 @@ func TestTokenRoundTripAndExpiry(t *testing.T) {
 	}
 }
 
-// Whoever has one link, or reads an outbox, can make no other link.
+// Neither a valid link nor read access to an outbox allows forging another link.
 func TestTamperedTokensAreRejected(t *testing.T) {
 	t.Parallel()
 	token := grant.Token(keys)
@@ -60,7 +60,7 @@ func TestTamperedTokensAreRejected(t *testing.T) {
 	}
 }
 
-// A receiver that keeps keys compares the bytes of each attempt.
+// A receiver that stores idempotency keys compares the bodies of all attempts.
 func TestLinkIsStableAcrossKeyRotation(t *testing.T) {
 	t.Parallel()
 	frozen := []byte(`{"url":"` + grant.Frozen(address+"/") + `","again":"` + grant.Frozen(address) + `"}`)
@@ -109,7 +109,7 @@ func TestSignLeavesBodyWithoutLinkUnchanged(t *testing.T) {
 	}
 }
 
-// What a receiver answers is kept in the outbox, and may repeat what it was sent.
+// The receiver's response is stored in the outbox and may echo the request.
 func TestSignatureIsRedactedFromResponses(t *testing.T) {
 	t.Parallel()
 	token := grant.Token(keys)
@@ -138,7 +138,7 @@ func TestReadKeysReportsInvalidKeys(t *testing.T) {
 		wantKeys := 0
 		for name, file := range dir {
 			if name == "key" && file == good {
-				wantKeys++ // One wrong key does not break the links of the others.
+				wantKeys++ // An invalid key does not affect the valid ones.
 			}
 		}
 		if found, err := signedlink.ReadKeys(dir); err == nil || len(found) != wantKeys || !strings.Contains(err.Error(), wantErr) {

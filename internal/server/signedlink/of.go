@@ -7,7 +7,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// OfIntent is the grant for an intent of an item; ok is false if it is not known when it was committed.
+// OfIntent returns the grant for an item's intent. ok is false if the intent has no transition time.
 func OfIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {
 	if in.TransitionTime == nil {
 		return Grant{}, false
@@ -18,7 +18,7 @@ func OfIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {
 	}, true
 }
 
-// OfOutbox is the grant for the outbox of an intent: the same as OfIntent.
+// OfOutbox returns the grant for an outbox. It equals the grant that OfIntent returns for the outbox's intent.
 func OfOutbox(ob *v1alpha1.NotificationOutbox) (g Grant, ok bool) {
 	if ob.Spec.TransitionTime == nil {
 		return Grant{}, false

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// openAPIDocument is what the tests read of the contract.
+// openAPIDocument is the subset of the OpenAPI document that the tests check.
 type openAPIDocument struct {
 	OpenAPI string `json:"openapi"`
 	Paths   map[string]map[string]struct {

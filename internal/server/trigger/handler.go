@@ -20,11 +20,11 @@ import (
 )
 
 const (
-	// Path is where a caller asks for a pass.
+	// Path is the endpoint that processes due items.
 	Path = "/v1/overdue:process"
 	// ContractPath is where openapi.yaml is served.
 	ContractPath = "/openapi.yaml"
-	// Verb is what a caller must be allowed to do with the resource workitems.
+	// Verb is the RBAC verb that a caller needs on workitems.
 	Verb = "process"
 )
 
@@ -33,35 +33,33 @@ const (
 //go:embed openapi.yaml
 var OpenAPISpec []byte
 
-// Result is the answer to a pass.
+// Result is the body of a successful response.
 type Result struct {
-	// ProcessedCount is the number of items whose transition this pass has committed.
+	// ProcessedCount is the number of items for which this request committed a transition.
 	ProcessedCount int `json:"processedCount"`
-	// NotificationCount is the number of notifications that follow from these transitions.
+	// NotificationCount is the number of notifications that these transitions produced.
 	NotificationCount int `json:"notificationCount"`
-	// FailedNotificationWorkItemIDs lists the items, as namespace/name and sorted, that could
-	// not be processed or that have a notification that was not sent. A notification that is
-	// still on its way when the wait is over counts as not sent. The list is never null.
+	// FailedNotificationWorkItemIDs lists the items, as sorted namespace/name pairs, that could not be processed or
+	// have an unsent notification. A notification that is still pending when the wait expires counts as unsent. The
+	// list is never null.
 	FailedNotificationWorkItemIDs []string `json:"failedNotificationWorkItemIds"`
 }
 
-// Passer makes passes.
+// Passer processes due items.
 type Passer interface {
-	// Pass makes a pass over the due items of a namespace, or of all namespaces if it is empty.
-	// It waits up to the time wait for the ends of the notifications. An error means that the
-	// pass was not finished.
+	// Pass processes the due items in namespace, or in all namespaces if it is empty. It waits up to wait for their
+	// notifications to reach a terminal phase. An error means that processing was incomplete.
 	Pass(ctx context.Context, namespace string, wait time.Duration) (Result, error)
 }
 
-// Reviewer finds out who callers are and what they may do.
+// Reviewer authenticates and authorizes callers.
 type Reviewer interface {
-	// Authenticate finds out who makes a request.
+	// Authenticate returns the user who sent req.
 	Authenticate(ctx context.Context, req *http.Request) (authenticationv1.UserInfo, error)
-	// Authorize finds out whether somebody may do something.
+	// Authorize checks that user may perform the action.
 	Authorize(ctx context.Context, user authenticationv1.UserInfo, wanted auth.Wanted) error
 }
 
-// handler answers HTTP requests.
 type handler struct {
 	processor Passer
 	reviewer  Reviewer
@@ -69,7 +67,7 @@ type handler struct {
 	watched   []string
 	log       logr.Logger
 	clock     clock.PassiveClock
-	// writeTimeout is how long the client may take to receive an answer.
+	// writeTimeout is how long the client may take to receive a response.
 	writeTimeout time.Duration
 }
 
@@ -79,9 +77,9 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	case ContractPath:
 		serveOpenAPISpec(w, req)
 	case Path:
-		// The time limit for the answer begins when the answer is ready, because nobody knows
-		// how long a pass takes. HTTP/2 would end the stream when the limit is over. Without a
-		// connection, as in tests, setting the limit fails, and then it is not needed.
+		// Processing time is unbounded, so the write deadline starts only when the response is ready. Otherwise HTTP/2
+		// would reset the stream at the deadline. Setting it fails without a connection, as in tests, where it is not
+		// needed.
 		rc := http.NewResponseController(w)
 		_ = rc.SetWriteDeadline(time.Time{})
 		result, prob := h.process(w, req)
@@ -106,7 +104,7 @@ func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 	_, _ = w.Write(OpenAPISpec)
 }
 
-// process makes a pass. It first checks what is cheap to check.
+// process validates a request, cheapest checks first, and processes the due items.
 func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *problem) {
 	if req.Method != http.MethodPost {
 		w.Header().Set("Allow", http.MethodPost)
@@ -144,7 +142,7 @@ func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *p
 	return &result, nil
 }
 
-// authenticationProblem is the answer to a caller who could not be authenticated.
+// authenticationProblem converts an authentication error into a response.
 func (h *handler) authenticationProblem(w http.ResponseWriter, err error) *problem {
 	if errors.Is(err, auth.ErrUnauthenticated) {
 		w.Header().Set("WWW-Authenticate", "Bearer")
@@ -158,8 +156,8 @@ func (h *handler) reviewProblem(err error) *problem {
 	return newProblem(http.StatusServiceUnavailable, "the API server could not be asked who you are; try again")
 }
 
-// authorize checks the caller's right in a namespace. If namespace is empty, it checks the
-// right in all namespaces, or in each one that the operator watches.
+// authorize checks the caller's permission in namespace. If namespace is empty, it checks every watched namespace, or
+// cluster scope if the operator watches all of them.
 func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo, namespace string) *problem {
 	namespaces := []string{namespace}
 	if namespace == "" && len(h.watched) > 0 {

@@ -22,8 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 )
 
-// fakeReviewer is a reviewer who knows one token and gives its owner rights in some
-// namespaces.
+// fakeReviewer accepts one token and authorizes its user in the given namespaces.
 type fakeReviewer struct {
 	namespaces []string
 	err        error
@@ -44,7 +43,7 @@ func (p fakeReviewer) Authorize(_ context.Context, user authenticationv1.UserInf
 	return nil
 }
 
-// fakeProcessor notes what it was asked for.
+// fakeProcessor records its arguments.
 type fakeProcessor struct {
 	namespace string
 	wait      time.Duration

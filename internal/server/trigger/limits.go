@@ -11,17 +11,15 @@ import (
 )
 
 const (
-	// maxRate is how many requests a second a replica answers in the long run, and maxBurst how
-	// many at once. A pass over processed items is cheap. What costs is to ask the API server
-	// about each caller.
+	// maxRate (requests per second) and maxBurst are the rate limit of one replica. Items that are already processed
+	// cost little. The expensive part is reviewing each caller with the API server.
 	maxRate  = 50
 	maxBurst = 400
-	// maxInFlight is how many requests a replica handles at the same time, including those that
-	// wait.
+	// maxInFlight limits concurrent requests per replica, including those waiting for notifications.
 	maxInFlight = 512
 )
 
-// limiter protect the operator and the API server from a caller that asks too often.
+// limiter protects the operator and the API server from excessive requests.
 type limiter struct {
 	clock    clock.PassiveClock
 	bucket   *rate.Limiter
@@ -32,8 +30,7 @@ func newLimiter(clk clock.PassiveClock) *limiter {
 	return &limiter{clock: clk, bucket: rate.NewLimiter(maxRate, maxBurst), inFlight: make(chan struct{}, maxInFlight)}
 }
 
-// acquire admits a request, or refuses it because there are too many. If it is admitted, the
-// caller must call leave afterwards.
+// acquire admits a request or rejects it with 429. If it is admitted, the caller must call release when done.
 func (l *limiter) acquire(w http.ResponseWriter) (release func(), prob *problem) {
 	if !l.bucket.AllowN(l.clock.Now(), 1) {
 		w.Header().Set("Retry-After", "1")

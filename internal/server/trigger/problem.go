@@ -8,13 +8,12 @@ import (
 	"net/http"
 )
 
-// problem is the answer to a refused request (RFC 9457). Its type is about:blank, so its title
-// is that of the HTTP status.
+// problem is an RFC 9457 error response. Its type is about:blank, so its title is the HTTP status text.
 type problem struct {
 	Type   string `json:"type"`
 	Title  string `json:"title"`
 	Status int    `json:"status"`
-	// Detail says what to do instead.
+	// Detail gives the cause and the remedy.
 	Detail string `json:"detail"`
 }
 
@@ -28,7 +27,6 @@ func (p *problem) write(w http.ResponseWriter) {
 	writeJSON(w, p.Status, "application/problem+json", p)
 }
 
-// writeJSON answers with a JSON document.
 func writeJSON(w http.ResponseWriter, status int, contentType string, document any) {
 	body, err := json.Marshal(document)
 	if err != nil {

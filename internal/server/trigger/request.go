@@ -17,21 +17,21 @@ import (
 )
 
 const (
-	// MaxWait is the longest time that a caller may wait for the notifications to end.
+	// MaxWait is the maximum value of the wait parameter.
 	MaxWait = 5 * time.Minute
-	// maxBodyBytes is the size of the longest body that is read, in bytes. A request needs none.
+	// maxBodyBytes limits how much of a request body is read. Requests need no body.
 	maxBodyBytes = 4096
 )
 
-// requestParams is what a caller asks for.
+// requestParams holds the validated query parameters.
 type requestParams struct {
-	// namespace is the namespace to process; empty for all that the operator watches.
+	// namespace is the namespace to process. Empty means all watched namespaces.
 	namespace string
-	// wait is how long to wait for the notifications to end.
+	// wait is how long to wait for the notifications to reach a terminal phase.
 	wait time.Duration
 }
 
-// parseRequest reads a request. watched lists the namespaces that the operator watches; empty for all.
+// parseRequest validates the query and body of req. watched lists the watched namespaces; empty means all.
 func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (requestParams, *problem) {
 	query, err := url.ParseQuery(req.URL.RawQuery)
 	if err != nil {
@@ -76,7 +76,7 @@ func parseWait(value string) (time.Duration, *problem) {
 	return d, nil
 }
 
-// checkEmptyBody checks that the request has no body, or an empty one.
+// checkEmptyBody checks that the request body is absent, blank or "{}".
 func checkEmptyBody(w http.ResponseWriter, req *http.Request) *problem {
 	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBodyBytes))
 	if _, large := errors.AsType[*http.MaxBytesError](err); large {

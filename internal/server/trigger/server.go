@@ -21,13 +21,11 @@ import (
 )
 
 const (
-	// ioTimeout is how long a request may take to arrive, and how long an answer may take to
-	// leave.
+	// ioTimeout limits reading a request and writing a response.
 	ioTimeout   = 15 * time.Second
 	idleTimeout = time.Minute
-	// maxHeaderBytes is the size limit for all headers together, in bytes. A token that names its
-	// owner's groups has 8 to 16 KiB, and more in large companies. The API server takes 1 MiB.
-	// Proxies on the way take at most 60 KiB.
+	// maxHeaderBytes limits the total size of the headers. A token with group claims is 8 to 16 KiB, and more in large
+	// organizations. The API server accepts 1 MiB, and intermediate proxies at most 60 KiB.
 	maxHeaderBytes = 64 << 10
 	// drainTimeout is how long running requests may continue when the server stops.
 	drainTimeout = 3 * time.Second
@@ -35,16 +33,16 @@ const (
 	stopTimeout = 5 * time.Second
 )
 
-// Options are what a Server needs.
+// Options configures a Server.
 type Options struct {
 	// Address is the address to listen on.
 	Address string
-	// CertDir is the directory with tls.crt and tls.key, which are read again when they change.
-	// If it is empty, the server makes a self-signed certificate.
+	// CertDir holds tls.crt and tls.key, which are reloaded when they change. If it is empty, a self-signed certificate
+	// is generated.
 	CertDir string
-	// Namespaces are the namespaces that the operator watches; empty for all.
+	// Namespaces lists the watched namespaces. Empty means all.
 	Namespaces []string
-	// Passer makes the passes, and Reviewer checks the callers.
+	// Passer processes the due items, and Reviewer authenticates and authorizes callers.
 	Passer   Passer
 	Reviewer Reviewer
 	Clock    clock.PassiveClock
@@ -67,14 +65,14 @@ func (s *Server) CheckReady(*http.Request) error {
 	return nil
 }
 
-// NeedLeaderElection tells the manager that every replica serves.
+// NeedLeaderElection returns false, so that every replica serves the trigger.
 func (s *Server) NeedLeaderElection() bool { return false }
 
 // Start serves until ctx ends. Requests that are still running drainTimeout later are cancelled
 // and get a 503 response.
 func (s *Server) Start(ctx context.Context) error { return s.serve(ctx, ioTimeout, drainTimeout) }
 
-// serve is Start with another ioTimeout and drainTimeout.
+// serve is Start with configurable I/O and drain timeouts.
 func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error {
 	config, err := s.loadTLSConfig(ctx)
 	if err != nil {
@@ -113,9 +111,9 @@ func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error 
 	return nil
 }
 
-// loadTLSConfig returns the TLS configuration, with the certificate.
+// loadTLSConfig returns a TLS configuration with the certificate from CertDir or a self-signed one.
 func (s *Server) loadTLSConfig(ctx context.Context) (*tls.Config, error) {
-	// HTTP/1.1 comes first; net/http adds HTTP/2, for clients that speak nothing else.
+	// Prefer HTTP/1.1. net/http appends HTTP/2 for clients that support nothing else.
 	config := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}}
 	if s.CertDir == "" {
 		s.Log.Info("The trigger uses a self-signed certificate, which callers cannot verify. Set --trigger-cert-dir to use another one")

@@ -24,28 +24,28 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// testTimeout is how long a test waits for what happens by itself.
+// testTimeout limits waits for asynchronous events.
 const testTimeout = time.Minute
 
-// startServerWithCertDir starts a Server and returns its address. It is stopped at the end of the test.
+// startServerWithCertDir starts a Server that stops when the test ends, and returns its address.
 func startServerWithCertDir(t *testing.T, dir string) string {
 	t.Helper()
 	return startServer(t, &Server{Options: Options{CertDir: dir, Passer: &fakeProcessor{}, Reviewer: fakeReviewer{}}})
 }
 
-// startServer starts this Server, which lacks an address, a clock and a log.
+// startServer sets the address, clock and logger of server and starts it.
 func startServer(t *testing.T, server *Server) string {
 	t.Helper()
 	return startServerWithTimeout(t, server, ioTimeout)
 }
 
-// startServerWithTimeout is startServer, with the time that a request may take to arrive, and an answer to leave.
+// startServerWithTimeout is startServer with a custom I/O timeout.
 func startServerWithTimeout(t *testing.T, server *Server, timeout time.Duration) string {
 	t.Helper()
 	return startServerWithContext(t.Context(), t, server, timeout)
 }
 
-// startServerWithContext is startServerWithTimeout for a server that stops when ctx ends.
+// startServerWithContext is startServerWithTimeout for a server that stops when ctx is done.
 func startServerWithContext(ctx context.Context, t *testing.T, server *Server, timeout time.Duration) string {
 	t.Helper()
 	addresses := make(chan string, 1)
@@ -74,14 +74,13 @@ func startServerWithContext(ctx context.Context, t *testing.T, server *Server, t
 	}
 }
 
-// writeKeyPair writes a certificate for a name and returns a pool that trusts it.
+// writeKeyPair writes a self-signed certificate and its key to dir, and returns a pool that trusts it.
 func writeKeyPair(t *testing.T, dir, name string) *x509.CertPool {
 	t.Helper()
 	cert, key, err := certutil.GenerateSelfSignedCertKey(name, []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The key comes first, as the certificate's change is what is looked for.
 	for file, content := range map[string][]byte{"tls.key": key, "tls.crt": cert} {
 		if err := os.WriteFile(filepath.Join(dir, file), content, 0o600); err != nil {
 			t.Fatal(err)
@@ -149,7 +148,7 @@ func TestMissingCertificateFailsStart(t *testing.T) {
 	}
 }
 
-// slowProcessor makes a pass that takes its time, unless nobody waits for it any more.
+// slowProcessor responds after a delay, unless the request is cancelled first.
 type slowProcessor struct{ delay time.Duration }
 
 // Pass implements Passer.
@@ -162,13 +161,13 @@ func (s slowProcessor) Pass(ctx context.Context, _ string, _ time.Duration) (Res
 	}
 }
 
-// postTrigger asks a server for a pass, as ann.
+// postTrigger sends a trigger request with a bearer token.
 func postTrigger(t *testing.T, address, token string) (status int, body string) {
 	t.Helper()
 	return postTriggerWithProtocols(t, nil, address, token)
 }
 
-// postTriggerWithProtocols is ask, by a client that speaks these protocols; nil is what clients speak by default.
+// postTriggerWithProtocols is postTrigger restricted to the given protocols. Nil selects the default.
 func postTriggerWithProtocols(t *testing.T, protocols *http.Protocols, address, token string) (status int, body string) {
 	t.Helper()
 	c := &http.Client{Transport: &http.Transport{
@@ -208,7 +207,7 @@ func TestProcessingMayExceedWriteTimeout(t *testing.T) {
 	}
 }
 
-// tokenLengthReviewer is a reviewer who looks at nothing but how long a token is.
+// tokenLengthReviewer authenticates any token of the expected length.
 type tokenLengthReviewer struct {
 	fakeReviewer
 	bytes int
@@ -222,7 +221,7 @@ func (l tokenLengthReviewer) Authenticate(_ context.Context, req *http.Request) 
 	return authenticationv1.UserInfo{Username: "ann"}, nil
 }
 
-// A token of an identity provider names every group of its owner.
+// Tokens from an identity provider list all of the user's groups.
 func TestLargeTokensAreAcceptedUpToHeaderLimit(t *testing.T) {
 	t.Parallel()
 	for bytes, want := range map[int]int{

@@ -20,7 +20,7 @@ var (
 	//go:embed delivery.html
 	deliveryPage string
 
-	// liveRefreshBlocks has a page follow what it shows: with a script, in place, and without one by loading it again.
+	// liveRefreshBlocks keeps a page up to date: in place with JavaScript, and otherwise by reloading it.
 	liveRefreshBlocks = `{{define "head"}}<noscript><meta http-equiv="refresh" content="10"></noscript>
 <style>` + boardStyle + `</style>{{end}}
 {{define "live"}}<p class="news bad" id="ended" role="alert" hidden>This page is no longer kept up to date: its command has ended. Run "kubectl workitem board" again.</p>
@@ -31,64 +31,65 @@ var (
 	liveNoticeTemplate = NewTemplate(liveRefreshBlocks + noticePage)
 )
 
-// LivePolicy is the Content-Security-Policy of a Board, a Delivery and a LiveNotice: that of every page, and they may ask the server
-// that they came from for news.
+// LivePolicy is the Content-Security-Policy for Board, Delivery and LiveNotice. It extends Policy so that they can poll
+// their origin for updates.
 var LivePolicy = strings.NewReplacer(
 	"style-src ", "style-src "+cspHash(boardStyle)+" ", "script-src ", "script-src "+cspHash(boardScript)+" ",
 ).Replace(Policy) + "; connect-src 'self'"
 
-// Board is the page of many work items.
+// Board is the overview page that lists work items.
 type Board struct {
-	// Place says which items these are.
+	// Place describes the scope of the list.
 	Place string
-	// Sum says in a few words how things stand.
+	// Sum is a short status summary.
 	Sum string
-	// Old says since when the page is not up to date; empty if it is.
+	// Old is a warning that the data is stale or incomplete. It is empty otherwise.
 	Old string
 	// Parts are groups of items, the most urgent first.
 	Parts []Part
-	// Rest says what the page leaves out.
+	// Rest describes the items that are not listed.
 	Rest string
 }
 
-// Part is a group of items.
+// Part is a section of a Board.
 type Part struct {
-	// Name is the heading, and Count how many items there are, with those that are not listed.
+	// Name is the heading. Count includes the items that are not in Rows.
 	Name  string
 	Count int
 	Rows  []Row
-	// None says that there are none.
+	// None is the text shown if there are no rows.
 	None string
-	// More says how many are not listed; empty if all are.
+	// More reports how many items are omitted. It is empty if none are.
 	More string
 }
 
-// Row is one item of many.
+// Row is one item on a Board.
 type Row struct {
-	// Link is the address of its own page.
+	// Link is the URL of the item's page.
 	Link string
-	// Title is as a user has written it. Place is the name, and the namespace where that matters.
+	// Title is user input. Place is the item's name, with its namespace where needed.
 	Title, Place string
-	// Priority is empty if it is an ordinary one.
+	// Priority is empty for normal priority.
 	Priority string
-	// Due says how far away the due time is, and At when it is. Late tells that it has passed.
+	// Due is the due time relative to now, and At the absolute time. Late is true once it has passed.
 	Due  string
 	At   time.Time
 	Late bool
-	// Holder is who has the item; empty if nobody has. Assignee is who should do it.
+	// Holder is who acknowledged the item, or empty if it is unacknowledged. Assignee is who it is assigned to.
 	Holder, Assignee string
-	// Next is of what people hear next; empty if that is nothing.
+	// Next describes the next scheduled notification, if any.
 	Next string
-	// Told says whether people were told; Trouble that somebody has to see to it, for which it leads to the item's page.
+	// Told is the notification status. Trouble is true if it needs manual action, which makes it a link to the item's
+	// page.
 	Told    string
 	Trouble bool
 }
 
-// LiveNotice is a Notice in the place of a page that may be there later.
+// LiveNotice is a self-refreshing Notice, shown in place of a page that may become available later.
 type LiveNotice Notice
 
-// Write writes the page.
+// Write renders the page to w.
 func (n LiveNotice) Write(w io.Writer) error { return render(w, liveNoticeTemplate, n) }
 
-// Write writes the page.
+// Write renders the page to w.
 func (b Board) Write(w io.Writer) error { return render(w, boardTemplate, b) }

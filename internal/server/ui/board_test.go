@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// livePages are the pages that follow the cluster, with everything that they can have.
+// livePages returns the self-refreshing pages, populated with text.
 func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	advice := ui.Advice{Why: text, Next: text, Do: text, Command: text}
 	process := ui.Process{Letter: "A", Colour: 1, Name: text}

@@ -19,15 +19,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
-// accessibilityScript is a script that gives what somebody cannot read, reach or understand on a page.
+// accessibilityScript returns the accessibility problems of a page.
 //
 //go:embed testdata/faults.js
 var accessibilityScript string
 
-// document is a page.
+// document is a renderable page.
 type document = interface{ Write(w io.Writer) error }
 
-// startBrowser starts a browser.
 func startBrowser(t *testing.T) *browser.Browser {
 	t.Helper()
 	path, ok := browser.Find()
@@ -42,7 +41,7 @@ func startBrowser(t *testing.T) *browser.Browser {
 	return window
 }
 
-// Everybody can read each page: on a phone, with large letters, and in the dark.
+// Each page is checked at phone width, zoomed and in dark mode.
 func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)
@@ -67,7 +66,7 @@ func TestPagesAreAccessible(t *testing.T) {
 	}
 }
 
-// servePage serves a page, and then whatever is in its place.
+// servePage serves a page. replace swaps in another page, or stops the server if given nil.
 func servePage(t *testing.T, page document) (address string, replace func(document)) {
 	t.Helper()
 	var mu sync.Mutex
@@ -96,7 +95,7 @@ func must(t *testing.T, errs ...error) {
 	}
 }
 
-// Whoever reads the board by keyboard stays where they are while it changes, and sees when it does not any more.
+// Keyboard focus survives a refresh, and a warning is visible once refreshing stops.
 func TestBoardRefreshesInPlace(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)

@@ -8,85 +8,85 @@ import (
 	"time"
 )
 
-// Delivery is the page that draws who was told of one work item, by which process, and how often. Times in its sentences
-// are in UTC, as in 2026-12-01T12:00:00Z.
+// Delivery is the page that shows the notifications of one work item: their providers, attempts and the processes that
+// sent them. Timestamps in its texts must be in UTC, as in 2026-12-01T12:00:00Z.
 type Delivery struct {
-	// Board is the address of the page with all items.
+	// Board is the URL of the overview page.
 	Board string
-	// State is a word for what the item is, such as Overdue. Late tells that its time has passed.
+	// State is a short label such as Overdue. Late is true once the due time has passed.
 	State string
 	Late  bool
-	// Title is as a user has written it, and Place the namespace and the name.
+	// Title is user input. Place is the item's namespace and name.
 	Title, Place string
-	// Old says since when the page is not up to date; empty if it is.
+	// Old is a warning that the data is stale. It is empty otherwise.
 	Old string
-	// Due is when it is due; zero without a due time. Since says how far away that is.
+	// Due is the due time, or zero if there is none. Since is the same time relative to now.
 	Due   time.Time
 	Since string
-	// Facts are what else is known in a word or two.
+	// Facts are additional details of the item.
 	Facts []Fact
-	// Advice says what comes next.
+	// Advice describes what happens next.
 	Advice Advice
-	// Processes are those that had a part in it.
+	// Processes are the processes that handled the notifications.
 	Processes []Process
-	// Steps are the occasions on which people were told, the latest first. More says how many are not drawn.
+	// Steps are the transitions that caused notifications, newest first. More reports how many are omitted.
 	Steps []Step
 	More  string
-	// Unread says what could not be read, so that something may be missing.
+	// Unread lists the objects that could not be read, so the page may be incomplete.
 	Unread []string
 }
 
-// Advice says why something is as it is, what comes next and what a person can do about it.
+// Advice explains the cause of a state, what happens next and what the user can do.
 type Advice struct{ Why, Next, Do, Command string }
 
-// Process is a process that notifies.
+// Process is an operator process that sends notifications.
 type Process struct {
-	// Letter stands for it in the drawing, in the colour of this number.
+	// Letter labels the process in the diagram, and Colour is its palette index.
 	Letter string
 	Colour int
 	Name   string
 }
 
-// Step is an occasion on which people were told, such as that an item became overdue. Its strips have one scale.
+// Step is an event that caused notifications, such as the item becoming overdue. Its strips share one time scale.
 type Step struct {
 	Name   string
 	At     time.Time
 	Strips []Strip
 }
 
-// Strip is one notification, drawn from left to right. Places and widths are in percent.
+// Strip is the timeline of one notification, drawn from left to right. Positions and widths are percentages.
 type Strip struct {
-	// Provider is who was notified, and State how that stands. Kind is good, bad, unsure or open.
+	// Provider is the notified provider, and State the delivery state. Kind is good, bad, unsure or open.
 	Provider, State, Kind string
-	// Says is what the drawing shows, in words.
+	// Says is the text alternative of the diagram.
 	Says string
-	// Repeated tells that there was more than one call, and Taken that another process took over.
+	// Repeated is true if there were several attempts, and Taken if another process took over the claim.
 	Repeated, Taken bool
-	// Holds are the claims of processes, Marks the calls, and Gaps the waits between them.
+	// Holds are the claims, Marks the attempts, and Gaps the delays between attempts.
 	Holds []Hold
 	Marks []Mark
 	Gaps  []Gap
-	// Calls are the calls in words, and Notes what else is known.
+	// Calls describe the attempts as text, and Notes add further details.
 	Calls []Call
 	Notes []string
-	// Advice is nil if all is well.
+	// Advice is nil if there is no problem.
 	Advice *Advice
 }
 
-// Hold is the time for which a process has a notification to itself.
+// Hold is the period during which a process holds the claim on a notification.
 type Hold struct {
 	Process
 
 	X, Width string
 }
 
-// Mark is a call. Kind is good, bad, unsure or open.
+// Mark is a delivery attempt in the diagram. Kind is good, bad, unsure or open.
 type Mark struct{ X, Kind, Sign string }
 
-// Gap is the time between two calls.
+// Gap is the delay between two attempts.
 type Gap struct{ X, Length string }
 
-// Call is a call in words.
+// Call describes a delivery attempt as text.
 type Call struct {
 	Process
 
@@ -95,5 +95,5 @@ type Call struct {
 	Says       string
 }
 
-// Write writes the page.
+// Write renders the page to w.
 func (d Delivery) Write(w io.Writer) error { return render(w, deliveryTemplate, d) }

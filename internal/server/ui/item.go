@@ -8,81 +8,81 @@ import (
 	"time"
 )
 
-// Item is the page of one work item. All its texts are as users have written them.
+// Item is the answer page of one work item. Its strings are unescaped user input.
 type Item struct {
-	// News says what became of an answer; nil if there was none.
+	// News is the result of the submitted action, or nil if there was none.
 	News *News
-	// State is a word for what the item is, such as Overdue. Late tells that its time has passed.
+	// State is a short label such as Overdue. Late is true once the due time has passed.
 	State string
 	Late  bool
 	Title string
-	// Due is when it is due; zero if that is not known. Snoozed is the end of a snooze; zero without one.
+	// Due is the due time, or zero if unknown. Snoozed is the end of the snooze, or zero if there is none.
 	Due, Snoozed time.Time
-	// Facts are what else is known in a word or two.
+	// Facts are additional details of the item.
 	Facts       []Fact
 	Description string
 	Links       []Link
-	// Holder says who has the item; nil if nobody has.
+	// Holder is nil if the item is unacknowledged.
 	Holder *Holder
-	// Form takes an answer; nil if there is nothing to answer.
+	// Form is nil if no action is available.
 	Form *Form
-	// Ahead is what happens if nobody answers. Without any, that is nothing.
+	// Ahead lists the notifications that will be sent if the user takes no action.
 	Ahead []Event
-	// Told are the notifications, the latest first.
+	// Told lists the past notifications, newest first.
 	Told []Event
-	// Place is the namespace and the name of the item.
+	// Place is the item's namespace and name.
 	Place string
 }
 
-// News is what became of an answer.
+// News is the result of a submitted action.
 type News struct {
-	// Good tells that it was written.
+	// Good is true if the action was applied.
 	Good bool
 	Says Sentence
 }
 
-// Fact is one thing that is known of an item.
+// Fact is a labelled detail of an item.
 type Fact struct{ Name, Value string }
 
-// Link is a page that helps with an item. URL is http or https.
+// Link is a link attached to an item. URL has the scheme http or https.
 type Link struct{ Title, URL string }
 
-// Holder is who has an item.
+// Holder describes the acknowledgement of an item.
 type Holder struct {
-	// Who is their name, or how they answered.
+	// Who is the user's name or, without one, the channel they used.
 	Who string
-	// Since and Until are zero if that is not known.
+	// Since and Until are zero if unknown.
 	Since, Until time.Time
 	Note         string
 }
 
-// Form is what takes an answer.
+// Form is the form for acknowledging, completing or snoozing an item.
 type Form struct {
-	// Seal is a value that the form sends back as it is.
+	// Seal is an opaque value that the form submits unchanged.
 	Seal string
-	// Name and Note are what was typed before.
+	// Name and Note are the previously entered values.
 	Name, Note string
-	// Snoozes are the times until which the item can be put off.
+	// Snoozes are the snooze options.
 	Snoozes []Snooze
 }
 
-// Snooze is a time until which an item can be put off.
+// Snooze is one snooze option.
 type Snooze struct {
-	// Value is what the form sends.
+	// Value is the submitted form value.
 	Value string
-	// Label says when that is, and Zone in which time zone, if that matters.
+	// Label describes when the snooze ends. Zone is the time zone, where relevant.
 	Label, Zone string
 }
 
-// Event is something that happens at a time, or again and again.
+// Event is a one-time or recurring notification event.
 type Event struct {
-	// At is zero for what happens again and again.
+	// At is zero for a recurring event.
 	At time.Time
-	// Who is told, and What. Who may be empty.
+	// Who is the recipient and may be empty. What describes the notification.
 	Who, What string
-	// Problem says why that has not arrived; empty if it has.
+	// Problem explains why the notification was not delivered. It is empty if it was.
 	Problem string
 }
 
-// Write writes the page.
+// Write renders the page to w.
 func (i Item) Write(w io.Writer) error { return render(w, itemTemplate, i) }

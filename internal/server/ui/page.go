@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ui has the pages that people see in a browser: their layout, their styles, and that of one
-// work item.
+// Package ui renders the HTML for the answer page and the board.
 //
-// A page is one HTML document that loads nothing. It works without scripts: the only one shows times in
-// the zone of the reader. Whatever users have written is text in it. Serve it with the header
-// Content-Security-Policy that Policy gives.
+// Each page is a self-contained document that loads no other resources. It works without JavaScript, which is used only
+// to show times in the user's time zone and to refresh live pages in place. User input is escaped. Serve pages with
+// Policy or LivePolicy as the Content-Security-Policy header.
 package ui
 
 import (
@@ -37,8 +36,8 @@ var (
 	noticeTemplate = NewTemplate(noticePage)
 )
 
-// Policy is the Content-Security-Policy of every page: nothing is loaded, no other page can show it in a frame,
-// and forms go to where the page came from.
+// Policy is the base Content-Security-Policy: no external resources, no framing, and forms submit only to the same
+// origin.
 var Policy = "default-src 'none'; img-src data:; style-src " + cspHash(style) + "; script-src " + cspHash(script) +
 	"; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
@@ -47,10 +46,13 @@ func cspHash(text string) string {
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// NewTemplate makes a kind of page from the templates title and main, which page defines. Beside what html/template
-// has, there are the functions time, when, day and clock, which show a time in full, in short, with its weekday, and to the second;
-// dated, which does so with those in a sentence; known, which tells whether there is a time; and lines,
-// which divides a text; and the template sentence for a Sentence. Templates cannot call methods.
+// NewTemplate combines the layout with page, which must define the templates "title" and "main". Templates cannot call
+// methods. They can use the templates "sentence" and "facts", and these functions:
+//
+//   - time, when, day and clock format a time in full, in short, with its weekday, and with seconds.
+//   - dated formats the timestamps within a sentence.
+//   - known reports whether a time is non-zero.
+//   - lines splits text into lines.
 func NewTemplate(page string) *template.Template {
 	t := template.New("layout").Funcs(template.FuncMap{
 		"time":  func(t time.Time) template.HTML { return timeElement(t, "", FormatTime(t)) },
@@ -65,10 +67,11 @@ func NewTemplate(page string) *template.Template {
 	return template.Must(t.Parse(page))
 }
 
-// FormatTime is a time as pages show it without a script.
+// FormatTime formats t as pages show it without JavaScript.
 func FormatTime(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
-// timeElement is a time that the script shows in the zone of the reader, in the form that it has for the class.
+// timeElement returns a <time> element. The script converts it to the user's time zone, in the format that class
+// selects.
 func timeElement(t time.Time, class, text string) template.HTML {
 	if class != "" {
 		class = ` class="` + class + `"`
@@ -77,10 +80,10 @@ func timeElement(t time.Time, class, text string) template.HTML {
 	return template.HTML(`<time datetime="` + t.UTC().Format(time.RFC3339) + `"` + class + `>` + template.HTMLEscapeString(text) + `</time>`)
 }
 
-// timestampPattern is a time as sentences have it that are also for a terminal.
+// timestampPattern matches the UTC timestamps in messages that are shared with terminal output.
 var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 
-// renderTimestamps is a sentence whose times are shown as all others.
+// renderTimestamps escapes a sentence and turns its timestamps into <time> elements.
 func renderTimestamps(sentence string) template.HTML {
 	var b strings.Builder
 	rest := 0
@@ -93,28 +96,28 @@ func renderTimestamps(sentence string) template.HTML {
 	return template.HTML(b.String() + template.HTMLEscapeString(sentence[rest:])) //nolint:gosec // All text is escaped.
 }
 
-// Sentence is a sentence that may have a time in it.
+// Sentence is text with an optional embedded time.
 type Sentence struct {
-	// Before stands before the time, and After behind it. Without a time they follow each other.
+	// Before and After surround At. If At is zero, they are concatenated.
 	Before string
 	At     time.Time
 	After  string
 }
 
-// Notice is a page that says in one sentence what is the case.
+// Notice is a page that shows a single status message.
 type Notice struct {
-	// Title is the heading, and Says the sentence.
+	// Title is the heading, and Says the message.
 	Title string
 	Says  Sentence
-	// Do is what the reader can do; it may be empty.
+	// Do is an optional suggestion for the user.
 	Do string
-	// Good tells that all is well, and Calm that nothing is wrong.
+	// Good styles the message as a success, and Calm as neutral. With neither, it is styled as an error.
 	Good, Calm bool
-	// Board is the address of the page with all items; empty if there is none.
+	// Board is the URL of the overview page, if there is one.
 	Board string
 }
 
-// Write writes the page.
+// Write renders the page to w.
 func (n Notice) Write(w io.Writer) error { return render(w, noticeTemplate, n) }
 
 func render(w io.Writer, t *template.Template, data any) error {

@@ -18,7 +18,7 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// fullItem is an item with everything that a page can have, and each text as bad as it gets.
+// fullItem returns an item that uses every section of the page, populated with text.
 func fullItem(text string) ui.Item {
 	return ui.Item{
 		News: &ui.News{Says: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, Snoozed: noon,
@@ -38,7 +38,7 @@ func renderItem(t *testing.T, item ui.Item) string {
 	return b.String()
 }
 
-// The policy lets run and apply what is in the page, and nothing else.
+// The policy allows the page's inline style and script, and the page needs nothing else.
 func TestPolicyMatchesItemPage(t *testing.T) {
 	t.Parallel()
 	text := renderItem(t, fullItem("x"))
@@ -57,7 +57,7 @@ func TestPolicyMatchesItemPage(t *testing.T) {
 	}
 }
 
-// Whatever users write adds no element and no attribute to a page.
+// User input must not add elements or attributes to a page.
 func TestItemPageEscapesUserInput(t *testing.T) {
 	t.Parallel()
 	want := documentStructure(t, renderItem(t, fullItem("x")))
@@ -74,7 +74,7 @@ func TestItemPageEscapesUserInput(t *testing.T) {
 	}
 }
 
-// documentStructure is the tree of a page without its texts and the values of attributes.
+// documentStructure returns the elements and attribute names of a page, without text and attribute values.
 func documentStructure(t *testing.T, text string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(text))
@@ -94,7 +94,7 @@ func documentStructure(t *testing.T, text string) string {
 	return b.String()
 }
 
-// Screen readers and phones need these; a page without scripts names the zone of each time.
+// Screen readers and phones need this markup. Without JavaScript, each time shows its zone.
 func TestPagesHaveSemanticMarkup(t *testing.T) {
 	t.Parallel()
 	text := renderItem(t, fullItem("x"))

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package metrics has every metric of the operator. The values of labels come from fixed lists,
-// or name a provider or a namespace. A label never has a value without bound, such as an item
-// or a URL.
+// Package metrics defines the operator's Prometheus metrics. To bound cardinality, label values come from fixed sets or
+// name a provider or a namespace, never an item or a URL.
 package metrics
 
 import (
@@ -14,10 +13,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
-// CountWithin is how long a scrape of the metrics may wait for the cache.
+// CountWithin limits how long a scrape waits for the cache.
 const CountWithin = 5 * time.Second
 
-// sinceDueBuckets are the buckets of times that begin with a due time.
+// sinceDueBuckets are the histogram buckets for latencies measured from the due time.
 var sinceDueBuckets = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400}
 
 var (
@@ -87,8 +86,7 @@ var (
 	}, []string{"version", "commit", "goversion", "platform"})
 )
 
-// Register adds every metric of the operator to a registry, except Outboxes, Untold and Planner,
-// which need a cache.
+// Register registers all metrics except the collectors that need a cache, such as Outboxes, Untold and Planner.
 func Register(registry prometheus.Registerer) error {
 	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, inFlight, breakerOpen, lateResults, answerRequests, missingPermissions, controllerInfo, buildInfo} {
 		if err := registry.Register(c); err != nil {
@@ -111,22 +109,22 @@ func Attempt(namespace, provider, outcome, reason string) {
 	attempts.WithLabelValues(namespace, provider, outcome, reason).Inc()
 }
 
-// Finished counts a notification that ended in a phase.
+// Finished counts a notification that reached a terminal phase.
 func Finished(namespace, provider, phase string) {
 	finished.WithLabelValues(namespace, provider, phase).Inc()
 }
 
-// Sent observes how long a notification took from its transition to its acceptance.
+// Sent observes the time from a transition until the provider accepted its notification.
 func Sent(namespace, provider string, latency time.Duration) {
 	transitionToSent.WithLabelValues(namespace, provider).Observe(latency.Seconds())
 }
 
-// Called observes how long after the due time the first call to a provider was made.
+// Called observes the time from the due time until the first delivery attempt.
 func Called(namespace, provider string, delay time.Duration) {
 	dueToCall.WithLabelValues(namespace, provider).Observe(delay.Seconds())
 }
 
-// Accepted observes how long after the due time a provider accepted the notification.
+// Accepted observes the time from the due time until the provider accepted the notification.
 func Accepted(namespace, provider string, delay time.Duration) {
 	dueToAccepted.WithLabelValues(namespace, provider).Observe(delay.Seconds())
 }
@@ -142,7 +140,7 @@ func Runs(controllers []string) {
 // preempted.
 func Claim(result string) { claims.WithLabelValues(result).Inc() }
 
-// InFlight changes the number of calls that this replica is making to a provider.
+// InFlight adds delta to the number of this replica's in-flight requests to a provider.
 func InFlight(namespace, provider string, delta float64) {
 	inFlight.WithLabelValues(namespace, provider).Add(delta)
 }
@@ -156,8 +154,8 @@ func BreakerOpen(namespace, provider string, open bool) {
 	breakerOpen.WithLabelValues(namespace, provider).Set(value)
 }
 
-// ForgetProvider removes the metrics of a provider that was deleted, so that they do not add up where
-// namespaces come and go. The number of its calls in flight stays: they may still end.
+// ForgetProvider removes the series of a deleted provider, so that they do not accumulate in clusters with short-lived
+// namespaces. The in-flight gauge is kept because requests may still be running.
 func ForgetProvider(namespace, provider string) {
 	local := prometheus.Labels{"namespace": namespace, "provider": provider}
 	crossNamespace := prometheus.Labels{"provider": namespace + "/" + provider}
@@ -169,17 +167,16 @@ func ForgetProvider(namespace, provider string) {
 	}
 }
 
-// LateResult counts an outcome that came too late to be recorded.
+// LateResult counts an outcome that arrived too late to be recorded.
 func LateResult() { lateResults.Inc() }
 
-// AnswerRequests observes how many seconds requests to the page for answers took that had an outcome. Series
-// exist from the first call on.
+// AnswerRequests returns the observer for the duration, in seconds, of answer page requests with the given outcome. The
+// first call creates the series.
 func AnswerRequests(outcome string) prometheus.Observer {
 	return answerRequests.WithLabelValues(outcome)
 }
 
-// MissingRights records how many permissions this process lacks in a namespace; empty for the
-// whole cluster.
+// MissingRights records how many permissions this process lacks in a namespace. An empty namespace means cluster scope.
 func MissingRights(namespace string, n int) {
 	missingPermissions.WithLabelValues(namespace).Set(float64(n))
 }

@@ -5,16 +5,15 @@ package metrics
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// Idle identifies the objects of one kind in one namespace that make no items for one reason.
+// Idle is the label set of the workitem_planner_not_ready metric.
 type Idle struct {
-	// Kind, Namespace and Reason are the values of the labels. Namespace is empty for a kind that is in none.
+	// Kind, Namespace and Reason are the label values. Namespace is empty for a cluster-scoped kind.
 	Kind, Namespace, Reason string
 }
 
-// Planner is a collector for the number of schedules and sources that do not work. It counts them at each
-// scrape.
+// Planner collects the number of schedules and sources that are not ready, at scrape time.
 type Planner struct {
-	// Count returns these numbers; nil if it cannot count.
+	// Count returns the number of objects per label set, or nil if they cannot be counted.
 	Count func() map[Idle]int
 }
 
@@ -22,10 +21,10 @@ var plannerNotReadyDesc = prometheus.NewDesc("workitem_planner_not_ready",
 	"WorkItemSchedules and WorkItemSources whose condition Ready is False, by its reason. Sources that wait for a kind that never was there do not count.",
 	[]string{"kind", "namespace", "reason"}, nil)
 
-// Describe makes Planner a prometheus.Collector.
+// Describe implements prometheus.Collector.
 func (p Planner) Describe(ch chan<- *prometheus.Desc) { ch <- plannerNotReadyDesc }
 
-// Collect makes Planner a prometheus.Collector.
+// Collect implements prometheus.Collector.
 func (p Planner) Collect(ch chan<- prometheus.Metric) {
 	for key, n := range p.Count() {
 		ch <- prometheus.MustNewConstMetric(plannerNotReadyDesc, prometheus.GaugeValue, float64(n), key.Kind, key.Namespace, key.Reason)

@@ -9,33 +9,31 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Untold is a collector for who was not notified. It looks at each scrape, so that a series exists only while
-// there is something to say, and nothing is left behind by items that are deleted.
+// Untold collects metrics about undelivered notifications. It computes them at scrape time, so a series exists only
+// while it applies and deleted items leave no stale series.
 type Untold struct {
-	// Look returns what is known now; the zero value if nothing is.
+	// Look returns the current statistics, or the zero value if they are unavailable.
 	Look func() Silence
 }
 
-// Silence says who was not notified.
+// Silence holds statistics about undelivered notifications.
 type Silence struct {
-	// MissingProvider is the number of items of which somebody was not notified because a provider does not
-	// exist, by namespace.
+	// MissingProvider counts, by namespace, the items with a notification that is undelivered because its provider does
+	// not exist.
 	MissingProvider map[string]int
-	// Items is the number of overdue items of which somebody was not notified.
+	// Items counts the overdue items that have an undelivered notification.
 	Items map[Unheard]int
-	// Oldest is how long the oldest notification waits.
+	// Oldest is the age of the oldest waiting notification.
 	Oldest map[Waiting]time.Duration
 }
 
-// Unheard identifies the overdue items of one priority of which somebody was not notified for one reason.
+// Unheard is the label set of the workitem_items_untold metric.
 type Unheard struct {
-	// Namespace, Priority and Reason are the values of the labels.
 	Namespace, Priority, Reason string
 }
 
-// Waiting identifies the notifications that wait for one provider for one reason.
+// Waiting is the label set of the workitem_notification_oldest_wait_seconds metric.
 type Waiting struct {
-	// Namespace, Provider and Reason are the values of the labels.
 	Namespace, Provider, Reason string
 }
 
@@ -51,14 +49,14 @@ var (
 		[]string{"namespace", "provider", "reason"}, nil)
 )
 
-// Describe makes Untold a prometheus.Collector.
+// Describe implements prometheus.Collector.
 func (u Untold) Describe(ch chan<- *prometheus.Desc) {
 	ch <- missingProviderDesc
 	ch <- undeliveredItemsDesc
 	ch <- oldestWaitDesc
 }
 
-// Collect makes Untold a prometheus.Collector.
+// Collect implements prometheus.Collector.
 func (u Untold) Collect(ch chan<- prometheus.Metric) {
 	stats := u.Look()
 	for namespace, n := range stats.MissingProvider {

@@ -84,7 +84,7 @@ type temporaryError struct{ error }
 // Temporary is the method that otlptracehttp checks.
 func (temporaryError) Temporary() bool { return true }
 
-// parseEndpoint returns the URL for traces. The variable for traces has the whole URL, the one for all signals its base.
+// parseEndpoint returns the traces URL. The trace-specific variable holds the full URL, the generic one a base URL.
 func parseEndpoint() (*url.URL, error) {
 	name, raw := "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"))
 	isBase := raw == ""

@@ -11,10 +11,11 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// seedKey is the context key of what the IDs of the next span are made from.
+// seedKey is the context key for the seed of the next span's IDs.
 type seedKey struct{}
 
-// seededIDGenerator makes IDs from the seed in the context: the same ones in every process. Without a seed they are random.
+// seededIDGenerator derives IDs from the seed in the context, so that every process computes the same ones. Without a
+// seed the IDs are random.
 type seededIDGenerator struct{}
 
 // NewIDs implements sdktrace.IDGenerator.

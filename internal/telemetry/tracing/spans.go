@@ -19,11 +19,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// traceParentHeader is the W3C's name of what carries a trace on.
+// traceParentHeader is the W3C Trace Context propagation header.
 const traceParentHeader = "traceparent"
 
-// startSpan begins a span. Its ID is made from seed, and so is that of its trace if ctx has none. An empty seed
-// stands for random ones. A zero time is now.
+// startSpan starts a span. Its ID is derived from seed, as is the trace ID if ctx has no trace. An empty seed gives
+// random IDs, and a zero time means now.
 func startSpan(ctx context.Context, seed, name string, at time.Time, options ...trace.SpanStartOption) (context.Context, trace.Span) {
 	if !at.IsZero() {
 		options = append(options, trace.WithTimestamp(at))
@@ -31,8 +31,8 @@ func startSpan(ctx context.Context, seed, name string, at time.Time, options ...
 	return tracer.Start(context.WithValue(ctx, seedKey{}, seed), name, options...)
 }
 
-// Request is a request to the HTTP trigger whose caller may make a pass. It continues the caller's trace, and
-// what the pass commits belongs to it. Call done with the status of the answer.
+// Request starts the server span of an authorized HTTP trigger request. It continues the caller's trace and is the
+// parent of the transitions that the request commits. Call done with the response status.
 func Request(ctx context.Context, req *http.Request, route string) (_ context.Context, done func(status int)) {
 	if tracer == nil {
 		return ctx, func(int) {}
@@ -50,8 +50,8 @@ func Request(ctx context.Context, req *http.Request, route string) (_ context.Co
 	}
 }
 
-// Committed tells of a status write that has added the intents fired to the item before. The pass began at the
-// time began, and the request at the time asked.
+// Committed records the spans of a status write that added intents to an item. before is the item as it was before the
+// write.
 func Committed(ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.Intent, reconcileStart, writeStart time.Time) {
 	if tracer == nil {
 		return
@@ -71,14 +71,14 @@ func Committed(ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.
 	}
 }
 
-// transitionKey is an idempotency key without the provider: all notifications of a transition have it in common.
+// transitionKey strips the provider from an idempotency key. All notifications of a transition share the result.
 func transitionKey(key string) string { return key[:max(strings.LastIndexByte(key, ':'), 0)] }
 
-// startCommitSpans begins the spans of the write that committed a notification. Every process makes the same ones, as
-// parents of others. Only the process that made the write ends them, which sends them.
+// startCommitSpans starts the spans of the write that committed a notification. Every process derives the same spans to
+// use as parents, but only the process that made the write ends, and thereby exports, them.
 func startCommitSpans(ctx context.Context, key string, reconcileStart, writeStart time.Time) (_ context.Context, schedule, transition trace.Span) {
 	transitionID := transitionKey(key)
-	schedule = trace.SpanFromContext(context.Background()) // It does nothing: the trigger's request is in its place.
+	schedule = trace.SpanFromContext(context.Background()) // No-op if a trigger request is the parent.
 	if !trace.SpanContextFromContext(ctx).IsValid() {
 		ctx, schedule = startSpan(ctx, transitionID, "schedule", reconcileStart)
 	}
@@ -86,8 +86,9 @@ func startCommitSpans(ctx context.Context, key string, reconcileStart, writeStar
 	return ctx, schedule, transition
 }
 
-// Outbox begins the creation of an outbox, and notes the trace in it. Call created once the API server has it.
-// here tells that this pass has committed the intent: then the outbox belongs to the trace in ctx, if there is one.
+// Outbox starts the span for creating an outbox and stores its trace context in an annotation. Call created once the
+// API server has accepted the outbox. If committedHere is true, the current reconcile committed the intent, and the
+// span joins the trace in ctx, if any.
 func Outbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committedHere bool) (created func()) {
 	if tracer == nil {
 		return func() {}
@@ -106,11 +107,11 @@ func Outbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committedHere 
 	return func() { span.End() }
 }
 
-// Attempt has the spans of an attempt to deliver a notification. The zero Attempt has none.
+// Attempt holds the spans of a delivery attempt. The zero value is a no-op.
 type Attempt struct{ attempt, call trace.Span }
 
-// Begin begins the call of an attempt, which was prepared from the time began until the time claimed. The context
-// of the call carries the trace to the receiver.
+// Begin starts the spans of a delivery attempt whose claim phase lasted from began to claimed. The returned context
+// propagates the trace to the receiver.
 func Begin(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, claimed time.Time) (context.Context, Attempt) {
 	if tracer == nil {
 		return ctx, Attempt{}
@@ -123,7 +124,7 @@ func Begin(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, b
 
 func startAttemptSpans(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, called time.Time) (attemptCtx, callCtx context.Context, a Attempt) {
 	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{traceParentHeader: ob.Annotations[v1alpha1.AnnotationTraceParent]})
-	if !trace.SpanContextFromContext(ctx).IsValid() { // It was created while tracing was off.
+	if !trace.SpanContextFromContext(ctx).IsValid() { // The outbox was created while tracing was disabled.
 		ctx, _, _ = startCommitSpans(ctx, ob.Spec.IdempotencyKey, time.Time{}, time.Time{})
 	}
 	attemptCtx, a.attempt = startSpan(ctx, attemptSeed(ob, number), "attempt", began, trace.WithAttributes(append(outboxAttributes(ob), attribute.Int("workitem.attempt", int(number)))...))
@@ -136,7 +137,7 @@ func attemptSeed(ob *v1alpha1.NotificationOutbox, number int32) string {
 	return ob.Spec.IdempotencyKey + ":" + strconv.Itoa(int(number))
 }
 
-// Answered ends the call.
+// Answered records the result of the request and ends the "call" span.
 func (a Attempt) Answered(res outcome.Result) {
 	if a.call == nil {
 		return
@@ -148,16 +149,16 @@ func (a Attempt) Answered(res outcome.Result) {
 	a.call.End()
 }
 
-// Recorded ends the attempt, whose outcome the outbox has now.
+// Recorded ends the "attempt" span, once the outcome is stored in the outbox.
 func (a Attempt) Recorded() {
 	if a.attempt != nil {
 		a.attempt.End()
 	}
 }
 
-// Abandoned tells of an attempt that another process left without an outcome, in its place: that process may be
-// dead, and the receiver may know the call as the parent of its own spans. found is the outbox, and judged what
-// became of it.
+// Abandoned exports the spans of an attempt that another process left without an outcome. That process may have died,
+// and the receiver's own spans may refer to the "call" span as their parent. observed and updated are the outbox before
+// and after the outcome was assigned.
 func Abandoned(observed, updated *v1alpha1.NotificationOutbox) {
 	last := updated.Status.LastAttempt
 	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost || observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != "" {
@@ -173,7 +174,7 @@ func Abandoned(observed, updated *v1alpha1.NotificationOutbox) {
 	a.attempt.End()
 }
 
-// setOutcome writes an outcome into both spans.
+// setOutcome records the outcome on both spans.
 func (a Attempt) setOutcome(class, reason string) {
 	for _, span := range []trace.Span{a.attempt, a.call} {
 		span.SetAttributes(attribute.String("workitem.outcome", class))
@@ -184,7 +185,6 @@ func (a Attempt) setOutcome(class, reason string) {
 	}
 }
 
-// outboxAttributes are the attributes of an outbox.
 func outboxAttributes(ob *v1alpha1.NotificationOutbox) []attribute.KeyValue {
 	return append(itemAttributes(ob.Namespace, ob.Spec.WorkItemRef.Name, ob.Spec.Transition), attribute.String("workitem.provider", ob.Spec.ProviderName))
 }

@@ -1,29 +1,29 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package tracing sends traces of notifications to an OpenTelemetry collector, if the environment of the
-// process names one. Otherwise every function here returns at once and changes nothing.
+// Package tracing exports notification traces to an OpenTelemetry collector if the environment configures one.
+// Otherwise all its functions are no-ops.
 //
-// These are the spans of one trace:
+// A trace has these spans:
 //
-//	schedule                    the pass that found the transition due; or, in its place, the request to the
-//	                            HTTP trigger, which continues the trace of its caller
-//	  transition                the status write with the intents; one span for each transition that it commits
-//	    outbox                  the outbox of one provider is created
+//	schedule                    the reconcile that found the transition due, or instead the HTTP trigger
+//	                            request, which continues its caller's trace
+//	  transition                the status write that adds the intents; one span per committed transition
+//	    outbox                  creation of the outbox for one provider
 //	      attempt               from the claim until the outcome is recorded
-//	        claim, call         the steps up to the call, and the call, whose traceparent the receiver gets
+//	        claim, call         the steps before the request, and the request, which carries the traceparent
 //
-// A notification passes from process to process, some of which die. Two things hold its trace together:
+// A notification may be handled by several processes, any of which can crash. Two things keep its trace connected:
 //
-//   - The IDs of all these spans are made from the notification's idempotency key, which every process knows.
-//     An outbox that another process creates long after the transition belongs to the same trace, and whoever
-//     takes over a claim tells of the attempt that its holder left without an outcome, under the IDs that the
-//     receiver got. No status has a field for that.
-//   - The trace of a trigger's caller cannot be made again. The outbox has it in an annotation, beside what is
-//     frozen. If the process dies between the transition and the outbox, the outbox begins the trace that the
-//     schedule would have had.
+//   - Span IDs are derived from the notification's idempotency key, which every process knows. An outbox that
+//     another process creates long after the transition joins the same trace. A process that takes over a claim
+//     exports the previous holder's unfinished attempt under the IDs that the receiver saw. No status field is
+//     needed for this.
+//   - The trace ID of a trigger caller cannot be derived, so the outbox stores it in an annotation, outside the
+//     frozen payload. If the process crashes between the transition and creating the outbox, the outbox uses the
+//     trace that the schedule span would have started.
 //
-// A span is sent after it has ended. What a dying process had not sent is missing, except for its attempt.
+// Spans are exported after they end. Those that a crashed process had not exported are lost, except for its attempt.
 package tracing
 
 import (
@@ -42,24 +42,24 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// flushTimeout is how long the end of the process waits for the last spans to be sent.
+// flushTimeout limits how long shutdown waits for the remaining spans to be exported.
 const flushTimeout = 2 * time.Second
 
-// tracer makes the spans of this process; nil while tracing is off. It is set before anything else runs.
+// tracer is nil while tracing is disabled. It is set at startup, before any controller runs.
 var tracer trace.Tracer
 
-// Process says who sends the traces.
+// Process identifies the process that exports the traces.
 type Process struct {
 	// Version is the version of the program.
 	Version string
-	// Identity names the process, unique per start.
+	// Identity is unique to each start of the process.
 	Identity string
-	// Log is told what keeps traces from being sent.
+	// Log receives export errors.
 	Log logr.Logger
 }
 
-// Start turns tracing on if the environment asks for it, by the variables of OpenTelemetry. stop sends what is
-// left. An error says what is wrong with the variables; tracing is off then.
+// Start enables tracing if the OTEL_* environment variables request it. stop flushes the remaining spans. If the
+// variables are invalid, Start returns an error and tracing stays disabled.
 func Start(ctx context.Context, p Process) (stop func(), err error) {
 	if on, err := isEnabled(); !on || err != nil {
 		return func() {}, err
@@ -68,7 +68,7 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	if err != nil {
 		return func() {}, err
 	}
-	// Later ones replace earlier ones: OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES have the last word.
+	// Later options win, so OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES override the defaults.
 	source, err := resource.New(ctx, resource.WithTelemetrySDK(), resource.WithAttributes(
 		attribute.String("service.name", "workitem-operator"),
 		attribute.String("service.version", p.Version),
@@ -95,8 +95,8 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	}, nil
 }
 
-// isEnabled tells whether the environment asks for traces. OpenTelemetry would send them to this machine by
-// default; here somebody has to say so.
+// isEnabled reports whether the environment enables tracing. OpenTelemetry exports to localhost by default, but here
+// tracing is opt-in.
 func isEnabled() (bool, error) {
 	if strings.EqualFold(os.Getenv("OTEL_SDK_DISABLED"), "true") {
 		return false, nil
@@ -118,7 +118,7 @@ func isEnabled() (bool, error) {
 	return true, nil
 }
 
-// exporterEnv is a variable of the exporter: the one for traces, or else the one for all signals.
+// exporterEnv returns the trace-specific exporter variable, falling back to the one for all signals.
 func exporterEnv(name string) string {
 	return cmp.Or(strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_"+name)), strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_"+name)))
 }

@@ -83,7 +83,6 @@ func TestInvalidVariableErrorsOmitSecrets(t *testing.T) {
 	}
 }
 
-// Whoever sends no traces pays nothing for them.
 func TestDisabledTracingDoesNotAllocate(t *testing.T) {
 	ob := &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{IdempotencyKey: "work-item:1:status:Overdue:1:ops"}}
 	item, fired := &v1alpha1.WorkItem{}, []v1alpha1.Intent{{IdempotencyKey: ob.Spec.IdempotencyKey}}

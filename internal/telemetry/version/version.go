@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package version says which build of the operator or the plugin is running.
+// Package version reports the build of the running operator or plugin.
 package version
 
 import (
@@ -11,8 +11,7 @@ import (
 	"runtime/debug"
 )
 
-// The linker sets these for an image. There the Go toolchain records nothing about the
-// repository, so that the binary does not depend on the checkout.
+// The linker sets these in image builds, which omit VCS stamping so that the binary does not depend on the checkout.
 var (
 	version string
 	commit  string
@@ -45,7 +44,7 @@ func Get() Info {
 	return info
 }
 
-// fillFromBuildInfo adds what the linker did not set.
+// fillFromBuildInfo sets the fields that the linker left empty.
 func (i *Info) fillFromBuildInfo(build *debug.BuildInfo) {
 	if i.Version == "" && build.Main.Version != "(devel)" {
 		i.Version = build.Main.Version
@@ -67,7 +66,7 @@ func (i *Info) fillFromBuildInfo(build *debug.BuildInfo) {
 	}
 }
 
-// String returns the information in one line, for people.
+// String returns a one-line, human-readable summary.
 func (i Info) String() string {
 	return fmt.Sprintf("%s (commit %s, %s, %s)", i.Version, i.Commit, i.GoVersion, i.Platform)
 }

@@ -3,9 +3,7 @@
 
 package signedlink
 
-import (
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-)
+import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
 
 // OfIntent returns the grant for an item's intent. ok is false if the intent has no transition time.
 func OfIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {

@@ -176,7 +176,7 @@ func (o *Options) validateAnswers() error {
 		return errors.New("--answer-url needs --answer-key-dir, or nobody could use the links")
 	}
 	u, err := url.Parse(o.AnswerURL)
-	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
+	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
 		len(o.AnswerURL) > maxAnswerURLLength || strings.ContainsFunc(o.AnswerURL, needsEscaping) {
 		return fmt.Errorf("--answer-url is %q: write an address such as https://workitems.example.com", o.AnswerURL)
 	}

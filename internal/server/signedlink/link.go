@@ -105,7 +105,7 @@ func (g Grant) Hide(text string) string {
 		return text
 	}
 	rest = strings.TrimLeftFunc(rest, func(c rune) bool {
-		return c == '-' || c == '_' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z'
+		return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z')
 	})
 	return before + hidden + g.Hide(rest)
 }

@@ -161,7 +161,10 @@ func (a Attempt) Recorded() {
 // and after the outcome was assigned.
 func Abandoned(observed, updated *v1alpha1.NotificationOutbox) {
 	last := updated.Status.LastAttempt
-	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost || observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != "" {
+	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost {
+		return
+	}
+	if hadOutcome := observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != ""; hadOutcome {
 		return
 	}
 	var at time.Time

@@ -35,7 +35,7 @@ func TestEnvironmentEnablesTracing(t *testing.T) {
 				t.Setenv(key, value)
 			}
 			on, err := isEnabled()
-			if on != tc.on || (err != nil) != (tc.wrong != "") || err != nil && !strings.Contains(err.Error(), tc.wrong) {
+			if on != tc.on || (err != nil) != (tc.wrong != "") || (err != nil && !strings.Contains(err.Error(), tc.wrong)) {
 				t.Errorf("on is %t, and the error %v", on, err)
 			}
 		})
@@ -58,7 +58,7 @@ func TestParseEndpoint(t *testing.T) {
 				t.Setenv(key, value)
 			}
 			got, err := parseEndpoint()
-			if (err != nil) != (tc.want == "") || err == nil && got.String() != tc.want {
+			if (err != nil) != (tc.want == "") || (err == nil && got.String() != tc.want) {
 				t.Errorf("got %v, %v", got, err)
 			}
 		})

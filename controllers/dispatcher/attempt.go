@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -67,15 +68,15 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	}
 	admitted, health := r.Clock.Now(), r.Pauses.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
-	slot, wait := r.gates.take(f.Provider, newCandidate(f, rank), admission.Concurrency, admission.NotBefore)
+	slot, wait := r.gates.Acquire(f.Provider, newCandidate(f, rank), admission.Concurrency, admission.NotBefore)
 	if slot == nil {
 		d := outbox.WaitUntil(f, f.Now.Add(wait))
 		d.CountsTowardsDeadline = !admission.NeedsFix
 		return r.waitForSlot(ctx, f, d)
 	}
-	job, err := r.prepare(ctx, f, slot.reservation)
+	job, err := r.prepare(ctx, f, slot.Reservation)
 	if err != nil || job == nil {
-		slot.unused()
+		slot.Cancel()
 		return err
 	}
 	if rank > 0 {
@@ -96,7 +97,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	}
 	job.admitted, job.prior = admitted, health.PriorRejection(f.Outbox, f.Provider)
 	if !r.courier.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) { //nolint:contextcheck // The call outlives this pass; the courier ends it.
-		slot.unused()
+		slot.Cancel()
 	}
 	return nil
 }
@@ -143,7 +144,7 @@ func (r *Reconciler) carryThrough(ctx context.Context) (context.Context, context
 
 // prepare claims an outbox and counts the attempt. It returns no job if the outbox turns out
 // to have ended, or ends now.
-func (r *Reconciler) prepare(ctx context.Context, f outbox.Facts, reserved *reservation) (*job, error) {
+func (r *Reconciler) prepare(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*job, error) {
 	held, err := r.claim(ctx, f, reserved)
 	if err != nil {
 		return nil, err
@@ -172,7 +173,7 @@ func (r *Reconciler) prepare(ctx context.Context, f outbox.Facts, reserved *rese
 }
 
 // claim acquires the claim on an outbox. There is an error if this process does not hold it.
-func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *reservation) (*holding, error) {
+func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*holding, error) {
 	if refusal := r.memory.recall(f.Outbox).refusal; refusal.Stands(f.Now) {
 		return nil, r.claimRefused(ctx, f, refusal)
 	}
@@ -315,5 +316,15 @@ func (r *Reconciler) newJob(f outbox.Facts, held *holding, start outbox.RunningA
 			ContentType: f.Outbox.Spec.Payload.ContentType, Recipient: string(start.Recipient), Time: f.Now,
 			FirstAttemptTime: ptr.Deref(f.Outbox.Status.FirstAttemptTime, metav1.Time{}).Time, Progress: outbox.ReadProgress(&f.Outbox.Status),
 		},
+	}
+}
+
+func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
+	if f.Provider.Spec.RateLimit != nil {
+		rank = 0 // Whichever replica gets the next request must use it for the most urgent outbox.
+	}
+	return flowcontrol.Candidate{
+		Key: client.ObjectKeyFromObject(f.Outbox), Rank: rank, Urgency: urgencyOf(f.Item),
+		WasRejected: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.PendingSince(f),
 	}
 }

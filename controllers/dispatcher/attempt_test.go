@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
@@ -246,7 +247,7 @@ func TestI10_WhoWaitsForAProbeWritesNothing(t *testing.T) {
 		f.Provider.Status.Pause = providerhealth.PauseAfter(res, f.Provider, "", f.Now)
 		time.Sleep(time.Until(f.Provider.Status.Pause.Until.Time))
 		f.Now = time.Now()
-		if probe, _ := r.gates.take(f.Provider, candidate{key: named("probe")}, 1, time.Time{}); probe == nil {
+		if probe, _ := r.gates.Acquire(f.Provider, flowcontrol.Candidate{Key: client.ObjectKey{Namespace: "ops", Name: "probe"}}, 1, time.Time{}); probe == nil {
 			t.Fatal("there is no slot for the probe")
 		}
 		w.fault = &fault{request: writeOutbox}

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -55,7 +56,7 @@ type job struct {
 	secrets string
 	// timeout is how long the call may take.
 	timeout time.Duration
-	slot    *slot
+	slot    *flowcontrol.Slot
 	// admitted is when the provider's health was checked, and prior is the state of the outbox at that time.
 	admitted time.Time
 	prior    providerhealth.PriorRejection
@@ -71,7 +72,7 @@ func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	keeper.Go(func() { r.keepClaim(keeping, j, cancel) })
 	defer keeper.Wait()
 	defer release()
-	if j.sender == nil || !j.slot.await(ctx) {
+	if j.sender == nil || !j.slot.Wait(ctx) {
 		r.keepBack(ctx, j)
 		return
 	}
@@ -83,7 +84,7 @@ func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	}
 	now := r.Clock.Now()
 	booked := r.learn(j, res, now)
-	j.slot.done(res)
+	j.slot.Release(res)
 	r.record(context.WithoutCancel(ctx), j, booked, now)
 	j.attempt.Recorded()
 }
@@ -208,7 +209,7 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 // keepBack gives up a job without a call. The claim is kept until the outbox says so: whoever
 // takes it over before would count a call whose outcome was lost (I8).
 func (r *Reconciler) keepBack(ctx context.Context, j *job) {
-	j.slot.unused()
+	j.slot.Cancel()
 	if errors.Is(context.Cause(ctx), errPreempted) {
 		return // The new holder may be calling, and this must not be read as the end of its call.
 	}

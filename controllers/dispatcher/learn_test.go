@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -35,12 +36,12 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 			t.Fatal(err)
 		}
 		j.admitted = time.Now()
-		j.slot, _ = r.gates.take(f.Provider, candidate{key: w.key}, 1, time.Time{})
+		j.slot, _ = r.gates.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
 		r.keepBack(t.Context(), j)
 		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Phase != providerhealth.Probing {
 			t.Errorf("got %+v, want Probing", a)
 		}
-		if s, _ := r.gates.take(f.Provider, candidate{key: w.key}, 1, time.Time{}); s == nil {
+		if s, _ := r.gates.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{}); s == nil {
 			t.Error("the slot for the probe is still in use")
 		}
 	})

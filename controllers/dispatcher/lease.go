@@ -21,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -98,7 +99,7 @@ type errRefused struct{ error }
 
 // acquire tries to claim an outbox. The error is later if another process may hold the claim. reserved
 // is nil unless the claim is for an attempt at a provider with a rate limit.
-func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownCalls, reserved *reservation) (*holding, error) {
+func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownCalls, reserved *flowcontrol.Reservation) (*holding, error) {
 	lease, err := c.read(ctx, ob)
 	if err != nil {
 		return nil, err
@@ -163,7 +164,7 @@ func (c *claims) lost(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutb
 // create claims an outbox that has no Lease. If this process has seen a Lease of this very
 // outbox, somebody deleted it. Then the new one proves nothing, and the claim of the former
 // holder has to run out first.
-func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *reservation) (*holding, error) {
+func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *flowcontrol.Reservation) (*holding, error) {
 	vanished := c.memory.recall(ob).lease
 	known := !vanished.at.IsZero() && vanished.outbox == ob.UID
 	if left := vanished.duration - now.Sub(vanished.at); known && left > 0 {
@@ -315,4 +316,16 @@ func ownerOf(lease *coordinationv1.Lease) types.UID {
 		}
 	}
 	return ""
+}
+
+func readReservation(lease metav1.Object) string {
+	return lease.GetAnnotations()[v1alpha1.AnnotationReservation]
+}
+
+// withReservation adds a reservation to a Lease that is about to be written. r may be nil.
+func withReservation(lease *coordinationv1.Lease, r *flowcontrol.Reservation) *coordinationv1.Lease {
+	if r != nil {
+		metav1.SetMetaDataAnnotation(&lease.ObjectMeta, v1alpha1.AnnotationReservation, r.ID)
+	}
+	return lease
 }

@@ -14,6 +14,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -60,7 +61,7 @@ func (r *Reconciler) leaveToProbe(ctx context.Context, f outbox.Facts) time.Dura
 	if p.chosen == f.Outbox.UID || p.chosen == "" {
 		return 0
 	}
-	return max(probeWithin-f.Now.Sub(p.at), time.Duration(p.waiting)*time.Second/slotLooks)
+	return max(probeWithin-f.Now.Sub(p.at), time.Duration(p.waiting)*time.Second/flowcontrol.PollsPerSecond)
 }
 
 // after returns the probe after a pause that began at since. The caller holds the mutex.

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -76,7 +77,7 @@ type Reconciler struct {
 	Options
 	memory  *memory
 	claims  *claims
-	gates   *gates
+	gates   *flowcontrol.Limiter
 	courier *courier
 	peers   *peers
 	probes  probes
@@ -94,7 +95,7 @@ func New(o Options) *Reconciler {
 		peers:   newPeers(o.Identity),
 	}
 	r.courier.handOver = r.handOver
-	r.gates = newGates(o.Clock, r.courier.wake)
+	r.gates = flowcontrol.NewLimiter(o.Clock, r.courier.wake)
 	return r
 }
 
@@ -120,7 +121,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil // An orderly stop has begun: no new claims.
 	}
 	defer r.courier.leave()
-	defer r.gates.endPass(req.NamespacedName)
+	defer r.gates.EndReconcile(req.NamespacedName)
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
@@ -186,7 +187,7 @@ func (r *Reconciler) gather(ctx context.Context, ob *v1alpha1.NotificationOutbox
 	}
 	f.Provider = provider
 	health := r.Pauses.Health(provider)
-	f.Pause = r.gates.heard(provider, health.Admission(provider, f.Now).Pause)
+	f.Pause = r.gates.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RefusesAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, r.provider(ctx, ob.Namespace))
 	f.IsOutboxMissing = func(name string) bool {
@@ -304,4 +305,12 @@ func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.Notification
 	}
 	r.wrote(ob)
 	return nil
+}
+
+// urgencyOf is how urgent the notifications of a WorkItem are; Normal if there is none.
+func urgencyOf(item *v1alpha1.WorkItem) int {
+	if item == nil {
+		return kube.Urgency(v1alpha1.PriorityNormal)
+	}
+	return kube.Urgency(item.Spec.Priority)
 }

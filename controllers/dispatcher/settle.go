@@ -62,7 +62,7 @@ func (r *Reconciler) waitForSlot(ctx context.Context, f outbox.Facts, d outbox.D
 }
 
 func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
-	backlog := r.gates.estimateBacklog(f.Provider)
+	backlog := r.gates.EstimateBacklog(f.Provider)
 	if backlog == 0 || outbox.IsRateLimited(&f.Outbox.Status) {
 		return false
 	}

@@ -57,12 +57,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
 			CreateFunc: func(_ context.Context, e event.CreateEvent, _ requests) {
 				r.sawLease(e.Object, !e.IsInInitialList)
-				r.gates.observeReservation(readReservation(e.Object), e.IsInInitialList)
+				r.gates.ObserveReservation(readReservation(e.Object), e.IsInInitialList)
 			},
 			UpdateFunc: func(_ context.Context, e event.UpdateEvent, q requests) {
 				r.sawLease(e.ObjectNew, false)
 				if id := readReservation(e.ObjectNew); id != readReservation(e.ObjectOld) {
-					r.gates.observeReservation(id, false)
+					r.gates.ObserveReservation(id, false)
 				}
 				if shortened(e.ObjectOld, e.ObjectNew) {
 					q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.ObjectNew)})

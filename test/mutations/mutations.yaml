@@ -427,8 +427,8 @@ mutations:
     mechanism: a call that was not made says nothing to the breaker
     change: a slot that was given back without a call counts as a success
     file: controllers/dispatcher/deliver.go
-    old: j.slot.unused()
-    new: 'r.learn(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.unused()'
+    old: j.slot.Cancel()
+    new: 'r.learn(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.Cancel()'
     package: ./controllers/dispatcher
     tests: ^TestUnusedSlotDoesNotAffectTheBreaker$
 
@@ -928,10 +928,10 @@ mutations:
     protects: [I9]
     mechanism: a replica sends only after the watch has delivered its rate limit reservation
     change: it ignores reservations that it has not seen yet
-    file: controllers/dispatcher/limiter.go
+    file: internal/notify/flowcontrol/reservation.go
     old: g.sleep(ctx, watchTimeout, r.confirmed)
     new: g.sleep(ctx, 0, r.confirmed)
-    package: ./controllers/dispatcher
+    package: ./internal/notify/flowcontrol
     tests: ^TestOnlyTheFirstOfTwoRacingReservationsIsGranted$
 
   # --- Who commits on the schedule.

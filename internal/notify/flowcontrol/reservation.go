@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"context"
@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"github.com/google/uuid"
-	coordinationv1 "k8s.io/api/coordination/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -30,47 +28,35 @@ type limiter struct {
 	limit  v1alpha1.RateLimit
 	ledger ratelimit.Ledger
 	// unconfirmed has this process's reservations that the watch has not delivered yet, by ID.
-	unconfirmed map[string]*reservation
+	unconfirmed map[string]*Reservation
 	// jitter, in [0, 1), changes with each reservation, so that replicas rarely claim at the same moment.
 	jitter float64
 }
 
-// reservation is this process's place in the schedule of a limiter.
-type reservation struct {
+// Reservation is this process's place in the schedule of a limiter.
+type Reservation struct {
 	limiter *limiter
-	// id is the value of the annotation: provider UID, time and a random part, separated by spaces.
-	id string
+	// ID is the value of the annotation: provider UID, time and a random part, separated by spaces.
+	ID string
 	// confirmed is closed once sendAt and isGranted are set.
 	confirmed chan struct{}
 	sendAt    time.Time
 	isGranted bool
 }
 
-func readReservation(lease metav1.Object) string {
-	return lease.GetAnnotations()[v1alpha1.AnnotationReservation]
-}
-
-// withReservation adds a reservation to a Lease that is about to be written. r may be nil.
-func withReservation(lease *coordinationv1.Lease, r *reservation) *coordinationv1.Lease {
-	if r != nil {
-		metav1.SetMetaDataAnnotation(&lease.ObjectMeta, v1alpha1.AnnotationReservation, r.id)
-	}
-	return lease
-}
-
 // getLimiter returns the limiter of a provider. The caller holds the mutex.
-func (g *gates) getLimiter(provider types.UID) *limiter {
+func (g *Limiter) getLimiter(provider types.UID) *limiter {
 	if g.limiters[provider] == nil {
 		now := g.clock.Now()
 		maps.DeleteFunc(g.limiters, func(uid types.UID, l *limiter) bool { return g.of[uid] == nil && l.ledger.IsExpired(now) })
-		g.limiters[provider] = &limiter{unconfirmed: map[string]*reservation{}}
+		g.limiters[provider] = &limiter{unconfirmed: map[string]*Reservation{}}
 	}
 	return g.limiters[provider]
 }
 
-func (l *limiter) newReservation(provider types.UID, now time.Time) *reservation {
+func (l *limiter) newReservation(provider types.UID, now time.Time) *Reservation {
 	id := string(provider) + " " + now.UTC().Format(time.RFC3339Nano) + " " + uuid.NewString()
-	l.unconfirmed[id] = &reservation{limiter: l, id: id, confirmed: make(chan struct{})}
+	l.unconfirmed[id] = &Reservation{limiter: l, ID: id, confirmed: make(chan struct{})}
 	return l.unconfirmed[id]
 }
 
@@ -83,9 +69,9 @@ func (l *limiter) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
 	return l.ledger.Next(l.limit).Add(inProgress - lead - jitter), inProgress <= lead
 }
 
-// observeReservation counts a reservation from the Lease watch. Only for those that predate this process
+// ObserveReservation counts a reservation from the Lease watch. Only for those that predate this process
 // does it rely on the clock of their holder.
-func (g *gates) observeReservation(id string, predatesStart bool) {
+func (g *Limiter) ObserveReservation(id string, predatesStart bool) {
 	parts := strings.Fields(id)
 	if len(parts) < 2 {
 		return
@@ -105,8 +91,8 @@ func (g *gates) observeReservation(id string, predatesStart bool) {
 }
 
 // confirm schedules the request, unless that has happened. The caller holds the mutex.
-func (r *reservation) confirm(now time.Time) {
-	if l := r.limiter; l.unconfirmed[r.id] != nil {
+func (r *Reservation) confirm(now time.Time) {
+	if l := r.limiter; l.unconfirmed[r.ID] != nil {
 		r.release()
 		r.sendAt, r.isGranted = l.ledger.Reserve(l.limit, now)
 		close(r.confirmed)
@@ -114,16 +100,16 @@ func (r *reservation) confirm(now time.Time) {
 }
 
 // release stops expecting a reservation in the watch. r may be nil. The caller holds the mutex.
-func (r *reservation) release() {
+func (r *Reservation) release() {
 	if r != nil {
-		delete(r.limiter.unconfirmed, r.id)
+		delete(r.limiter.unconfirmed, r.ID)
 	}
 }
 
 // awaitReservation waits until the rate limit allows the request. It returns false if the request must not
 // be made.
-func (s *slot) awaitReservation(ctx context.Context) bool {
-	r, g := s.reservation, s.gates
+func (s *Slot) awaitReservation(ctx context.Context) bool {
+	r, g := s.Reservation, s.gates
 	if r == nil {
 		return true
 	}
@@ -140,9 +126,9 @@ func (s *slot) awaitReservation(ctx context.Context) bool {
 	return r.isGranted && (wait == 0 || g.sleep(ctx, wait, nil))
 }
 
-// estimateBacklog returns about how long the rate limit of a provider delays its queue; 0 if the limit
+// EstimateBacklog returns about how long the rate limit of a provider delays its queue; 0 if the limit
 // allows a request now.
-func (g *gates) estimateBacklog(provider *v1alpha1.NotificationProvider) time.Duration {
+func (g *Limiter) EstimateBacklog(provider *v1alpha1.NotificationProvider) time.Duration {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	gt := g.gate(provider)

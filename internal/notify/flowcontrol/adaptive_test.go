@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"context"
@@ -15,8 +15,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -34,9 +34,9 @@ func (b *bench) names() []string {
 	return slices.Clone(b.woken)
 }
 
-func (b *bench) turn(p *slot) {
+func (b *bench) turn(p *Slot) {
 	b.t.Helper()
-	if !p.await(b.t.Context()) {
+	if !p.Wait(b.t.Context()) {
 		b.t.Fatal("the call is not to be made")
 	}
 }
@@ -48,24 +48,24 @@ func TestTheLineHasAnOrder(t *testing.T) {
 	b := newBench(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
 	slot := b.must(provider, "a", 1)
-	for _, c := range []candidate{
-		{key: named("new"), since: noon.Add(time.Second)},
-		{key: named("old"), since: noon},
-		{key: named("refused"), since: noon.Add(-time.Hour), refused: true},
-		{key: named("critical"), since: noon.Add(time.Hour), urgency: kube.Urgency(v1alpha1.PriorityCritical)},
-		{key: named("also old"), since: noon},
+	for _, c := range []Candidate{
+		{Key: named("new"), Since: noon.Add(time.Second)},
+		{Key: named("old"), Since: noon},
+		{Key: named("refused"), Since: noon.Add(-time.Hour), WasRejected: true},
+		{Key: named("critical"), Since: noon.Add(time.Hour), Urgency: kube.Urgency(v1alpha1.PriorityCritical)},
+		{Key: named("also old"), Since: noon},
 	} {
-		if p, _ := b.take(provider, c, 1, time.Time{}); p != nil {
+		if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
 			t.Fatal("there is a second slot")
 		}
 	}
-	slot.done(well)
+	slot.Release(well)
 	// Who comes now and is not as urgent as those that wait makes way for them.
-	if p, _ := b.take(provider, candidate{key: named("latest"), since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
+	if p, _ := b.Acquire(provider, Candidate{Key: named("latest"), Since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
 		t.Error("the latest went first")
 	}
 	for _, name := range []string{"critical", "old", "also old", "new", "latest"} {
-		b.endPass(named(name))
+		b.EndReconcile(named(name))
 	}
 	if want := []string{"critical", "old", "also old", "new", "latest", "refused"}; !slices.Equal(b.names()[:6], want) {
 		t.Errorf("woken %v, want %v", b.names(), want)
@@ -79,7 +79,7 @@ func TestALimitIsProbedAndKept(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newBench(t)
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
-		var calls []*slot
+		var calls []*Slot
 		for n := range 7 {
 			calls = append(calls, b.must(provider, fmt.Sprint("early ", n), 16))
 		}
@@ -87,13 +87,13 @@ func TestALimitIsProbedAndKept(t *testing.T) {
 			b.turn(p)
 		}
 		for _, p := range calls[:5] {
-			p.done(well)
+			p.Release(well)
 		}
-		calls[5].done(asking(429, time.Second))
-		if calls[6].await(t.Context()) {
+		calls[5].Release(asking(429, time.Second))
+		if calls[6].Wait(t.Context()) {
 			t.Error("a call is made although the provider has just refused one")
 		}
-		calls[6].unused()
+		calls[6].Cancel()
 		for n := range 20 {
 			b.mustNot(provider, fmt.Sprintf("late %02d", n), 16)
 		}
@@ -111,7 +111,7 @@ func TestALimitIsProbedAndKept(t *testing.T) {
 		probe := b.must(provider, "late 00", 16)
 		b.mustNot(provider, "other", 16)
 		b.turn(probe)
-		probe.done(well)
+		probe.Release(well)
 		var made []time.Duration
 		for n := 1; len(made) < 10; n++ {
 			synctest.Wait()
@@ -122,7 +122,7 @@ func TestALimitIsProbedAndKept(t *testing.T) {
 			p := b.must(provider, b.names()[n], 16)
 			b.turn(p)
 			made = append(made, time.Since(refused))
-			p.done(well)
+			p.Release(well)
 		}
 		for n := 1; n < len(made); n++ {
 			if gap := made[n] - made[n-1]; gap < 150*time.Millisecond || gap > 250*time.Millisecond {
@@ -140,12 +140,12 @@ func TestATurnIsWaitedFor(t *testing.T) {
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
 		first := b.must(provider, "a", 16)
 		b.turn(first)
-		first.done(asking(429, 10*time.Second))
+		first.Release(asking(429, 10*time.Second))
 		time.Sleep(10 * time.Second)
 		probe := b.must(provider, "a", 16)
 		b.turn(probe)
-		probe.done(well)
-		until := func(name string) *slot {
+		probe.Release(well)
+		until := func(name string) *Slot {
 			for b.mustNot(provider, name, 16); !slices.Contains(b.names(), name); synctest.Wait() {
 				time.Sleep(time.Millisecond)
 			}
@@ -156,14 +156,14 @@ func TestATurnIsWaitedFor(t *testing.T) {
 		if waited := time.Since(woken); waited < shortestLead-10*time.Millisecond || waited > shortestLead {
 			t.Errorf("a call that was prepared in time is made after %s, want %s", waited, shortestLead)
 		}
-		early.done(well)
+		early.Release(well)
 		ctx, stop := context.WithCancel(t.Context())
 		stop()
 		next := until("c")
-		if next.await(ctx) {
+		if next.Wait(ctx) {
 			t.Error("a call is made before its turn, by a process that stops")
 		}
-		next.unused()
+		next.Cancel()
 	})
 }
 
@@ -175,13 +175,13 @@ func TestACorrectionLiftsALimit(t *testing.T) {
 		provider := wrappers.MakeProvider("hook", "ops")
 		p := b.must(provider.Obj(), "a", 16)
 		b.turn(p)
-		p.done(asking(429, 5*time.Minute))
+		p.Release(asking(429, 5*time.Minute))
 		b.mustNot(provider.Obj(), "b", 16)
 		corrected := provider.Obj()
 		corrected.Status.Correction = &v1alpha1.ProviderCorrection{Time: &metav1.Time{Time: time.Now()}}
 		probe := b.must(corrected, "b", 16)
 		b.mustNot(corrected, "c", 16)
-		probe.unused()
+		probe.Cancel()
 		other := provider.Generation(2).Obj()
 		b.must(other, "b", 16)
 		b.must(other, "c", 16)
@@ -197,26 +197,26 @@ func TestAPauseIsHeardOf(t *testing.T) {
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
 		p := b.must(provider, "a", 16)
 		b.turn(p)
-		p.done(asking(429, time.Second))
+		p.Release(asking(429, time.Second))
 		pause := &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: &metav1.Time{Time: time.Now().Add(1900 * time.Millisecond)}}
-		if b.heard(provider, pause) != pause {
+		if b.ObservePause(provider, pause) != pause {
 			t.Error("a pause is over at once")
 		}
 		time.Sleep(time.Second)
-		if b.heard(provider, pause) != nil {
+		if b.ObservePause(provider, pause) != nil {
 			t.Error("a pause of a second is not over after one")
 		}
 		longer := pause.DeepCopy()
 		longer.Until.Time = longer.Until.Add(time.Second)
-		if b.heard(provider, longer) != longer {
+		if b.ObservePause(provider, longer) != longer {
 			t.Error("a longer pause, of which another replica was told, is not obeyed")
 		}
-		if b.heard(provider, nil) != nil {
+		if b.ObservePause(provider, nil) != nil {
 			t.Error("there is a pause where there is none")
 		}
 
 		other := newBench(t)
-		other.heard(provider, longer)
+		other.ObservePause(provider, longer)
 		time.Sleep(3 * time.Second)
 		other.must(provider, "probe", 16)
 		other.mustNot(provider, "b", 16)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"fmt"
@@ -24,7 +24,7 @@ import (
 // rush has many notifications wait for one provider, in the time of a synctest bubble, and
 // calls a scripted receiver for each as the reconciler and the courier do.
 type rush struct {
-	*gates
+	*Limiter
 	provider *v1alpha1.NotificationProvider
 	// receive answers a call.
 	receive func(name string, now time.Time) outcome.Result
@@ -45,7 +45,7 @@ func newRush(claim time.Duration, receive func(string, time.Time) outcome.Result
 		provider: wrappers.MakeProvider("hook", "ops").Obj(), receive: receive, claim: claim,
 		workers: make(chan struct{}, 16), random: rand.New(rand.NewPCG(1, 2)), wakes: map[types.NamespacedName]chan struct{}{},
 	}
-	r.gates = newGates(clock.RealClock{}, func(key types.NamespacedName) {
+	r.Limiter = NewLimiter(clock.RealClock{}, func(key types.NamespacedName) {
 		select {
 		case r.wakes[key] <- struct{}{}:
 		default:
@@ -63,10 +63,10 @@ func (r *rush) takes(d time.Duration) {
 }
 
 // send sends some notifications and says how long that took.
-func (r *rush) send(t *testing.T, candidates []candidate) time.Duration {
+func (r *rush) send(t *testing.T, candidates []Candidate) time.Duration {
 	t.Helper()
 	for _, c := range candidates {
-		r.wakes[c.key] = make(chan struct{}, 1)
+		r.wakes[c.Key] = make(chan struct{}, 1)
 	}
 	start := time.Now()
 	var all sync.WaitGroup
@@ -74,7 +74,7 @@ func (r *rush) send(t *testing.T, candidates []candidate) time.Duration {
 		all.Go(func() {
 			for again, done := r.look(t, c); !done; again, done = r.look(t, c) {
 				select {
-				case <-r.wakes[c.key]:
+				case <-r.wakes[c.Key]:
 				case <-time.After(again):
 				}
 			}
@@ -86,31 +86,31 @@ func (r *rush) send(t *testing.T, candidates []candidate) time.Duration {
 }
 
 // look is one pass over an outbox, and the call that it leads to.
-func (r *rush) look(t *testing.T, c candidate) (again time.Duration, done bool) {
+func (r *rush) look(t *testing.T, c Candidate) (again time.Duration, done bool) {
 	t.Helper()
 	r.workers <- struct{}{}
-	p, wait := r.take(r.provider, c, 16, time.Time{})
+	p, wait := r.Acquire(r.provider, c, 16, time.Time{})
 	if p != nil {
 		r.takes(r.claim)
 	}
-	r.endPass(c.key)
+	r.EndReconcile(c.Key)
 	<-r.workers
 	if p == nil {
 		return wait, false
 	}
-	if !p.await(t.Context()) {
-		p.unused()
+	if !p.Wait(t.Context()) {
+		p.Cancel()
 		return time.Millisecond, false
 	}
 	r.takes(5 * time.Millisecond)
 	r.mu.Lock()
-	res := r.receive(c.key.Name, time.Now())
-	r.calls = append(r.calls, c.key.Name)
+	res := r.receive(c.Key.Name, time.Now())
+	r.calls = append(r.calls, c.Key.Name)
 	if res.Class == outcome.Accepted {
-		r.accepted = append(r.accepted, c.key.Name)
+		r.accepted = append(r.accepted, c.Key.Name)
 	}
 	r.mu.Unlock()
-	p.done(res)
+	p.Release(res)
 	return max(res.RetryAfter, time.Second), res.Class == outcome.Accepted
 }
 
@@ -127,12 +127,12 @@ func perSecond(n int) func(string, time.Time) outcome.Result {
 }
 
 // backlog is a number of outboxes that wait, of which every twentieth is of a Critical item.
-func backlog(n int) []candidate {
-	out := make([]candidate, n)
+func backlog(n int) []Candidate {
+	out := make([]Candidate, n)
 	for i := range out {
-		out[i] = candidate{key: named(fmt.Sprint("normal ", i)), urgency: kube.Urgency(v1alpha1.PriorityNormal), since: time.Now()}
+		out[i] = Candidate{Key: named(fmt.Sprint("normal ", i)), Urgency: kube.Urgency(v1alpha1.PriorityNormal), Since: time.Now()}
 		if i%20 == 19 {
-			out[i].key, out[i].urgency = named(fmt.Sprint("critical ", i)), kube.Urgency(v1alpha1.PriorityCritical)
+			out[i].Key, out[i].Urgency = named(fmt.Sprint("critical ", i)), kube.Urgency(v1alpha1.PriorityCritical)
 		}
 	}
 	return out

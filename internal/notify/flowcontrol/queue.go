@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"cmp"
@@ -10,53 +10,30 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// candidate is an outbox that needs a slot.
-type candidate struct {
-	key types.NamespacedName
-	// rank is how many other replicas go before this one with the outbox. Those of a lower rank
+// Candidate is an outbox that needs a slot.
+type Candidate struct {
+	Key types.NamespacedName
+	// Rank is how many other replicas go before this one with the outbox. Those of a lower rank
 	// get a free slot first.
-	rank int
-	// urgency is that of its WorkItem: the highest goes first.
-	urgency int
-	// refused tells that the provider refused this very notification the last time. The others
+	Rank int
+	// Urgency is that of its WorkItem: the highest goes first.
+	Urgency int
+	// WasRejected tells that the provider refused this very notification the last time. The others
 	// go first.
-	refused bool
-	// since is when its transition was committed: the oldest goes first.
-	since time.Time
+	WasRejected bool
+	// Since is when its transition was committed: the oldest goes first.
+	Since time.Time
 	// came is its number in the line; 0 before it joins one. It decides between equals.
 	came int
 	// turn is the last turn that its namespace had before this candidate was taken out of the line.
 	turn int
 }
 
-func newCandidate(f outbox.Facts, rank int) candidate {
-	if f.Provider.Spec.RateLimit != nil {
-		rank = 0 // Whichever replica gets the next request must use it for the most urgent outbox.
-	}
-	return candidate{
-		key: client.ObjectKeyFromObject(f.Outbox), rank: rank, urgency: urgencyOf(f.Item),
-		refused: outbox.WasLastAttemptRejected(&f.Outbox.Status), since: outbox.PendingSince(f),
-	}
-}
-
-// urgencyOf is how urgent the notifications of a WorkItem are; Normal if there is none.
-func urgencyOf(item *v1alpha1.WorkItem) int {
-	if item == nil {
-		return kube.Urgency(v1alpha1.PriorityNormal)
-	}
-	return kube.Urgency(item.Spec.Priority)
-}
-
 // compare orders the outboxes that wait for one provider: below zero if c goes first.
-func (c candidate) compare(other candidate) int {
-	return cmp.Or(cmp.Compare(other.urgency, c.urgency), compareBool(c.refused, other.refused), c.since.Compare(other.since))
+func (c Candidate) compare(other Candidate) int {
+	return cmp.Or(cmp.Compare(other.Urgency, c.Urgency), compareBool(c.WasRejected, other.WasRejected), c.Since.Compare(other.Since))
 }
 
 func compareBool(a, b bool) int {
@@ -71,7 +48,7 @@ func compareBool(a, b bool) int {
 
 // place is that of a candidate in a line.
 type place struct {
-	candidate
+	Candidate
 	index int
 }
 
@@ -85,7 +62,7 @@ func (l line) Len() int { return len(l) }
 
 // Less implements heap.Interface.
 func (l line) Less(i, j int) bool {
-	return cmp.Or(l[i].compare(l[j].candidate), cmp.Compare(l[i].came, l[j].came)) < 0
+	return cmp.Or(l[i].compare(l[j].Candidate), cmp.Compare(l[i].came, l[j].came)) < 0
 }
 
 // Swap implements heap.Interface.
@@ -138,21 +115,21 @@ const ranks = 4
 func (l *lines) len() int { return len(l.places) }
 
 // join adds a candidate, unless it waits already.
-func (l *lines) join(c candidate) {
-	if l.places[c.key] != nil {
+func (l *lines) join(c Candidate) {
+	if l.places[c.Key] != nil {
 		return
 	}
 	if c.came == 0 {
 		l.came++
 		c.came = l.came
 	}
-	c.rank = min(c.rank, ranks-1)
-	p := &place{candidate: c}
-	l.places[c.key] = p
-	waiting := l.of[c.rank][c.key.Namespace]
+	c.Rank = min(c.Rank, ranks-1)
+	p := &place{Candidate: c}
+	l.places[c.Key] = p
+	waiting := l.of[c.Rank][c.Key.Namespace]
 	if waiting == nil {
 		waiting = &line{}
-		l.of[c.rank][c.key.Namespace] = waiting
+		l.of[c.Rank][c.Key.Namespace] = waiting
 	}
 	heap.Push(waiting, p)
 }
@@ -161,10 +138,10 @@ func (l *lines) join(c candidate) {
 func (l *lines) remove(key types.NamespacedName) {
 	if p := l.places[key]; p != nil {
 		delete(l.places, key)
-		waiting := l.of[p.rank][key.Namespace]
+		waiting := l.of[p.Rank][key.Namespace]
 		heap.Remove(waiting, p.index)
 		if waiting.Len() == 0 {
-			delete(l.of[p.rank], key.Namespace)
+			delete(l.of[p.Rank], key.Namespace)
 		}
 	}
 }
@@ -182,24 +159,24 @@ func (l *lines) served(namespace string) {
 }
 
 // unserved notes that a candidate was taken out of the line for nothing: its namespace is where it was.
-func (l *lines) unserved(c candidate) {
-	l.turns[c.key.Namespace] = min(l.turns[c.key.Namespace], c.turn)
+func (l *lines) unserved(c Candidate) {
+	l.turns[c.Key.Namespace] = min(l.turns[c.Key.Namespace], c.turn)
 }
 
 // compare orders candidates of any namespaces: below zero if a goes first. Urgency counts within one namespace, and
 // between those that had no turn yet.
-func (l *lines) compare(a, b candidate) int {
-	if a.key.Namespace == b.key.Namespace {
+func (l *lines) compare(a, b Candidate) int {
+	if a.Key.Namespace == b.Key.Namespace {
 		return a.compare(b)
 	}
-	return cmp.Or(cmp.Compare(l.turns[a.key.Namespace], l.turns[b.key.Namespace]), a.compare(b))
+	return cmp.Or(cmp.Compare(l.turns[a.Key.Namespace], l.turns[b.Key.Namespace]), a.compare(b))
 }
 
 // first is who goes first in a rank; nil if nobody waits.
 func (l *lines) first(rank int) *place {
 	var first *place
 	for _, waiting := range l.of[rank] {
-		if p := (*waiting)[0]; first == nil || cmp.Or(l.compare(p.candidate, first.candidate), cmp.Compare(p.came, first.came)) < 0 {
+		if p := (*waiting)[0]; first == nil || cmp.Or(l.compare(p.Candidate, first.Candidate), cmp.Compare(p.came, first.came)) < 0 {
 			first = p
 		}
 	}
@@ -207,9 +184,9 @@ func (l *lines) first(rank int) *place {
 }
 
 // hasBefore tells whether an outbox waits that goes before a candidate.
-func (l *lines) hasBefore(c candidate) bool {
-	for rank := range min(c.rank+1, ranks) {
-		if first := l.first(rank); first != nil && first.key != c.key && l.compare(first.candidate, c) < 0 {
+func (l *lines) hasBefore(c Candidate) bool {
+	for rank := range min(c.Rank+1, ranks) {
+		if first := l.first(rank); first != nil && first.Key != c.Key && l.compare(first.Candidate, c) < 0 {
 			return true
 		}
 	}
@@ -218,8 +195,8 @@ func (l *lines) hasBefore(c candidate) bool {
 
 // next takes up to n candidates out, those of the lowest rank first. Every fourth time it begins
 // with another rank: the replica that goes first with those may be gone, or not reach the provider.
-func (l *lines) next(n int) []candidate {
-	var out []candidate
+func (l *lines) next(n int) []Candidate {
+	var out []Candidate
 	l.rounds++
 	first := 0
 	if l.rounds%ranks == 0 {
@@ -231,10 +208,10 @@ func (l *lines) next(n int) []candidate {
 			if next == nil {
 				break
 			}
-			l.remove(next.key)
-			next.turn = l.turns[next.key.Namespace]
-			l.served(next.key.Namespace)
-			out = append(out, next.candidate)
+			l.remove(next.Key)
+			next.turn = l.turns[next.Key.Namespace]
+			l.served(next.Key.Namespace)
+			out = append(out, next.Candidate)
 		}
 	}
 	return out

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"context"
@@ -32,7 +32,7 @@ type pacing struct {
 	// lead is how long before its turn a call is prepared; 0 is shortestLead.
 	lead time.Duration
 	// probe is the one call that shows whether the provider takes calls again.
-	probe *slot
+	probe *Slot
 	// alarm wakes the next outbox when its time to prepare comes.
 	alarm *time.Timer
 }
@@ -92,7 +92,7 @@ func (gt *gate) open(now time.Time) bool {
 }
 
 // prepare notes that a slot is taken.
-func (gt *gate) prepare(s *slot, now time.Time) {
+func (gt *gate) prepare(s *Slot, now time.Time) {
 	s.paced = paced{pace: gt.pace, refusals: gt.pace.Refusals, given: now}
 	gt.preparing++
 	if gt.pace.Probing() {
@@ -101,7 +101,7 @@ func (gt *gate) prepare(s *slot, now time.Time) {
 }
 
 // prepared notes that a call has begun, or is not made.
-func (gt *gate) prepared(s *slot) {
+func (gt *gate) prepared(s *Slot) {
 	if s.pace != gt.pace {
 		return // The spec has changed since.
 	}
@@ -115,7 +115,7 @@ func (gt *gate) prepared(s *slot) {
 
 // spaced is how many of up to n outboxes may prepare their call now, at a provider with a limit.
 // If it is too early, it sets an alarm that wakes the next outbox in time.
-func (g *gates) spaced(gt *gate, n int) int {
+func (g *Limiter) spaced(gt *gate, n int) int {
 	if len(gt.offered) > 0 || gt.inFlight >= gt.limit || gt.waiting.len() == 0 {
 		return 0
 	}
@@ -139,10 +139,10 @@ func (g *gates) spaced(gt *gate, n int) int {
 	return 0
 }
 
-// await waits until the call may be made. It returns false if the call must not be made: the
+// Wait waits until the call may be made. It returns false if the call must not be made: the
 // provider has refused another one for a limit meanwhile, other replicas have used up the rate limit, or
 // ctx has ended.
-func (s *slot) await(ctx context.Context) bool {
+func (s *Slot) Wait(ctx context.Context) bool {
 	if !s.awaitReservation(ctx) {
 		return false
 	}
@@ -159,7 +159,7 @@ func (s *slot) await(ctx context.Context) bool {
 }
 
 // sleep waits for a duration, or until interrupt is closed. It returns false if ctx ends first.
-func (g *gates) sleep(ctx context.Context, d time.Duration, interrupt <-chan struct{}) bool {
+func (g *Limiter) sleep(ctx context.Context, d time.Duration, interrupt <-chan struct{}) bool {
 	timer := g.clock.NewTimer(d)
 	defer timer.Stop()
 	select {
@@ -172,7 +172,7 @@ func (g *gates) sleep(ctx context.Context, d time.Duration, interrupt <-chan str
 }
 
 // begin takes the next turn, and wakes the next outbox to prepare its call.
-func (s *slot) begin() (at time.Time, mine bool) {
+func (s *Slot) begin() (at time.Time, mine bool) {
 	s.gates.mu.Lock()
 	if s.outdated() {
 		s.gates.mu.Unlock()
@@ -199,10 +199,10 @@ func (s *slot) begin() (at time.Time, mine bool) {
 }
 
 // outdated tells whether the provider has refused a call for a limit since the slot was given.
-func (s *slot) outdated() bool { return s.pace.Refusals != s.refusals }
+func (s *Slot) outdated() bool { return s.pace.Refusals != s.refusals }
 
 // answered adapts the pace to the answer to a call.
-func (s *slot) answered(res outcome.Result) {
+func (s *Slot) answered(res outcome.Result) {
 	now := s.gates.clock.Now()
 	if hold := ratelimit.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
 		s.pace.Refused(s.start, now, hold)
@@ -211,10 +211,10 @@ func (s *slot) answered(res outcome.Result) {
 	}
 }
 
-// heard returns the pause of a provider as the gates see it. A pause for a limit that another
+// ObservePause returns the pause of a provider as the gates see it. A pause for a limit that another
 // replica was told of changes the pace here, too. One that this process was told of ends exactly
 // when the provider said, and not with the whole second to which the status rounds it up.
-func (g *gates) heard(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
+func (g *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	if pause == nil || pause.Reason != outcome.ReasonRateLimited || pause.Until == nil {
 		return pause
 	}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"fmt"
@@ -27,7 +27,7 @@ var (
 
 // bench is gates with what they wake.
 type bench struct {
-	*gates
+	*Limiter
 	t     *testing.T
 	mu    sync.Mutex
 	woken []string
@@ -36,7 +36,7 @@ type bench struct {
 func newBench(t *testing.T) *bench {
 	t.Helper()
 	b := &bench{t: t}
-	b.gates = newGates(clock.RealClock{}, func(key types.NamespacedName) {
+	b.Limiter = NewLimiter(clock.RealClock{}, func(key types.NamespacedName) {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		b.woken = append(b.woken, key.Name)
@@ -48,9 +48,9 @@ func named(name string) types.NamespacedName {
 	return types.NamespacedName{Namespace: "ops", Name: name}
 }
 
-func (b *bench) must(provider *v1alpha1.NotificationProvider, name string, limit int) *slot {
+func (b *bench) must(provider *v1alpha1.NotificationProvider, name string, limit int) *Slot {
 	b.t.Helper()
-	p, wait := b.take(provider, candidate{key: named(name)}, limit, time.Time{})
+	p, wait := b.Acquire(provider, Candidate{Key: named(name)}, limit, time.Time{})
 	if p == nil {
 		b.t.Fatalf("%s gets no slot, and is to wait %s", name, wait)
 	}
@@ -59,7 +59,7 @@ func (b *bench) must(provider *v1alpha1.NotificationProvider, name string, limit
 
 func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, limit int) time.Duration {
 	b.t.Helper()
-	p, wait := b.take(provider, candidate{key: named(name)}, limit, time.Time{})
+	p, wait := b.Acquire(provider, Candidate{Key: named(name)}, limit, time.Time{})
 	if p != nil {
 		b.t.Fatalf("%s gets a slot", name)
 	}
@@ -80,15 +80,15 @@ func TestGatesLimitCallsInFlight(t *testing.T) {
 		}
 	}
 	b.must(other, "x", 1) // One provider's calls do not hold up another's.
-	first.done(well)
+	first.Release(well)
 	if want := []string{"c", "d"}; !slices.Equal(b.woken, want) {
 		t.Errorf("woken %v, want %v: those that have waited longest, each once", b.woken, want)
 	}
-	first.done(well) // A slot is given back once.
-	first.unused()
+	first.Release(well) // A slot is given back once.
+	first.Cancel()
 	b.must(one, "c", 2)
 	b.mustNot(one, "d", 2)
-	second.unused()
+	second.Cancel()
 	if want := []string{"c", "d", "d", "e"}; !slices.Equal(b.woken, want) {
 		t.Errorf("woken %v, want %v: who came too late for a slot keeps its place", b.woken, want)
 	}
@@ -107,16 +107,16 @@ func TestAFreeSlotIsPassedOn(t *testing.T) {
 	for _, name := range []string{"sent", "sent too", "c", "d"} {
 		b.mustNot(provider, name, 1)
 	}
-	b.endPass(named("sent")) // It was not woken yet.
-	slot.done(well)
-	b.endPass(named("sent"))
-	b.endPass(named("sent too"))
-	b.endPass(named("sent too"))
+	b.EndReconcile(named("sent")) // It was not woken yet.
+	slot.Release(well)
+	b.EndReconcile(named("sent"))
+	b.EndReconcile(named("sent too"))
+	b.EndReconcile(named("sent too"))
 	if want := []string{"sent", "sent too", "c", "d"}; !slices.Equal(b.woken, want) {
 		t.Errorf("woken %v, want %v", b.woken, want)
 	}
 	b.must(provider, "c", 1)
-	b.endPass(named("c"))
+	b.EndReconcile(named("c"))
 }
 
 // One more is woken than there are slots, and workers look at them in any order: the slot is kept
@@ -124,21 +124,21 @@ func TestAFreeSlotIsPassedOn(t *testing.T) {
 func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	urgent := candidate{key: named("urgent"), urgency: 1, since: noon.Add(time.Hour)}
-	second, third := candidate{key: named("second"), since: noon}, candidate{key: named("third"), since: noon.Add(time.Minute)}
+	urgent := Candidate{Key: named("urgent"), Urgency: 1, Since: noon.Add(time.Hour)}
+	second, third := Candidate{Key: named("second"), Since: noon}, Candidate{Key: named("third"), Since: noon.Add(time.Minute)}
 	for name, tc := range map[string]struct {
 		first func(*bench, *v1alpha1.NotificationProvider)
 		want  []string
 	}{
 		"taken": {func(b *bench, provider *v1alpha1.NotificationProvider) {
-			if p, _ := b.take(provider, urgent, 1, time.Time{}); p == nil {
+			if p, _ := b.Acquire(provider, urgent, 1, time.Time{}); p == nil {
 				b.t.Error("the first gets no slot")
 			} else {
-				p.done(well)
+				p.Release(well)
 			}
 		}, []string{"urgent", "second", "second", "third"}},
 		"of no use": {func(b *bench, _ *v1alpha1.NotificationProvider) {
-			b.endPass(urgent.key)
+			b.EndReconcile(urgent.Key)
 		}, []string{"urgent", "second", "second"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -146,22 +146,22 @@ func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
 			b := newBench(t)
 			provider := wrappers.MakeProvider("hook", "ops").Obj()
 			slot := b.must(provider, "a", 1)
-			for _, c := range []candidate{second, urgent} {
-				if p, _ := b.take(provider, c, 1, time.Time{}); p != nil {
+			for _, c := range []Candidate{second, urgent} {
+				if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
 					t.Fatal("there is a second slot")
 				}
 			}
-			slot.done(well)
-			for _, c := range []candidate{second, third} { // One was woken too, one comes by itself.
-				if p, _ := b.take(provider, c, 1, time.Time{}); p != nil {
-					t.Fatalf("%s takes the slot of the first", c.key.Name)
+			slot.Release(well)
+			for _, c := range []Candidate{second, third} { // One was woken too, one comes by itself.
+				if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
+					t.Fatalf("%s takes the slot of the first", c.Key.Name)
 				}
 			}
 			tc.first(b, provider)
 			if !slices.Equal(b.names(), tc.want) {
 				t.Errorf("woken %v, want %v", b.names(), tc.want)
 			}
-			if p, _ := b.take(provider, second, 1, time.Time{}); p == nil {
+			if p, _ := b.Acquire(provider, second, 1, time.Time{}); p == nil {
 				t.Error("the second gets no slot after the first")
 			}
 		})
@@ -176,10 +176,10 @@ func TestNoSlotIsKeptForWhoCame(t *testing.T) {
 	first, second := b.must(old, "a", 1), b.must(anew, "b", 1)
 	b.mustNot(old, "c", 1)
 	b.mustNot(anew, "c", 1)
-	second.done(well)
-	first.done(well)
-	b.endPass(named("c"))
-	if p, _ := b.take(anew, candidate{key: named("late"), since: time.Now()}, 1, time.Time{}); p == nil {
+	second.Release(well)
+	first.Release(well)
+	b.EndReconcile(named("c"))
+	if p, _ := b.Acquire(anew, Candidate{Key: named("late"), Since: time.Now()}, 1, time.Time{}); p == nil {
 		t.Error("a slot is kept for an outbox that had no use for it")
 	}
 }
@@ -190,13 +190,13 @@ func TestAFreeSlotGoesToOnesOwnOutboxesFirst(t *testing.T) {
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
 	slot := b.must(provider, "a", 1)
 	for n, rank := range []int{9, 2, 0, 1, 0} {
-		if p, _ := b.take(provider, candidate{key: named(fmt.Sprintf("%d of %d", n, rank)), rank: rank}, 1, time.Time{}); p != nil {
+		if p, _ := b.Acquire(provider, Candidate{Key: named(fmt.Sprintf("%d of %d", n, rank)), Rank: rank}, 1, time.Time{}); p != nil {
 			t.Fatal("there is a second slot")
 		}
 	}
-	slot.done(well)
+	slot.Release(well)
 	for _, name := range []string{"2 of 0", "4 of 0", "3 of 1"} {
-		b.endPass(named(name))
+		b.EndReconcile(named(name))
 	}
 	if want := []string{"2 of 0", "4 of 0", "3 of 1", "1 of 2", "0 of 9"}; !slices.Equal(b.woken, want) {
 		t.Errorf("woken %v, want %v", b.woken, want)
@@ -209,14 +209,14 @@ func TestWhatIsLeftToOthersHasItsTurnBesideABacklog(t *testing.T) {
 	b := newBench(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
 	slot := b.must(provider, "a", 1)
-	left := candidate{key: named("left"), rank: ranks}
-	if s, _ := b.take(provider, left, 1, time.Time{}); s != nil {
+	left := Candidate{Key: named("left"), Rank: ranks}
+	if s, _ := b.Acquire(provider, left, 1, time.Time{}); s != nil {
 		t.Fatal("there is a second slot")
 	}
 	for n := range ranks * ranks {
 		b.mustNot(provider, fmt.Sprint(n, " first"), 1)
 		b.mustNot(provider, fmt.Sprint(n, " second"), 1)
-		slot.done(well)
+		slot.Release(well)
 		slot = b.must(provider, "a", 1)
 	}
 	if !slices.Contains(b.woken, "left") {
@@ -230,11 +230,11 @@ func TestManyWhoWaitLookLessOften(t *testing.T) {
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
 	b.must(provider, "a", 1)
 	wait := time.Duration(0)
-	for n := range 100 * slotLooks {
+	for n := range 100 * PollsPerSecond {
 		wait = b.mustNot(provider, fmt.Sprint(n), 1)
 	}
 	if wait != 100*time.Second {
-		t.Errorf("the last of %d is to wait %s", 100*slotLooks, wait)
+		t.Errorf("the last of %d is to wait %s", 100*PollsPerSecond, wait)
 	}
 }
 
@@ -246,8 +246,8 @@ func TestGatesAreSafeForConcurrentUse(t *testing.T) {
 		wg.Go(func() {
 			provider := wrappers.MakeProvider("hook", "ops").Generation(int64(1 + i%2)).Obj()
 			for n := range 200 {
-				if p, _ := b.take(provider, candidate{key: named(fmt.Sprint(i))}, 3, time.Time{}); p != nil {
-					p.done([]outcome.Result{well, unwell}[n%2])
+				if p, _ := b.Acquire(provider, Candidate{Key: named(fmt.Sprint(i))}, 3, time.Time{}); p != nil {
+					p.Release([]outcome.Result{well, unwell}[n%2])
 				}
 			}
 		})
@@ -266,41 +266,41 @@ func TestNamespacesTakeTurns(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	provider := wrappers.MakeProvider("pager", "platform").Obj()
-	from := func(namespace, name string, urgency int) candidate {
-		return candidate{key: types.NamespacedName{Namespace: namespace, Name: name}, urgency: urgency}
+	from := func(namespace, name string, urgency int) Candidate {
+		return Candidate{Key: types.NamespacedName{Namespace: namespace, Name: name}, Urgency: urgency}
 	}
-	busy, _ := b.take(provider, from("loud", "first", 9), 1, time.Time{})
+	busy, _ := b.Acquire(provider, from("loud", "first", 9), 1, time.Time{})
 	if busy == nil {
 		t.Fatal("a free provider has no slot")
 	}
-	waiting := []candidate{
+	waiting := []Candidate{
 		from("loud", "loud-1", 9), from("loud", "loud-2", 9), from("loud", "loud-3", 9),
 		from("calm", "calm-2", 1), from("calm", "calm-1", 5), from("quiet", "quiet-1", 0),
 	}
 	for _, c := range waiting {
-		if s, _ := b.take(provider, c, 1, time.Time{}); s != nil {
-			t.Fatalf("%s gets a slot that is taken", c.key)
+		if s, _ := b.Acquire(provider, c, 1, time.Time{}); s != nil {
+			t.Fatalf("%s gets a slot that is taken", c.Key)
 		}
 	}
 	gt := b.of[provider.UID]
 	var order []string
 	for _, c := range gt.waiting.next(len(waiting)) {
-		order = append(order, c.key.Name)
+		order = append(order, c.Key.Name)
 	}
 	if want := []string{"calm-1", "quiet-1", "loud-1", "calm-2", "loud-2", "loud-3"}; !slices.Equal(order, want) {
 		t.Errorf("the order is %v, want %v", order, want)
 	}
-	busy.unused()
+	busy.Cancel()
 	// Who came with much does not take a slot that was kept for another namespace.
-	last, _ := b.take(provider, from("loud", "loud-4", 9), 1, time.Time{})
-	for _, c := range []candidate{from("loud", "loud-5", 9), from("calm", "calm-3", 0)} {
-		_, _ = b.take(provider, c, 1, time.Time{})
+	last, _ := b.Acquire(provider, from("loud", "loud-4", 9), 1, time.Time{})
+	for _, c := range []Candidate{from("loud", "loud-5", 9), from("calm", "calm-3", 0)} {
+		_, _ = b.Acquire(provider, c, 1, time.Time{})
 	}
-	last.unused()
-	if s, _ := b.take(provider, from("loud", "loud-5", 9), 1, time.Time{}); s != nil {
+	last.Cancel()
+	if s, _ := b.Acquire(provider, from("loud", "loud-5", 9), 1, time.Time{}); s != nil {
 		t.Error("a namespace has two turns in a row while another one waits")
 	}
-	if s, _ := b.take(provider, from("calm", "calm-3", 0), 1, time.Time{}); s == nil {
+	if s, _ := b.Acquire(provider, from("calm", "calm-3", 0), 1, time.Time{}); s == nil {
 		t.Error("a namespace does not have its turn")
 	}
 }
@@ -313,13 +313,13 @@ func TestNoNamespaceWaitsForEver(t *testing.T) {
 	b.wake = func(key types.NamespacedName) { woken = append(woken, key) }
 	provider := wrappers.MakeProvider("pager", "platform").Obj()
 	calls := map[string]int{}
-	var busy *slot
+	var busy *Slot
 	ask := func(key types.NamespacedName) {
-		if s, _ := b.take(provider, candidate{key: key}, 1, time.Time{}); s != nil {
+		if s, _ := b.Acquire(provider, Candidate{Key: key}, 1, time.Time{}); s != nil {
 			busy = s
 			calls[key.Namespace]++
 		}
-		b.endPass(key)
+		b.EndReconcile(key)
 	}
 	const rounds, namespaces = 40, 4
 	for i := range rounds {
@@ -328,7 +328,7 @@ func TestNoNamespaceWaitsForEver(t *testing.T) {
 		}
 	}
 	for range rounds {
-		busy.unused()
+		busy.Cancel()
 		for len(woken) > 0 {
 			key := woken[0]
 			woken = woken[1:]
@@ -352,19 +352,19 @@ func TestPausedProviderNeitherFillsNorDrainsTheQueue(t *testing.T) {
 		for _, name := range []string{"b", "c", "d", "e"} {
 			b.mustNot(provider, name, 1)
 		}
-		last.done(unwell)
+		last.Release(unwell)
 		notBefore := time.Now().Add(15 * time.Second)
 		for _, name := range []string{"b", "c", "new"} {
-			if s, wait := b.take(provider, candidate{key: named(name)}, 1, notBefore); s != nil || wait != 15*time.Second {
+			if s, wait := b.Acquire(provider, Candidate{Key: named(name)}, 1, notBefore); s != nil || wait != 15*time.Second {
 				t.Errorf("%s: got slot %t and a wait of %s, want a wait of 15s", name, s != nil, wait)
 			}
-			b.endPass(named(name))
+			b.EndReconcile(named(name))
 		}
 		if queued := b.of[provider.UID].waiting.len(); queued != 2 || !slices.Equal(b.names(), []string{"b", "c"}) {
 			t.Errorf("%d are queued and %v were enqueued, want 2 and [b c]", queued, b.names())
 		}
 		time.Sleep(15 * time.Second)
-		if s, _ := b.take(provider, candidate{key: named("d")}, 1, notBefore); s == nil {
+		if s, _ := b.Acquire(provider, Candidate{Key: named("d")}, 1, notBefore); s == nil {
 			t.Error("no slot after the pause")
 		}
 	})
@@ -377,6 +377,6 @@ func TestSpecChangeKeepsCountingRequestsInFlight(t *testing.T) {
 	old := b.must(provider.Obj(), "old", 1)
 	changed := provider.Generation(2).Obj()
 	b.mustNot(changed, "new", 1)
-	old.done(unwell)
+	old.Release(unwell)
 	b.must(changed, "new", 1)
 }

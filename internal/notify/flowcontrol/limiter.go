@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"slices"
@@ -22,15 +22,15 @@ import (
 const (
 	// slotRetry is the least time that an outbox waits for a slot if it is not woken.
 	slotRetry = 5 * time.Second
-	// slotLooks is how many passes a second the outboxes that wait for one provider make
+	// PollsPerSecond is how many passes a second the outboxes that wait for one provider make
 	// all together if they are not woken.
-	slotLooks = 100
+	PollsPerSecond = 100
 )
 
-// gates hands out the slots of all providers. A provider has as many as it may get calls at
+// Limiter hands out the slots of all providers. A provider has as many as it may get calls at
 // once, and fewer once it has said that it gets too
 // many calls. take never blocks; without a slot it returns how long to wait.
-type gates struct {
+type Limiter struct {
 	clock clock.WithTicker
 	wake  func(types.NamespacedName)
 
@@ -50,38 +50,38 @@ type gate struct {
 	inFlight  int
 	waiting   lines
 	// offered are the outboxes that were woken for a slot of this gate, in their order.
-	offered []candidate
+	offered []Candidate
 	// limiter is nil if the provider has no rate limit.
 	limiter *limiter
 	pacing
 }
 
-func newGates(clk clock.WithTicker, wake func(types.NamespacedName)) *gates {
-	return &gates{
+func NewLimiter(clk clock.WithTicker, wake func(types.NamespacedName)) *Limiter {
+	return &Limiter{
 		clock: clk, wake: wake, of: map[types.UID]*gate{}, woken: map[types.NamespacedName]*gate{}, limiters: map[types.UID]*limiter{},
 	}
 }
 
-// slot is the permission to make one call to a provider.
-type slot struct {
-	gates    *gates
+// Slot is the permission to make one call to a provider.
+type Slot struct {
+	gates    *Limiter
 	gate     *gate
 	provider *v1alpha1.NotificationProvider
 	once     sync.Once
-	// reservation is nil if the provider has no rate limit.
-	reservation *reservation
+	// Reservation is nil if the provider has no rate limit.
+	Reservation *Reservation
 	paced
 }
 
-// take takes a slot for an outbox. Without one it returns how long to wait; the outbox is
+// Acquire takes a slot for an outbox. Without one it returns how long to wait; the outbox is
 // woken earlier if a slot comes free. limit is how many calls may be in flight at once. Before
 // notBefore the outbox neither joins the line nor wakes another one.
-func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit int, notBefore time.Time) (s *slot, wait time.Duration) {
+func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, limit int, notBefore time.Time) (s *Slot, wait time.Duration) {
 	g.mu.Lock()
 	gt := g.gate(provider)
 	gt.limit = limit
 	ahead := gt.ahead(c)
-	was, woken := g.came(c.key)
+	was, woken := g.came(c.Key)
 	c.came = was.came // Without a slot it goes back to its place.
 	var next []types.NamespacedName
 	now := g.clock.Now()
@@ -101,7 +101,7 @@ func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit
 	default:
 		s = g.admit(gt, provider, c)
 		if !woken {
-			gt.waiting.served(c.key.Namespace)
+			gt.waiting.served(c.Key.Namespace)
 		}
 	}
 	if woken && s == nil {
@@ -116,31 +116,31 @@ func (g *gates) take(provider *v1alpha1.NotificationProvider, c candidate, limit
 }
 
 // admit gives away a free slot. The caller holds the mutex.
-func (g *gates) admit(gt *gate, provider *v1alpha1.NotificationProvider, c candidate) *slot {
-	gt.waiting.remove(c.key)
+func (g *Limiter) admit(gt *gate, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
+	gt.waiting.remove(c.Key)
 	gt.inFlight++
 	metrics.InFlight(provider.Namespace, provider.Name, 1)
-	s := &slot{gates: g, gate: gt, provider: provider}
+	s := &Slot{gates: g, gate: gt, provider: provider}
 	gt.prepare(s, g.clock.Now())
 	if gt.limiter != nil {
-		s.reservation = gt.limiter.newReservation(provider.UID, g.clock.Now())
+		s.Reservation = gt.limiter.newReservation(provider.UID, g.clock.Now())
 	}
 	return s
 }
 
 // queue puts an outbox in line for a slot. It returns how long to wait if nobody wakes it.
-func (gt *gate) queue(c candidate) time.Duration {
+func (gt *gate) queue(c Candidate) time.Duration {
 	gt.waiting.join(c)
 	return gt.patience()
 }
 
 // came notes that an outbox asks for a slot, or has no use for one. It tells whether the
 // outbox was woken for a slot, and as which candidate.
-func (g *gates) came(key types.NamespacedName) (was candidate, woken bool) {
+func (g *Limiter) came(key types.NamespacedName) (was Candidate, woken bool) {
 	gt, woken := g.woken[key]
 	if woken {
 		delete(g.woken, key)
-		i := slices.IndexFunc(gt.offered, func(c candidate) bool { return c.key == key })
+		i := slices.IndexFunc(gt.offered, func(c Candidate) bool { return c.Key == key })
 		was = gt.offered[i]
 		gt.offered = slices.Delete(gt.offered, i, i+1)
 	}
@@ -149,14 +149,14 @@ func (g *gates) came(key types.NamespacedName) (was candidate, woken bool) {
 
 // ahead is how many of the outboxes that were woken for a slot, and have not asked for it yet,
 // go before a candidate. The workers do not look at them in the order in which they were woken.
-func (gt *gate) ahead(c candidate) int {
+func (gt *gate) ahead(c Candidate) int {
 	n := 0
 	for i, other := range gt.offered {
-		if other.key == c.key {
+		if other.Key == c.Key {
 			return i
 		}
 		// Another namespace was woken because it was its turn.
-		if other.rank <= c.rank && (other.key.Namespace != c.key.Namespace || other.compare(c) < 0) {
+		if other.Rank <= c.Rank && (other.Key.Namespace != c.Key.Namespace || other.compare(c) < 0) {
 			n++
 		}
 	}
@@ -165,7 +165,7 @@ func (gt *gate) ahead(c candidate) int {
 
 // gate returns the gate of a provider. A correction of the provider ends the wait after a 429. After a change of the spec the
 // limit is forgotten, too: it may lead to another receiver.
-func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
+func (g *Limiter) gate(provider *v1alpha1.NotificationProvider) *gate {
 	gt, ok := g.of[provider.UID]
 	if !ok {
 		g.sweep()
@@ -194,7 +194,7 @@ func (g *gates) gate(provider *v1alpha1.NotificationProvider) *gate {
 // forgotten.
 const sweepAbove = 1024
 
-func (g *gates) sweep() {
+func (g *Limiter) sweep() {
 	if len(g.of) < sweepAbove {
 		return
 	}
@@ -206,14 +206,14 @@ func (g *gates) sweep() {
 }
 
 // patience is how long an outbox waits for a slot if nobody wakes it. The more outboxes wait,
-// the longer it is: together they make slotLooks passes a second.
+// the longer it is: together they make PollsPerSecond passes a second.
 func (gt *gate) patience() time.Duration {
-	return max(slotRetry, time.Duration(gt.waiting.len())*time.Second/slotLooks)
+	return max(slotRetry, time.Duration(gt.waiting.len())*time.Second/PollsPerSecond)
 }
 
 // offer takes up to n outboxes out of the line that may prepare their call now. The caller
 // holds the mutex, and wakes them after it has released it.
-func (g *gates) offer(gt *gate, n int) []types.NamespacedName {
+func (g *Limiter) offer(gt *gate, n int) []types.NamespacedName {
 	if gt.isLimited() {
 		n = g.spaced(gt, n)
 	}
@@ -222,23 +222,23 @@ func (g *gates) offer(gt *gate, n int) []types.NamespacedName {
 	}
 	var out []types.NamespacedName
 	for _, c := range gt.waiting.next(n) {
-		g.came(c.key) // It may have been woken for a slot at an earlier provider of the same name.
-		g.woken[c.key] = gt
+		g.came(c.Key) // It may have been woken for a slot at an earlier provider of the same name.
+		g.woken[c.Key] = gt
 		gt.offered = append(gt.offered, c)
-		out = append(out, c.key)
+		out = append(out, c.Key)
 	}
 	return out
 }
 
-func (g *gates) wakeAll(keys []types.NamespacedName) {
+func (g *Limiter) wakeAll(keys []types.NamespacedName) {
 	for _, key := range keys {
 		g.wake(key)
 	}
 }
 
-// endPass notes the end of a pass over an outbox. If the outbox was woken for a slot and did
+// EndReconcile notes the end of a pass over an outbox. If the outbox was woken for a slot and did
 // not ask for it, because another replica has sent it, the next one is woken.
-func (g *gates) endPass(key types.NamespacedName) {
+func (g *Limiter) EndReconcile(key types.NamespacedName) {
 	g.mu.Lock()
 	gt := g.woken[key]
 	var next []types.NamespacedName
@@ -250,19 +250,19 @@ func (g *gates) endPass(key types.NamespacedName) {
 	g.wakeAll(next)
 }
 
-// done gives a slot back after a call, and wakes those that go next.
-func (s *slot) done(res outcome.Result) { s.release(func() { s.answered(res) }) }
+// Release gives a slot back after a call, and wakes those that go next.
+func (s *Slot) Release(res outcome.Result) { s.release(func() { s.answered(res) }) }
 
-// unused gives a slot back without a call having been made.
-func (s *slot) unused() { s.release(func() {}) }
+// Cancel gives a slot back without a call having been made.
+func (s *Slot) Cancel() { s.release(func() {}) }
 
 // release gives a slot back, once. note takes in what the call has shown.
-func (s *slot) release(note func()) {
+func (s *Slot) release(note func()) {
 	s.once.Do(func() {
 		s.gates.mu.Lock()
 		s.gate.inFlight--
 		s.gate.prepared(s)
-		s.reservation.release()
+		s.Reservation.release()
 		note()
 		// One more than there are slots: the first may have no use for its slot any more.
 		next := s.gates.offer(s.gate, 2)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package dispatcher
+package flowcontrol
 
 import (
 	"testing"
@@ -27,13 +27,13 @@ func TestOnlyTheFirstOfTwoRacingReservationsIsGranted(t *testing.T) {
 		a, b, p := newBench(t), newBench(t), newHourlyProvider()
 		first, second := a.must(p, "first", 16), b.must(p, "second", 16)
 		granted := make(chan bool, 1)
-		go func() { granted <- second.await(t.Context()) }()
+		go func() { granted <- second.Wait(t.Context()) }()
 		synctest.Wait()
-		for _, s := range []*slot{first, second} {
-			a.observeReservation(s.reservation.id, false)
-			b.observeReservation(s.reservation.id, false)
+		for _, s := range []*Slot{first, second} {
+			a.ObserveReservation(s.Reservation.ID, false)
+			b.ObserveReservation(s.Reservation.ID, false)
 		}
-		if !first.await(t.Context()) || <-granted {
+		if !first.Wait(t.Context()) || <-granted {
 			t.Error("want only the first request to be made")
 		}
 	})
@@ -45,7 +45,7 @@ func TestBrokenWatchFallsBackToALocalLimit(t *testing.T) {
 		b, p := newBench(t), newHourlyProvider()
 		s := b.must(p, "first", 16)
 		b.turn(s)
-		s.done(well)
+		s.Release(well)
 		b.mustNot(p, "second", 16)
 	})
 }
@@ -58,17 +58,17 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 		replicas, start := []*bench{newBench(t), newBench(t), newBench(t)}, time.Now()
 		var sent []time.Duration
 		for n := 0; len(sent) < 40; n++ {
-			s, _ := replicas[n%3].take(p, candidate{key: named("next")}, 16, time.Time{})
+			s, _ := replicas[n%3].Acquire(p, Candidate{Key: named("next")}, 16, time.Time{})
 			if s == nil {
 				time.Sleep(100 * time.Millisecond)
 				continue
 			}
 			for _, replica := range replicas {
-				replica.observeReservation(s.reservation.id, false)
+				replica.ObserveReservation(s.Reservation.ID, false)
 			}
 			replicas[n%3].turn(s)
 			sent = append(sent, time.Since(start))
-			s.done(well)
+			s.Release(well)
 		}
 		if sent[4] != 0 || sent[5] != 12*time.Second || sent[39] > 8*time.Minute {
 			t.Errorf("want a burst of 5 and then one request in 12s, got %v", sent)

@@ -17,9 +17,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // wait leaves an outbox alone until its time comes. Meanwhile the guarantee that the outbox
@@ -32,7 +30,7 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	}
 	updated.Status, changed = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
 	if changed || counts {
-		if wait := r.disputed(f); wait > 0 {
+		if wait := r.versionSkewDelay(f); wait > 0 {
 			return later{wait}
 		}
 		if err := r.updateStatus(ctx, updated); err != nil {
@@ -79,29 +77,12 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 	return f.Now.Sub(known.rateLimited)+backlog >= reportRateLimitAfter
 }
 
-// disputeFor is how long this process leaves an outbox alone after a replica of an older version has
-// written what is not true: that nobody asked for it, because it does not know the transition, or that a
-// provider does not exist, because it is shared by another namespace. Each write wakes the other one.
-const disputeFor = 30 * time.Second
-
-// disputed is how long to leave the status of an outbox alone because of that.
-func (r *Reconciler) disputed(f outbox.Facts) time.Duration {
-	switch reason := apiutil.DeliveredCondition(&f.Outbox.Status).Reason; {
-	case reason == v1alpha1.ReasonNotRequested:
-	case reason == v1alpha1.ReasonSecretInvalid && providerhealth.IsMisreportedAsInvalid(f.Provider):
-	case reason == v1alpha1.ReasonProviderNotFound && f.Provider != nil && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName):
-	default:
-		return 0
-	}
-	return disputeFor - f.Now.Sub(r.memory.recall(f.Outbox).heldUp)
-}
-
 // holdUp records what keeps an outbox from being sent, once for each reason.
 func (r *Reconciler) holdUp(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now)
 	if !equality.Semantic.DeepEqual(updated.Status, f.Outbox.Status) {
-		if wait := r.disputed(f); wait > 0 {
+		if wait := r.versionSkewDelay(f); wait > 0 {
 			return later{wait}
 		}
 		if err := r.updateStatus(ctx, updated); err != nil {

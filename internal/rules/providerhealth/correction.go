@@ -50,7 +50,7 @@ func correctedSince(provider *v1alpha1.NotificationProvider, observed, began *me
 	case observed != nil:
 		return observed.Before(last)
 	}
-	return began == nil || began.Before(last)
+	return isChangedSinceByClock(last, began)
 }
 
 // IsFixedSinceAttempt tells whether a provider was corrected after the last attempt of an outbox. Then

@@ -29,37 +29,37 @@ import (
 )
 
 const (
-	// refusedRetry is how soon a claim is tried again that the API server refused.
-	refusedRetry = 30 * time.Second
+	// deniedClaimRetry is how soon a claim is tried again that the API server refused.
+	deniedClaimRetry = 30 * time.Second
 	// problemRetry is how soon an outbox is looked at again if a Secret of its provider is
 	// missing and the provider's status does not say so yet.
 	problemRetry = 2 * time.Second
-	// againRetry is how soon an outbox is looked at again that needs something else than it
+	// changedDecisionRetry is how soon an outbox is looked at again that needs something else than it
 	// was claimed for.
-	againRetry = time.Second
-	// carryGrace is how long the API server may take to answer the requests before a call once
+	changedDecisionRetry = time.Second
+	// shutdownRequestGrace is how long the API server may take to answer the requests before a call once
 	// a stop has begun.
-	carryGrace = 3 * time.Second
+	shutdownRequestGrace = 3 * time.Second
 )
 
 // attempt prepares the call for an outbox that is due: steps 2 to 4 of the package comment.
 // deliver makes the call.
 func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
-	rank, wait := r.leaveToReplicas(f)
+	rank, wait := r.yieldToPeers(f)
 	if wait > 0 {
-		return later{wait}
+		return requeueError{wait}
 	}
-	if wait := r.leaveToProbe(ctx, f); wait > 0 {
+	if wait := r.yieldToProbe(ctx, f); wait > 0 {
 		return r.wait(ctx, f, outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)})
 	}
-	ctx, stop := r.carryThrough(ctx)
+	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
-	_, err := r.Resolver.Resolve(ctx, f.Provider, secretsFor(f))
+	_, err := r.Resolver.Resolve(ctx, f.Provider, requiredSecretFreshness(f))
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {
 		// The provider reconciler finds the same problem and writes it into the provider's
 		// status. Until then this outbox is looked at again by itself.
 		r.Pauses.Check(f.Provider)
-		return r.holdUp(ctx, f, outbox.Decision{
+		return r.block(ctx, f, outbox.Decision{
 			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
 		})
 	}
@@ -68,23 +68,23 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	}
 	admitted, health := r.Clock.Now(), r.Pauses.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
-	slot, wait := r.gates.Acquire(f.Provider, newCandidate(f, rank), admission.Concurrency, admission.NotBefore)
+	slot, wait := r.limiter.Acquire(f.Provider, newCandidate(f, rank), admission.Concurrency, admission.NotBefore)
 	if slot == nil {
 		d := outbox.WaitUntil(f, f.Now.Add(wait))
 		d.CountsTowardsDeadline = !admission.NeedsFix
 		return r.waitForSlot(ctx, f, d)
 	}
-	job, err := r.prepare(ctx, f, slot.Reservation)
+	job, err := r.prepareAttempt(ctx, f, slot.Reservation)
 	if err != nil || job == nil {
 		slot.Cancel()
 		return err
 	}
 	if rank > 0 {
-		r.peers.missed(f.Outbox.UID, f.Now)
+		r.peers.dropUnresponsive(f.Outbox.UID, f.Now)
 	}
-	r.memory.note(f.Outbox, func(known *record) { known.rateLimited = time.Time{} })
+	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = time.Time{} })
 	job.began, job.claimed = f.Now, r.Clock.Now()
-	job.slot, job.message.Thread = slot, r.thread(ctx, f, job.start.Recipient)
+	job.slot, job.message.Thread = slot, r.findThread(ctx, f, job.start.Recipient)
 	if st := &job.outbox.Status; outbox.HasPartialDelivery(st) {
 		job.message.Thread = st.Receipt // The remaining recipients get the same bytes.
 	}
@@ -96,39 +96,39 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}
 	job.admitted, job.prior = admitted, health.PriorRejection(f.Outbox, f.Provider)
-	if !r.courier.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) { //nolint:contextcheck // The call outlives this pass; the courier ends it.
+	if !r.workers.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) { //nolint:contextcheck // The call outlives this pass; the courier ends it.
 		slot.Cancel()
 	}
 	return nil
 }
 
-// secretsFor says how old the Secrets may be that a call uses. After a correction of the
+// requiredSecretFreshness says how old the Secrets may be that a call uses. After a correction of the
 // provider they must be read again.
-func secretsFor(f outbox.Facts) endpoint.Freshness {
+func requiredSecretFreshness(f outbox.Facts) endpoint.Freshness {
 	if providerhealth.IsFixedSinceAttempt(&f.Outbox.Status, f.Provider) {
 		return endpoint.Now
 	}
 	return endpoint.Recent
 }
 
-// leaveToReplicas tells how many replicas go before this one with an outbox, and for how long
+// yieldToPeers tells how many replicas go before this one with an outbox, and for how long
 // it is still left to them. Once the outbox is claimed, only its Lease says who goes on.
-func (r *Reconciler) leaveToReplicas(f outbox.Facts) (rank int, wait time.Duration) {
-	if known := r.memory.recall(f.Outbox); known.hidden || !known.lease.at.IsZero() {
+func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration) {
+	if known := r.tracker.get(f.Outbox); known.hasUncachedLease || !known.lease.at.IsZero() {
 		return 0, 0
 	}
 	rank = r.peers.rank(f.Outbox.UID, f.Now)
-	r.memory.note(f.Outbox, func(known *record) { wait = known.leave(rank, f.Now) })
+	r.tracker.update(f.Outbox, func(known *record) { wait = known.remainingYield(rank, f.Now) })
 	return rank, wait
 }
 
-// carryThrough is a context for requests that have to be finished even if a stop begins: a
+// withShutdownGrace is a context for requests that have to be finished even if a stop begins: a
 // claim without a call would look like a call whose outcome was lost. The stop does not wait
-// for an API server that is silent for longer than carryGrace.
-func (r *Reconciler) carryThrough(ctx context.Context) (context.Context, context.CancelFunc) {
+// for an API server that is silent for longer than shutdownRequestGrace.
+func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
 	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.PassTimeout)
 	detach := context.AfterFunc(ctx, func() {
-		timer := r.Clock.NewTimer(carryGrace)
+		timer := r.Clock.NewTimer(shutdownRequestGrace)
 		defer timer.Stop()
 		select {
 		case <-timer.C():
@@ -142,46 +142,46 @@ func (r *Reconciler) carryThrough(ctx context.Context) (context.Context, context
 	}
 }
 
-// prepare claims an outbox and counts the attempt. It returns no job if the outbox turns out
+// prepareAttempt claims an outbox and counts the attempt. It returns no job if the outbox turns out
 // to have ended, or ends now.
-func (r *Reconciler) prepare(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*job, error) {
-	held, err := r.claim(ctx, f, reserved)
+func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*job, error) {
+	held, err := r.acquireClaim(ctx, f, reserved)
 	if err != nil {
 		return nil, err
 	}
-	if !r.firstByProof(f, held) {
+	if !r.isProvenFirstAttempt(f, held) {
 		var d outbox.Decision
 		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
 			return nil, err
 		}
 		if d.Action == outbox.Finish {
-			return nil, r.endHeld(ctx, f, held, d)
+			return nil, r.finishClaimed(ctx, f, held, d)
 		}
 		if d.Action != outbox.Attempt {
-			return nil, later{againRetry}
+			return nil, requeueError{changedDecisionRetry}
 		}
 	}
 	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity, At: f.Now}
-	if held.created && untouched(f.Outbox) {
+	if held.created && isUntouched(f.Outbox) {
 		return r.newJob(f, held, start), nil // The created Lease is the record of a first attempt.
 	}
-	if r.unspent(f.Outbox) {
+	if r.hasUnsentAttempt(f.Outbox) {
 		start.Number = f.Outbox.Status.LastAttempt.Number
 		return r.newJob(f, held, start), nil
 	}
-	return r.begin(ctx, f, held)
+	return r.beginAttempt(ctx, f, held)
 }
 
-// claim acquires the claim on an outbox. There is an error if this process does not hold it.
-func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*holding, error) {
-	if refusal := r.memory.recall(f.Outbox).refusal; refusal.Stands(f.Now) {
-		return nil, r.claimRefused(ctx, f, refusal)
+// acquireClaim acquires the claim on an outbox. There is an error if this process does not hold it.
+func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*heldClaim, error) {
+	if refusal := r.tracker.get(f.Outbox).denial; refusal.Stands(f.Now) {
+		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
 	}
-	held, err := r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.ownCalls(f.Outbox), reserved)
-	if refused, ok := errors.AsType[errRefused](err); ok {
-		refusal := kube.NewRefusal(refused, f.Now.Add(refusedRetry))
-		r.memory.note(f.Outbox, func(known *record) { known.refusal = refusal })
-		return nil, r.claimRefused(ctx, f, refusal)
+	held, err := r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.getOwnRequests(f.Outbox), reserved)
+	if refused, ok := errors.AsType[deniedError](err); ok {
+		refusal := kube.NewRefusal(refused, f.Now.Add(deniedClaimRetry))
+		r.tracker.update(f.Outbox, func(known *record) { known.denial = refusal })
+		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
 	}
 	if err != nil {
 		return nil, err
@@ -195,10 +195,10 @@ func (r *Reconciler) claim(ctx context.Context, f outbox.Facts, reserved *flowco
 	return held, nil
 }
 
-// claimRefused records that the API server refuses the claim, and waits until it may be
+// blockOnDeniedClaim records that the API server refuses the claim, and waits until it may be
 // tried again.
-func (r *Reconciler) claimRefused(ctx context.Context, f outbox.Facts, refusal kube.Refusal) error {
-	return r.holdUp(ctx, f, outbox.Decision{
+func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, refusal kube.Refusal) error {
+	return r.block(ctx, f, outbox.Decision{
 		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Words), At: refusal.Until,
 	})
 }
@@ -211,20 +211,20 @@ func leaseDuration(provider *v1alpha1.NotificationProvider) time.Duration {
 	return provider.Spec.LeaseDuration.Duration
 }
 
-// firstByProof tells whether it is certain, without a read, that nobody has called for an
+// isProvenFirstAttempt tells whether it is certain, without a read, that nobody has called for an
 // outbox or ended it: this process created its Lease, and the cache is recent enough to show
 // an outbox that was collected with an earlier Lease.
-func (r *Reconciler) firstByProof(f outbox.Facts, held *holding) bool {
-	return held.created && untouched(f.Outbox) && r.fresh.trusted(f.Outbox.Namespace, f.Now)
+func (r *Reconciler) isProvenFirstAttempt(f outbox.Facts, held *heldClaim) bool {
+	return held.created && isUntouched(f.Outbox) && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
 }
 
-func untouched(ob *v1alpha1.NotificationOutbox) bool {
+func isUntouched(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !apiutil.IsFinished(&ob.Status)
 }
 
 // decideAgain reads a claimed outbox from the API server and decides anew: no cache may cause
 // a call (I5). An attempt that a former holder left without an outcome counts.
-func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *holding) (outbox.Facts, outbox.Decision, error) {
+func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *heldClaim) (outbox.Facts, outbox.Decision, error) {
 	live := &v1alpha1.NotificationOutbox{}
 	if err := r.API.Get(ctx, client.ObjectKeyFromObject(f.Outbox), live); err != nil {
 		return f, outbox.Decision{}, fmt.Errorf("reading outbox: %w", err)
@@ -232,11 +232,11 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *hold
 	if live.UID != f.Outbox.UID {
 		return f, outbox.Decision{Action: outbox.Ignore}, nil
 	}
-	r.wrote(live)
+	r.trackVersion(live)
 	if live.Status.Decision != nil {
 		// A person may have replayed it after its end had been seen, and the item may have been
 		// completed since. Whoever heard that must not be called again.
-		item, err := r.item(ctx, r.API, live)
+		item, err := r.getItem(ctx, r.API, live)
 		if err != nil {
 			return f, outbox.Decision{}, err
 		}
@@ -244,46 +244,46 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *hold
 	}
 	f.Now = r.Clock.Now()
 	f.Outbox = live
-	judged := live.DeepCopy()
-	if !r.unspent(live) {
-		judged.Status = outbox.RecordLostAttempt(live, held.lost)
-		tracing.Abandoned(live, judged)
+	withLostAttempt := live.DeepCopy()
+	if !r.hasUnsentAttempt(live) {
+		withLostAttempt.Status = outbox.RecordLostAttempt(live, held.lost)
+		tracing.Abandoned(live, withLostAttempt)
 	}
-	asked := f
-	asked.Outbox = judged
-	return f, outbox.Decide(asked), nil
+	facts := f
+	facts.Outbox = withLostAttempt
+	return f, outbox.Decide(facts), nil
 }
 
-// ownCalls is what this process knows of its own calls for an outbox.
-type ownCalls struct {
-	// made tells whether it ever made one.
-	made bool
-	// over tells that none of them may still have an effect: it made none, or the last one
+// getOwnRequests is what this process knows of its own calls for an outbox.
+type ownRequests struct {
+	// hasSent tells whether it ever made one.
+	hasSent bool
+	// areSettled tells that none of them may still have an effect: it made none, or the last one
 	// ended with a definite result, or the call of the attempt that is counted was not made.
-	over bool
+	areSettled bool
 }
 
-func (r *Reconciler) ownCalls(ob *v1alpha1.NotificationOutbox) ownCalls {
-	made := r.memory.recall(ob).called > 0
+func (r *Reconciler) getOwnRequests(ob *v1alpha1.NotificationOutbox) ownRequests {
+	made := r.tracker.get(ob).lastSentAttempt > 0
 	last := ob.Status.LastAttempt
 	definite := last != nil && last.Holder == r.Identity && (last.Outcome == v1alpha1.OutcomeRejected || outcome.IsPartial(last.Reason))
-	return ownCalls{made: made, over: !made || definite || r.unspent(ob)}
+	return ownRequests{hasSent: made, areSettled: !made || definite || r.hasUnsentAttempt(ob)}
 }
 
-// unspent tells whether this process counted the last attempt and did not call: the answer to
+// hasUnsentAttempt tells whether this process counted the last attempt and did not call: the answer to
 // the write that counted it was lost, or the claim ran out.
-func (r *Reconciler) unspent(ob *v1alpha1.NotificationOutbox) bool {
+func (r *Reconciler) hasUnsentAttempt(ob *v1alpha1.NotificationOutbox) bool {
 	last := ob.Status.LastAttempt
-	return last != nil && last.Holder == r.Identity && last.Outcome == "" && last.Number > r.memory.recall(ob).called
+	return last != nil && last.Holder == r.Identity && last.Outcome == "" && last.Number > r.tracker.get(ob).lastSentAttempt
 }
 
-// uncalled is the attempt that a successor would count as lost although this process made no call:
+// findUnsentAttempt is the attempt that a successor would count as lost although this process made no call:
 // the last one in the outbox, or the first one, of which the Lease is the record. lost is the former
 // holder whose attempt was never recorded.
-func (r *Reconciler) uncalled(ob *v1alpha1.NotificationOutbox, lost *outbox.LostAttempt) (_ outbox.RunningAttempt, ok bool) {
+func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *outbox.LostAttempt) (_ outbox.RunningAttempt, ok bool) {
 	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity}
-	if !r.unspent(ob) {
-		return start, untouched(ob) && lost == nil
+	if !r.hasUnsentAttempt(ob) {
+		return start, isUntouched(ob) && lost == nil
 	}
 	last := ob.Status.LastAttempt
 	start.Number = last.Number
@@ -293,9 +293,9 @@ func (r *Reconciler) uncalled(ob *v1alpha1.NotificationOutbox, lost *outbox.Lost
 	return start, true
 }
 
-// begin writes that an attempt is made, before it is (I6, I8). A former holder of the claim
+// beginAttempt writes that an attempt is made, before it is (I6, I8). A former holder of the claim
 // cannot record anything after that.
-func (r *Reconciler) begin(ctx context.Context, f outbox.Facts, held *holding) (*job, error) {
+func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *heldClaim) (*job, error) {
 	updated := f.Outbox.DeepCopy()
 	var start outbox.RunningAttempt
 	updated.Status, start = outbox.BeginAttempt(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
@@ -307,12 +307,12 @@ func (r *Reconciler) begin(ctx context.Context, f outbox.Facts, held *holding) (
 	return r.newJob(f, held, start), nil
 }
 
-func (r *Reconciler) newJob(f outbox.Facts, held *holding, start outbox.RunningAttempt) *job {
+func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.RunningAttempt) *job {
 	start.Recipient = outbox.CurrentRecipient(f)
 	return &job{
 		outbox: f.Outbox, item: f.Item, provider: f.Provider, held: held, start: start,
 		message: delivery.Message{
-			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signed(f.Outbox),
+			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signBody(f.Outbox),
 			ContentType: f.Outbox.Spec.Payload.ContentType, Recipient: string(start.Recipient), Time: f.Now,
 			FirstAttemptTime: ptr.Deref(f.Outbox.Status.FirstAttemptTime, metav1.Time{}).Time, Progress: outbox.ReadProgress(&f.Outbox.Status),
 		},

@@ -33,15 +33,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// ward is an API server with one notification that is due, in the time of a synctest bubble.
-type ward struct {
+// fakeCluster is an API server with one notification that is due, in the time of a synctest bubble.
+type fakeCluster struct {
 	client.Client
 	key client.ObjectKey
 	// fault befalls the next request of its kind; nil is none.
 	fault *fault
 }
 
-// fault is a request that ends with errAway. If it is carriedOut, only its answer is lost.
+// fault is a request that ends with errUnavailable. If it is carriedOut, only its answer is lost.
 type fault struct {
 	request    request
 	carriedOut bool
@@ -55,22 +55,22 @@ const (
 	writeOutbox
 )
 
-var errAway = errors.New("the API server is away")
+var errUnavailable = errors.New("the API server is away")
 
-// answer makes a request, unless a fault befalls it.
-func (w *ward) answer(kind request, carryOut func() error) error {
+// injectFault makes a request, unless a fault befalls it.
+func (w *fakeCluster) injectFault(kind request, carryOut func() error) error {
 	f := w.fault
 	if f == nil || f.request != kind {
 		return carryOut()
 	}
 	w.fault = nil
 	if f.carriedOut {
-		return errors.Join(errAway, carryOut())
+		return errors.Join(errUnavailable, carryOut())
 	}
-	return errAway
+	return errUnavailable
 }
 
-func newWard(t *testing.T) *ward {
+func newFakeCluster(t *testing.T) *fakeCluster {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{v1alpha1.AddToScheme, coordinationv1.AddToScheme} {
@@ -85,26 +85,26 @@ func newWard(t *testing.T) *ward {
 	}, time.Now())
 	item.Status.Notifications = []v1alpha1.Intent{in}
 	ob := wrappers.OutboxFrom(wrappers.Desired(item, &in, provider)).Obj()
-	w := &ward{key: client.ObjectKeyFromObject(ob)}
+	w := &fakeCluster{key: client.ObjectKeyFromObject(ob)}
 	w.Client = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(ob, item).WithObjects(provider, item, ob).
 		WithInterceptorFuncs(interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
-				return w.answer(createLease, func() error { return c.Create(ctx, obj, opts...) })
+				return w.injectFault(createLease, func() error { return c.Create(ctx, obj, opts...) })
 			},
 			SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, obj client.Object, opts ...client.SubResourceUpdateOption) error {
-				return w.answer(writeOutbox, func() error { return c.SubResource(sub).Update(ctx, obj, opts...) })
+				return w.injectFault(writeOutbox, func() error { return c.SubResource(sub).Update(ctx, obj, opts...) })
 			},
 		}).Build()
 	return w
 }
 
 // Get reads from the API server. What is read from the cache goes to the Client, and never fails.
-func (w *ward) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-	return w.answer(readOutbox, func() error { return w.Client.Get(ctx, key, obj, opts...) })
+func (w *fakeCluster) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	return w.injectFault(readOutbox, func() error { return w.Client.Get(ctx, key, obj, opts...) })
 }
 
-// process starts a process with this identity.
-func (w *ward) process(identity string) *Reconciler {
+// newReplica starts a process with this identity.
+func (w *fakeCluster) newReplica(identity string) *Reconciler {
 	return New(Options{
 		Client: w.Client, API: w, Clock: clock.RealClock{}, Identity: identity, Events: kube.NewRecorder(&events.FakeRecorder{}),
 		Resolver: endpoint.NewResolver(w, clock.RealClock{}, nil, "test"), Pauses: providerstate.NewStore(), Providers: sharing.New(w, nil, nil),
@@ -112,13 +112,13 @@ func (w *ward) process(identity string) *Reconciler {
 }
 
 // facts are what a process decides with.
-func (w *ward) facts(t *testing.T, r *Reconciler) outbox.Facts {
+func (w *fakeCluster) facts(t *testing.T, r *Reconciler) outbox.Facts {
 	t.Helper()
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := w.Client.Get(t.Context(), w.key, ob); err != nil {
 		t.Fatal(err)
 	}
-	f, err := r.gather(t.Context(), ob)
+	f, err := r.gatherFacts(t.Context(), ob)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +130,7 @@ func stop(t *testing.T, r *Reconciler) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if err := r.courier.Start(ctx); err != nil {
+	if err := r.workers.Start(ctx); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -138,7 +138,7 @@ func stop(t *testing.T, r *Reconciler) {
 // I8: a process claims a notification, and nothing comes of the claim before it stops. Nobody was
 // called, so the successor must not count a lost attempt, which the policy Hold would leave to a
 // person.
-func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
+func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		fault *fault
@@ -155,8 +155,8 @@ func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
-				w := newWard(t)
-				first := w.process("first")
+				w := newFakeCluster(t)
+				first := w.newReplica("first")
 				f := w.facts(t, first)
 				if tc.counted {
 					f.Outbox.Status = outbox.RecordRevival(f.Outbox, f.Now)
@@ -168,7 +168,7 @@ func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
 				act := first.attempt
 				if tc.ends {
 					act = func(ctx context.Context, f outbox.Facts) error {
-						return first.end(ctx, f, outbox.Decision{Action: outbox.Finish, Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonWorkItemCompleted})
+						return first.finish(ctx, f, outbox.Decision{Action: outbox.Finish, Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonWorkItemCompleted})
 					}
 				}
 				if err := act(t.Context(), f); err == nil || w.fault != nil {
@@ -176,12 +176,12 @@ func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
 				}
 				stop(t, first)
 
-				next := w.process("next")
-				if job, err := next.prepare(t.Context(), w.facts(t, next), nil); job != nil || !errors.As(err, &later{}) {
+				next := w.newReplica("next")
+				if job, err := next.prepareAttempt(t.Context(), w.facts(t, next), nil); job != nil || !errors.As(err, &requeueError{}) {
 					t.Fatalf("the claim of the first process is not waited out: %v, %v", job, err)
 				}
 				time.Sleep(time.Minute)
-				job, err := next.prepare(t.Context(), w.facts(t, next), nil)
+				job, err := next.prepareAttempt(t.Context(), w.facts(t, next), nil)
 				st := w.facts(t, next).Outbox.Status
 				if err != nil || job == nil {
 					t.Fatalf("the next process does not call: %v; the outbox is %s after %d attempts", err, st.Phase, st.Attempts)
@@ -198,16 +198,16 @@ func TestI8_AClaimWithoutACallIsNoLostAttempt(t *testing.T) {
 
 // I5: a late cache shows an outbox only after its Lease was created and deleted. The holder may have
 // called. So this process waits the Lease out, and is not the first to claim the outbox.
-func TestI5_ALeaseThatWasSeenBeforeItsOutboxIsWaitedOut(t *testing.T) {
+func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := newWard(t)
-		r := w.process("late")
+		w := newFakeCluster(t)
+		r := w.newReplica("late")
 		ob := w.facts(t, r).Outbox
 		if err := w.Delete(t.Context(), ob); err != nil {
 			t.Fatal(err)
 		}
-		r.sawLease(claim.New(ob, "first", time.Minute, time.Now()), true)
+		r.observeLease(claim.New(ob, "first", time.Minute, time.Now()), true)
 		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key})
 		if err != nil || result.RequeueAfter == 0 {
 			t.Errorf("without the outbox: %+v, %v; the Lease would be remembered for ever", result, err)
@@ -216,8 +216,8 @@ func TestI5_ALeaseThatWasSeenBeforeItsOutboxIsWaitedOut(t *testing.T) {
 		if err := w.Create(t.Context(), ob); err != nil {
 			t.Fatal(err)
 		}
-		r.fresh.note(ob.Namespace, time.Now())
-		if job, err := r.prepare(t.Context(), w.facts(t, r), nil); job != nil || !errors.Is(err, later{time.Minute}) {
+		r.freshness.observeEvent(ob.Namespace, time.Now())
+		if job, err := r.prepareAttempt(t.Context(), w.facts(t, r), nil); job != nil || !errors.Is(err, requeueError{time.Minute}) {
 			t.Errorf("the Lease is not waited out: %+v, %v", job, err)
 		}
 
@@ -225,19 +225,19 @@ func TestI5_ALeaseThatWasSeenBeforeItsOutboxIsWaitedOut(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(result.RequeueAfter)
-		if result, err = r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key}); err != nil || result.RequeueAfter != 0 || len(r.memory.of) > 0 {
-			t.Errorf("later: %+v, %v; remembered: %d", result, err, len(r.memory.of))
+		if result, err = r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key}); err != nil || result.RequeueAfter != 0 || len(r.tracker.records) > 0 {
+			t.Errorf("later: %+v, %v; remembered: %d", result, err, len(r.tracker.records))
 		}
 	})
 }
 
 // I10: one notification at a time tries a parked provider. Another one that may try it, too, finds
 // no slot. It waits on without a write: its time does not count before the provider accepts a call.
-func TestI10_WhoWaitsForAProbeWritesNothing(t *testing.T) {
+func TestI10_WaitingForAProbeWritesNothing(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := newWard(t)
-		r := w.process("a")
+		w := newFakeCluster(t)
+		r := w.newReplica("a")
 		f := w.facts(t, r)
 		res := httpcall.FromStatus(401)
 		f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", At: f.Now}, res, f.Now, f.Now)
@@ -247,11 +247,11 @@ func TestI10_WhoWaitsForAProbeWritesNothing(t *testing.T) {
 		f.Provider.Status.Pause = providerhealth.PauseAfter(res, f.Provider, "", f.Now)
 		time.Sleep(time.Until(f.Provider.Status.Pause.Until.Time))
 		f.Now = time.Now()
-		if probe, _ := r.gates.Acquire(f.Provider, flowcontrol.Candidate{Key: client.ObjectKey{Namespace: "ops", Name: "probe"}}, 1, time.Time{}); probe == nil {
+		if probe, _ := r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: client.ObjectKey{Namespace: "ops", Name: "probe"}}, 1, time.Time{}); probe == nil {
 			t.Fatal("there is no slot for the probe")
 		}
 		w.fault = &fault{request: writeOutbox}
-		if err := r.attempt(t.Context(), f); !errors.As(err, &later{}) {
+		if err := r.attempt(t.Context(), f); !errors.As(err, &requeueError{}) {
 			t.Errorf("without a slot the attempt ends with %v", err)
 		}
 	})

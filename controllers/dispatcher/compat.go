@@ -31,5 +31,5 @@ func (r *Reconciler) versionSkewDelay(f outbox.Facts) time.Duration {
 	default:
 		return 0
 	}
-	return versionSkewBackoff - f.Now.Sub(r.memory.recall(f.Outbox).heldUp)
+	return versionSkewBackoff - f.Now.Sub(r.tracker.get(f.Outbox).lastWaitWrite)
 }

@@ -44,7 +44,7 @@ type job struct {
 	outbox   *v1alpha1.NotificationOutbox
 	item     *v1alpha1.WorkItem
 	provider *v1alpha1.NotificationProvider
-	held     *holding
+	held     *heldClaim
 	start    outbox.RunningAttempt
 	message  delivery.Message
 	// began is when the pass began that prepared the attempt, and claimed when it was ready.
@@ -67,35 +67,35 @@ type job struct {
 func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	keeping, release := context.WithCancel(context.WithoutCancel(ctx))
-	var keeper sync.WaitGroup
-	keeper.Go(func() { r.keepClaim(keeping, j, cancel) })
-	defer keeper.Wait()
+	renewCtx, release := context.WithCancel(context.WithoutCancel(ctx))
+	var renewer sync.WaitGroup
+	renewer.Go(func() { r.keepClaimRenewed(renewCtx, j, cancel) })
+	defer renewer.Wait()
 	defer release()
 	if j.sender == nil || !j.slot.Wait(ctx) {
-		r.keepBack(ctx, j)
+		r.abortAttempt(ctx, j)
 		return
 	}
-	res, made := r.call(ctx, j)
-	if !made {
+	res, wasSent := r.sendRequest(ctx, j)
+	if !wasSent {
 		r.log(j).V(1).Info("Claim ran out before the call, claiming again")
-		r.keepBack(ctx, j)
+		r.abortAttempt(ctx, j)
 		return
 	}
 	now := r.Clock.Now()
-	booked := r.learn(j, res, now)
+	recorded := r.observeResult(j, res, now)
 	j.slot.Release(res)
-	r.record(context.WithoutCancel(ctx), j, booked, now)
+	r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
 	j.attempt.Recorded()
 }
 
-// keepClaim renews a claim until ctx ends. If it cannot, it cancels the call a margin before
+// keepClaimRenewed renews a claim until ctx ends. If it cannot, it cancels the call a margin before
 // the claim runs out (I6). It goes on while the outcome is recorded: nobody may send again as
 // long as the API server takes renewals and not the outcome.
-func (r *Reconciler) keepClaim(ctx context.Context, j *job, cancel context.CancelCauseFunc) {
-	next := j.held.current().RenewEvery()
+func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel context.CancelCauseFunc) {
+	next := j.held.currentTerm().RenewEvery()
 	for {
-		left := j.held.current().TrustedUntil().Sub(r.Clock.Now())
+		left := j.held.currentTerm().TrustedUntil().Sub(r.Clock.Now())
 		if left <= 0 {
 			cancel(errClaimLost)
 			return
@@ -107,30 +107,30 @@ func (r *Reconciler) keepClaim(ctx context.Context, j *job, cancel context.Cance
 			return
 		case <-timer.C():
 		}
-		if left = j.held.current().TrustedUntil().Sub(r.Clock.Now()); left <= 0 {
+		if left = j.held.currentTerm().TrustedUntil().Sub(r.Clock.Now()); left <= 0 {
 			continue
 		}
 		bounded, stop := context.WithTimeout(ctx, left)
 		err := r.claims.renew(bounded, j.held, j.outbox)
 		stop()
-		next = j.held.current().RenewEvery()
+		next = j.held.currentTerm().RenewEvery()
 		if errors.Is(err, errPreempted) {
 			cancel(errPreempted)
 			return
 		}
 		if err != nil {
-			next = j.held.current().RetryRenewAfter()
+			next = j.held.currentTerm().RetryRenewAfter()
 		}
 	}
 }
 
-// call makes the one call of a job. It makes none if the claim cannot be trusted any more, for
+// sendRequest makes the one call of a job. It makes none if the claim cannot be trusted any more, for
 // example because the API server took too long to answer: that is no attempt (I8).
-func (r *Reconciler) call(ctx context.Context, j *job) (res outcome.Result, made bool) {
-	if !j.held.trusted(r.Clock.Now()) {
+func (r *Reconciler) sendRequest(ctx context.Context, j *job) (res outcome.Result, wasSent bool) {
+	if !j.held.isTrusted(r.Clock.Now()) {
 		return outcome.Result{}, false
 	}
-	r.memory.note(j.outbox, func(known *record) { known.called = j.start.Number })
+	r.tracker.update(j.outbox, func(known *record) { known.lastSentAttempt = j.start.Number })
 	due, known := outbox.DueTime(j.item, j.outbox)
 	if known && j.start.Number == 1 {
 		metrics.Called(j.outbox.Namespace, j.outbox.Spec.ProviderName, r.Clock.Since(due))
@@ -138,7 +138,7 @@ func (r *Reconciler) call(ctx context.Context, j *job) (res outcome.Result, made
 	timed, stop := context.WithTimeout(ctx, j.timeout)
 	defer stop()
 	timed, j.attempt = tracing.Begin(timed, j.outbox, j.start.Number, j.began, j.claimed)
-	res = unsigned(j.outbox, send(timed, j))
+	res = redactSignature(j.outbox, send(timed, j))
 	j.attempt.Answered(res)
 	if known && res.IsComplete() {
 		metrics.Accepted(j.outbox.Namespace, j.outbox.Spec.ProviderName, r.Clock.Since(due))
@@ -158,9 +158,9 @@ func send(ctx context.Context, j *job) (res outcome.Result) {
 	return j.sender.Send(ctx, j.message)
 }
 
-// record writes the outcome of a call.
-func (r *Reconciler) record(ctx context.Context, j *job, res outcome.Result, now time.Time) {
-	r.insist(ctx, j, string(res.Class), func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
+// recordOutcome writes the outcome of a call.
+func (r *Reconciler) recordOutcome(ctx context.Context, j *job, res outcome.Result, now time.Time) {
+	r.retryWrite(ctx, j, string(res.Class), func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 		return r.recordOnce(ctx, j, base, res, now)
 	})
 }
@@ -175,7 +175,7 @@ func (r *Reconciler) recordOnce(ctx context.Context, j *job, base *v1alpha1.Noti
 		return r.rebase(ctx, j, res)
 	}
 	if err == nil {
-		r.announce(j, updated, res)
+		r.reportOutcome(j, updated, res)
 	}
 	return nil, err
 }
@@ -195,32 +195,32 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 	case outbox.StillRunning:
 		return live, nil
 	case outbox.AlreadyRecorded:
-		r.wrote(live)
-		r.announce(j, live, res)
+		r.trackVersion(live)
+		r.reportOutcome(j, live, res)
 	case outbox.TooLate:
-		r.wrote(live)
+		r.trackVersion(live)
 		metrics.LateResult()
 		r.log(j).Info("Outcome came too late to be recorded", "outcome", res.Class, "reason", res.Reason, "httpStatus", res.HTTPStatus)
-		r.eventLate(live, j, res)
+		r.emitLateResult(live, j, res)
 	}
 	return nil, nil
 }
 
-// keepBack gives up a job without a call. The claim is kept until the outbox says so: whoever
+// abortAttempt gives up a job without a call. The claim is kept until the outbox says so: whoever
 // takes it over before would count a call whose outcome was lost (I8).
-func (r *Reconciler) keepBack(ctx context.Context, j *job) {
+func (r *Reconciler) abortAttempt(ctx context.Context, j *job) {
 	j.slot.Cancel()
 	if errors.Is(context.Cause(ctx), errPreempted) {
 		return // The new holder may be calling, and this must not be read as the end of its call.
 	}
-	r.insist(context.WithoutCancel(ctx), j, "KeptBack", func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
-		return r.keepBackOnce(ctx, j, base)
+	r.retryWrite(context.WithoutCancel(ctx), j, "KeptBack", func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
+		return r.recordAbortOnce(ctx, j, base)
 	})
 }
 
-// keepBackOnce writes on top of base that the call of a job is not made. It returns what
+// recordAbortOnce writes on top of base that the call of a job is not made. It returns what
 // recordOnce does.
-func (r *Reconciler) keepBackOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
+func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 	kept := base.DeepCopy()
 	kept.Status = outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())
 	if err := r.updateStatus(ctx, kept); !apierrors.IsConflict(err) {
@@ -237,10 +237,10 @@ func (r *Reconciler) keepBackOnce(ctx context.Context, j *job, base *v1alpha1.No
 	return live, nil
 }
 
-// insist writes what came of a job, however long the API server is away: this process is the
+// retryWrite writes what came of a job, however long the API server is away: this process is the
 // only witness of it. once tries to write it on top of an outbox, and returns the one for the
 // next try.
-func (r *Reconciler) insist(ctx context.Context, j *job, what string, once func(context.Context, *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error)) {
+func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once func(context.Context, *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error)) {
 	base := j.outbox
 	for retry := firstRecordRetry; ; retry = min(2*retry, lastRecordRetry) {
 		bounded, stop := context.WithTimeout(ctx, requestTimeout)
@@ -257,7 +257,7 @@ func (r *Reconciler) insist(ctx context.Context, j *job, what string, once func(
 		default:
 			r.log(j).V(1).Info("Could not record the outcome of an attempt yet", "cause", err.Error())
 		}
-		if r.courier.closesWithin(r.courier.halt, retry) {
+		if r.workers.waitForClose(r.workers.halt, retry) {
 			r.log(j).Error(err, "Outcome of an attempt is not recorded because the process stops; the next holder records it as Ambiguous", "outcome", what)
 			return
 		}

@@ -23,9 +23,9 @@ const (
 	actionDecide   = "Decide"
 )
 
-// announce reports an outcome once it is recorded: by a log line, by metrics, and by an Event if
+// reportOutcome reports an outcome once it is recorded: by a log line, by metrics, and by an Event if
 // the outbox has ended.
-func (r *Reconciler) announce(j *job, ob *v1alpha1.NotificationOutbox, res outcome.Result) {
+func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res outcome.Result) {
 	r.log(j).Info("Recorded outcome of attempt", "attempt", j.start.Number, "outcome", res.Class, "reason", res.Reason,
 		"httpStatus", res.HTTPStatus, "phase", ob.Status.Phase, "guarantee", ob.Status.Guarantee, "provider", j.provider.Name)
 	metrics.Attempt(ob.Namespace, ob.Spec.ProviderName, string(res.Class), res.Reason)
@@ -34,85 +34,85 @@ func (r *Reconciler) announce(j *job, ob *v1alpha1.NotificationOutbox, res outco
 			metrics.Sent(ob.Namespace, ob.Spec.ProviderName, ob.Status.SentTime.Sub(at))
 		}
 	}
-	lent := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
-	concernsOwner := lent || outcome.IsPartial(res.Reason)
-	isNew := !repeats(ob.Status.History) || apiutil.IsFinished(&ob.Status)
+	isCrossNamespaceFailure := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
+	concernsOwner := isCrossNamespaceFailure || outcome.IsPartial(res.Reason)
+	isNew := !isRepeatedReason(ob.Status.History) || apiutil.IsFinished(&ob.Status)
 	if (concernsOwner && isNew) || res.Reason == outcome.ReasonRecipientRefused {
 		// An outbox in another namespace omits the receiver's response, and a bad address must be
 		// corrected in the provider's spec.
 		r.Events.Eventf(j.provider, ob, corev1.EventTypeWarning, res.Reason, actionDispatch, "%s", res.Message)
 	}
-	r.announceEnd(ob, j.item)
+	r.reportFinished(ob, j.item)
 }
 
-// repeats tells whether the last attempt ended for the same reason as the one before it.
-func repeats(history []v1alpha1.Attempt) bool {
+// isRepeatedReason tells whether the last attempt ended for the same reason as the one before it.
+func isRepeatedReason(history []v1alpha1.Attempt) bool {
 	last := len(history) - 1
 	return last > 0 && history[last-1].Reason == history[last].Reason
 }
 
-// announceEnd reports that an outbox has ended; it does nothing if it has not.
-func (r *Reconciler) announceEnd(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
+// reportFinished reports that an outbox has ended; it does nothing if it has not.
+func (r *Reconciler) reportFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
 	if apiutil.IsFinished(&ob.Status) {
 		metrics.Finished(ob.Namespace, ob.Spec.ProviderName, string(ob.Status.Phase))
-		r.eventEnd(ob, item)
+		r.emitFinished(ob, item)
 	}
 }
 
-// related is the WorkItem that an Event on an outbox is also about.
-func related(item *v1alpha1.WorkItem) runtime.Object {
+// relatedObject is the WorkItem that an Event on an outbox is also about.
+func relatedObject(item *v1alpha1.WorkItem) runtime.Object {
 	if item == nil {
 		return nil
 	}
 	return item
 }
 
-// eventEnd reports the end of an outbox. It is a Warning if a person may have to act.
-func (r *Reconciler) eventEnd(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
+// emitFinished reports the end of an outbox. It is a Warning if a person may have to act.
+func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
 	kind := corev1.EventTypeNormal
 	if ob.Status.Phase == v1alpha1.OutboxDeadLettered || ob.Status.Phase == v1alpha1.OutboxHeld {
 		kind = corev1.EventTypeWarning
 	}
 	delivered := apiutil.DeliveredCondition(&ob.Status)
-	r.Events.Eventf(ob, related(item), kind, string(ob.Status.Phase), actionDispatch,
+	r.Events.Eventf(ob, relatedObject(item), kind, string(ob.Status.Phase), actionDispatch,
 		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
 
-// eventHeldUp reports an outbox that is never sent because no WorkItem asked for it, on the
+// emitBlocked reports an outbox that is never sent because no WorkItem asked for it, on the
 // outbox and on the WorkItem that it refers to.
-func (r *Reconciler) eventHeldUp(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, d outbox.Decision) {
+func (r *Reconciler) emitBlocked(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, d outbox.Decision) {
 	if d.Reason != v1alpha1.ReasonNotRequested {
 		return
 	}
-	r.Events.Eventf(ob, related(item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
+	r.Events.Eventf(ob, relatedObject(item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
 	if item != nil {
 		r.Events.Eventf(item, ob, corev1.EventTypeWarning, d.Reason, actionDispatch,
 			"NotificationOutbox %s claims to be about this WorkItem and is never sent: %s", ob.Name, d.Message)
 	}
 }
 
-// eventRateLimited reports a backlog. It names no outbox, so that the Events form one series.
-func (r *Reconciler) eventRateLimited(provider *v1alpha1.NotificationProvider) {
+// emitRateLimited reports a backlog. It names no outbox, so that the Events form one series.
+func (r *Reconciler) emitRateLimited(provider *v1alpha1.NotificationProvider) {
 	limit := provider.Spec.RateLimit
 	r.Events.Eventf(provider, nil, corev1.EventTypeNormal, v1alpha1.ReasonWaitingForRateLimit, actionDispatch,
 		"Notifications are delayed by the rate limit of %d requests in %s; raise spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
 }
 
-// eventLate reports an outcome that came after another holder had taken over.
-func (r *Reconciler) eventLate(ob *v1alpha1.NotificationOutbox, j *job, res outcome.Result) {
-	r.Events.Eventf(ob, related(j.item), corev1.EventTypeNormal, "LateResult", actionDispatch,
+// emitLateResult reports an outcome that came after another holder had taken over.
+func (r *Reconciler) emitLateResult(ob *v1alpha1.NotificationOutbox, j *job, res outcome.Result) {
+	r.Events.Eventf(ob, relatedObject(j.item), corev1.EventTypeNormal, "LateResult", actionDispatch,
 		"Attempt %d ended as %s (%s) after another replica had taken the outbox over; it changes nothing", j.start.Number, res.Class, res.Reason)
 }
 
-// eventDecision reports a person's decision that was carried out.
-func (r *Reconciler) eventDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, asked outbox.ManualDecision) {
-	r.Events.Eventf(ob, related(item), corev1.EventTypeNormal, string(asked.Action), actionDecide,
-		"%s by %s: %s", asked.Action, asked.By, asked.Reason)
+// emitDecision reports a person's decision that was carried out.
+func (r *Reconciler) emitDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, decision outbox.ManualDecision) {
+	r.Events.Eventf(ob, relatedObject(item), corev1.EventTypeNormal, string(decision.Action), actionDecide,
+		"%s by %s: %s", decision.Action, decision.By, decision.Reason)
 }
 
-// eventRefused reports a person's decision that does not apply.
-func (r *Reconciler) eventRefused(ob *v1alpha1.NotificationOutbox, asked outbox.ManualDecision, why string) {
-	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "%q by %s is refused: %s", asked.Action, asked.By, why)
+// emitDecisionRejected reports a person's decision that does not apply.
+func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decision outbox.ManualDecision, why string) {
+	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "%q by %s is refused: %s", decision.Action, decision.By, why)
 }
 
 // Outboxes counts the outboxes that a cache shows, by provider and phase.

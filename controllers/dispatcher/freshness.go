@@ -21,7 +21,7 @@ type freshness struct {
 	seen map[string]time.Time
 }
 
-func (f *freshness) note(namespace string, now time.Time) {
+func (f *freshness) observeEvent(namespace string, now time.Time) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.seen == nil {
@@ -30,8 +30,8 @@ func (f *freshness) note(namespace string, now time.Time) {
 	f.seen[namespace] = now
 }
 
-// trusted tells whether the cache is recent enough to be believed.
-func (f *freshness) trusted(namespace string, now time.Time) bool {
+// isTrusted tells whether the cache is recent enough to be believed.
+func (f *freshness) isTrusted(namespace string, now time.Time) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	at, ok := f.seen[namespace]

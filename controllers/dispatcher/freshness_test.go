@@ -10,24 +10,24 @@ import (
 
 // I5: a cache of outboxes that has been silent is not trusted, nor after a sleep of the
 // machine, and one namespace's events say nothing of another's.
-func TestI5_AnOldCacheIsNotTrusted(t *testing.T) {
+func TestI5_StaleCacheIsNotTrusted(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	var f freshness
-	if f.trusted("ops", noon) {
+	if f.isTrusted("ops", noon) {
 		t.Error("trusted before anything was seen")
 	}
-	f.note("ops", noon)
+	f.observeEvent("ops", noon)
 	for after, want := range map[time.Duration]bool{0: true, trustCacheFor - 1: true, trustCacheFor: false, time.Hour: false} {
-		if got := f.trusted("ops", noon.Add(after)); got != want {
+		if got := f.isTrusted("ops", noon.Add(after)); got != want {
 			t.Errorf("after %s: trusted %t, want %t", after, got, want)
 		}
 	}
-	if f.trusted("dev", noon) {
+	if f.isTrusted("dev", noon) {
 		t.Error("another namespace is trusted")
 	}
-	f.note("ops", noon.Add(time.Hour))
-	if !f.trusted("ops", noon.Add(time.Hour)) {
+	f.observeEvent("ops", noon.Add(time.Hour))
+	if !f.isTrusted("ops", noon.Add(time.Hour)) {
 		t.Error("not trusted again")
 	}
 }

@@ -29,24 +29,24 @@ import (
 )
 
 const (
-	// lookAgain is how soon a Lease is looked at again that another process has just
+	// leaseRetry is how soon a Lease is looked at again that another process has just
 	// written. Once the cache shows it, the Lease says how long to wait.
-	lookAgain = time.Second
+	leaseRetry = time.Second
 	// handOverGrace bounds how long an orderly stop hands claims over.
 	handOverGrace = 2 * time.Second
 )
 
 // claims carries out the decisions of internal/rules/claim on the API server.
 type claims struct {
-	client client.Client
-	api    client.Reader
-	clock  clock.WithTicker
-	self   string
-	memory *memory
+	client  client.Client
+	api     client.Reader
+	clock   clock.WithTicker
+	self    string
+	tracker *tracker
 }
 
-// holding is a claim that this process holds.
-type holding struct {
+// heldClaim is a claim that this process holds.
+type heldClaim struct {
 	// lease is the Lease as it was last written. Only the goroutine that acquired the claim, and
 	// then the one that renews it, may use it.
 	lease *coordinationv1.Lease
@@ -65,41 +65,41 @@ type holding struct {
 	lost *outbox.LostAttempt
 }
 
-func (h *holding) current() claim.Term {
+func (h *heldClaim) currentTerm() claim.Term {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.term
 }
 
-func (h *holding) trusted(now time.Time) bool { return h.current().Trusted(now) }
+func (h *heldClaim) isTrusted(now time.Time) bool { return h.currentTerm().Trusted(now) }
 
-func (h *holding) endsAt() time.Time {
+func (h *heldClaim) endsAt() time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.ends
 }
 
-// renewing notes that a renewal is under way: even without an answer it may reach the
+// beginRenewal notes that a renewal is under way: even without an answer it may reach the
 // API server.
-func (h *holding) renewing(start time.Time) time.Duration {
+func (h *heldClaim) beginRenewal(start time.Time) time.Duration {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.ends = start.Add(h.term.Duration)
 	return h.term.Duration
 }
 
-func (h *holding) renewed(start time.Time) {
+func (h *heldClaim) completeRenewal(start time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.term.Start = start
 }
 
-// errRefused wraps the API server's refusal of a claim.
-type errRefused struct{ error }
+// deniedError wraps the API server's refusal of a claim.
+type deniedError struct{ error }
 
 // acquire tries to claim an outbox. The error is later if another process may hold the claim. reserved
 // is nil unless the claim is for an attempt at a provider with a rate limit.
-func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownCalls, reserved *flowcontrol.Reservation) (*holding, error) {
+func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests, reserved *flowcontrol.Reservation) (*heldClaim, error) {
 	lease, err := c.read(ctx, ob)
 	if err != nil {
 		return nil, err
@@ -107,20 +107,20 @@ func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d
 	now := c.clock.Now()
 	seen := now
 	if lease != nil {
-		seen = c.memory.observe(lease, now)
+		seen = c.tracker.observeLease(lease, now)
 	}
 	decision := claim.Decide(claim.Facts{
-		Lease: lease, Self: c.self, OutboxUID: ob.UID, Duration: d, Now: now, ObservedAt: seen, MayGoOn: own.over,
+		Lease: lease, Self: c.self, OutboxUID: ob.UID, Duration: d, Now: now, ObservedAt: seen, MayGoOn: own.areSettled,
 	})
 	switch decision.Action {
 	case claim.Wait:
-		return nil, later{max(decision.After, time.Millisecond)}
+		return nil, requeueError{max(decision.After, time.Millisecond)}
 	case claim.Create:
 		return c.create(ctx, ob, d, now, reserved)
 	case claim.Renew:
-		return c.update(ctx, withReservation(claim.Renewed(lease, d, now), reserved), d, &holding{lost: c.lost(lease, ob, own)})
+		return c.update(ctx, withReservation(claim.Renewed(lease, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own)})
 	case claim.TakeOver:
-		return c.update(ctx, withReservation(claim.TakenOver(lease, ob, c.self, d, now), reserved), d, &holding{lost: c.lost(lease, ob, own), from: claim.Holder(lease)})
+		return c.update(ctx, withReservation(claim.TakenOver(lease, ob, c.self, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own), from: claim.Holder(lease)})
 	}
 	return nil, fmt.Errorf("unknown claim action %d", decision.Action)
 }
@@ -130,7 +130,7 @@ func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d
 func (c *claims) read(ctx context.Context, ob *v1alpha1.NotificationOutbox) (*coordinationv1.Lease, error) {
 	lease, key := &coordinationv1.Lease{}, client.ObjectKeyFromObject(ob)
 	err := c.client.Get(ctx, key, lease)
-	if apierrors.IsNotFound(err) && c.memory.recall(ob).hidden {
+	if apierrors.IsNotFound(err) && c.tracker.get(ob).hasUncachedLease {
 		err = c.api.Get(ctx, key, lease)
 	}
 	switch {
@@ -142,15 +142,15 @@ func (c *claims) read(ctx context.Context, ob *v1alpha1.NotificationOutbox) (*co
 	return lease, nil
 }
 
-// lost is the process whose call was never recorded, as far as the Lease tells: its last
+// findLostAttempt is the process whose call was never recorded, as far as the Lease tells: its last
 // holder, unless that is this process and it made no call. A former takeover changes nothing
 // about that, because it may have failed before the outbox was written.
-func (c *claims) lost(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox, own ownCalls) *outbox.LostAttempt {
+func (c *claims) findLostAttempt(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox, own ownRequests) *outbox.LostAttempt {
 	if !claim.Owns(lease, ob.UID) {
 		return nil
 	}
 	who := claim.Holder(lease)
-	if claim.HeldBy(lease, c.self, ob.UID) && !own.made {
+	if claim.HeldBy(lease, c.self, ob.UID) && !own.hasSent {
 		if t := lease.Spec.LeaseTransitions; t == nil || *t == 0 {
 			return nil // This process created the Lease and has called nobody.
 		}
@@ -164,16 +164,16 @@ func (c *claims) lost(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutb
 // create claims an outbox that has no Lease. If this process has seen a Lease of this very
 // outbox, somebody deleted it. Then the new one proves nothing, and the claim of the former
 // holder has to run out first.
-func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *flowcontrol.Reservation) (*holding, error) {
-	vanished := c.memory.recall(ob).lease
+func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *flowcontrol.Reservation) (*heldClaim, error) {
+	vanished := c.tracker.get(ob).lease
 	known := !vanished.at.IsZero() && vanished.outbox == ob.UID
 	if left := vanished.duration - now.Sub(vanished.at); known && left > 0 {
-		return nil, later{max(left, time.Millisecond)}
+		return nil, requeueError{max(left, time.Millisecond)}
 	}
 	start := c.clock.Now()
 	lease := withReservation(claim.New(ob, c.self, d, start), reserved)
 	term := claim.NewTerm(start, d)
-	h := &holding{lease: lease, term: term, ends: start.Add(term.Duration), created: !known}
+	h := &heldClaim{lease: lease, term: term, ends: start.Add(term.Duration), created: !known}
 	if known {
 		h.lost = &outbox.LostAttempt{Holder: vanished.holder, Since: &metav1.Time{Time: vanished.created}}
 		// The Lease says that there was a holder before: this process may have to ask it again.
@@ -186,17 +186,17 @@ func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d 
 		return h, nil
 	case apierrors.IsAlreadyExists(err):
 		metrics.Claim("lost")
-		c.memory.note(ob, func(known *record) { known.hidden = true })
-		return nil, later{lookAgain}
+		c.tracker.update(ob, func(known *record) { known.hasUncachedLease = true })
+		return nil, requeueError{leaseRetry}
 	case kube.Refused(err) && !apierrors.IsNotFound(err):
-		return nil, errRefused{err}
+		return nil, deniedError{err}
 	}
 	return nil, fmt.Errorf("creating Lease %s: %w", lease.Name, err)
 }
 
 // update renews or takes over a Lease. The resourceVersion that was read is the precondition:
 // of several processes that try, one succeeds.
-func (c *claims) update(ctx context.Context, lease *coordinationv1.Lease, d time.Duration, h *holding) (*holding, error) {
+func (c *claims) update(ctx context.Context, lease *coordinationv1.Lease, d time.Duration, h *heldClaim) (*heldClaim, error) {
 	start := c.clock.Now()
 	h.term = claim.NewTerm(start, d)
 	h.ends = start.Add(h.term.Duration)
@@ -212,11 +212,11 @@ func (c *claims) update(ctx context.Context, lease *coordinationv1.Lease, d time
 		return h, nil
 	case apierrors.IsConflict(err):
 		metrics.Claim("lost")
-		return nil, later{lookAgain}
+		return nil, requeueError{leaseRetry}
 	case apierrors.IsNotFound(err):
-		return nil, later{lookAgain} // Deleted; the event that says so is on its way.
+		return nil, requeueError{leaseRetry} // Deleted; the event that says so is on its way.
 	case kube.Refused(err):
-		return nil, errRefused{err}
+		return nil, deniedError{err}
 	}
 	return nil, fmt.Errorf("updating Lease %s: %w", lease.Name, err)
 }
@@ -225,9 +225,9 @@ func (c *claims) update(ctx context.Context, lease *coordinationv1.Lease, d time
 var errPreempted = errors.New("the claim was taken over by another process")
 
 // renew extends a claim. The error is errPreempted if this process does not hold it any more.
-func (c *claims) renew(ctx context.Context, h *holding, ob *v1alpha1.NotificationOutbox) error {
+func (c *claims) renew(ctx context.Context, h *heldClaim, ob *v1alpha1.NotificationOutbox) error {
 	start := c.clock.Now()
-	duration := h.renewing(start)
+	duration := h.beginRenewal(start)
 	next := claim.Renewed(h.lease, duration, start)
 	err := c.client.Update(ctx, next)
 	if apierrors.IsConflict(err) {
@@ -251,7 +251,7 @@ func (c *claims) renew(ctx context.Context, h *holding, ob *v1alpha1.Notificatio
 		return err
 	}
 	h.lease = next
-	h.renewed(start)
+	h.completeRenewal(start)
 	return nil
 }
 
@@ -269,7 +269,7 @@ func (r *Reconciler) handOver(ctx context.Context) {
 	}
 	handed := 0
 	for i := range outboxes.Items {
-		if ob := &outboxes.Items[i]; r.callsNobody(ob) && r.handOverOne(ctx, ob) {
+		if ob := &outboxes.Items[i]; r.canHandOver(ob) && r.handOverOne(ctx, ob) {
 			handed++
 		}
 	}
@@ -278,10 +278,10 @@ func (r *Reconciler) handOver(ctx context.Context) {
 	}
 }
 
-// callsNobody tells whether an outbox is not finished, and no call that this process made for
+// canHandOver tells whether an outbox is not finished, and no call that this process made for
 // it may still have an effect. If the cache does not show the last call yet, that is not known.
-func (r *Reconciler) callsNobody(ob *v1alpha1.NotificationOutbox) bool {
-	return !apiutil.IsFinished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
+func (r *Reconciler) canHandOver(ob *v1alpha1.NotificationOutbox) bool {
+	return !apiutil.IsFinished(&ob.Status) && r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts && r.getOwnRequests(ob).areSettled
 }
 
 // handOverOne shortens the claim on an outbox, if this process holds it.
@@ -290,16 +290,16 @@ func (r *Reconciler) handOverOne(ctx context.Context, ob *v1alpha1.NotificationO
 	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(ob), lease); err != nil || !claim.HeldBy(lease, r.Identity, ob.UID) {
 		return false
 	}
-	if start, ok := r.uncalled(ob, r.claims.lost(lease, ob, r.ownCalls(ob))); ok && r.keepUncalled(ctx, ob, start) != nil {
+	if start, ok := r.findUnsentAttempt(ob, r.claims.findLostAttempt(lease, ob, r.getOwnRequests(ob))); ok && r.recordUnsentAttempt(ctx, ob, start) != nil {
 		return false
 	}
 	return r.Client.Update(ctx, claim.Renewed(lease, claim.Shortest, r.Clock.Now())) == nil
 }
 
-// keepUncalled writes that no call came of a claim before the claim is handed over. Otherwise the
+// recordUnsentAttempt writes that no call came of a claim before the claim is handed over. Otherwise the
 // next holder would count a call whose outcome was lost (I8).
-func (r *Reconciler) keepUncalled(ctx context.Context, ob *v1alpha1.NotificationOutbox, start outbox.RunningAttempt) error {
-	f, err := r.gather(ctx, ob)
+func (r *Reconciler) recordUnsentAttempt(ctx context.Context, ob *v1alpha1.NotificationOutbox, start outbox.RunningAttempt) error {
+	f, err := r.gatherFacts(ctx, ob)
 	if err != nil || f.Provider == nil {
 		return err // Nobody calls without a provider. If it comes back, one attempt too many is counted.
 	}

@@ -25,12 +25,12 @@ import (
 
 // claimsOf are the claims of one of several processes.
 func claimsOf(api client.Client, clk clock.WithTicker, self string) *claims {
-	return &claims{client: api, api: api, clock: clk, self: self, memory: newMemory(providerstate.NewStore())}
+	return &claims{client: api, api: api, clock: clk, self: self, tracker: newTracker(providerstate.NewStore())}
 }
 
 // I5, W3: two processes whose caches show no Lease both create it. The API server lets
 // one of them win, and the other does not hold the claim.
-func TestI5_ALeaseThatExistsAlreadyIsNoClaim(t *testing.T) {
+func TestI5_ExistingLeaseIsNotAcquired(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
 	unseen := interceptor.Funcs{
@@ -40,12 +40,12 @@ func TestI5_ALeaseThatExistsAlreadyIsNoClaim(t *testing.T) {
 	}
 	cached := fake.NewClientBuilder().WithInterceptorFuncs(unseen).Build()
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
-	won, err := claimsOf(cached, clk, "first").acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil)
+	won, err := claimsOf(cached, clk, "first").acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || won == nil || !won.created {
 		t.Fatalf("the first: got %+v, %v", won, err)
 	}
-	lost, err := claimsOf(cached, clk, "second").acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil)
-	if lost != nil || !errors.Is(err, later{lookAgain}) {
+	lost, err := claimsOf(cached, clk, "second").acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
+	if lost != nil || !errors.Is(err, requeueError{leaseRetry}) {
 		t.Errorf("the second: got %+v, %v", lost, err)
 	}
 }
@@ -54,25 +54,25 @@ func TestI5_ALeaseThatExistsAlreadyIsNoClaim(t *testing.T) {
 // somebody writes the outbox. A takeover that gets no further than the Lease, because
 // the next request fails, must not make the process forget it when it tries again: the
 // attempt would go uncounted, and the policy Hold would be passed over.
-func TestI8_ATakeoverThatGetsNoFurtherForgetsNoAttempt(t *testing.T) {
+func TestI8_InterruptedTakeoverKeepsTheLostAttempt(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
 	api := fake.NewClientBuilder().Build()
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
 	dead, alive := claimsOf(api, clk, "dead"), claimsOf(api, clk, "alive")
-	if held, err := dead.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil); err != nil || held == nil || !held.created {
+	if held, err := dead.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil); err != nil || held == nil || !held.created {
 		t.Fatalf("got %+v, %v", held, err)
 	}
-	if held, err := alive.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil); held != nil || !errors.Is(err, later{time.Minute}) {
+	if held, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil); held != nil || !errors.Is(err, requeueError{time.Minute}) {
 		t.Fatalf("got %+v, %v", held, err)
 	}
 	clk.Step(time.Minute)
-	held, err := alive.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil)
+	held, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || held == nil || held.lost == nil {
 		t.Fatalf("the takeover: %+v, %v", held, err)
 	}
 	// The read or the write that had to follow failed: the outbox is as it was.
-	again, err := alive.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil)
+	again, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || again == nil {
 		t.Fatalf("the next try: %+v, %v", again, err)
 	}
@@ -83,17 +83,17 @@ func TestI8_ATakeoverThatGetsNoFurtherForgetsNoAttempt(t *testing.T) {
 }
 
 // I8, I12: the same if the Lease of the dead holder was deleted, and another one takes its place.
-func TestI8_ANewLeaseInPlaceOfADeletedOneForgetsNoAttempt(t *testing.T) {
+func TestI8_RecreatedLeaseKeepsTheLostAttempt(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
 	api := fake.NewClientBuilder().Build()
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
 	dead, alive := claimsOf(api, clk, "dead"), claimsOf(api, clk, "alive")
-	held, err := dead.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil)
+	held, err := dead.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || held == nil {
 		t.Fatalf("got %+v, %v", held, err)
 	}
-	if _, err := alive.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil); !errors.Is(err, later{time.Minute}) {
+	if _, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil); !errors.Is(err, requeueError{time.Minute}) {
 		t.Fatalf("a claim that was just seen is not waited for: %v", err)
 	}
 	if err := api.Delete(t.Context(), held.lease); err != nil {
@@ -101,7 +101,7 @@ func TestI8_ANewLeaseInPlaceOfADeletedOneForgetsNoAttempt(t *testing.T) {
 	}
 	clk.Step(time.Minute)
 	for _, try := range []string{"first", "after the next request has failed"} {
-		held, err := alive.acquire(t.Context(), ob, time.Minute, ownCalls{over: true}, nil)
+		held, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 		if err != nil || held == nil || held.created || held.lost == nil {
 			t.Errorf("%s: got %+v, %v, want a claim that knows of the lost attempt", try, held, err)
 		}

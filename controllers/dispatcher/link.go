@@ -12,9 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// signed is the frozen body of an outbox, with the signature of the link by which people answer. Every attempt gives
+// signBody is the frozen body of an outbox, with the signature of the link by which people answer. Every attempt gives
 // the same bytes. People have to be told, so a message without a key is sent all the same.
-func (r *Reconciler) signed(ob *v1alpha1.NotificationOutbox) []byte {
+func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
 	body := []byte(ob.Spec.Payload.Body)
 	g, ok := signedlink.OfOutbox(ob)
 	if !ok || r.LinkKeys == nil {
@@ -30,9 +30,9 @@ func (r *Reconciler) signed(ob *v1alpha1.NotificationOutbox) []byte {
 	return g.Sign(body, keys)
 }
 
-// unsigned is a result without the signature, which a receiver may have sent back: whoever may read the outbox could
+// redactSignature is a result without the signature, which a receiver may have sent back: whoever may read the outbox could
 // answer with it.
-func unsigned(ob *v1alpha1.NotificationOutbox, res outcome.Result) outcome.Result {
+func redactSignature(ob *v1alpha1.NotificationOutbox, res outcome.Result) outcome.Result {
 	if g, ok := signedlink.OfOutbox(ob); ok {
 		res.Message = g.Hide(res.Message)
 		for i := range res.Recipients {

@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	// peerFor is how long another replica is taken to be alive after its last claim. That it is
+	// peerTTL is how long another replica is taken to be alive after its last claim. That it is
 	// gone shows sooner, when it does not claim what was left to it.
-	peerFor = 24 * time.Hour
-	// yieldFor is how long an outbox is left to each replica that goes before this one. It is
+	peerTTL = 24 * time.Hour
+	// yieldPerRank is how long an outbox is left to each replica that goes before this one. It is
 	// longer than it takes to create a Lease and to see it.
-	yieldFor = 250 * time.Millisecond
-	// busyFor is how long after its last claim a replica that does not claim what was left to it
+	yieldPerRank = 250 * time.Millisecond
+	// peerBusyTimeout is how long after its last claim a replica that does not claim what was left to it
 	// is taken to be busy. After that it is taken to be gone.
-	busyFor = 2 * time.Second
+	peerBusyTimeout = 2 * time.Second
 )
 
 // peers shares new outboxes out among the replicas, so that they rarely race for one. Each
@@ -40,8 +40,8 @@ func newPeers(self string) *peers {
 	return &peers{self: self, seen: map[string]time.Time{}}
 }
 
-// claimed notes a claim that was made just now.
-func (p *peers) claimed(holder string, now time.Time) {
+// observeClaim notes a claim that was made just now.
+func (p *peers) observeClaim(holder string, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if holder == "" || holder == p.self {
@@ -49,7 +49,7 @@ func (p *peers) claimed(holder string, now time.Time) {
 	}
 	if _, known := p.seen[holder]; !known {
 		for other, at := range p.seen {
-			if now.Sub(at) > peerFor {
+			if now.Sub(at) > peerTTL {
 				delete(p.seen, other)
 			}
 		}
@@ -61,45 +61,45 @@ func (p *peers) claimed(holder string, now time.Time) {
 func (p *peers) rank(outbox types.UID, now time.Time) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return len(p.before(outbox, now))
+	return len(p.listAhead(outbox, now))
 }
 
-// leave is how long an outbox is still left to the replicas that go before this one.
-func (known *record) leave(rank int, now time.Time) time.Duration {
+// remainingYield is how long an outbox is still left to the replicas that go before this one.
+func (known *record) remainingYield(rank int, now time.Time) time.Duration {
 	if rank == 0 {
 		return 0
 	}
-	if known.offered.IsZero() {
-		known.offered = now
+	if known.yieldingSince.IsZero() {
+		known.yieldingSince = now
 	}
-	return time.Duration(rank)*yieldFor - now.Sub(known.offered)
+	return time.Duration(rank)*yieldPerRank - now.Sub(known.yieldingSince)
 }
 
-// before are the replicas that go before this one with an outbox.
-func (p *peers) before(outbox types.UID, now time.Time) []string {
+// listAhead are the replicas that go before this one with an outbox.
+func (p *peers) listAhead(outbox types.UID, now time.Time) []string {
 	var out []string
-	own := weight(p.self, outbox)
+	own := rendezvousWeight(p.self, outbox)
 	for other, at := range p.seen {
-		if now.Sub(at) <= peerFor && weight(other, outbox) > own {
+		if now.Sub(at) <= peerTTL && rendezvousWeight(other, outbox) > own {
 			out = append(out, other)
 		}
 	}
 	return out
 }
 
-// weight is the same number in every replica.
-func weight(replica string, outbox types.UID) uint64 {
+// rendezvousWeight is the same number in every replica.
+func rendezvousWeight(replica string, outbox types.UID) uint64 {
 	sum := sha256.Sum256([]byte(replica + "/" + string(outbox)))
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-// missed notes that this replica claimed an outbox that was left to others. Those that have
+// dropUnresponsive notes that this replica claimed an outbox that was left to others. Those that have
 // claimed nothing lately are taken to be gone, until they claim something.
-func (p *peers) missed(outbox types.UID, now time.Time) {
+func (p *peers) dropUnresponsive(outbox types.UID, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, other := range p.before(outbox, now) {
-		if now.Sub(p.seen[other]) > busyFor {
+	for _, other := range p.listAhead(outbox, now) {
+		if now.Sub(p.seen[other]) > peerBusyTimeout {
 			delete(p.seen, other)
 		}
 	}

@@ -13,13 +13,13 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// know returns replicas that have seen each other claim at noon.
-func know(names ...string) []*peers {
+// newKnownPeers returns replicas that have seen each other claim at noon.
+func newKnownPeers(names ...string) []*peers {
 	var out []*peers
 	for _, name := range names {
 		p := newPeers(name)
 		for _, other := range names {
-			p.claimed(other, noon)
+			p.observeClaim(other, noon)
 		}
 		out = append(out, p)
 	}
@@ -28,11 +28,11 @@ func know(names ...string) []*peers {
 
 func outboxUID(n int) types.UID { return types.UID(fmt.Sprintf("outbox-%d", n)) }
 
-func TestReplicasShareNewOutboxesOut(t *testing.T) {
+func TestNewOutboxesAreDistributedAmongReplicas(t *testing.T) {
 	t.Parallel()
 	const outboxes = 3000
 	first := map[string]int{}
-	replicas := know("a", "b", "c")
+	replicas := newKnownPeers("a", "b", "c")
 	for n := range outboxes {
 		seen := map[int]bool{}
 		for _, p := range replicas {
@@ -53,25 +53,25 @@ func TestReplicasShareNewOutboxesOut(t *testing.T) {
 	}
 }
 
-func TestWhatIsLeftToOthersIsLeftForAWhile(t *testing.T) {
+func TestYieldToPeersExpires(t *testing.T) {
 	t.Parallel()
 	var known record
-	if wait := known.leave(0, noon); wait != 0 {
+	if wait := known.remainingYield(0, noon); wait != 0 {
 		t.Errorf("the first is to wait %s", wait)
 	}
-	for after, want := range []time.Duration{2 * yieldFor, yieldFor, 0} {
-		if wait := known.leave(2, noon.Add(time.Duration(after)*yieldFor)); wait != want {
+	for after, want := range []time.Duration{2 * yieldPerRank, yieldPerRank, 0} {
+		if wait := known.remainingYield(2, noon.Add(time.Duration(after)*yieldPerRank)); wait != want {
 			t.Errorf("the third is to wait %s, want %s", wait, want)
 		}
 	}
 }
 
-func TestNobodyWaitsForWhoIsNotThere(t *testing.T) {
+func TestUnresponsivePeersAreDropped(t *testing.T) {
 	t.Parallel()
 	if rank := newPeers("a").rank("x", noon); rank != 0 {
 		t.Errorf("alone one has rank %d", rank)
 	}
-	p := know("a", "b")[0]
+	p := newKnownPeers("a", "b")[0]
 	mine, theirs := types.UID(""), types.UID("")
 	for n := 0; mine == "" || theirs == ""; n++ {
 		if p.rank(outboxUID(n), noon) == 0 {
@@ -80,21 +80,21 @@ func TestNobodyWaitsForWhoIsNotThere(t *testing.T) {
 			theirs = outboxUID(n)
 		}
 	}
-	p.missed(theirs, noon.Add(busyFor))
-	if p.rank(theirs, noon.Add(busyFor)) != 1 {
+	p.dropUnresponsive(theirs, noon.Add(peerBusyTimeout))
+	if p.rank(theirs, noon.Add(peerBusyTimeout)) != 1 {
 		t.Errorf("who claimed a moment ago is taken to be gone")
 	}
-	later := noon.Add(busyFor + time.Millisecond)
-	p.missed(mine, later)
-	p.missed(theirs, later)
+	later := noon.Add(peerBusyTimeout + time.Millisecond)
+	p.dropUnresponsive(mine, later)
+	p.dropUnresponsive(theirs, later)
 	if rank := p.rank(theirs, later); rank != 0 {
 		t.Errorf("behind one that is gone one has rank %d", rank)
 	}
-	p.claimed("b", later)
+	p.observeClaim("b", later)
 	if p.rank(theirs, later) != 1 {
 		t.Errorf("who claims again does not count again")
 	}
-	if p.rank(theirs, later.Add(peerFor+1)) != 0 {
-		t.Errorf("a replica is counted on %s after its last claim", peerFor+1)
+	if p.rank(theirs, later.Add(peerTTL+1)) != 0 {
+		t.Errorf("a replica is counted on %s after its last claim", peerTTL+1)
 	}
 }

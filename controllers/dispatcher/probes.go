@@ -19,14 +19,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// probeWithin is how long an outbox has to try a parked provider before another one is chosen.
+// probeTimeout is how long an outbox has to try a parked provider before another one is chosen.
 // The claim on it may have to run out first.
-const probeWithin = 5 * time.Second
+const probeTimeout = 5 * time.Second
 
 // probes remembers which outbox tries a parked provider. Its zero value is ready to use.
 type probes struct {
-	mu sync.Mutex
-	of map[types.UID]*probe
+	mu         sync.Mutex
+	byProvider map[types.UID]*probe
 }
 
 type probe struct {
@@ -41,45 +41,45 @@ type probe struct {
 	waiting int
 }
 
-// leaveToProbe is how long an outbox has to wait while another one tries a parked provider. It
+// yieldToProbe is how long an outbox has to wait while another one tries a parked provider. It
 // is 0 if the provider is not parked, if this outbox is the one, or if a person replayed it.
-func (r *Reconciler) leaveToProbe(ctx context.Context, f outbox.Facts) time.Duration {
+func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Duration {
 	health := r.Pauses.Health(f.Provider)
 	r.probes.mu.Lock()
 	defer r.probes.mu.Unlock()
 	if !health.Admission(f.Provider, f.Now).NeedsFix {
-		delete(r.probes.of, f.Provider.UID)
+		delete(r.probes.byProvider, f.Provider.UID)
 		return 0
 	}
 	if outbox.IsReplayedSincePause(&f.Outbox.Status, health.Pause) {
 		return 0
 	}
-	p := r.probes.after(f.Provider.UID, health.Pause.Since)
-	if f.Now.Sub(p.at) >= probeWithin {
-		r.choose(ctx, f, p)
+	p := r.probes.getOrReset(f.Provider.UID, health.Pause.Since)
+	if f.Now.Sub(p.at) >= probeTimeout {
+		r.chooseProbe(ctx, f, p)
 	}
 	if p.chosen == f.Outbox.UID || p.chosen == "" {
 		return 0
 	}
-	return max(probeWithin-f.Now.Sub(p.at), time.Duration(p.waiting)*time.Second/flowcontrol.PollsPerSecond)
+	return max(probeTimeout-f.Now.Sub(p.at), time.Duration(p.waiting)*time.Second/flowcontrol.PollsPerSecond)
 }
 
-// after returns the probe after a pause that began at since. The caller holds the mutex.
-func (p *probes) after(provider types.UID, since *metav1.Time) *probe {
-	known := p.of[provider]
+// getOrReset returns the probe after a pause that began at since. The caller holds the mutex.
+func (p *probes) getOrReset(provider types.UID, since *metav1.Time) *probe {
+	known := p.byProvider[provider]
 	if known == nil || !known.since.Equal(since) {
 		known = &probe{since: since, tried: map[types.UID]bool{}}
-		if p.of == nil {
-			p.of = map[types.UID]*probe{}
+		if p.byProvider == nil {
+			p.byProvider = map[types.UID]*probe{}
 		}
-		p.of[provider] = known
+		p.byProvider[provider] = known
 	}
 	return known
 }
 
-// choose chooses the outbox that tries the provider next. If the cache shows none, any outbox
+// chooseProbe chooses the outbox that tries the provider next. If the cache shows none, any outbox
 // may try: a parked provider has only one slot.
-func (r *Reconciler) choose(ctx context.Context, f outbox.Facts, p *probe) {
+func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) {
 	p.chosen, p.at = "", f.Now
 	var waiting []v1alpha1.NotificationOutbox
 	for _, options := range sharing.Named(f.Provider, indexProvider) {
@@ -91,11 +91,11 @@ func (r *Reconciler) choose(ctx context.Context, f outbox.Facts, p *probe) {
 		waiting = append(waiting, list.Items...)
 	}
 	p.waiting = len(waiting)
-	passed := func(ob *v1alpha1.NotificationOutbox) bool {
+	shouldSkip := func(ob *v1alpha1.NotificationOutbox) bool {
 		to, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
 		return p.tried[ob.UID] || err != nil || to == nil
 	}
-	next := outbox.Probe(waiting, f.Provider, f.Now, passed)
+	next := outbox.Probe(waiting, f.Provider, f.Now, shouldSkip)
 	if next == nil {
 		clear(p.tried)
 		return
@@ -103,6 +103,6 @@ func (r *Reconciler) choose(ctx context.Context, f outbox.Facts, p *probe) {
 	p.chosen = next.UID
 	p.tried[next.UID] = true
 	if next.UID != f.Outbox.UID {
-		go r.courier.wake(client.ObjectKeyFromObject(next)) // Its pass may be over already. Waking may take a moment.
+		go r.workers.enqueue(client.ObjectKeyFromObject(next)) // Its pass may be over already. Waking may take a moment.
 	}
 }

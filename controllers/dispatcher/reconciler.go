@@ -44,9 +44,9 @@ const (
 	// of the outbox. A pass that read the WorkItem before the report would create the outbox
 	// again; by then it has ended.
 	collectAfter = 2 * kube.PassTimeout
-	// longestSleep is the longest time between two passes. A timer does not notice that the
+	// maxRequeueAfter is the longest time between two passes. A timer does not notice that the
 	// machine's clock is set, after which the time it waits for may be much nearer.
-	longestSleep = time.Hour
+	maxRequeueAfter = time.Hour
 )
 
 // Options are what a Reconciler is made of.
@@ -75,85 +75,85 @@ type Options struct {
 // Reconciler reconciles NotificationOutboxes.
 type Reconciler struct {
 	Options
-	memory  *memory
-	claims  *claims
-	gates   *flowcontrol.Limiter
-	courier *courier
-	peers   *peers
-	probes  probes
-	fresh   freshness
+	tracker   *tracker
+	claims    *claims
+	limiter   *flowcontrol.Limiter
+	workers   *workerPool
+	peers     *peers
+	probes    probes
+	freshness freshness
 }
 
 // New returns a Reconciler.
 func New(o Options) *Reconciler {
-	known := newMemory(o.Pauses)
+	known := newTracker(o.Pauses)
 	r := &Reconciler{
 		Options: o,
-		memory:  known,
-		claims:  &claims{client: o.Client, api: o.API, clock: o.Clock, self: o.Identity, memory: known},
-		courier: newCourier(o.Clock, o.Grace),
+		tracker: known,
+		claims:  &claims{client: o.Client, api: o.API, clock: o.Clock, self: o.Identity, tracker: known},
+		workers: newWorkerPool(o.Clock, o.Grace),
 		peers:   newPeers(o.Identity),
 	}
-	r.courier.handOver = r.handOver
-	r.gates = flowcontrol.NewLimiter(o.Clock, r.courier.wake)
+	r.workers.handOver = r.handOver
+	r.limiter = flowcontrol.NewLimiter(o.Clock, r.workers.enqueue)
 	return r
 }
 
-// later is the error of a step that has to wait: Reconcile makes the next pass after this
+// requeueError is the error of a step that has to wait: Reconcile makes the next pass after this
 // time. It is not a failure.
-type later struct{ after time.Duration }
+type requeueError struct{ after time.Duration }
 
 // Error makes later an error.
-func (l later) Error() string { return fmt.Sprintf("nothing to do for %s", l.after) }
+func (l requeueError) Error() string { return fmt.Sprintf("nothing to do for %s", l.after) }
 
-// laterAt waits for a time, for longestSleep at most. It is nil for the zero time: then only
+// requeueAt waits for a time, for maxRequeueAfter at most. It is nil for the zero time: then only
 // an event leads to the next pass.
-func laterAt(at, now time.Time) error {
+func requeueAt(at, now time.Time) error {
 	if at.IsZero() {
 		return nil
 	}
-	return later{min(max(at.Sub(now), time.Millisecond), longestSleep)}
+	return requeueError{min(max(at.Sub(now), time.Millisecond), maxRequeueAfter)}
 }
 
 // Reconcile makes one pass over one outbox; see the package comment for its steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	if !r.courier.enter() {
+	if !r.workers.beginReconcile() {
 		return ctrl.Result{}, nil // An orderly stop has begun: no new claims.
 	}
-	defer r.courier.leave()
-	defer r.gates.EndReconcile(req.NamespacedName)
+	defer r.workers.endReconcile()
+	defer r.limiter.EndReconcile(req.NamespacedName)
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
-			return ctrl.Result{RequeueAfter: r.memory.forget(req.NamespacedName, r.Clock.Now())}, nil
+			return ctrl.Result{RequeueAfter: r.tracker.forget(req.NamespacedName, r.Clock.Now())}, nil
 		}
 		return ctrl.Result{}, err
 	}
-	r.memory.meet(ob)
-	if r.courier.carries(ob.UID) {
+	r.tracker.observeOutbox(ob)
+	if r.workers.isRunning(ob.UID) {
 		return ctrl.Result{}, nil // The end of the call leads to the next pass.
 	}
-	if r.behind(ob) {
+	if r.isStale(ob) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
-	facts, err := r.gather(ctx, ob)
+	facts, err := r.gatherFacts(ctx, ob)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	r.overhear(facts)
+	r.observePeerAttempt(facts)
 	if facts.Provider != nil {
 		r.Pauses.NoteFailure(facts.Provider, ob)
 	}
 	decision := outbox.Decide(facts)
-	r.noteRetry(facts, decision)
+	r.trackRetry(facts, decision)
 	err = r.act(ctx, facts, decision)
-	wait, waits := errors.AsType[later](err)
+	wait, waits := errors.AsType[requeueError](err)
 	switch {
 	case err == nil || waits:
-		return ranked(ctrl.Result{RequeueAfter: wait.after}, facts.Item), nil
+		return withPriority(ctrl.Result{RequeueAfter: wait.after}, facts.Item), nil
 	case apierrors.IsConflict(err):
 		metrics.Conflict(v1alpha1.KindNotificationOutbox)
-		r.memory.note(ob, func(known *record) { known.version.Outdated(ob, r.Clock.Now()) })
+		r.tracker.update(ob, func(known *record) { known.version.Outdated(ob, r.Clock.Now()) })
 		logf.FromContext(ctx).V(1).Info("NotificationOutbox changed meanwhile, deciding again")
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	case apierrors.IsNotFound(err):
@@ -162,17 +162,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
 }
 
-// ranked gives the next pass the urgency of the outbox's WorkItem, whatever led to this one.
-func ranked(result ctrl.Result, item *v1alpha1.WorkItem) ctrl.Result {
+// withPriority gives the next pass the urgency of the outbox's WorkItem, whatever led to this one.
+func withPriority(result ctrl.Result, item *v1alpha1.WorkItem) ctrl.Result {
 	urgency := urgencyOf(item)
 	result.Priority = &urgency
 	return result
 }
 
-// gather reads everything that a decision depends on, from the cache.
-func (r *Reconciler) gather(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
+// gatherFacts reads everything that a decision depends on, from the cache.
+func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
 	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
-	item, err := r.item(ctx, r.Client, ob)
+	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {
 		return f, err
 	}
@@ -187,17 +187,17 @@ func (r *Reconciler) gather(ctx context.Context, ob *v1alpha1.NotificationOutbox
 	}
 	f.Provider = provider
 	health := r.Pauses.Health(provider)
-	f.Pause = r.gates.ObservePause(provider, health.Admission(provider, f.Now).Pause)
+	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RefusesAll = health.RejectsAll()
-	f.Quiet = outbox.QuietHours(item, provider, r.provider(ctx, ob.Namespace))
+	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))
 	f.IsOutboxMissing = func(name string) bool {
 		return apierrors.IsNotFound(r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, &v1alpha1.NotificationOutbox{}))
 	}
 	return f, nil
 }
 
-// provider finds the providers that a namespace names in the cache. What cannot be found has no quiet hours.
-func (r *Reconciler) provider(ctx context.Context, namespace string) func(name string) *v1alpha1.NotificationProvider {
+// newProviderLookup finds the providers that a namespace names in the cache. What cannot be found has no quiet hours.
+func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) func(name string) *v1alpha1.NotificationProvider {
 	return func(name string) *v1alpha1.NotificationProvider {
 		provider, err := r.Providers.Find(ctx, namespace, name)
 		if err != nil {
@@ -207,8 +207,8 @@ func (r *Reconciler) provider(ctx context.Context, namespace string) func(name s
 	}
 }
 
-// item is the WorkItem of an outbox; nil if there is none of that name and UID.
-func (r *Reconciler) item(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
+// getItem is the WorkItem of an outbox; nil if there is none of that name and UID.
+func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
 	item := &v1alpha1.WorkItem{}
 	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item)
 	if apierrors.IsNotFound(err) || (err == nil && item.UID != ob.Spec.WorkItemRef.UID) {
@@ -220,13 +220,13 @@ func (r *Reconciler) item(ctx context.Context, reader client.Reader, ob *v1alpha
 	return item, nil
 }
 
-// noteRetry remembers whether the outbox waits for its next attempt. While it does, the
+// trackRetry remembers whether the outbox waits for its next attempt. While it does, the
 // provider reconciler looks for a corrected Secret.
-func (r *Reconciler) noteRetry(f outbox.Facts, d outbox.Decision) {
+func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	if d.Action == outbox.Wait && d.CountsTowardsDeadline && f.Outbox.Status.LastAttempt != nil {
-		r.memory.retries(f.Outbox, f.Provider)
+		r.tracker.setRetrying(f.Outbox, f.Provider)
 	} else {
-		r.memory.retries(f.Outbox, nil)
+		r.tracker.setRetrying(f.Outbox, nil)
 	}
 }
 
@@ -240,28 +240,28 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 	case outbox.Attempt:
 		return r.attempt(ctx, f)
 	case outbox.Finish:
-		return r.end(ctx, f, d)
+		return r.finish(ctx, f, d)
 	case outbox.Block:
-		return r.holdUp(ctx, f, d)
+		return r.block(ctx, f, d)
 	case outbox.Confirm:
-		return r.confirm(ctx, f)
+		return r.confirmItem(ctx, f)
 	case outbox.Collect:
 		return r.collect(ctx, f)
 	case outbox.Revive:
 		return r.revive(ctx, f)
 	case outbox.ApplyDecision:
-		return r.resolve(ctx, f)
+		return r.handleDecision(ctx, f)
 	}
 	return fmt.Errorf("unknown action %d", d.Action)
 }
 
-// confirm decides with the WorkItem that the API server has, once the cache had its time to
+// confirmItem decides with the WorkItem that the API server has, once the cache had its time to
 // show it.
-func (r *Reconciler) confirm(ctx context.Context, f outbox.Facts) error {
-	if left := r.doubtFor(f); left > 0 {
-		return later{left}
+func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
+	if left := r.confirmationDelay(f); left > 0 {
+		return requeueError{left}
 	}
-	item, err := r.item(ctx, r.API, f.Outbox)
+	item, err := r.getItem(ctx, r.API, f.Outbox)
 	if err != nil {
 		return err
 	}
@@ -269,32 +269,32 @@ func (r *Reconciler) confirm(ctx context.Context, f outbox.Facts) error {
 	return r.act(ctx, f, outbox.Decide(f))
 }
 
-// doubtFor is how long to wait before the API server is asked about the WorkItem. For an
+// confirmationDelay is how long to wait before the API server is asked about the WorkItem. For an
 // outbox that has ended it is longer: every process must have seen the report of its end.
-func (r *Reconciler) doubtFor(f outbox.Facts) time.Duration {
-	now, ends, wait := doubt{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
+func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
+	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
 	if ends != nil {
 		now.finished, wait = ends.Time, collectAfter
 	}
-	r.memory.note(f.Outbox, func(known *record) {
-		if known.doubt.since.IsZero() || !known.doubt.finished.Equal(now.finished) {
-			known.doubt = now
+	r.tracker.update(f.Outbox, func(known *record) {
+		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(now.finished) {
+			known.confirmation = now
 		}
-		now = known.doubt
+		now = known.confirmation
 	})
 	return wait - f.Now.Sub(now.since)
 }
 
-// behind tells whether the cache shows an older version of an outbox than this process knows of.
-func (r *Reconciler) behind(ob *v1alpha1.NotificationOutbox) (older bool) {
-	r.memory.note(ob, func(known *record) { older = known.version.Behind(ob, r.Clock.Now()) })
+// isStale tells whether the cache shows an older version of an outbox than this process knows of.
+func (r *Reconciler) isStale(ob *v1alpha1.NotificationOutbox) (older bool) {
+	r.tracker.update(ob, func(known *record) { older = known.version.Behind(ob, r.Clock.Now()) })
 	return older
 }
 
-// wrote remembers the version of an outbox that a write returned, or that the API server
+// trackVersion remembers the version of an outbox that a write returned, or that the API server
 // showed. No pass uses an older one.
-func (r *Reconciler) wrote(ob *v1alpha1.NotificationOutbox) {
-	r.memory.note(ob, func(known *record) { known.version.Wrote(ob, r.Clock.Now()) })
+func (r *Reconciler) trackVersion(ob *v1alpha1.NotificationOutbox) {
+	r.tracker.update(ob, func(known *record) { known.version.Wrote(ob, r.Clock.Now()) })
 }
 
 // updateStatus writes the status of an outbox. The resourceVersion that was read is the
@@ -303,7 +303,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.Notification
 	if err := r.Client.Status().Update(ctx, ob); err != nil {
 		return err
 	}
-	r.wrote(ob)
+	r.trackVersion(ob)
 	return nil
 }
 

@@ -10,11 +10,11 @@ import (
 )
 
 // A clock that was far behind when the timer was set has been put right since.
-func TestNoTimerRunsForLong(t *testing.T) {
+func TestRequeueDelayIsCapped(t *testing.T) {
 	t.Parallel()
 	now := time.Now()
 	for until, want := range map[time.Duration]time.Duration{8 * time.Hour: time.Hour, time.Minute: time.Minute, -time.Minute: time.Millisecond} {
-		if got := laterAt(now.Add(until), now); !errors.Is(got, later{want}) {
+		if got := requeueAt(now.Add(until), now); !errors.Is(got, requeueError{want}) {
 			t.Errorf("for what is due in %s it sleeps for %s, want %s", until, got, want)
 		}
 	}

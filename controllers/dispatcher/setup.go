@@ -33,38 +33,38 @@ const (
 	indexItem = "spec.workItemRef.name"
 	// indexProvider finds the outboxes that are still to be sent to a provider.
 	indexProvider = "spec.providerName"
-	// workers is how many passes are made at once. None of them waits for a provider.
-	workers = 16
+	// maxConcurrentReconciles is how many passes are made at once. None of them waits for a provider.
+	maxConcurrentReconciles = 16
 )
 
 // SetupWithManager adds the reconciler, its indexes, its watches and the courier to
 // a manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
 	fields := mgr.GetFieldIndexer()
-	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexItem, itemName); err != nil {
+	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexItem, indexByItem); err != nil {
 		return fmt.Errorf("indexing outboxes by WorkItem: %w", err)
 	}
-	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexProvider, unfinishedFor); err != nil {
+	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexProvider, indexUnfinishedByProvider); err != nil {
 		return fmt.Errorf("indexing outboxes by provider: %w", err)
 	}
-	if err := mgr.Add(r.courier); err != nil {
+	if err := mgr.Add(r.workers); err != nil {
 		return fmt.Errorf("adding the courier: %w", err)
 	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("dispatcher").
-		For(&v1alpha1.NotificationOutbox{}, builder.WithPredicates(r.alive())).
-		Watches(&v1alpha1.NotificationOutbox{}, r.urgent()).
+		For(&v1alpha1.NotificationOutbox{}, builder.WithPredicates(r.trackCacheEvents())).
+		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueByUrgency()).
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
 			CreateFunc: func(_ context.Context, e event.CreateEvent, _ requests) {
-				r.sawLease(e.Object, !e.IsInInitialList)
-				r.gates.ObserveReservation(readReservation(e.Object), e.IsInInitialList)
+				r.observeLease(e.Object, !e.IsInInitialList)
+				r.limiter.ObserveReservation(readReservation(e.Object), e.IsInInitialList)
 			},
 			UpdateFunc: func(_ context.Context, e event.UpdateEvent, q requests) {
-				r.sawLease(e.ObjectNew, false)
+				r.observeLease(e.ObjectNew, false)
 				if id := readReservation(e.ObjectNew); id != readReservation(e.ObjectOld) {
-					r.gates.ObserveReservation(id, false)
+					r.limiter.ObserveReservation(id, false)
 				}
-				if shortened(e.ObjectOld, e.ObjectNew) {
+				if isLeaseShortened(e.ObjectOld, e.ObjectNew) {
 					q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.ObjectNew)})
 				}
 			},
@@ -72,74 +72,74 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 				q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
 			},
 		}).
-		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(r.outboxesBy(indexItem)), builder.WithPredicates(matters)).
+		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(r.outboxesBy(indexItem)), builder.WithPredicates(affectsOutboxes)).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.Users(newOutboxes, indexProvider))).
 		WatchesRawSource(r.Providers.Borrowers(newOutboxes, indexProvider)).
-		WatchesRawSource(source.Channel(r.courier.wakes, kube.Awaited[*v1alpha1.NotificationOutbox]())).
-		WithOptions(kube.EveryReplica(kube.ControllerOptions(workers))).
+		WatchesRawSource(source.Channel(r.workers.requeues, kube.Awaited[*v1alpha1.NotificationOutbox]())).
+		WithOptions(kube.EveryReplica(kube.ControllerOptions(maxConcurrentReconciles))).
 		Complete(r)
 }
 
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// alive notes each event of the cache of outboxes, but for resyncs: they do not come from the
+// trackCacheEvents notes each event of the cache of outboxes, but for resyncs: they do not come from the
 // API server. It lets everything through.
-func (r *Reconciler) alive() predicate.Predicate {
+func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 	note := func(obj client.Object) bool {
-		r.fresh.note(obj.GetNamespace(), r.Clock.Now())
+		r.freshness.observeEvent(obj.GetNamespace(), r.Clock.Now())
 		return true
 	}
-	told := predicate.NewPredicateFuncs(note)
-	told.UpdateFunc = func(e event.UpdateEvent) bool {
+	all := predicate.NewPredicateFuncs(note)
+	all.UpdateFunc = func(e event.UpdateEvent) bool {
 		return e.ObjectOld.GetResourceVersion() == e.ObjectNew.GetResourceVersion() || note(e.ObjectNew)
 	}
-	return told
+	return all
 }
 
-// urgent gives the first pass over an outbox the urgency of its WorkItem. After a start that
+// enqueueByUrgency gives the first pass over an outbox the urgency of its WorkItem. After a start that
 // concerns everything that waits: it does not come after new outboxes, and the most urgent get
 // the slots of their provider first.
-func (r *Reconciler) urgent() handler.EventHandler {
+func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
 		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
-			kube.Ask(q, ob, r.urgency(ctx, ob))
+			kube.Ask(q, ob, r.getUrgency(ctx, ob))
 		}
 	}}
 }
 
-// urgency is that of the outbox's WorkItem, if the cache shows it.
-func (r *Reconciler) urgency(ctx context.Context, ob *v1alpha1.NotificationOutbox) int {
-	item, err := r.item(ctx, r.Client, ob)
+// getUrgency is that of the outbox's WorkItem, if the cache shows it.
+func (r *Reconciler) getUrgency(ctx context.Context, ob *v1alpha1.NotificationOutbox) int {
+	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {
 		item = nil
 	}
 	return urgencyOf(item)
 }
 
-// sawLease notes a Lease, and its holder if it is new. A renewal leads to no pass: an outbox that
+// observeLease notes a Lease, and its holder if it is new. A renewal leads to no pass: an outbox that
 // waits for the claim has a timer.
-func (r *Reconciler) sawLease(obj client.Object, made bool) {
+func (r *Reconciler) observeLease(obj client.Object, isNew bool) {
 	lease, ok := obj.(*coordinationv1.Lease)
 	if !ok {
 		return
 	}
 	now := r.Clock.Now()
-	r.memory.observe(lease, now)
-	if made {
-		r.peers.claimed(claim.Holder(lease), now)
+	r.tracker.observeLease(lease, now)
+	if isNew {
+		r.peers.observeClaim(claim.Holder(lease), now)
 	}
 }
 
-// shortened tells whether a claim runs out sooner than it said before: its holder has handed it
+// isLeaseShortened tells whether a claim runs out sooner than it said before: its holder has handed it
 // over.
-func shortened(before, after client.Object) bool {
+func isLeaseShortened(before, after client.Object) bool {
 	old, ok := before.(*coordinationv1.Lease)
 	lease, also := after.(*coordinationv1.Lease)
 	return ok && also && claim.DurationOf(lease, 0) < claim.DurationOf(old, 0)
 }
 
-// matters lets those changes of a WorkItem through on which its outboxes depend.
-var matters = predicate.Funcs{
+// affectsOutboxes lets those changes of a WorkItem through on which its outboxes depend.
+var affectsOutboxes = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.WorkItem)
 		item, also := e.ObjectNew.(*v1alpha1.WorkItem)
@@ -150,14 +150,14 @@ var matters = predicate.Funcs{
 	},
 }
 
-func itemName(obj client.Object) []string {
+func indexByItem(obj client.Object) []string {
 	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
 		return []string{ob.Spec.WorkItemRef.Name}
 	}
 	return nil
 }
 
-func unfinishedFor(obj client.Object) []string {
+func indexUnfinishedByProvider(obj client.Object) []string {
 	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
 		return sharing.Indexed([]string{ob.Spec.ProviderName})
 	}

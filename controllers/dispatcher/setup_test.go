@@ -12,15 +12,15 @@ import (
 )
 
 // A step that fires may tell nobody anew, and yet bring a superseded notification back.
-func TestAFiredStepWakesTheOutboxes(t *testing.T) {
+func TestEscalationEnqueuesTheOutboxes(t *testing.T) {
 	t.Parallel()
 	before := wrappers.MakeWorkItem("renew", "ops").Occurrence(1).Level(1).Obj()
-	if matters.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: before.DeepCopy()}) {
+	if affectsOutboxes.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: before.DeepCopy()}) {
 		t.Error("a change of nothing wakes the outboxes")
 	}
 	after := before.DeepCopy()
 	after.Status.EscalationLevel = 2
-	if !matters.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}) {
+	if !affectsOutboxes.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}) {
 		t.Error("a step fired, and no outbox is looked at")
 	}
 }

@@ -29,15 +29,15 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := newWard(t)
-			r := w.process("a")
+			w := newFakeCluster(t)
+			r := w.newReplica("a")
 			f := w.facts(t, r)
 			accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Receipt: tc.receipt}
 			f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", At: f.Now}, accepted, f.Now, f.Now)
 			if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 				t.Fatal(err)
 			}
-			if got := r.thread(t.Context(), f, ""); got != "" {
+			if got := r.findThread(t.Context(), f, ""); got != "" {
 				t.Errorf("the first message belongs to %q", got)
 			}
 
@@ -47,7 +47,7 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 			}, time.Now())
 			f.Item.Status.Notifications = append(f.Item.Status.Notifications, in)
 			f.Outbox = wrappers.Desired(f.Item, &in, f.Provider)
-			if got := r.thread(t.Context(), f, ""); got != tc.want {
+			if got := r.findThread(t.Context(), f, ""); got != tc.want {
 				t.Errorf("got %q, want %q", got, tc.want)
 			}
 		})
@@ -57,8 +57,8 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 // Messages about one item may have gone to several places, each with a thread of its own.
 func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
 	t.Parallel()
-	w := newWard(t)
-	r := w.process("a")
+	w := newFakeCluster(t)
+	r := w.newReplica("a")
 	f := w.facts(t, r)
 	tell := func(to v1alpha1.Recipient, receipt string) {
 		t.Helper()
@@ -85,7 +85,7 @@ func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
 	tell("#payments", "C9/1.2/#payments")
 	escalate(2)
 	for to, want := range map[v1alpha1.Recipient]string{"": "C1/3.4", "#payments": "C9/1.2/#payments", "U0614TZR7": "C1/3.4"} {
-		if got := r.thread(t.Context(), f, to); got != want {
+		if got := r.findThread(t.Context(), f, to); got != want {
 			t.Errorf("%q: got %q, want %q", to, got, want)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// launch mirrors launch (controllers/dispatcher/courier.go) and call (deliver.go): the claim is
+// launch mirrors launch (controllers/dispatcher/workers.go) and call (deliver.go): the claim is
 // checked, and the call is made at once.
 func (m *model) launch(s *state, d, k int) {
 	if m.checked(s, d, k) {

@@ -184,7 +184,7 @@ func (m *model) doubted(s *state, d, k int) instant {
 	return p.since + collectAfter
 }
 
-// resolve mirrors resolve and the first half of carryOut (controllers/dispatcher/settle.go).
+// resolve mirrors resolve and the first half of carryOut (controllers/dispatcher/actions.go).
 func (m *model) resolve(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	switch m.judge(p.box.c) {

@@ -26,7 +26,7 @@ func (m *model) stepBox(s *state, d, k int, fate fate) {
 	case toConfirm: // confirm (controllers/dispatcher/reconciler.go)
 		p.item, p.confirmed = s.items[m.slots[k].item].cur, true
 		m.act(s, d, k)
-	case toRevive: // revive (controllers/dispatcher/settle.go)
+	case toRevive: // revive (controllers/dispatcher/actions.go)
 		p.item = s.items[m.slots[k].item].cur
 		v := m.verdict(m.verdictOf(s, d, k))
 		if v.revived == 0 {
@@ -43,7 +43,7 @@ func (m *model) stepBox(s *state, d, k int, fate fate) {
 		m.decideAgain(s, d, k)
 	case toWrite, toBegin, toEnd, toDecide, toUnannotate:
 		m.writeStatus(s, d, k, fate)
-	case toDelete: // collect (controllers/dispatcher/settle.go)
+	case toDelete: // collect (controllers/dispatcher/actions.go)
 		if !p.box.current {
 			p.rest(s.now + staleRetry)
 			return

@@ -209,7 +209,7 @@ func (r *rules) verdict(q verdictKey) verdict {
 	return v
 }
 
-// waits mirrors wait (controllers/dispatcher/settle.go).
+// waits mirrors wait (controllers/dispatcher/actions.go).
 func (r *rules) waits(f outbox.Facts, d outbox.Decision) v1alpha1.NotificationOutboxStatus {
 	updated := f.Outbox.DeepCopy()
 	if d.CountsTowardsDeadline {

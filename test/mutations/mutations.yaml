@@ -194,8 +194,8 @@ mutations:
     mechanism: the body is rendered once, when the outbox is made
     change: the body of every attempt has something of the item as it is then
     file: controllers/dispatcher/attempt.go
-    old: 'r.signed(f.Outbox),'
-    new: 'append(r.signed(f.Outbox), f.Item.Spec.Title...),'
+    old: 'r.signBody(f.Outbox),'
+    new: 'append(r.signBody(f.Outbox), f.Item.Spec.Title...),'
     package: ./test/integration/delivery
     tests: ^TestEveryAttemptSendsTheSameBytes$
 
@@ -264,22 +264,22 @@ mutations:
     file: controllers/dispatcher/lease.go
     old: |-
       metrics.Claim("lost")
-      		c.memory.note(
+      		c.tracker.update(
     new: |-
       if start.After(now.Add(-1)) {
       			return h, nil
       		}
-      		c.memory.note(
+      		c.tracker.update(
     package: ./controllers/dispatcher
-    tests: ^TestI5_ALeaseThatExistsAlreadyIsNoClaim$
+    tests: ^TestI5_ExistingLeaseIsNotAcquired$
 
   - name: takeover-reads-the-cache
     protects: [I5]
     mechanism: after a takeover the outbox is read from the API server
     change: after a takeover the cached outbox is believed
     file: controllers/dispatcher/attempt.go
-    old: return held.created && untouched(f.Outbox)
-    new: return untouched(f.Outbox)
+    old: return held.created && isUntouched(f.Outbox)
+    new: return isUntouched(f.Outbox)
     package: ./test/integration/delivery
     tests: ^TestI5_StaleOutboxCacheCausesNoDelivery$
 
@@ -301,7 +301,7 @@ mutations:
     old: return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
     new: return ok && !now.Before(at)
     package: ./controllers/dispatcher
-    tests: ^TestI5_AnOldCacheIsNotTrusted$
+    tests: ^TestI5_StaleCacheIsNotTrusted$
 
   - name: expiry-compared
     protects: [I7]
@@ -376,8 +376,8 @@ mutations:
     mechanism: a claim whose answer was lost is known to be one's own
     change: the own Lease without a call is taken for the attempt of another process
     file: controllers/dispatcher/lease.go
-    old: if claim.HeldBy(lease, c.self, ob.UID) && !own.made {
-    new: if claim.HeldBy(lease, c.self, ob.UID) && own.made {
+    old: if claim.HeldBy(lease, c.self, ob.UID) && !own.hasSent {
+    new: if claim.HeldBy(lease, c.self, ob.UID) && own.hasSent {
     package: ./test/integration/delivery
     tests: ^TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate$/^claim_
 
@@ -398,10 +398,10 @@ mutations:
     mechanism: before a claim is handed over of which no call came, the outbox says so
     change: it is handed over as it is, and the next holder counts a lost attempt
     file: controllers/dispatcher/lease.go
-    old: ok && r.keepUncalled(ctx, ob, start) != nil {
+    old: ok && r.recordUnsentAttempt(ctx, ob, start) != nil {
     new: ok && start.Number == 0 {
     package: ./controllers/dispatcher
-    tests: ^TestI8_AClaimWithoutACallIsNoLostAttempt$
+    tests: ^TestI8_ClaimWithoutARequestIsNotALostAttempt$
 
   - name: slot-counts-as-attempt
     protects: [I8]
@@ -428,7 +428,7 @@ mutations:
     change: a slot that was given back without a call counts as a success
     file: controllers/dispatcher/deliver.go
     old: j.slot.Cancel()
-    new: 'r.learn(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.Cancel()'
+    new: 'r.observeResult(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.Cancel()'
     package: ./controllers/dispatcher
     tests: ^TestUnusedSlotDoesNotAffectTheBreaker$
 
@@ -507,13 +507,13 @@ mutations:
     file: controllers/dispatcher/deliver.go
     old: |-
       if err == nil {
-      		r.announce(j, updated, res)
+      		r.reportOutcome(j, updated, res)
     new: |-
       if err == nil {
       		if res.Class == outcome.Ambiguous {
       			_ = r.Client.Delete(ctx, j.held.lease)
       		}
-      		r.announce(j, updated, res)
+      		r.reportOutcome(j, updated, res)
     package: ./test/integration/delivery
     tests: ^TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires$/^500$
 
@@ -533,9 +533,9 @@ mutations:
     change: the Leases of calls that a stop cancels are deleted
     file: controllers/dispatcher/deliver.go
     old: |-
-      r.record(context.WithoutCancel(ctx), j, booked, now)
+      r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
     new: |-
-      r.record(context.WithoutCancel(ctx), j, booked, now)
+      r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
       	if context.Cause(ctx) == errStopping {
       		_ = r.Client.Delete(context.WithoutCancel(ctx), j.held.lease)
       	}
@@ -547,7 +547,7 @@ mutations:
     mechanism: an orderly stop hands a claim over only if no call under it may have had an effect
     change: it hands over every claim on an outbox that is not finished
     file: controllers/dispatcher/lease.go
-    old: return !apiutil.IsFinished(&ob.Status) && r.memory.recall(ob).called <= ob.Status.Attempts && r.ownCalls(ob).over
+    old: return !apiutil.IsFinished(&ob.Status) && r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts && r.getOwnRequests(ob).areSettled
     new: return !apiutil.IsFinished(&ob.Status)
     package: ./test/integration/delivery
     tests: ^TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous$
@@ -560,7 +560,7 @@ mutations:
     old: 'return Result{Class: Ambiguous, Follow: FollowRetry, Reason: reason, Message: message}'
     new: 'return Result{Class: Rejected, Follow: FollowRetry, Reason: reason, Message: message}'
     package: ./internal/rules/outcome
-    tests: ^TestResultsWithoutAnAnswer$
+    tests: ^TestResultsWithoutAResponse$
 
   - name: conflict-of-keys-retried
     protects: [I12, W4]
@@ -654,7 +654,7 @@ mutations:
     old: d.CountsTowardsDeadline = !admission.NeedsFix
     new: d.CountsTowardsDeadline = true
     package: ./controllers/dispatcher
-    tests: ^TestI10_WhoWaitsForAProbeWritesNothing$
+    tests: ^TestI10_WaitingForAProbeWritesNothing$
 
   - name: leaves-the-probe-in-writing
     protects: [I10]
@@ -671,8 +671,8 @@ mutations:
     mechanism: Retry-After is obeyed
     change: a provider's wish to be left alone is dropped
     file: internal/rules/ratelimit/adaptive.go
-    old: return min(max(wish, 0), policy.MaxBackoff.Duration)
-    new: return min(max(wish, 0), policy.MaxBackoff.Duration, 0)
+    old: return min(max(requested, 0), policy.MaxBackoff.Duration)
+    new: return min(max(requested, 0), policy.MaxBackoff.Duration, 0)
     package: ./internal/rules/outbox
     tests: ^TestRetryAfterIsObeyedWithinReason$
 
@@ -724,7 +724,7 @@ mutations:
     old: collectAfter = 2 * kube.PassTimeout
     new: collectAfter = 0 * kube.PassTimeout
     package: ./controllers/dispatcher
-    tests: ^TestI10_AnOutboxIsCollectedOnceItsReportIsKnownToAll$
+    tests: ^TestI10_CollectionWaitsUntilAllReplicasSawTheReport$
 
   - name: kept-from-the-answer-on
     protects: [I10]

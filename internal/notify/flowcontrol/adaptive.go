@@ -18,123 +18,123 @@ import (
 // API server to claim an outbox. How long before depends on how long that took lately; these are
 // the bounds.
 const (
-	shortestLead = 250 * time.Millisecond
-	longestLead  = 5 * time.Second
+	minLead = 250 * time.Millisecond
+	maxLead = 5 * time.Second
 )
 
-// pacing is what a gate knows of the limit of its provider. The mutex of the gates guards it.
-type pacing struct {
+// adaptiveState is what a gate knows of the limit of its provider. The mutex of the gates guards it.
+type adaptiveState struct {
 	pace *ratelimit.Adaptive
-	// limit is how many calls may be under way at once.
-	limit int
+	// concurrency is how many calls may be under way at once.
+	concurrency int
 	// preparing is how many slots are taken by outboxes whose call is not begun.
 	preparing int
-	// lead is how long before its turn a call is prepared; 0 is shortestLead.
+	// lead is how long before its turn a call is prepared; 0 is minLead.
 	lead time.Duration
 	// probe is the one call that shows whether the provider takes calls again.
 	probe *Slot
-	// alarm wakes the next outbox when its time to prepare comes.
-	alarm *time.Timer
+	// timer wakes the next outbox when its time to prepare comes.
+	timer *time.Timer
 }
 
-// paced is the part of a slot that has to do with the pace of its provider.
-type paced struct {
+// slotTiming is the part of a slot that has to do with the pace of its provider.
+type slotTiming struct {
 	pace *ratelimit.Adaptive
-	// refusals is how many there were when the slot was given.
-	refusals int
-	// given is when that was.
-	given time.Time
-	// begun tells that the call has had its turn, and start when.
-	begun bool
-	start time.Time
+	// holds is how many there were when the slot was given.
+	holds int
+	// granted is when that was.
+	granted time.Time
+	// hasStarted tells that the call has had its turn, and start when.
+	hasStarted bool
+	start      time.Time
 }
 
 // isLimited reports whether a configured or an adaptive rate limit applies.
-func (gt *gate) isLimited() bool { return gt.limiter != nil || gt.pace.Limited() }
+func (pl *providerLimiter) isLimited() bool { return pl.rateLimit != nil || pl.pace.Limited() }
 
-// prepareAt returns when both limits allow the next request to be prepared. ever is false while that
+// findPrepareTime returns when both limits allow the next request to be prepared. ever is false while that
 // depends on a request in progress.
-func (gt *gate) prepareAt(now time.Time) (at time.Time, ever bool) {
-	at, ever = gt.findPacedTime(now)
-	if gt.limiter == nil || !ever {
-		return at, ever
+func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool) {
+	at, ok = pl.findPacedTime(now)
+	if pl.rateLimit == nil || !ok {
+		return at, ok
 	}
-	claimAt, ever := gt.limiter.findClaimTime(max(gt.lead, shortestLead))
+	claimAt, ok := pl.rateLimit.findClaimTime(max(pl.lead, minLead))
 	if claimAt.After(at) {
 		at = claimAt
 	}
-	return at, ever
+	return at, ok
 }
 
-// findPacedTime is prepareAt for the adaptive limit. ever is false while a request probes the provider.
-func (gt *gate) findPacedTime(now time.Time) (at time.Time, ever bool) {
+// findPacedTime is findPrepareTime for the adaptive limit. ever is false while a request probes the provider.
+func (pl *providerLimiter) findPacedTime(now time.Time) (at time.Time, ok bool) {
 	switch {
-	case !gt.pace.Limited():
+	case !pl.pace.Limited():
 		return now, true
-	case gt.pace.Probing():
-		return gt.pace.Next(), gt.probe == nil
+	case pl.pace.Probing():
+		return pl.pace.Next(), pl.probe == nil
 	}
-	ahead := time.Duration(gt.preparing) * gt.pace.Spacing(now)
-	return gt.pace.Next().Add(ahead - max(gt.lead, shortestLead)), true
+	ahead := time.Duration(pl.preparing) * pl.pace.Spacing(now)
+	return pl.pace.Next().Add(ahead - max(pl.lead, minLead)), true
 }
 
-// took notes how long it took to prepare a call. A call that is late loses its turn, and one that
+// updateLead notes how long it took to prepare a call. A call that is late loses its turn, and one that
 // is early only waits. So the lead grows at once and shrinks slowly.
-func (gt *gate) took(d time.Duration) {
-	d = min(d, longestLead)
-	gt.lead = max(d, gt.lead-(gt.lead-d)/16)
+func (pl *providerLimiter) updateLead(d time.Duration) {
+	d = min(d, maxLead)
+	pl.lead = max(d, pl.lead-(pl.lead-d)/16)
 }
 
-// open tells whether the pace of the provider lets one more call be prepared now.
-func (gt *gate) open(now time.Time) bool {
-	at, ever := gt.prepareAt(now)
-	return ever && !now.Before(at)
+// canPrepare tells whether the pace of the provider lets one more call be prepared now.
+func (pl *providerLimiter) canPrepare(now time.Time) bool {
+	at, ok := pl.findPrepareTime(now)
+	return ok && !now.Before(at)
 }
 
-// prepare notes that a slot is taken.
-func (gt *gate) prepare(s *Slot, now time.Time) {
-	s.paced = paced{pace: gt.pace, refusals: gt.pace.Refusals, given: now}
-	gt.preparing++
-	if gt.pace.Probing() {
-		gt.probe = s
+// startPreparing notes that a slot is taken.
+func (pl *providerLimiter) startPreparing(s *Slot, now time.Time) {
+	s.slotTiming = slotTiming{pace: pl.pace, holds: pl.pace.Refusals, granted: now}
+	pl.preparing++
+	if pl.pace.Probing() {
+		pl.probe = s
 	}
 }
 
-// prepared notes that a call has begun, or is not made.
-func (gt *gate) prepared(s *Slot) {
-	if s.pace != gt.pace {
+// stopPreparing notes that a call has begun, or is not made.
+func (pl *providerLimiter) stopPreparing(s *Slot) {
+	if s.pace != pl.pace {
 		return // The spec has changed since.
 	}
-	if !s.begun {
-		gt.preparing--
+	if !s.hasStarted {
+		pl.preparing--
 	}
-	if gt.probe == s {
-		gt.probe = nil
+	if pl.probe == s {
+		pl.probe = nil
 	}
 }
 
-// spaced is how many of up to n outboxes may prepare their call now, at a provider with a limit.
+// limitOffers is how many of up to n outboxes may prepare their call now, at a provider with a limit.
 // If it is too early, it sets an alarm that wakes the next outbox in time.
-func (g *Limiter) spaced(gt *gate, n int) int {
-	if len(gt.offered) > 0 || gt.inFlight >= gt.limit || gt.waiting.len() == 0 {
+func (g *Limiter) limitOffers(pl *providerLimiter, n int) int {
+	if len(pl.offered) > 0 || pl.inFlight >= pl.concurrency || pl.queue.len() == 0 {
 		return 0
 	}
 	now := g.clock.Now()
-	at, ever := gt.prepareAt(now)
+	at, ok := pl.findPrepareTime(now)
 	switch {
-	case !ever:
+	case !ok:
 		return 0
 	case !now.Before(at):
 		return min(n, 1)
 	}
-	if gt.alarm != nil {
-		gt.alarm.Stop()
+	if pl.timer != nil {
+		pl.timer.Stop()
 	}
-	gt.alarm = time.AfterFunc(at.Sub(now), func() {
+	pl.timer = time.AfterFunc(at.Sub(now), func() {
 		g.mu.Lock()
-		next := g.offer(gt, 1)
+		next := g.offerSlots(pl, 1)
 		g.mu.Unlock()
-		g.wakeAll(next)
+		g.enqueueAll(next)
 	})
 	return 0
 }
@@ -146,16 +146,16 @@ func (s *Slot) Wait(ctx context.Context) bool {
 	if !s.awaitReservation(ctx) {
 		return false
 	}
-	at, mine := s.begin()
-	if wait := at.Sub(s.gates.clock.Now()); mine && wait > 0 {
-		if !s.gates.sleep(ctx, wait, nil) {
+	at, ok := s.scheduleRequest()
+	if wait := at.Sub(s.limiter.clock.Now()); ok && wait > 0 {
+		if !s.limiter.sleep(ctx, wait, nil) {
 			return false
 		}
-		s.gates.mu.Lock()
-		defer s.gates.mu.Unlock()
-		return !s.outdated()
+		s.limiter.mu.Lock()
+		defer s.limiter.mu.Unlock()
+		return !s.isRevoked()
 	}
-	return mine
+	return ok
 }
 
 // sleep waits for a duration, or until interrupt is closed. It returns false if ctx ends first.
@@ -171,39 +171,39 @@ func (g *Limiter) sleep(ctx context.Context, d time.Duration, interrupt <-chan s
 	return true
 }
 
-// begin takes the next turn, and wakes the next outbox to prepare its call.
-func (s *Slot) begin() (at time.Time, mine bool) {
-	s.gates.mu.Lock()
-	if s.outdated() {
-		s.gates.mu.Unlock()
+// scheduleRequest takes the next turn, and wakes the next outbox to prepare its call.
+func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
+	s.limiter.mu.Lock()
+	if s.isRevoked() {
+		s.limiter.mu.Unlock()
 		return at, false
 	}
-	at = s.gates.clock.Now()
-	ready := at.Sub(s.given)
+	at = s.limiter.clock.Now()
+	ready := at.Sub(s.granted)
 	if next := s.pace.Next(); next.After(at) {
 		at = next
 	}
 	s.pace.Call(at)
-	s.begun, s.start = true, at
+	s.hasStarted, s.start = true, at
 	var next []types.NamespacedName
-	if s.gate.pace == s.pace {
-		s.gate.preparing--
-		if s.gate.isLimited() {
-			s.gate.took(ready)
-			next = s.gates.offer(s.gate, 1)
+	if s.owner.pace == s.pace {
+		s.owner.preparing--
+		if s.owner.isLimited() {
+			s.owner.updateLead(ready)
+			next = s.limiter.offerSlots(s.owner, 1)
 		}
 	}
-	s.gates.mu.Unlock()
-	s.gates.wakeAll(next)
+	s.limiter.mu.Unlock()
+	s.limiter.enqueueAll(next)
 	return at, true
 }
 
-// outdated tells whether the provider has refused a call for a limit since the slot was given.
-func (s *Slot) outdated() bool { return s.pace.Refusals != s.refusals }
+// isRevoked tells whether the provider has refused a call for a limit since the slot was given.
+func (s *Slot) isRevoked() bool { return s.pace.Refusals != s.holds }
 
-// answered adapts the pace to the answer to a call.
-func (s *Slot) answered(res outcome.Result) {
-	now := s.gates.clock.Now()
+// adaptPace adapts the pace to the answer to a call.
+func (s *Slot) adaptPace(res outcome.Result) {
+	now := s.limiter.clock.Now()
 	if hold := ratelimit.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
 		s.pace.Refused(s.start, now, hold)
 	} else {
@@ -220,9 +220,9 @@ func (g *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	gt, now := g.gate(provider), g.clock.Now()
-	gt.pace.Told(now, pause.Until.Time)
-	if end := gt.pace.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
+	pl, now := g.getProvider(provider), g.clock.Now()
+	pl.pace.Told(now, pause.Until.Time)
+	if end := pl.pace.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
 		return nil
 	}
 	return pause

@@ -20,21 +20,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// asking is an answer that asks to be called again after a time.
-func asking(status int, after time.Duration) outcome.Result {
+// rejectWithRetryAfter is an answer that asks to be called again after a time.
+func rejectWithRetryAfter(status int, after time.Duration) outcome.Result {
 	res := httpcall.FromStatus(status)
 	res.Class, res.RetryAfter = outcome.Rejected, after
 	return res
 }
 
-// names are those that were woken so far.
-func (b *bench) names() []string {
+// listEnqueued are those that were woken so far.
+func (b *fixture) listEnqueued() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return slices.Clone(b.woken)
+	return slices.Clone(b.enqueued)
 }
 
-func (b *bench) turn(p *Slot) {
+func (b *fixture) mustStart(p *Slot) {
 	b.t.Helper()
 	if !p.Wait(b.t.Context()) {
 		b.t.Fatal("the call is not to be made")
@@ -42,87 +42,87 @@ func (b *bench) turn(p *Slot) {
 }
 
 // The most urgent goes first, then what the provider was not asked about yet, then the oldest.
-func TestTheLineHasAnOrder(t *testing.T) {
+func TestQueueOrder(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
-	slot := b.must(provider, "a", 1)
+	slot := b.mustAcquire(provider, "a", 1)
 	for _, c := range []Candidate{
-		{Key: named("new"), Since: noon.Add(time.Second)},
-		{Key: named("old"), Since: noon},
-		{Key: named("refused"), Since: noon.Add(-time.Hour), WasRejected: true},
-		{Key: named("critical"), Since: noon.Add(time.Hour), Urgency: kube.Urgency(v1alpha1.PriorityCritical)},
-		{Key: named("also old"), Since: noon},
+		{Key: newKey("new"), Since: noon.Add(time.Second)},
+		{Key: newKey("old"), Since: noon},
+		{Key: newKey("refused"), Since: noon.Add(-time.Hour), WasRejected: true},
+		{Key: newKey("critical"), Since: noon.Add(time.Hour), Urgency: kube.Urgency(v1alpha1.PriorityCritical)},
+		{Key: newKey("also old"), Since: noon},
 	} {
 		if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
 			t.Fatal("there is a second slot")
 		}
 	}
-	slot.Release(well)
+	slot.Release(accepted)
 	// Who comes now and is not as urgent as those that wait makes way for them.
-	if p, _ := b.Acquire(provider, Candidate{Key: named("latest"), Since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
+	if p, _ := b.Acquire(provider, Candidate{Key: newKey("latest"), Since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
 		t.Error("the latest went first")
 	}
 	for _, name := range []string{"critical", "old", "also old", "new", "latest"} {
-		b.EndReconcile(named(name))
+		b.EndReconcile(newKey(name))
 	}
-	if want := []string{"critical", "old", "also old", "new", "latest", "refused"}; !slices.Equal(b.names()[:6], want) {
-		t.Errorf("woken %v, want %v", b.names(), want)
+	if want := []string{"critical", "old", "also old", "new", "latest", "refused"}; !slices.Equal(b.listEnqueued()[:6], want) {
+		t.Errorf("woken %v, want %v", b.listEnqueued(), want)
 	}
 }
 
 // After a refusal for a limit (429) one call probes when the provider's time is over; then calls
 // are spaced. Who was about to call when it came does not.
-func TestALimitIsProbedAndKept(t *testing.T) {
+func TestRequestsAreProbedAndSpacedAfter429(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
+		b := newFixture(t)
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
 		var calls []*Slot
 		for n := range 7 {
-			calls = append(calls, b.must(provider, fmt.Sprint("early ", n), 16))
+			calls = append(calls, b.mustAcquire(provider, fmt.Sprint("early ", n), 16))
 		}
 		for _, p := range calls[:6] {
-			b.turn(p)
+			b.mustStart(p)
 		}
 		for _, p := range calls[:5] {
-			p.Release(well)
+			p.Release(accepted)
 		}
-		calls[5].Release(asking(429, time.Second))
+		calls[5].Release(rejectWithRetryAfter(429, time.Second))
 		if calls[6].Wait(t.Context()) {
 			t.Error("a call is made although the provider has just refused one")
 		}
 		calls[6].Cancel()
 		for n := range 20 {
-			b.mustNot(provider, fmt.Sprintf("late %02d", n), 16)
+			b.mustWait(provider, fmt.Sprintf("late %02d", n), 16)
 		}
 		refused := time.Now()
 		time.Sleep(time.Second - time.Millisecond)
 		synctest.Wait()
-		if got := b.names(); len(got) > 0 {
+		if got := b.listEnqueued(); len(got) > 0 {
 			t.Fatalf("%v were woken before the time is over", got)
 		}
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
-		if got := b.names(); !slices.Equal(got, []string{"late 00"}) {
+		if got := b.listEnqueued(); !slices.Equal(got, []string{"late 00"}) {
 			t.Fatalf("woken %v, want one that probes", got)
 		}
-		probe := b.must(provider, "late 00", 16)
-		b.mustNot(provider, "other", 16)
-		b.turn(probe)
-		probe.Release(well)
+		probe := b.mustAcquire(provider, "late 00", 16)
+		b.mustWait(provider, "other", 16)
+		b.mustStart(probe)
+		probe.Release(accepted)
 		var made []time.Duration
 		for n := 1; len(made) < 10; n++ {
 			synctest.Wait()
-			for len(b.names()) <= n {
+			for len(b.listEnqueued()) <= n {
 				time.Sleep(time.Millisecond)
 				synctest.Wait()
 			}
-			p := b.must(provider, b.names()[n], 16)
-			b.turn(p)
+			p := b.mustAcquire(provider, b.listEnqueued()[n], 16)
+			b.mustStart(p)
 			made = append(made, time.Since(refused))
-			p.Release(well)
+			p.Release(accepted)
 		}
 		for n := 1; n < len(made); n++ {
 			if gap := made[n] - made[n-1]; gap < 150*time.Millisecond || gap > 250*time.Millisecond {
@@ -133,30 +133,30 @@ func TestALimitIsProbedAndKept(t *testing.T) {
 }
 
 // A call that is prepared in time waits for its turn, unless its process stops.
-func TestATurnIsWaitedFor(t *testing.T) {
+func TestWaitBlocksUntilTheScheduledTime(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
+		b := newFixture(t)
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
-		first := b.must(provider, "a", 16)
-		b.turn(first)
-		first.Release(asking(429, 10*time.Second))
+		first := b.mustAcquire(provider, "a", 16)
+		b.mustStart(first)
+		first.Release(rejectWithRetryAfter(429, 10*time.Second))
 		time.Sleep(10 * time.Second)
-		probe := b.must(provider, "a", 16)
-		b.turn(probe)
-		probe.Release(well)
+		probe := b.mustAcquire(provider, "a", 16)
+		b.mustStart(probe)
+		probe.Release(accepted)
 		until := func(name string) *Slot {
-			for b.mustNot(provider, name, 16); !slices.Contains(b.names(), name); synctest.Wait() {
+			for b.mustWait(provider, name, 16); !slices.Contains(b.listEnqueued(), name); synctest.Wait() {
 				time.Sleep(time.Millisecond)
 			}
-			return b.must(provider, name, 16)
+			return b.mustAcquire(provider, name, 16)
 		}
-		early, woken := until("b"), time.Now()
-		b.turn(early)
-		if waited := time.Since(woken); waited < shortestLead-10*time.Millisecond || waited > shortestLead {
-			t.Errorf("a call that was prepared in time is made after %s, want %s", waited, shortestLead)
+		early, enqueued := until("b"), time.Now()
+		b.mustStart(early)
+		if waited := time.Since(enqueued); waited < minLead-10*time.Millisecond || waited > minLead {
+			t.Errorf("a call that was prepared in time is made after %s, want %s", waited, minLead)
 		}
-		early.Release(well)
+		early.Release(accepted)
 		ctx, stop := context.WithCancel(t.Context())
 		stop()
 		next := until("c")
@@ -168,36 +168,36 @@ func TestATurnIsWaitedFor(t *testing.T) {
 }
 
 // A correction ends the time for which a provider is left alone, and another spec its limit.
-func TestACorrectionLiftsALimit(t *testing.T) {
+func TestConfigurationChangeLiftsTheAdaptiveLimit(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
+		b := newFixture(t)
 		provider := wrappers.MakeProvider("hook", "ops")
-		p := b.must(provider.Obj(), "a", 16)
-		b.turn(p)
-		p.Release(asking(429, 5*time.Minute))
-		b.mustNot(provider.Obj(), "b", 16)
+		p := b.mustAcquire(provider.Obj(), "a", 16)
+		b.mustStart(p)
+		p.Release(rejectWithRetryAfter(429, 5*time.Minute))
+		b.mustWait(provider.Obj(), "b", 16)
 		corrected := provider.Obj()
 		corrected.Status.Correction = &v1alpha1.ProviderCorrection{Time: &metav1.Time{Time: time.Now()}}
-		probe := b.must(corrected, "b", 16)
-		b.mustNot(corrected, "c", 16)
+		probe := b.mustAcquire(corrected, "b", 16)
+		b.mustWait(corrected, "c", 16)
 		probe.Cancel()
 		other := provider.Generation(2).Obj()
-		b.must(other, "b", 16)
-		b.must(other, "c", 16)
+		b.mustAcquire(other, "b", 16)
+		b.mustAcquire(other, "c", 16)
 	})
 }
 
 // The status keeps pauses in whole seconds. A replica that was told of one itself ends it to the
 // moment; one that reads of it learns that there is a limit.
-func TestAPauseIsHeardOf(t *testing.T) {
+func TestObservePause(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
+		b := newFixture(t)
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
-		p := b.must(provider, "a", 16)
-		b.turn(p)
-		p.Release(asking(429, time.Second))
+		p := b.mustAcquire(provider, "a", 16)
+		b.mustStart(p)
+		p.Release(rejectWithRetryAfter(429, time.Second))
 		pause := &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: &metav1.Time{Time: time.Now().Add(1900 * time.Millisecond)}}
 		if b.ObservePause(provider, pause) != pause {
 			t.Error("a pause is over at once")
@@ -215,10 +215,10 @@ func TestAPauseIsHeardOf(t *testing.T) {
 			t.Error("there is a pause where there is none")
 		}
 
-		other := newBench(t)
+		other := newFixture(t)
 		other.ObservePause(provider, longer)
 		time.Sleep(3 * time.Second)
-		other.must(provider, "probe", 16)
-		other.mustNot(provider, "b", 16)
+		other.mustAcquire(provider, "probe", 16)
+		other.mustWait(provider, "b", 16)
 	})
 }

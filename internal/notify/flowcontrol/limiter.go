@@ -20,8 +20,8 @@ import (
 )
 
 const (
-	// slotRetry is the least time that an outbox waits for a slot if it is not woken.
-	slotRetry = 5 * time.Second
+	// minPollInterval is the least time that an outbox waits for a slot if it is not woken.
+	minPollInterval = 5 * time.Second
 	// PollsPerSecond is how many passes a second the outboxes that wait for one provider make
 	// all together if they are not woken.
 	PollsPerSecond = 100
@@ -31,127 +31,127 @@ const (
 // once, and fewer once it has said that it gets too
 // many calls. take never blocks; without a slot it returns how long to wait.
 type Limiter struct {
-	clock clock.WithTicker
-	wake  func(types.NamespacedName)
+	clock   clock.WithTicker
+	enqueue func(types.NamespacedName)
 
-	mu sync.Mutex
-	of map[types.UID]*gate
-	// woken are the outboxes that were told of a free slot and have not asked for it yet.
-	woken map[types.NamespacedName]*gate
-	// limiters are kept apart from the gates, because they must outlive an idle gate.
-	limiters map[types.UID]*limiter
+	mu        sync.Mutex
+	providers map[types.UID]*providerLimiter
+	// offers are the outboxes that were told of a free slot and have not asked for it yet.
+	offers map[types.NamespacedName]*providerLimiter
+	// rateLimits are kept apart from the gates, because they must outlive an idle gate.
+	rateLimits map[types.UID]*rateLimit
 }
 
-// gate hands out the slots of one provider.
-type gate struct {
+// providerLimiter hands out the slots of one provider.
+type providerLimiter struct {
 	generation int64
 	// corrected is when somebody last corrected the provider.
 	corrected *metav1.Time
 	inFlight  int
-	waiting   lines
+	queue     fairQueue
 	// offered are the outboxes that were woken for a slot of this gate, in their order.
 	offered []Candidate
-	// limiter is nil if the provider has no rate limit.
-	limiter *limiter
-	pacing
+	// rateLimit is nil if the provider has no rate limit.
+	rateLimit *rateLimit
+	adaptiveState
 }
 
-func NewLimiter(clk clock.WithTicker, wake func(types.NamespacedName)) *Limiter {
+func NewLimiter(clk clock.WithTicker, enqueue func(types.NamespacedName)) *Limiter {
 	return &Limiter{
-		clock: clk, wake: wake, of: map[types.UID]*gate{}, woken: map[types.NamespacedName]*gate{}, limiters: map[types.UID]*limiter{},
+		clock: clk, enqueue: enqueue, providers: map[types.UID]*providerLimiter{}, offers: map[types.NamespacedName]*providerLimiter{}, rateLimits: map[types.UID]*rateLimit{},
 	}
 }
 
 // Slot is the permission to make one call to a provider.
 type Slot struct {
-	gates    *Limiter
-	gate     *gate
+	limiter  *Limiter
+	owner    *providerLimiter
 	provider *v1alpha1.NotificationProvider
 	once     sync.Once
 	// Reservation is nil if the provider has no rate limit.
 	Reservation *Reservation
-	paced
+	slotTiming
 }
 
 // Acquire takes a slot for an outbox. Without one it returns how long to wait; the outbox is
 // woken earlier if a slot comes free. limit is how many calls may be in flight at once. Before
 // notBefore the outbox neither joins the line nor wakes another one.
-func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, limit int, notBefore time.Time) (s *Slot, wait time.Duration) {
+func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, concurrency int, notBefore time.Time) (s *Slot, wait time.Duration) {
 	g.mu.Lock()
-	gt := g.gate(provider)
-	gt.limit = limit
-	ahead := gt.ahead(c)
-	was, woken := g.came(c.Key)
-	c.came = was.came // Without a slot it goes back to its place.
+	pl := g.getProvider(provider)
+	pl.concurrency = concurrency
+	ahead := pl.countOffersAhead(c)
+	offer, wasOffered := g.takeOffer(c.Key)
+	c.sequence = offer.sequence // Without a slot it goes back to its place.
 	var next []types.NamespacedName
 	now := g.clock.Now()
 	isPaused := now.Before(notBefore)
 	switch {
 	case isPaused:
 		wait = notBefore.Sub(now)
-	case gt.inFlight >= limit || !gt.open(now):
-		wait = gt.queue(c)
-	case !woken && gt.waiting.hasBefore(c):
-		wait = gt.queue(c)
-		if len(gt.offered) == 0 {
-			next = g.offer(gt, 1)
+	case pl.inFlight >= concurrency || !pl.canPrepare(now):
+		wait = pl.addToQueue(c)
+	case !wasOffered && pl.queue.hasBefore(c):
+		wait = pl.addToQueue(c)
+		if len(pl.offered) == 0 {
+			next = g.offerSlots(pl, 1)
 		}
-	case gt.inFlight+ahead >= limit: // What is free is for others that were woken.
-		wait = gt.queue(c)
+	case pl.inFlight+ahead >= concurrency: // What is free is for others that were woken.
+		wait = pl.addToQueue(c)
 	default:
-		s = g.admit(gt, provider, c)
-		if !woken {
-			gt.waiting.served(c.Key.Namespace)
+		s = g.grantSlot(pl, provider, c)
+		if !wasOffered {
+			pl.queue.recordTurn(c.Key.Namespace)
 		}
 	}
-	if woken && s == nil {
-		gt.waiting.unserved(was)
+	if wasOffered && s == nil {
+		pl.queue.restoreTurn(offer)
 	}
-	if gt.isLimited() && !isPaused {
-		next = append(next, g.offer(gt, 1)...)
+	if pl.isLimited() && !isPaused {
+		next = append(next, g.offerSlots(pl, 1)...)
 	}
 	g.mu.Unlock()
-	g.wakeAll(next)
+	g.enqueueAll(next)
 	return s, wait
 }
 
-// admit gives away a free slot. The caller holds the mutex.
-func (g *Limiter) admit(gt *gate, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
-	gt.waiting.remove(c.Key)
-	gt.inFlight++
+// grantSlot gives away a free slot. The caller holds the mutex.
+func (g *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
+	pl.queue.remove(c.Key)
+	pl.inFlight++
 	metrics.InFlight(provider.Namespace, provider.Name, 1)
-	s := &Slot{gates: g, gate: gt, provider: provider}
-	gt.prepare(s, g.clock.Now())
-	if gt.limiter != nil {
-		s.Reservation = gt.limiter.newReservation(provider.UID, g.clock.Now())
+	s := &Slot{limiter: g, owner: pl, provider: provider}
+	pl.startPreparing(s, g.clock.Now())
+	if pl.rateLimit != nil {
+		s.Reservation = pl.rateLimit.newReservation(provider.UID, g.clock.Now())
 	}
 	return s
 }
 
-// queue puts an outbox in line for a slot. It returns how long to wait if nobody wakes it.
-func (gt *gate) queue(c Candidate) time.Duration {
-	gt.waiting.join(c)
-	return gt.patience()
+// addToQueue puts an outbox in line for a slot. It returns how long to wait if nobody wakes it.
+func (pl *providerLimiter) addToQueue(c Candidate) time.Duration {
+	pl.queue.add(c)
+	return pl.pollInterval()
 }
 
-// came notes that an outbox asks for a slot, or has no use for one. It tells whether the
+// takeOffer notes that an outbox asks for a slot, or has no use for one. It tells whether the
 // outbox was woken for a slot, and as which candidate.
-func (g *Limiter) came(key types.NamespacedName) (was Candidate, woken bool) {
-	gt, woken := g.woken[key]
-	if woken {
-		delete(g.woken, key)
-		i := slices.IndexFunc(gt.offered, func(c Candidate) bool { return c.Key == key })
-		was = gt.offered[i]
-		gt.offered = slices.Delete(gt.offered, i, i+1)
+func (g *Limiter) takeOffer(key types.NamespacedName) (offer Candidate, wasOffered bool) {
+	pl, wasOffered := g.offers[key]
+	if wasOffered {
+		delete(g.offers, key)
+		i := slices.IndexFunc(pl.offered, func(c Candidate) bool { return c.Key == key })
+		offer = pl.offered[i]
+		pl.offered = slices.Delete(pl.offered, i, i+1)
 	}
-	return was, woken
+	return offer, wasOffered
 }
 
-// ahead is how many of the outboxes that were woken for a slot, and have not asked for it yet,
+// countOffersAhead is how many of the outboxes that were woken for a slot, and have not asked for it yet,
 // go before a candidate. The workers do not look at them in the order in which they were woken.
-func (gt *gate) ahead(c Candidate) int {
+func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 	n := 0
-	for i, other := range gt.offered {
+	for i, other := range pl.offered {
 		if other.Key == c.Key {
 			return i
 		}
@@ -163,76 +163,76 @@ func (gt *gate) ahead(c Candidate) int {
 	return n
 }
 
-// gate returns the gate of a provider. A correction of the provider ends the wait after a 429. After a change of the spec the
+// getProvider returns the gate of a provider. A correction of the provider ends the wait after a 429. After a change of the spec the
 // limit is forgotten, too: it may lead to another receiver.
-func (g *Limiter) gate(provider *v1alpha1.NotificationProvider) *gate {
-	gt, ok := g.of[provider.UID]
+func (g *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
+	pl, ok := g.providers[provider.UID]
 	if !ok {
-		g.sweep()
-		gt = &gate{waiting: newLines()}
-		g.of[provider.UID] = gt
+		g.pruneIdle()
+		pl = &providerLimiter{queue: newFairQueue()}
+		g.providers[provider.UID] = pl
 	}
-	gt.limiter = nil
+	pl.rateLimit = nil
 	if limit := provider.Spec.RateLimit; limit != nil {
-		gt.limiter = g.getLimiter(provider.UID)
-		gt.limiter.limit = *limit
+		pl.rateLimit = g.getRateLimit(provider.UID)
+		pl.rateLimit.limit = *limit
 	}
 	corrected := providerhealth.LastCorrection(provider)
-	if ok && gt.generation == provider.Generation && gt.corrected.Equal(corrected) {
-		return gt
+	if ok && pl.generation == provider.Generation && pl.corrected.Equal(corrected) {
+		return pl
 	}
-	if ok && gt.generation == provider.Generation {
-		gt.pace.Lift(g.clock.Now())
+	if ok && pl.generation == provider.Generation {
+		pl.pace.Lift(g.clock.Now())
 	} else {
-		gt.pacing = pacing{pace: &ratelimit.Adaptive{}, alarm: gt.alarm, limit: gt.limit}
+		pl.adaptiveState = adaptiveState{pace: &ratelimit.Adaptive{}, timer: pl.timer, concurrency: pl.concurrency}
 	}
-	gt.generation, gt.corrected = provider.Generation, corrected
-	return gt
+	pl.generation, pl.corrected = provider.Generation, corrected
+	return pl
 }
 
-// sweepAbove is how many gates are kept before those of providers that nobody calls are
+// pruneThreshold is how many gates are kept before those of providers that nobody calls are
 // forgotten.
-const sweepAbove = 1024
+const pruneThreshold = 1024
 
-func (g *Limiter) sweep() {
-	if len(g.of) < sweepAbove {
+func (g *Limiter) pruneIdle() {
+	if len(g.providers) < pruneThreshold {
 		return
 	}
-	for uid, gt := range g.of {
-		if gt.inFlight == 0 && gt.waiting.len() == 0 && len(gt.offered) == 0 {
-			delete(g.of, uid)
+	for uid, pl := range g.providers {
+		if pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0 {
+			delete(g.providers, uid)
 		}
 	}
 }
 
-// patience is how long an outbox waits for a slot if nobody wakes it. The more outboxes wait,
+// pollInterval is how long an outbox waits for a slot if nobody wakes it. The more outboxes wait,
 // the longer it is: together they make PollsPerSecond passes a second.
-func (gt *gate) patience() time.Duration {
-	return max(slotRetry, time.Duration(gt.waiting.len())*time.Second/PollsPerSecond)
+func (pl *providerLimiter) pollInterval() time.Duration {
+	return max(minPollInterval, time.Duration(pl.queue.len())*time.Second/PollsPerSecond)
 }
 
-// offer takes up to n outboxes out of the line that may prepare their call now. The caller
+// offerSlots takes up to n outboxes out of the line that may prepare their call now. The caller
 // holds the mutex, and wakes them after it has released it.
-func (g *Limiter) offer(gt *gate, n int) []types.NamespacedName {
-	if gt.isLimited() {
-		n = g.spaced(gt, n)
+func (g *Limiter) offerSlots(pl *providerLimiter, n int) []types.NamespacedName {
+	if pl.isLimited() {
+		n = g.limitOffers(pl, n)
 	}
 	if n == 0 {
 		return nil
 	}
 	var out []types.NamespacedName
-	for _, c := range gt.waiting.next(n) {
-		g.came(c.Key) // It may have been woken for a slot at an earlier provider of the same name.
-		g.woken[c.Key] = gt
-		gt.offered = append(gt.offered, c)
+	for _, c := range pl.queue.pop(n) {
+		g.takeOffer(c.Key) // It may have been woken for a slot at an earlier provider of the same name.
+		g.offers[c.Key] = pl
+		pl.offered = append(pl.offered, c)
 		out = append(out, c.Key)
 	}
 	return out
 }
 
-func (g *Limiter) wakeAll(keys []types.NamespacedName) {
+func (g *Limiter) enqueueAll(keys []types.NamespacedName) {
 	for _, key := range keys {
-		g.wake(key)
+		g.enqueue(key)
 	}
 }
 
@@ -240,34 +240,34 @@ func (g *Limiter) wakeAll(keys []types.NamespacedName) {
 // not ask for it, because another replica has sent it, the next one is woken.
 func (g *Limiter) EndReconcile(key types.NamespacedName) {
 	g.mu.Lock()
-	gt := g.woken[key]
+	pl := g.offers[key]
 	var next []types.NamespacedName
-	if was, woken := g.came(key); woken {
-		gt.waiting.unserved(was)
-		next = g.offer(gt, 1)
+	if offer, wasOffered := g.takeOffer(key); wasOffered {
+		pl.queue.restoreTurn(offer)
+		next = g.offerSlots(pl, 1)
 	}
 	g.mu.Unlock()
-	g.wakeAll(next)
+	g.enqueueAll(next)
 }
 
 // Release gives a slot back after a call, and wakes those that go next.
-func (s *Slot) Release(res outcome.Result) { s.release(func() { s.answered(res) }) }
+func (s *Slot) Release(res outcome.Result) { s.releaseOnce(func() { s.adaptPace(res) }) }
 
 // Cancel gives a slot back without a call having been made.
-func (s *Slot) Cancel() { s.release(func() {}) }
+func (s *Slot) Cancel() { s.releaseOnce(func() {}) }
 
-// release gives a slot back, once. note takes in what the call has shown.
-func (s *Slot) release(note func()) {
+// releaseOnce gives a slot back, once. note takes in what the call has shown.
+func (s *Slot) releaseOnce(observe func()) {
 	s.once.Do(func() {
-		s.gates.mu.Lock()
-		s.gate.inFlight--
-		s.gate.prepared(s)
+		s.limiter.mu.Lock()
+		s.owner.inFlight--
+		s.owner.stopPreparing(s)
 		s.Reservation.release()
-		note()
+		observe()
 		// One more than there are slots: the first may have no use for its slot any more.
-		next := s.gates.offer(s.gate, 2)
-		s.gates.mu.Unlock()
+		next := s.limiter.offerSlots(s.owner, 2)
+		s.limiter.mu.Unlock()
 		metrics.InFlight(s.provider.Namespace, s.provider.Name, -1)
-		s.gates.wakeAll(next)
+		s.limiter.enqueueAll(next)
 	})
 }

@@ -21,45 +21,45 @@ import (
 )
 
 var (
-	well   = httpcall.FromStatus(204)
-	unwell = httpcall.FromStatus(500)
+	accepted    = httpcall.FromStatus(204)
+	serverError = httpcall.FromStatus(500)
 )
 
-// bench is gates with what they wake.
-type bench struct {
+// fixture is gates with what they wake.
+type fixture struct {
 	*Limiter
-	t     *testing.T
-	mu    sync.Mutex
-	woken []string
+	t        *testing.T
+	mu       sync.Mutex
+	enqueued []string
 }
 
-func newBench(t *testing.T) *bench {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
-	b := &bench{t: t}
+	b := &fixture{t: t}
 	b.Limiter = NewLimiter(clock.RealClock{}, func(key types.NamespacedName) {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		b.woken = append(b.woken, key.Name)
+		b.enqueued = append(b.enqueued, key.Name)
 	})
 	return b
 }
 
-func named(name string) types.NamespacedName {
+func newKey(name string) types.NamespacedName {
 	return types.NamespacedName{Namespace: "ops", Name: name}
 }
 
-func (b *bench) must(provider *v1alpha1.NotificationProvider, name string, limit int) *Slot {
+func (b *fixture) mustAcquire(provider *v1alpha1.NotificationProvider, name string, limit int) *Slot {
 	b.t.Helper()
-	p, wait := b.Acquire(provider, Candidate{Key: named(name)}, limit, time.Time{})
+	p, wait := b.Acquire(provider, Candidate{Key: newKey(name)}, limit, time.Time{})
 	if p == nil {
 		b.t.Fatalf("%s gets no slot, and is to wait %s", name, wait)
 	}
 	return p
 }
 
-func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, limit int) time.Duration {
+func (b *fixture) mustWait(provider *v1alpha1.NotificationProvider, name string, limit int) time.Duration {
 	b.t.Helper()
-	p, wait := b.Acquire(provider, Candidate{Key: named(name)}, limit, time.Time{})
+	p, wait := b.Acquire(provider, Candidate{Key: newKey(name)}, limit, time.Time{})
 	if p != nil {
 		b.t.Fatalf("%s gets a slot", name)
 	}
@@ -69,97 +69,97 @@ func (b *bench) mustNot(provider *v1alpha1.NotificationProvider, name string, li
 	return wait
 }
 
-func TestGatesLimitCallsInFlight(t *testing.T) {
+func TestLimiterEnforcesConcurrency(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	one, other := wrappers.MakeProvider("one", "ops").Obj(), wrappers.MakeProvider("other", "ops").Obj()
-	first, second := b.must(one, "a", 2), b.must(one, "b", 2)
+	first, second := b.mustAcquire(one, "a", 2), b.mustAcquire(one, "b", 2)
 	for _, name := range []string{"c", "d", "e", "c", "f"} {
-		if wait := b.mustNot(one, name, 2); wait != slotRetry {
-			t.Errorf("%s is to wait %s, want %s", name, wait, slotRetry)
+		if wait := b.mustWait(one, name, 2); wait != minPollInterval {
+			t.Errorf("%s is to wait %s, want %s", name, wait, minPollInterval)
 		}
 	}
-	b.must(other, "x", 1) // One provider's calls do not hold up another's.
-	first.Release(well)
-	if want := []string{"c", "d"}; !slices.Equal(b.woken, want) {
-		t.Errorf("woken %v, want %v: those that have waited longest, each once", b.woken, want)
+	b.mustAcquire(other, "x", 1) // One provider's calls do not hold up another's.
+	first.Release(accepted)
+	if want := []string{"c", "d"}; !slices.Equal(b.enqueued, want) {
+		t.Errorf("woken %v, want %v: those that have waited longest, each once", b.enqueued, want)
 	}
-	first.Release(well) // A slot is given back once.
+	first.Release(accepted) // A slot is given back once.
 	first.Cancel()
-	b.must(one, "c", 2)
-	b.mustNot(one, "d", 2)
+	b.mustAcquire(one, "c", 2)
+	b.mustWait(one, "d", 2)
 	second.Cancel()
-	if want := []string{"c", "d", "d", "e"}; !slices.Equal(b.woken, want) {
-		t.Errorf("woken %v, want %v: who came too late for a slot keeps its place", b.woken, want)
+	if want := []string{"c", "d", "d", "e"}; !slices.Equal(b.enqueued, want) {
+		t.Errorf("woken %v, want %v: who came too late for a slot keeps its place", b.enqueued, want)
 	}
-	b.must(one, "d", 2)
-	b.mustNot(one, "e", 2)
-	b.mustNot(one, "e", 1) // A parked provider gets one probe, however many calls are under way.
+	b.mustAcquire(one, "d", 2)
+	b.mustWait(one, "e", 2)
+	b.mustWait(one, "e", 1) // A parked provider gets one probe, however many calls are under way.
 }
 
 // Other replicas send some of the outboxes that wait here. They are woken, have no use for
 // the slot, and must not keep it from the next.
-func TestAFreeSlotIsPassedOn(t *testing.T) {
+func TestUnusedOfferGoesToTheNextOutbox(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
-	slot := b.must(provider, "a", 1)
+	slot := b.mustAcquire(provider, "a", 1)
 	for _, name := range []string{"sent", "sent too", "c", "d"} {
-		b.mustNot(provider, name, 1)
+		b.mustWait(provider, name, 1)
 	}
-	b.EndReconcile(named("sent")) // It was not woken yet.
-	slot.Release(well)
-	b.EndReconcile(named("sent"))
-	b.EndReconcile(named("sent too"))
-	b.EndReconcile(named("sent too"))
-	if want := []string{"sent", "sent too", "c", "d"}; !slices.Equal(b.woken, want) {
-		t.Errorf("woken %v, want %v", b.woken, want)
+	b.EndReconcile(newKey("sent")) // It was not woken yet.
+	slot.Release(accepted)
+	b.EndReconcile(newKey("sent"))
+	b.EndReconcile(newKey("sent too"))
+	b.EndReconcile(newKey("sent too"))
+	if want := []string{"sent", "sent too", "c", "d"}; !slices.Equal(b.enqueued, want) {
+		t.Errorf("woken %v, want %v", b.enqueued, want)
 	}
-	b.must(provider, "c", 1)
-	b.EndReconcile(named("c"))
+	b.mustAcquire(provider, "c", 1)
+	b.EndReconcile(newKey("c"))
 }
 
 // One more is woken than there are slots, and workers look at them in any order: the slot is kept
 // for the one that goes first, until that has taken it or has no use for it.
-func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
+func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	urgent := Candidate{Key: named("urgent"), Urgency: 1, Since: noon.Add(time.Hour)}
-	second, third := Candidate{Key: named("second"), Since: noon}, Candidate{Key: named("third"), Since: noon.Add(time.Minute)}
+	urgent := Candidate{Key: newKey("urgent"), Urgency: 1, Since: noon.Add(time.Hour)}
+	second, third := Candidate{Key: newKey("second"), Since: noon}, Candidate{Key: newKey("third"), Since: noon.Add(time.Minute)}
 	for name, tc := range map[string]struct {
-		first func(*bench, *v1alpha1.NotificationProvider)
+		first func(*fixture, *v1alpha1.NotificationProvider)
 		want  []string
 	}{
-		"taken": {func(b *bench, provider *v1alpha1.NotificationProvider) {
+		"taken": {func(b *fixture, provider *v1alpha1.NotificationProvider) {
 			if p, _ := b.Acquire(provider, urgent, 1, time.Time{}); p == nil {
 				b.t.Error("the first gets no slot")
 			} else {
-				p.Release(well)
+				p.Release(accepted)
 			}
 		}, []string{"urgent", "second", "second", "third"}},
-		"of no use": {func(b *bench, _ *v1alpha1.NotificationProvider) {
+		"of no use": {func(b *fixture, _ *v1alpha1.NotificationProvider) {
 			b.EndReconcile(urgent.Key)
 		}, []string{"urgent", "second", "second"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			b := newBench(t)
+			b := newFixture(t)
 			provider := wrappers.MakeProvider("hook", "ops").Obj()
-			slot := b.must(provider, "a", 1)
+			slot := b.mustAcquire(provider, "a", 1)
 			for _, c := range []Candidate{second, urgent} {
 				if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
 					t.Fatal("there is a second slot")
 				}
 			}
-			slot.Release(well)
+			slot.Release(accepted)
 			for _, c := range []Candidate{second, third} { // One was woken too, one comes by itself.
 				if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
 					t.Fatalf("%s takes the slot of the first", c.Key.Name)
 				}
 			}
 			tc.first(b, provider)
-			if !slices.Equal(b.names(), tc.want) {
-				t.Errorf("woken %v, want %v", b.names(), tc.want)
+			if !slices.Equal(b.listEnqueued(), tc.want) {
+				t.Errorf("woken %v, want %v", b.listEnqueued(), tc.want)
 			}
 			if p, _ := b.Acquire(provider, second, 1, time.Time{}); p == nil {
 				t.Error("the second gets no slot after the first")
@@ -169,93 +169,93 @@ func TestAFreeSlotIsKeptForTheFirst(t *testing.T) {
 }
 
 // A provider that is made anew is another one: an outbox may wait for both, and comes once.
-func TestNoSlotIsKeptForWhoCame(t *testing.T) {
+func TestOfferFromARecreatedProviderIsDropped(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	old, anew := wrappers.MakeProvider("old", "ops").Obj(), wrappers.MakeProvider("anew", "ops").Obj()
-	first, second := b.must(old, "a", 1), b.must(anew, "b", 1)
-	b.mustNot(old, "c", 1)
-	b.mustNot(anew, "c", 1)
-	second.Release(well)
-	first.Release(well)
-	b.EndReconcile(named("c"))
-	if p, _ := b.Acquire(anew, Candidate{Key: named("late"), Since: time.Now()}, 1, time.Time{}); p == nil {
+	first, second := b.mustAcquire(old, "a", 1), b.mustAcquire(anew, "b", 1)
+	b.mustWait(old, "c", 1)
+	b.mustWait(anew, "c", 1)
+	second.Release(accepted)
+	first.Release(accepted)
+	b.EndReconcile(newKey("c"))
+	if p, _ := b.Acquire(anew, Candidate{Key: newKey("late"), Since: time.Now()}, 1, time.Time{}); p == nil {
 		t.Error("a slot is kept for an outbox that had no use for it")
 	}
 }
 
-func TestAFreeSlotGoesToOnesOwnOutboxesFirst(t *testing.T) {
+func TestLowerRankGoesFirst(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
-	slot := b.must(provider, "a", 1)
+	slot := b.mustAcquire(provider, "a", 1)
 	for n, rank := range []int{9, 2, 0, 1, 0} {
-		if p, _ := b.Acquire(provider, Candidate{Key: named(fmt.Sprintf("%d of %d", n, rank)), Rank: rank}, 1, time.Time{}); p != nil {
+		if p, _ := b.Acquire(provider, Candidate{Key: newKey(fmt.Sprintf("%d of %d", n, rank)), Rank: rank}, 1, time.Time{}); p != nil {
 			t.Fatal("there is a second slot")
 		}
 	}
-	slot.Release(well)
+	slot.Release(accepted)
 	for _, name := range []string{"2 of 0", "4 of 0", "3 of 1"} {
-		b.EndReconcile(named(name))
+		b.EndReconcile(newKey(name))
 	}
-	if want := []string{"2 of 0", "4 of 0", "3 of 1", "1 of 2", "0 of 9"}; !slices.Equal(b.woken, want) {
-		t.Errorf("woken %v, want %v", b.woken, want)
+	if want := []string{"2 of 0", "4 of 0", "3 of 1", "1 of 2", "0 of 9"}; !slices.Equal(b.enqueued, want) {
+		t.Errorf("woken %v, want %v", b.enqueued, want)
 	}
 }
 
 // Who is to try an outbox first may be gone, or not reach the provider.
-func TestWhatIsLeftToOthersHasItsTurnBesideABacklog(t *testing.T) {
+func TestHigherRankDoesNotStarve(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
-	slot := b.must(provider, "a", 1)
-	left := Candidate{Key: named("left"), Rank: ranks}
+	slot := b.mustAcquire(provider, "a", 1)
+	left := Candidate{Key: newKey("left"), Rank: ranks}
 	if s, _ := b.Acquire(provider, left, 1, time.Time{}); s != nil {
 		t.Fatal("there is a second slot")
 	}
 	for n := range ranks * ranks {
-		b.mustNot(provider, fmt.Sprint(n, " first"), 1)
-		b.mustNot(provider, fmt.Sprint(n, " second"), 1)
-		slot.Release(well)
-		slot = b.must(provider, "a", 1)
+		b.mustWait(provider, fmt.Sprint(n, " first"), 1)
+		b.mustWait(provider, fmt.Sprint(n, " second"), 1)
+		slot.Release(accepted)
+		slot = b.mustAcquire(provider, "a", 1)
 	}
-	if !slices.Contains(b.woken, "left") {
-		t.Errorf("only %v were woken", b.woken)
+	if !slices.Contains(b.enqueued, "left") {
+		t.Errorf("only %v were woken", b.enqueued)
 	}
 }
 
-func TestManyWhoWaitLookLessOften(t *testing.T) {
+func TestPollIntervalGrowsWithTheQueue(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("hook", "ops").Obj()
-	b.must(provider, "a", 1)
+	b.mustAcquire(provider, "a", 1)
 	wait := time.Duration(0)
 	for n := range 100 * PollsPerSecond {
-		wait = b.mustNot(provider, fmt.Sprint(n), 1)
+		wait = b.mustWait(provider, fmt.Sprint(n), 1)
 	}
 	if wait != 100*time.Second {
 		t.Errorf("the last of %d is to wait %s", 100*PollsPerSecond, wait)
 	}
 }
 
-func TestGatesAreSafeForConcurrentUse(t *testing.T) {
+func TestLimiterIsSafeForConcurrentUse(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	var wg sync.WaitGroup
 	for i := range 16 {
 		wg.Go(func() {
 			provider := wrappers.MakeProvider("hook", "ops").Generation(int64(1 + i%2)).Obj()
 			for n := range 200 {
-				if p, _ := b.Acquire(provider, Candidate{Key: named(fmt.Sprint(i))}, 3, time.Time{}); p != nil {
-					p.Release([]outcome.Result{well, unwell}[n%2])
+				if p, _ := b.Acquire(provider, Candidate{Key: newKey(fmt.Sprint(i))}, 3, time.Time{}); p != nil {
+					p.Release([]outcome.Result{accepted, serverError}[n%2])
 				}
 			}
 		})
 	}
 	wg.Wait()
-	for _, gt := range b.of {
-		if gt.inFlight != 0 {
-			t.Errorf("%d calls are under way when all have ended", gt.inFlight)
+	for _, pl := range b.providers {
+		if pl.inFlight != 0 {
+			t.Errorf("%d calls are under way when all have ended", pl.inFlight)
 		}
 	}
 }
@@ -264,7 +264,7 @@ func TestGatesAreSafeForConcurrentUse(t *testing.T) {
 // goes first.
 func TestNamespacesTakeTurns(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("pager", "platform").Obj()
 	from := func(namespace, name string, urgency int) Candidate {
 		return Candidate{Key: types.NamespacedName{Namespace: namespace, Name: name}, Urgency: urgency}
@@ -282,9 +282,9 @@ func TestNamespacesTakeTurns(t *testing.T) {
 			t.Fatalf("%s gets a slot that is taken", c.Key)
 		}
 	}
-	gt := b.of[provider.UID]
+	pl := b.providers[provider.UID]
 	var order []string
-	for _, c := range gt.waiting.next(len(waiting)) {
+	for _, c := range pl.queue.pop(len(waiting)) {
 		order = append(order, c.Key.Name)
 	}
 	if want := []string{"calm-1", "quiet-1", "loud-1", "calm-2", "loud-2", "loud-3"}; !slices.Equal(order, want) {
@@ -306,11 +306,11 @@ func TestNamespacesTakeTurns(t *testing.T) {
 }
 
 // One slot after the other goes round all namespaces, although more are woken for it than get it.
-func TestNoNamespaceWaitsForEver(t *testing.T) {
+func TestNoNamespaceStarves(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
-	var woken []types.NamespacedName
-	b.wake = func(key types.NamespacedName) { woken = append(woken, key) }
+	b := newFixture(t)
+	var enqueued []types.NamespacedName
+	b.enqueue = func(key types.NamespacedName) { enqueued = append(enqueued, key) }
 	provider := wrappers.MakeProvider("pager", "platform").Obj()
 	calls := map[string]int{}
 	var busy *Slot
@@ -329,9 +329,9 @@ func TestNoNamespaceWaitsForEver(t *testing.T) {
 	}
 	for range rounds {
 		busy.Cancel()
-		for len(woken) > 0 {
-			key := woken[0]
-			woken = woken[1:]
+		for len(enqueued) > 0 {
+			key := enqueued[0]
+			enqueued = enqueued[1:]
 			ask(key)
 		}
 	}
@@ -346,25 +346,25 @@ func TestNoNamespaceWaitsForEver(t *testing.T) {
 func TestPausedProviderNeitherFillsNorDrainsTheQueue(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := newBench(t)
+		b := newFixture(t)
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
-		last := b.must(provider, "a", 1)
+		last := b.mustAcquire(provider, "a", 1)
 		for _, name := range []string{"b", "c", "d", "e"} {
-			b.mustNot(provider, name, 1)
+			b.mustWait(provider, name, 1)
 		}
-		last.Release(unwell)
+		last.Release(serverError)
 		notBefore := time.Now().Add(15 * time.Second)
 		for _, name := range []string{"b", "c", "new"} {
-			if s, wait := b.Acquire(provider, Candidate{Key: named(name)}, 1, notBefore); s != nil || wait != 15*time.Second {
+			if s, wait := b.Acquire(provider, Candidate{Key: newKey(name)}, 1, notBefore); s != nil || wait != 15*time.Second {
 				t.Errorf("%s: got slot %t and a wait of %s, want a wait of 15s", name, s != nil, wait)
 			}
-			b.EndReconcile(named(name))
+			b.EndReconcile(newKey(name))
 		}
-		if queued := b.of[provider.UID].waiting.len(); queued != 2 || !slices.Equal(b.names(), []string{"b", "c"}) {
-			t.Errorf("%d are queued and %v were enqueued, want 2 and [b c]", queued, b.names())
+		if queued := b.providers[provider.UID].queue.len(); queued != 2 || !slices.Equal(b.listEnqueued(), []string{"b", "c"}) {
+			t.Errorf("%d are queued and %v were enqueued, want 2 and [b c]", queued, b.listEnqueued())
 		}
 		time.Sleep(15 * time.Second)
-		if s, _ := b.Acquire(provider, Candidate{Key: named("d")}, 1, notBefore); s == nil {
+		if s, _ := b.Acquire(provider, Candidate{Key: newKey("d")}, 1, notBefore); s == nil {
 			t.Error("no slot after the pause")
 		}
 	})
@@ -372,11 +372,11 @@ func TestPausedProviderNeitherFillsNorDrainsTheQueue(t *testing.T) {
 
 func TestSpecChangeKeepsCountingRequestsInFlight(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	provider := wrappers.MakeProvider("hook", "ops")
-	old := b.must(provider.Obj(), "old", 1)
+	old := b.mustAcquire(provider.Obj(), "old", 1)
 	changed := provider.Generation(2).Obj()
-	b.mustNot(changed, "new", 1)
-	old.Release(unwell)
-	b.must(changed, "new", 1)
+	b.mustWait(changed, "new", 1)
+	old.Release(serverError)
+	b.mustAcquire(changed, "new", 1)
 }

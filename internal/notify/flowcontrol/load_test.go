@@ -21,9 +21,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// rush has many notifications wait for one provider, in the time of a synctest bubble, and
+// loadTest has many notifications wait for one provider, in the time of a synctest bubble, and
 // calls a scripted receiver for each as the reconciler and the courier do.
-type rush struct {
+type loadTest struct {
 	*Limiter
 	provider *v1alpha1.NotificationProvider
 	// receive answers a call.
@@ -37,11 +37,11 @@ type rush struct {
 	wakes   map[types.NamespacedName]chan struct{}
 	// calls are the names in the order in which they were called, and accepted in that in which
 	// they were accepted.
-	calls, accepted []string
+	calls, delivered []string
 }
 
-func newRush(claim time.Duration, receive func(string, time.Time) outcome.Result) *rush {
-	r := &rush{
+func newLoadTest(claim time.Duration, receive func(string, time.Time) outcome.Result) *loadTest {
+	r := &loadTest{
 		provider: wrappers.MakeProvider("hook", "ops").Obj(), receive: receive, claim: claim,
 		workers: make(chan struct{}, 16), random: rand.New(rand.NewPCG(1, 2)), wakes: map[types.NamespacedName]chan struct{}{},
 	}
@@ -54,8 +54,8 @@ func newRush(claim time.Duration, receive func(string, time.Time) outcome.Result
 	return r
 }
 
-// takes is a time between d and four times d.
-func (r *rush) takes(d time.Duration) {
+// sleepRandomly is a time between d and four times d.
+func (r *loadTest) sleepRandomly(d time.Duration) {
 	r.mu.Lock()
 	d += time.Duration(r.random.Int64N(int64(3 * d)))
 	r.mu.Unlock()
@@ -63,7 +63,7 @@ func (r *rush) takes(d time.Duration) {
 }
 
 // send sends some notifications and says how long that took.
-func (r *rush) send(t *testing.T, candidates []Candidate) time.Duration {
+func (r *loadTest) send(t *testing.T, candidates []Candidate) time.Duration {
 	t.Helper()
 	for _, c := range candidates {
 		r.wakes[c.Key] = make(chan struct{}, 1)
@@ -72,7 +72,7 @@ func (r *rush) send(t *testing.T, candidates []Candidate) time.Duration {
 	var all sync.WaitGroup
 	for _, c := range candidates {
 		all.Go(func() {
-			for again, done := r.look(t, c); !done; again, done = r.look(t, c) {
+			for again, done := r.reconcile(t, c); !done; again, done = r.reconcile(t, c) {
 				select {
 				case <-r.wakes[c.Key]:
 				case <-time.After(again):
@@ -85,13 +85,13 @@ func (r *rush) send(t *testing.T, candidates []Candidate) time.Duration {
 	return time.Since(start)
 }
 
-// look is one pass over an outbox, and the call that it leads to.
-func (r *rush) look(t *testing.T, c Candidate) (again time.Duration, done bool) {
+// reconcile is one pass over an outbox, and the call that it leads to.
+func (r *loadTest) reconcile(t *testing.T, c Candidate) (again time.Duration, done bool) {
 	t.Helper()
 	r.workers <- struct{}{}
 	p, wait := r.Acquire(r.provider, c, 16, time.Time{})
 	if p != nil {
-		r.takes(r.claim)
+		r.sleepRandomly(r.claim)
 	}
 	r.EndReconcile(c.Key)
 	<-r.workers
@@ -102,12 +102,12 @@ func (r *rush) look(t *testing.T, c Candidate) (again time.Duration, done bool) 
 		p.Cancel()
 		return time.Millisecond, false
 	}
-	r.takes(5 * time.Millisecond)
+	r.sleepRandomly(5 * time.Millisecond)
 	r.mu.Lock()
 	res := r.receive(c.Key.Name, time.Now())
 	r.calls = append(r.calls, c.Key.Name)
 	if res.Class == outcome.Accepted {
-		r.accepted = append(r.accepted, c.Key.Name)
+		r.delivered = append(r.delivered, c.Key.Name)
 	}
 	r.mu.Unlock()
 	p.Release(res)
@@ -119,10 +119,10 @@ func perSecond(n int) func(string, time.Time) outcome.Result {
 	var taken []time.Time
 	return func(_ string, now time.Time) outcome.Result {
 		if len(taken) >= n && now.Sub(taken[len(taken)-n]) < time.Second {
-			return asking(429, time.Second)
+			return rejectWithRetryAfter(429, time.Second)
 		}
 		taken = append(taken, now)
-		return well
+		return accepted
 	}
 }
 
@@ -130,9 +130,9 @@ func perSecond(n int) func(string, time.Time) outcome.Result {
 func backlog(n int) []Candidate {
 	out := make([]Candidate, n)
 	for i := range out {
-		out[i] = Candidate{Key: named(fmt.Sprint("normal ", i)), Urgency: kube.Urgency(v1alpha1.PriorityNormal), Since: time.Now()}
+		out[i] = Candidate{Key: newKey(fmt.Sprint("normal ", i)), Urgency: kube.Urgency(v1alpha1.PriorityNormal), Since: time.Now()}
 		if i%20 == 19 {
-			out[i].Key, out[i].Urgency = named(fmt.Sprint("critical ", i)), kube.Urgency(v1alpha1.PriorityCritical)
+			out[i].Key, out[i].Urgency = newKey(fmt.Sprint("critical ", i)), kube.Urgency(v1alpha1.PriorityCritical)
 		}
 	}
 	return out
@@ -141,18 +141,18 @@ func backlog(n int) []Candidate {
 // A receiver takes five calls a second: it gets nearly as many, few too many, and the Critical
 // ones first. An API server that is so busy that a claim takes longer than the calls are apart
 // costs little of that.
-func TestUser13AReceiverThatTakesFiveASecond(t *testing.T) {
+func TestThroughputApproachesTheReceiversLimit(t *testing.T) {
 	t.Parallel()
 	for claim, least := range map[time.Duration]float64{5 * time.Millisecond: 0.9, 50 * time.Millisecond: 0.9, 200 * time.Millisecond: 0.8} {
 		t.Run(claim.String(), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
 				const all, rate = 300, 5
-				r := newRush(claim, perSecond(rate))
+				r := newLoadTest(claim, perSecond(rate))
 				part := all / r.send(t, backlog(all)).Seconds() / rate
 				refused := 100 * float64(len(r.calls)-all) / float64(len(r.calls))
 				last := 0
-				for place, name := range r.accepted {
+				for place, name := range r.delivered {
 					if strings.HasPrefix(name, "critical") {
 						last = place
 					}
@@ -168,17 +168,17 @@ func TestUser13AReceiverThatTakesFiveASecond(t *testing.T) {
 
 // A provider refuses each notification once, and asks to be called again a second later: its
 // circuit breaker does not add minutes to that.
-func TestUser13EachIsRefusedOnce(t *testing.T) {
+func TestOneRetryAfterPerNotificationAddsLittleDelay(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		const all = 50
 		seen := map[string]bool{}
-		r := newRush(5*time.Millisecond, func(name string, _ time.Time) outcome.Result {
+		r := newLoadTest(5*time.Millisecond, func(name string, _ time.Time) outcome.Result {
 			if !seen[name] {
 				seen[name] = true
-				return asking(503, time.Second)
+				return rejectWithRetryAfter(503, time.Second)
 			}
-			return well
+			return accepted
 		})
 		if took := r.send(t, backlog(all)); len(r.calls) != 2*all || took > 10*time.Second {
 			t.Errorf("%d calls in %s", len(r.calls), took)

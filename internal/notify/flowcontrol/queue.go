@@ -25,8 +25,8 @@ type Candidate struct {
 	WasRejected bool
 	// Since is when its transition was committed: the oldest goes first.
 	Since time.Time
-	// came is its number in the line; 0 before it joins one. It decides between equals.
-	came int
+	// sequence is its number in the line; 0 before it joins one. It decides between equals.
+	sequence int
 	// turn is the last turn that its namespace had before this candidate was taken out of the line.
 	turn int
 }
@@ -46,41 +46,41 @@ func compareBool(a, b bool) int {
 	return 1
 }
 
-// place is that of a candidate in a line.
-type place struct {
+// queueItem is that of a candidate in a line.
+type queueItem struct {
 	Candidate
 	index int
 }
 
-// line is a heap of candidates. The one that goes first is on top.
-type line []*place
+// candidateHeap is a heap of candidates. The one that goes first is on top.
+type candidateHeap []*queueItem
 
-var _ heap.Interface = (*line)(nil)
+var _ heap.Interface = (*candidateHeap)(nil)
 
 // Len implements heap.Interface.
-func (l line) Len() int { return len(l) }
+func (l candidateHeap) Len() int { return len(l) }
 
 // Less implements heap.Interface.
-func (l line) Less(i, j int) bool {
-	return cmp.Or(l[i].compare(l[j].Candidate), cmp.Compare(l[i].came, l[j].came)) < 0
+func (l candidateHeap) Less(i, j int) bool {
+	return cmp.Or(l[i].compare(l[j].Candidate), cmp.Compare(l[i].sequence, l[j].sequence)) < 0
 }
 
 // Swap implements heap.Interface.
-func (l line) Swap(i, j int) {
+func (l candidateHeap) Swap(i, j int) {
 	l[i], l[j] = l[j], l[i]
 	l[i].index, l[j].index = i, j
 }
 
 // Push implements heap.Interface.
-func (l *line) Push(x any) {
-	if p, ok := x.(*place); ok {
+func (l *candidateHeap) Push(x any) {
+	if p, ok := x.(*queueItem); ok {
 		p.index = len(*l)
 		*l = append(*l, p)
 	}
 }
 
 // Pop implements heap.Interface.
-func (l *line) Pop() any {
+func (l *candidateHeap) Pop() any {
 	last := len(*l) - 1
 	p := (*l)[last]
 	(*l)[last] = nil
@@ -88,12 +88,12 @@ func (l *line) Pop() any {
 	return p
 }
 
-// lines are the outboxes that wait for a slot at one provider, by their rank and their namespace. The
+// fairQueue are the outboxes that wait for a slot at one provider, by their rank and their namespace. The
 // namespaces that share a provider take turns, however much one of them has to say.
-type lines struct {
-	of     [ranks]map[string]*line
-	places map[types.NamespacedName]*place
-	came   int
+type fairQueue struct {
+	heaps    [ranks]map[string]*candidateHeap
+	items    map[types.NamespacedName]*queueItem
+	sequence int
 	// rounds is how often somebody was taken out.
 	rounds int
 	// turns is when each namespace had its last turn; the count goes on with each.
@@ -101,10 +101,10 @@ type lines struct {
 	turn  int
 }
 
-func newLines() lines {
-	l := lines{places: map[types.NamespacedName]*place{}, turns: map[string]int{}}
-	for rank := range l.of {
-		l.of[rank] = map[string]*line{}
+func newFairQueue() fairQueue {
+	l := fairQueue{items: map[types.NamespacedName]*queueItem{}, turns: map[string]int{}}
+	for rank := range l.heaps {
+		l.heaps[rank] = map[string]*candidateHeap{}
 	}
 	return l
 }
@@ -112,71 +112,71 @@ func newLines() lines {
 // ranks is how many ranks are told apart.
 const ranks = 4
 
-func (l *lines) len() int { return len(l.places) }
+func (l *fairQueue) len() int { return len(l.items) }
 
-// join adds a candidate, unless it waits already.
-func (l *lines) join(c Candidate) {
-	if l.places[c.Key] != nil {
+// add adds a candidate, unless it waits already.
+func (l *fairQueue) add(c Candidate) {
+	if l.items[c.Key] != nil {
 		return
 	}
-	if c.came == 0 {
-		l.came++
-		c.came = l.came
+	if c.sequence == 0 {
+		l.sequence++
+		c.sequence = l.sequence
 	}
 	c.Rank = min(c.Rank, ranks-1)
-	p := &place{Candidate: c}
-	l.places[c.Key] = p
-	waiting := l.of[c.Rank][c.Key.Namespace]
+	p := &queueItem{Candidate: c}
+	l.items[c.Key] = p
+	waiting := l.heaps[c.Rank][c.Key.Namespace]
 	if waiting == nil {
-		waiting = &line{}
-		l.of[c.Rank][c.Key.Namespace] = waiting
+		waiting = &candidateHeap{}
+		l.heaps[c.Rank][c.Key.Namespace] = waiting
 	}
 	heap.Push(waiting, p)
 }
 
 // remove takes a candidate out that need not wait any more.
-func (l *lines) remove(key types.NamespacedName) {
-	if p := l.places[key]; p != nil {
-		delete(l.places, key)
-		waiting := l.of[p.Rank][key.Namespace]
+func (l *fairQueue) remove(key types.NamespacedName) {
+	if p := l.items[key]; p != nil {
+		delete(l.items, key)
+		waiting := l.heaps[p.Rank][key.Namespace]
 		heap.Remove(waiting, p.index)
 		if waiting.Len() == 0 {
-			delete(l.of[p.Rank], key.Namespace)
+			delete(l.heaps[p.Rank], key.Namespace)
 		}
 	}
 }
 
-// manyTurns is how many namespaces are remembered at least.
-const manyTurns = 1024
+// minTrackedNamespaces is how many namespaces are remembered at least.
+const minTrackedNamespaces = 1024
 
-// served notes that a namespace had its turn.
-func (l *lines) served(namespace string) {
+// recordTurn notes that a namespace had its turn.
+func (l *fairQueue) recordTurn(namespace string) {
 	l.turn++
 	l.turns[namespace] = l.turn
-	if len(l.turns) > 2*manyTurns {
-		maps.DeleteFunc(l.turns, func(_ string, turn int) bool { return turn <= l.turn-manyTurns })
+	if len(l.turns) > 2*minTrackedNamespaces {
+		maps.DeleteFunc(l.turns, func(_ string, turn int) bool { return turn <= l.turn-minTrackedNamespaces })
 	}
 }
 
-// unserved notes that a candidate was taken out of the line for nothing: its namespace is where it was.
-func (l *lines) unserved(c Candidate) {
+// restoreTurn notes that a candidate was taken out of the line for nothing: its namespace is where it was.
+func (l *fairQueue) restoreTurn(c Candidate) {
 	l.turns[c.Key.Namespace] = min(l.turns[c.Key.Namespace], c.turn)
 }
 
 // compare orders candidates of any namespaces: below zero if a goes first. Urgency counts within one namespace, and
 // between those that had no turn yet.
-func (l *lines) compare(a, b Candidate) int {
+func (l *fairQueue) compare(a, b Candidate) int {
 	if a.Key.Namespace == b.Key.Namespace {
 		return a.compare(b)
 	}
 	return cmp.Or(cmp.Compare(l.turns[a.Key.Namespace], l.turns[b.Key.Namespace]), a.compare(b))
 }
 
-// first is who goes first in a rank; nil if nobody waits.
-func (l *lines) first(rank int) *place {
-	var first *place
-	for _, waiting := range l.of[rank] {
-		if p := (*waiting)[0]; first == nil || cmp.Or(l.compare(p.Candidate, first.Candidate), cmp.Compare(p.came, first.came)) < 0 {
+// peek is who goes first in a rank; nil if nobody waits.
+func (l *fairQueue) peek(rank int) *queueItem {
+	var first *queueItem
+	for _, waiting := range l.heaps[rank] {
+		if p := (*waiting)[0]; first == nil || cmp.Or(l.compare(p.Candidate, first.Candidate), cmp.Compare(p.sequence, first.sequence)) < 0 {
 			first = p
 		}
 	}
@@ -184,18 +184,18 @@ func (l *lines) first(rank int) *place {
 }
 
 // hasBefore tells whether an outbox waits that goes before a candidate.
-func (l *lines) hasBefore(c Candidate) bool {
+func (l *fairQueue) hasBefore(c Candidate) bool {
 	for rank := range min(c.Rank+1, ranks) {
-		if first := l.first(rank); first != nil && first.Key != c.Key && l.compare(first.Candidate, c) < 0 {
+		if first := l.peek(rank); first != nil && first.Key != c.Key && l.compare(first.Candidate, c) < 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// next takes up to n candidates out, those of the lowest rank first. Every fourth time it begins
+// pop takes up to n candidates out, those of the lowest rank first. Every fourth time it begins
 // with another rank: the replica that goes first with those may be gone, or not reach the provider.
-func (l *lines) next(n int) []Candidate {
+func (l *fairQueue) pop(n int) []Candidate {
 	var out []Candidate
 	l.rounds++
 	first := 0
@@ -204,13 +204,13 @@ func (l *lines) next(n int) []Candidate {
 	}
 	for i := range ranks {
 		for rank := (first + i) % ranks; len(out) < n; {
-			next := l.first(rank)
+			next := l.peek(rank)
 			if next == nil {
 				break
 			}
 			l.remove(next.Key)
 			next.turn = l.turns[next.Key.Namespace]
-			l.served(next.Key.Namespace)
+			l.recordTurn(next.Key.Namespace)
 			out = append(out, next.Candidate)
 		}
 	}

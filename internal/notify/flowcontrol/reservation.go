@@ -21,10 +21,10 @@ import (
 // goes by what it has seen: a broken watch must not stop notifications.
 const watchTimeout = 15 * time.Second
 
-// limiter enforces the rate limit of one provider across replicas, without additional writes. The claim
+// rateLimit enforces the rate limit of one provider across replicas, without additional writes. The claim
 // before each attempt carries a reservation, and a replica sends only once the watch has delivered its own
 // reservation, and with it all earlier ones. The mutex of the gates guards it.
-type limiter struct {
+type rateLimit struct {
 	limit  v1alpha1.RateLimit
 	ledger ratelimit.Ledger
 	// unconfirmed has this process's reservations that the watch has not delivered yet, by ID.
@@ -35,7 +35,7 @@ type limiter struct {
 
 // Reservation is this process's place in the schedule of a limiter.
 type Reservation struct {
-	limiter *limiter
+	rateLimit *rateLimit
 	// ID is the value of the annotation: provider UID, time and a random part, separated by spaces.
 	ID string
 	// confirmed is closed once sendAt and isGranted are set.
@@ -44,25 +44,25 @@ type Reservation struct {
 	isGranted bool
 }
 
-// getLimiter returns the limiter of a provider. The caller holds the mutex.
-func (g *Limiter) getLimiter(provider types.UID) *limiter {
-	if g.limiters[provider] == nil {
+// getRateLimit returns the limiter of a provider. The caller holds the mutex.
+func (g *Limiter) getRateLimit(provider types.UID) *rateLimit {
+	if g.rateLimits[provider] == nil {
 		now := g.clock.Now()
-		maps.DeleteFunc(g.limiters, func(uid types.UID, l *limiter) bool { return g.of[uid] == nil && l.ledger.IsExpired(now) })
-		g.limiters[provider] = &limiter{unconfirmed: map[string]*Reservation{}}
+		maps.DeleteFunc(g.rateLimits, func(uid types.UID, l *rateLimit) bool { return g.providers[uid] == nil && l.ledger.IsExpired(now) })
+		g.rateLimits[provider] = &rateLimit{unconfirmed: map[string]*Reservation{}}
 	}
-	return g.limiters[provider]
+	return g.rateLimits[provider]
 }
 
-func (l *limiter) newReservation(provider types.UID, now time.Time) *Reservation {
+func (l *rateLimit) newReservation(provider types.UID, now time.Time) *Reservation {
 	id := string(provider) + " " + now.UTC().Format(time.RFC3339Nano) + " " + uuid.NewString()
-	l.unconfirmed[id] = &Reservation{limiter: l, ID: id, confirmed: make(chan struct{})}
+	l.unconfirmed[id] = &Reservation{rateLimit: l, ID: id, confirmed: make(chan struct{})}
 	return l.unconfirmed[id]
 }
 
 // findClaimTime returns when to claim the next outbox, if a claim takes up to lead. ok is false while
 // enough claims are unconfirmed to sustain the rate: more of them would only collide with other replicas.
-func (l *limiter) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
+func (l *rateLimit) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
 	interval := ratelimit.Interval(l.limit)
 	inProgress := time.Duration(len(l.unconfirmed)) * interval
 	jitter := time.Duration(l.jitter * float64(min(interval/4, time.Second)))
@@ -78,7 +78,7 @@ func (g *Limiter) ObserveReservation(id string, predatesStart bool) {
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	l, at := g.getLimiter(types.UID(parts[0])), g.clock.Now()
+	l, at := g.getRateLimit(types.UID(parts[0])), g.clock.Now()
 	l.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
 	if own := l.unconfirmed[id]; own != nil {
 		own.confirm(at)
@@ -92,7 +92,7 @@ func (g *Limiter) ObserveReservation(id string, predatesStart bool) {
 
 // confirm schedules the request, unless that has happened. The caller holds the mutex.
 func (r *Reservation) confirm(now time.Time) {
-	if l := r.limiter; l.unconfirmed[r.ID] != nil {
+	if l := r.rateLimit; l.unconfirmed[r.ID] != nil {
 		r.release()
 		r.sendAt, r.isGranted = l.ledger.Reserve(l.limit, now)
 		close(r.confirmed)
@@ -102,14 +102,14 @@ func (r *Reservation) confirm(now time.Time) {
 // release stops expecting a reservation in the watch. r may be nil. The caller holds the mutex.
 func (r *Reservation) release() {
 	if r != nil {
-		delete(r.limiter.unconfirmed, r.ID)
+		delete(r.rateLimit.unconfirmed, r.ID)
 	}
 }
 
 // awaitReservation waits until the rate limit allows the request. It returns false if the request must not
 // be made.
 func (s *Slot) awaitReservation(ctx context.Context) bool {
-	r, g := s.Reservation, s.gates
+	r, g := s.Reservation, s.limiter
 	if r == nil {
 		return true
 	}
@@ -119,10 +119,10 @@ func (s *Slot) awaitReservation(ctx context.Context) bool {
 	g.mu.Lock()
 	r.confirm(g.clock.Now())
 	wait := max(r.sendAt.Sub(g.clock.Now()), 0)
-	s.given = s.given.Add(wait) // The wait is not part of the time that preparing a request takes.
-	next := g.offer(s.gate, 1)
+	s.granted = s.granted.Add(wait) // The wait is not part of the time that preparing a request takes.
+	next := g.offerSlots(s.owner, 1)
 	g.mu.Unlock()
-	g.wakeAll(next)
+	g.enqueueAll(next)
 	return r.isGranted && (wait == 0 || g.sleep(ctx, wait, nil))
 }
 
@@ -131,13 +131,13 @@ func (s *Slot) awaitReservation(ctx context.Context) bool {
 func (g *Limiter) EstimateBacklog(provider *v1alpha1.NotificationProvider) time.Duration {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	gt := g.gate(provider)
-	if gt.limiter == nil {
+	pl := g.getProvider(provider)
+	if pl.rateLimit == nil {
 		return 0
 	}
-	wait := gt.limiter.ledger.Next(gt.limiter.limit).Sub(g.clock.Now())
+	wait := pl.rateLimit.ledger.Next(pl.rateLimit.limit).Sub(g.clock.Now())
 	if wait <= 0 {
 		return 0
 	}
-	return wait + time.Duration(max(gt.waiting.len()-1, 0))*ratelimit.Interval(gt.limiter.limit)
+	return wait + time.Duration(max(pl.queue.len()-1, 0))*ratelimit.Interval(pl.rateLimit.limit)
 }

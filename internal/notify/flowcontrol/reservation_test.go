@@ -24,8 +24,8 @@ func newHourlyProvider() *v1alpha1.NotificationProvider {
 func TestOnlyTheFirstOfTwoRacingReservationsIsGranted(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		a, b, p := newBench(t), newBench(t), newHourlyProvider()
-		first, second := a.must(p, "first", 16), b.must(p, "second", 16)
+		a, b, p := newFixture(t), newFixture(t), newHourlyProvider()
+		first, second := a.mustAcquire(p, "first", 16), b.mustAcquire(p, "second", 16)
 		granted := make(chan bool, 1)
 		go func() { granted <- second.Wait(t.Context()) }()
 		synctest.Wait()
@@ -42,11 +42,11 @@ func TestOnlyTheFirstOfTwoRacingReservationsIsGranted(t *testing.T) {
 func TestBrokenWatchFallsBackToALocalLimit(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b, p := newBench(t), newHourlyProvider()
-		s := b.must(p, "first", 16)
-		b.turn(s)
-		s.Release(well)
-		b.mustNot(p, "second", 16)
+		b, p := newFixture(t), newHourlyProvider()
+		s := b.mustAcquire(p, "first", 16)
+		b.mustStart(s)
+		s.Release(accepted)
+		b.mustWait(p, "second", 16)
 	})
 }
 
@@ -55,10 +55,10 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := wrappers.MakeProvider("teams", "ops").Type(v1alpha1.ProviderMicrosoftTeams).Obj()
 		provider.ApplyDefaults(p)
-		replicas, start := []*bench{newBench(t), newBench(t), newBench(t)}, time.Now()
+		replicas, start := []*fixture{newFixture(t), newFixture(t), newFixture(t)}, time.Now()
 		var sent []time.Duration
 		for n := 0; len(sent) < 40; n++ {
-			s, _ := replicas[n%3].Acquire(p, Candidate{Key: named("next")}, 16, time.Time{})
+			s, _ := replicas[n%3].Acquire(p, Candidate{Key: newKey("next")}, 16, time.Time{})
 			if s == nil {
 				time.Sleep(100 * time.Millisecond)
 				continue
@@ -66,9 +66,9 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 			for _, replica := range replicas {
 				replica.ObserveReservation(s.Reservation.ID, false)
 			}
-			replicas[n%3].turn(s)
+			replicas[n%3].mustStart(s)
 			sent = append(sent, time.Since(start))
-			s.Release(well)
+			s.Release(accepted)
 		}
 		if sent[4] != 0 || sent[5] != 12*time.Second || sent[39] > 8*time.Minute {
 			t.Errorf("want a burst of 5 and then one request in 12s, got %v", sent)

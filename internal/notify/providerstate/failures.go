@@ -28,8 +28,8 @@ func (s *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha
 		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // Of an earlier provider of this name.
 		return
 	}
-	if said := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionExpressionFailed); said != nil &&
-		said.ObservedGeneration == payload.ProviderGeneration {
+	if condition := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionExpressionFailed); condition != nil &&
+		condition.ObservedGeneration == payload.ProviderGeneration {
 		return
 	}
 	s.mu.Lock()

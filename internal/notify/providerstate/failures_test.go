@@ -15,15 +15,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 )
 
-// failed is an outbox that was rendered although the expression of a generation had failed.
-func failed(key string, generation int64) *v1alpha1.NotificationOutbox {
+// newFailedOutbox is an outbox that was rendered although the expression of a generation had failed.
+func newFailedOutbox(key string, generation int64) *v1alpha1.NotificationOutbox {
 	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.Time{Time: noon}}}
 	ob.Spec.IdempotencyKey = key
 	ob.Spec.Payload.ExpressionError, ob.Spec.Payload.ProviderGeneration = "no such key", generation
 	return ob
 }
 
-func TestOneFailureOfAnExpressionIsNoted(t *testing.T) {
+func TestFirstExpressionFailureIsRecorded(t *testing.T) {
 	t.Parallel()
 	said := hook().Generation(2).Obj()
 	said.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionExpressionFailed, ObservedGeneration: 2}}
@@ -35,12 +35,12 @@ func TestOneFailureOfAnExpressionIsNoted(t *testing.T) {
 		want     string
 		checks   int
 	}{
-		"the first one counts":        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{failed("a", 2), failed("b", 2), failed("a", 2)}, "a", 1},
-		"of the present spec":         {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{failed("a", 1)}, "", 0},
-		"the cache has not caught up": {hook().Generation(1).Obj(), []*v1alpha1.NotificationOutbox{failed("a", 1), failed("b", 2)}, "", 2},
-		"the status says it already":  {said, []*v1alpha1.NotificationOutbox{failed("a", 2)}, "", 0},
+		"the first one counts":        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2), newFailedOutbox("b", 2), newFailedOutbox("a", 2)}, "a", 1},
+		"of the present spec":         {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 1)}, "", 0},
+		"the cache has not caught up": {hook().Generation(1).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 1), newFailedOutbox("b", 2)}, "", 2},
+		"the status says it already":  {said, []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2)}, "", 0},
 		"none":                        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{{}}, "", 0},
-		"an earlier one of this name": {recreated, []*v1alpha1.NotificationOutbox{failed("a", 2)}, "", 0},
+		"an earlier one of this name": {recreated, []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2)}, "", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

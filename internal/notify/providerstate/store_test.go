@@ -33,7 +33,7 @@ func pauseOf(reason string, generation int64, until time.Duration) *v1alpha1.Pro
 }
 
 // What this replica learned holds until the status says it, and no longer.
-func TestWhatIsLearnedHoldsUntilTheStatusSaysIt(t *testing.T) {
+func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 	t.Parallel()
 	learned, said := pauseOf(outcome.ReasonRateLimited, 1, time.Hour), pauseOf(outcome.ReasonUnavailable, 1, time.Minute)
 	old := hook().ResourceVersion("5").Pause(said).Obj()
@@ -109,7 +109,7 @@ func TestWhatIsLearnedHoldsUntilTheStatusSaysIt(t *testing.T) {
 
 // A call that was begun before the spec changed ends after one that found the new
 // spec parked. It says nothing about the new spec.
-func TestAnOldCallDoesNotEndANewPause(t *testing.T) {
+func TestResultOfAnOldSpecKeepsTheNewPause(t *testing.T) {
 	t.Parallel()
 	old, current := hook().ResourceVersion("5").Obj(), hook().Generation(2).ResourceVersion("6").Obj()
 	for name, late := range map[string]func(*providerstate.Store){
@@ -140,7 +140,7 @@ func TestChangesNeverBlock(t *testing.T) {
 	}
 }
 
-func TestPausesAreSafeForConcurrentUse(t *testing.T) {
+func TestStoreIsSafeForConcurrentUse(t *testing.T) {
 	t.Parallel()
 	p := providerstate.NewStore()
 	var wg sync.WaitGroup

@@ -26,7 +26,7 @@ func corrected(made, at time.Time) *v1alpha1.NotificationProvider {
 
 // What was tried before the last correction is due at once, whatever it waits for, and only
 // once: then it knows of that correction.
-func TestWhatWasTriedBeforeACorrectionIsDue(t *testing.T) {
+func TestOutboxIsDueAfterAConfigurationChange(t *testing.T) {
 	t.Parallel()
 	before := corrected(noon.Add(-time.Hour), time.Time{})
 	after := corrected(noon.Add(-time.Hour), noon.Add(time.Minute))

@@ -13,24 +13,24 @@ import (
 // Probe returns the outbox with which a parked provider is tried next; nil if none is due. An
 // outbox that was never tried comes first, then the one whose last attempt is longest ago. So a
 // notification that is itself at fault does not block the others.
-func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, passed func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
+func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, shouldSkip func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
 	var next *v1alpha1.NotificationOutbox
 	for i := range outboxes {
 		ob := &outboxes[i]
-		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested || passed(ob) ||
+		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested || shouldSkip(ob) ||
 			NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}).After(now) {
 			continue
 		}
-		if next == nil || triedBefore(ob, next) {
+		if next == nil || wasAttemptedBefore(ob, next) {
 			next = ob
 		}
 	}
 	return next
 }
 
-// triedBefore tells whether the last attempt of a was earlier than that of b. If neither was
+// wasAttemptedBefore tells whether the last attempt of a was earlier than that of b. If neither was
 // tried, the older outbox comes first, so that all replicas choose the same one.
-func triedBefore(a, b *v1alpha1.NotificationOutbox) bool {
+func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
 	at := func(ob *v1alpha1.NotificationOutbox) time.Time {
 		if last := ob.Status.LastAttempt; last != nil && last.StartTime != nil {
 			return last.StartTime.Time

@@ -110,7 +110,7 @@ func Unsendable(message string) Result {
 
 // Answered tells whether the provider, or something in its place, gave an answer. A
 // result has no status where the provider does not speak HTTP, so the reason counts too.
-func (r Result) Answered() bool { return r.HTTPStatus != 0 || !withoutAnswer(r.Reason) }
+func (r Result) Answered() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
 
 // StatusTooLarge is the HTTP status of an answer that finds the request too large.
 const StatusTooLarge = 413

@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-func TestResultsWithoutAnAnswer(t *testing.T) {
+func TestResultsWithoutAResponse(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct{ got, want outcome.Result }{
 		"not sent": {

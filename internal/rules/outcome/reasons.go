@@ -102,8 +102,8 @@ const (
 	ReasonInvalidMessage = "InvalidMessage"
 )
 
-// withoutAnswer tells whether a reason is one of a call that got no answer.
-func withoutAnswer(reason string) bool {
+// isNoResponseReason tells whether a reason is one of a call that got no answer.
+func isNoResponseReason(reason string) bool {
 	switch reason {
 	case ReasonTimeout, ReasonCancelled, ReasonConnectionLost, ReasonConnectionRefused, ReasonConnectionFailed,
 		ReasonNameNotResolved, ReasonTLSFailed, ReasonNotProcessed, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage,

@@ -16,20 +16,20 @@ import (
 func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.NotificationProvider) string {
 	switch class {
 	case classMisconfigured, classGone:
-		return advised(res.Message, adviceFor(res), provider)
+		return appendAdvice(res.Message, adviceFor(res), provider)
 	case classRejected:
 		cause := "it refused several different notifications in the same way; the last answer: " + res.Message
-		return advised(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
+		return appendAdvice(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
 	case classTimeout:
 		field, limit := provider.Spec.AnswerTimeout()
-		return advised("it did not answer within "+field+" ("+limit.String()+")", faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
+		return appendAdvice("it did not answer within "+field+" ("+limit.String()+")", faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
 	case classNone, classRateLimited, classRetryAfter, classUnreachable:
 	}
 	return res.Message
 }
 
-// parkedAdvice says what to do about an answer that parks a provider, by its reason.
-var parkedAdvice = map[string]string{
+// adviceByReason says what to do about an answer that parks a provider, by its reason.
+var adviceByReason = map[string]string{
 	outcome.ReasonRedirected:       "give the provider the new address",
 	outcome.ReasonUnauthorized:     "correct the credentials of the provider",
 	outcome.ReasonForbidden:        "correct the credentials of the provider, or allow them at the receiver",
@@ -43,34 +43,34 @@ func adviceFor(res outcome.Result) string {
 	if res.Advised {
 		return ""
 	}
-	return cmp.Or(parkedAdvice[res.Reason], "correct the provider or its receiver")
+	return cmp.Or(adviceByReason[res.Reason], "correct the provider or its receiver")
 }
 
-// maxAnswer is how many bytes of an answer are kept before the advice. Both must fit into the
+// maxCauseBytes is how many bytes of an answer are kept before the advice. Both must fit into the
 // message of a pause.
-const maxAnswer = 1024
+const maxCauseBytes = 1024
 
 // nextSteps begins the general advice at the end of a pause's message.
 const nextSteps = ". Waiting notifications are sent when "
 
-// advised returns a provider's answer, what to correct, and what to do after the correction.
-func advised(answer, advice string, provider *v1alpha1.NotificationProvider) string {
+// appendAdvice returns a provider's answer, what to correct, and what to do after the correction.
+func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider) string {
 	if advice != "" {
 		advice = "; " + advice
 	}
-	return apiutil.Truncate(apiutil.Truncate(answer, maxAnswer)+advice+nextSteps+"the provider or one of its Secrets changes. "+
-		"If you corrected only the receiver, run: "+retryNow(provider), 2048)
+	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+nextSteps+"the provider or one of its Secrets changes. "+
+		"If you corrected only the receiver, run: "+retryNowCommand(provider), 2048)
 }
 
 // MessageWithoutAdvice returns the message of a pause without the general advice at its end.
 func MessageWithoutAdvice(pause *v1alpha1.ProviderPause) string {
-	words, _, _ := strings.Cut(pause.Message, nextSteps)
-	return words
+	cause, _, _ := strings.Cut(pause.Message, nextSteps)
+	return cause
 }
 
-// retryNow returns the command that makes the operator send everything that waits for a
+// retryNowCommand returns the command that makes the operator send everything that waits for a
 // provider.
-func retryNow(provider *v1alpha1.NotificationProvider) string {
+func retryNowCommand(provider *v1alpha1.NotificationProvider) string {
 	return "kubectl -n " + provider.Namespace + " annotate notificationproviders.workitem.dev " + provider.Name + " --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
 }
 

@@ -39,10 +39,10 @@ func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *met
 	return at
 }
 
-// correctedSince tells whether a provider was corrected since something happened. observed is
+// isChangedSince tells whether a provider was corrected since something happened. observed is
 // the correction that was known then. An older version did not store it; then began, the time
 // at which it happened, decides.
-func correctedSince(provider *v1alpha1.NotificationProvider, observed, began *metav1.Time) bool {
+func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *metav1.Time) bool {
 	last := LastCorrection(provider)
 	switch {
 	case last == nil:
@@ -56,10 +56,10 @@ func correctedSince(provider *v1alpha1.NotificationProvider, observed, began *me
 // IsFixedSinceAttempt tells whether a provider was corrected after the last attempt of an outbox. Then
 // the outbox is due at once.
 func IsFixedSinceAttempt(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
-	return st.LastAttempt != nil && correctedSince(provider, st.ObservedCorrectionTime, st.LastAttempt.StartTime)
+	return st.LastAttempt != nil && isChangedSince(provider, st.ObservedCorrectionTime, st.LastAttempt.StartTime)
 }
 
 // IsPauseOutdated tells whether a provider was corrected after the call that caused a pause.
 func IsPauseOutdated(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider) bool {
-	return pause.Generation != provider.Generation || correctedSince(provider, pause.ObservedCorrectionTime, pause.Since)
+	return pause.Generation != provider.Generation || isChangedSince(provider, pause.ObservedCorrectionTime, pause.Since)
 }

@@ -47,7 +47,7 @@ func TestNextCorrectionIsLater(t *testing.T) {
 }
 
 // A correction ends every pause of before, and none of a call that knew of it.
-func TestACorrectionEndsAPause(t *testing.T) {
+func TestConfigurationChangeEndsAPause(t *testing.T) {
 	t.Parallel()
 	before := corrected(noon.Add(-time.Hour), time.Time{})
 	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))

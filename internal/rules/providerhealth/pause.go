@@ -78,8 +78,8 @@ func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 		return b
 	case apiutil.TimeOf(b.ObservedCorrectionTime).Before(apiutil.TimeOf(a.ObservedCorrectionTime)):
 		return a
-	case weight(a) != weight(b):
-		if weight(b) > weight(a) {
+	case severity(a) != severity(b):
+		if severity(b) > severity(a) {
 			return b
 		}
 		return a
@@ -89,7 +89,7 @@ func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	return a
 }
 
-func weight(pause *v1alpha1.ProviderPause) int {
+func severity(pause *v1alpha1.ProviderPause) int {
 	switch {
 	case pause.Reason == outcome.ReasonEndpointGone:
 		return 2

@@ -13,26 +13,26 @@ import (
 )
 
 const (
-	// firstClimb is how long the pace takes to double while it is only a guess from a burst.
+	// initialRampUp is how long the pace takes to double while it is only a guess from a burst.
 	// The guess may be far too low. The time between two calls is never longer than this
 	// either, however long the pause was that the provider asked for.
-	firstClimb = 12 * time.Second
-	// steadyClimb is how long the pace takes to return to the one at which the provider has
-	// refused a call. It begins at the part paceBelow of it. Near the old pace it hardly rises.
+	initialRampUp = 12 * time.Second
+	// steadyRampUp is how long the pace takes to return to the one at which the provider has
+	// refused a call. It begins at the part startFraction of it. Near the old pace it hardly rises.
 	// Later it rises faster, because the limit may have changed.
-	steadyClimb = time.Minute
-	paceBelow   = 0.92
-	// limitFor is how long a limit is remembered if the provider does not refuse a call for it
+	steadyRampUp  = time.Minute
+	startFraction = 0.92
+	// limitTTL is how long a limit is remembered if the provider does not refuse a call for it
 	// again.
-	limitFor = 10 * time.Minute
-	// reaction is how long a provider may take to notice too many calls. Most receivers count
+	limitTTL = 10 * time.Minute
+	// reactionTime is how long a provider may take to notice too many calls. Most receivers count
 	// calls by the second.
-	reaction = time.Second
-	// shortestHold is the pause after a provider has refused a call for a limit without asking
+	reactionTime = time.Second
+	// minHold is the pause after a provider has refused a call for a limit without asking
 	// for a time.
-	shortestHold = time.Second
-	// takenKept is how many accepted calls are remembered for the first guess.
-	takenKept = 128
+	minHold = time.Second
+	// maxAcceptedSamples is how many accepted calls are remembered for the first guess.
+	maxAcceptedSamples = 128
 )
 
 // Adaptive is how fast one process may call a provider. It adapts to limits that are not configured;
@@ -48,30 +48,30 @@ const (
 type Adaptive struct {
 	// ceiling is the pace, in calls per second, at which the provider last refused a call. If
 	// guessed is true, it is a guess. It is 0 while no limit is known.
-	ceiling float64
-	guessed bool
+	ceiling    float64
+	isEstimate bool
 	// since is when the pace began to rise.
 	since time.Time
 	// next is when the next call may be made.
 	next time.Time
-	// refusal is the last refusal, until the probe after it is accepted. Other accepted calls
+	// throttle is the last refusal, until the probe after it is accepted. Other accepted calls
 	// do not end it: they may have begun before the refusal.
-	refusal *refusal
+	throttle *throttle
 	// heldUntil is the end of the last pause that the provider asked for.
 	heldUntil time.Time
-	// taken has the times at which the last accepted calls began.
-	taken []time.Time
+	// accepted has the times at which the last accepted calls began.
+	accepted []time.Time
 	// Refusals counts the refusals that caused a pause. A call that was prepared before the
 	// last one must not be made.
 	Refusals int
 }
 
-// refusal has what was known when a provider refused a call for a limit.
-type refusal struct {
+// throttle has what was known when a provider refused a call for a limit.
+type throttle struct {
 	at, until time.Time
 	// rate is the pace at that time; 0 if there was none.
-	rate float64
-	wish time.Duration
+	rate       float64
+	retryAfter time.Duration
 }
 
 // HoldAfter is the pause after an answer that says that the provider gets too many calls; 0 for
@@ -80,15 +80,15 @@ func HoldAfter(policy v1alpha1.RetryPolicy, res outcome.Result) time.Duration {
 	if res.Reason != outcome.ReasonRateLimited {
 		return 0
 	}
-	return RetryAfter(policy, max(res.RetryAfter, shortestHold))
+	return RetryAfter(policy, max(res.RetryAfter, minHold))
 }
 
 // Limited tells whether calls have to be spaced or have to wait.
-func (p *Adaptive) Limited() bool { return p.ceiling > 0 || p.refusal != nil }
+func (p *Adaptive) Limited() bool { return p.ceiling > 0 || p.throttle != nil }
 
 // Probing tells whether only one call at a time may be made, to find out whether the provider
 // accepts calls again.
-func (p *Adaptive) Probing() bool { return p.refusal != nil }
+func (p *Adaptive) Probing() bool { return p.throttle != nil }
 
 // Next is when the next call may be made. If that time has passed, it may be made at once.
 func (p *Adaptive) Next() time.Time { return p.next }
@@ -110,20 +110,20 @@ func (p *Adaptive) rate(at time.Time) float64 {
 	if p.ceiling == 0 {
 		return 0
 	}
-	if p.guessed {
-		x := at.Sub(p.since).Seconds() / firstClimb.Seconds()
-		return max(p.ceiling*paceBelow*(1+x*x*x), 1/firstClimb.Seconds())
+	if p.isEstimate {
+		x := at.Sub(p.since).Seconds() / initialRampUp.Seconds()
+		return max(p.ceiling*startFraction*(1+x*x*x), 1/initialRampUp.Seconds())
 	}
-	x := at.Sub(p.since).Seconds()/steadyClimb.Seconds() - 1
-	return p.ceiling * (1 + (1-paceBelow)*x*x*x)
+	x := at.Sub(p.since).Seconds()/steadyRampUp.Seconds() - 1
+	return p.ceiling * (1 + (1-startFraction)*x*x*x)
 }
 
 // Call notes that a call begins. at must not be before Next.
 func (p *Adaptive) Call(at time.Time) {
-	if p.refusal == nil && p.ceiling > 0 && at.Sub(p.since) > limitFor {
-		*p = Adaptive{taken: p.taken, Refusals: p.Refusals}
+	if p.throttle == nil && p.ceiling > 0 && at.Sub(p.since) > limitTTL {
+		*p = Adaptive{accepted: p.accepted, Refusals: p.Refusals}
 	}
-	if p.refusal != nil || !p.Limited() {
+	if p.throttle != nil || !p.Limited() {
 		return
 	}
 	spacing := p.Spacing(at)
@@ -138,42 +138,42 @@ func (p *Adaptive) Call(at time.Time) {
 // accepted calls show how many calls the provider takes.
 func (p *Adaptive) Answered(start, now time.Time, accepted bool) {
 	if accepted {
-		if len(p.taken) == takenKept {
-			p.taken = p.taken[1:]
+		if len(p.accepted) == maxAcceptedSamples {
+			p.accepted = p.accepted[1:]
 		}
-		p.taken = append(p.taken, start)
+		p.accepted = append(p.accepted, start)
 	}
-	if p.refusal == nil || start.Before(p.refusal.until) {
+	if p.throttle == nil || start.Before(p.throttle.until) {
 		return
 	}
-	p.learn()
-	p.refusal, p.since = nil, now
+	p.updateCeiling()
+	p.throttle, p.since = nil, now
 	p.next = start.Add(p.Spacing(now))
 }
 
-// learn sets the new limit after a refusal.
-func (p *Adaptive) learn() {
-	r := p.refusal
+// updateCeiling sets the new limit after a refusal.
+func (p *Adaptive) updateCeiling() {
+	r := p.throttle
 	if r.rate == 0 {
-		p.ceiling, p.guessed = p.guess(r), true
+		p.ceiling, p.isEstimate = p.estimateRate(r), true
 		return
 	}
 	// The provider may have reacted late, and the pace may have risen since.
-	at := r.at.Add(-reaction)
+	at := r.at.Add(-reactionTime)
 	if at.Before(p.since) {
 		at = p.since
 	}
-	p.ceiling, p.guessed = p.rate(at), false
+	p.ceiling, p.isEstimate = p.rate(at), false
 }
 
-// guess estimates how many calls per second a provider accepts that has refused one of a burst.
+// estimateRate estimates how many calls per second a provider accepts that has refused one of a burst.
 // It accepts no more until the pause is over. So for each of the last accepted calls, the
 // number of calls since then is divided by the time from then until the end of the pause. The
 // highest result is the estimate. The pause was rounded up to whole seconds.
-func (p *Adaptive) guess(r *refusal) float64 {
-	rest := max(r.wish-time.Second, 0)
+func (p *Adaptive) estimateRate(r *throttle) float64 {
+	rest := max(r.retryAfter-time.Second, 0)
 	best, n := 1/max(rest, time.Second).Seconds(), 0
-	for _, start := range slices.Backward(p.taken) {
+	for _, start := range slices.Backward(p.accepted) {
 		if !start.After(r.at) {
 			n++
 			best = math.Max(best, float64(n)/max(r.at.Sub(start)+rest, time.Second).Seconds())
@@ -185,11 +185,11 @@ func (p *Adaptive) guess(r *refusal) float64 {
 // Refused notes that a call which began at start was refused for a limit, and how long the
 // pause is that follows.
 func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
-	switch r := p.refusal; {
+	switch r := p.throttle; {
 	case r == nil && start.Before(p.since):
 		return // It began before the last refusal, and its answer came after the probe.
 	case r == nil:
-		p.hold(now, hold)
+		p.startHold(now, hold)
 	case !start.Before(r.until): // It was the probe.
 		r.until = now.Add(hold)
 		p.next, p.heldUntil = r.until, r.until
@@ -201,25 +201,25 @@ func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
 // limit yet, it begins to pause, too.
 func (p *Adaptive) Told(now, until time.Time) {
 	if !p.Limited() && now.Before(until) {
-		p.hold(now, until.Sub(now))
+		p.startHold(now, until.Sub(now))
 	}
 }
 
-func (p *Adaptive) hold(now time.Time, hold time.Duration) {
-	r := &refusal{at: now, until: now.Add(hold), wish: hold, rate: p.rate(now)}
-	p.refusal, p.next, p.heldUntil = r, r.until, r.until
+func (p *Adaptive) startHold(now time.Time, hold time.Duration) {
+	r := &throttle{at: now, until: now.Add(hold), retryAfter: hold, rate: p.rate(now)}
+	p.throttle, p.next, p.heldUntil = r, r.until, r.until
 	p.Refusals++
 }
 
 // Lift ends a pause early, because somebody says that the provider accepts calls again. One
 // call probes that.
 func (p *Adaptive) Lift(now time.Time) {
-	if p.refusal != nil && now.Before(p.refusal.until) {
-		p.refusal.until, p.next, p.heldUntil = now, now, now
+	if p.throttle != nil && now.Before(p.throttle.until) {
+		p.throttle.until, p.next, p.heldUntil = now, now, now
 	}
 }
 
 // RetryAfter is the pause that a provider asks for, limited by the policy.
-func RetryAfter(policy v1alpha1.RetryPolicy, wish time.Duration) time.Duration {
-	return min(max(wish, 0), policy.MaxBackoff.Duration)
+func RetryAfter(policy v1alpha1.RetryPolicy, requested time.Duration) time.Duration {
+	return min(max(requested, 0), policy.MaxBackoff.Duration)
 }

@@ -191,7 +191,7 @@ func (w *world) end(f *flight, now time.Time) {
 }
 
 // What a receiver takes is used, and few calls are refused, whatever way it counts.
-func TestPaceFollowsWhatAReceiverTakes(t *testing.T) {
+func TestAdaptiveFollowsTheReceiversRate(t *testing.T) {
 	t.Parallel()
 	window := func(n int) limiter { return &fixedWindow{n: n} }
 	sliding := func(n int) limiter { return &slidingWindow{n: n} }
@@ -239,7 +239,7 @@ func TestPaceFollowsWhatAReceiverTakes(t *testing.T) {
 
 // A receiver that works on so many calls at once is another thing than one that counts them
 // by time. The pace finds it, too, though only by trying.
-func TestPaceFindsWhatAReceiverDoesAtOnce(t *testing.T) {
+func TestAdaptiveFindsAConcurrencyLimit(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
 		n, atOnce, rate int
@@ -260,7 +260,7 @@ func TestPaceFindsWhatAReceiverDoesAtOnce(t *testing.T) {
 }
 
 // As long as nothing is refused nothing is held back.
-func TestPaceIsNoLimitWithoutARefusal(t *testing.T) {
+func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 	t.Parallel()
 	w := &world{limiter: &atOnce{n: 1000}, latency: 200 * time.Millisecond, senders: []*sender{{}}}
 	took := w.run(1000, 1)
@@ -289,7 +289,7 @@ func limited() *ratelimit.Adaptive {
 	return p
 }
 
-func TestPaceProbesBeforeItGoesOn(t *testing.T) {
+func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 	t.Parallel()
 	p := limited()
 	p.Refused(noon, noon.Add(time.Millisecond), time.Second) // Calls of the same burst say nothing new.
@@ -315,7 +315,7 @@ func TestPaceProbesBeforeItGoesOn(t *testing.T) {
 
 // A provider that wants to be left alone for long, and has taken few calls before, is not left
 // alone for as long again after the call that probes.
-func TestPaceGoesOnSoonAfterALongHold(t *testing.T) {
+func TestAdaptiveResumesSoonAfterALongHold(t *testing.T) {
 	t.Parallel()
 	for taken := range 3 {
 		var p ratelimit.Adaptive
@@ -340,7 +340,7 @@ func TestPaceGoesOnSoonAfterALongHold(t *testing.T) {
 	}
 }
 
-func TestPaceForgetsALimit(t *testing.T) {
+func TestAdaptiveLimitExpires(t *testing.T) {
 	t.Parallel()
 	p := limited()
 	probe := p.Next()
@@ -355,7 +355,7 @@ func TestPaceForgetsALimit(t *testing.T) {
 	}
 }
 
-func TestPaceIsLiftedAndTold(t *testing.T) {
+func TestAdaptiveHoldIsLiftedAndShared(t *testing.T) {
 	t.Parallel()
 	p := limited()
 	p.Lift(noon.Add(100 * time.Millisecond))

@@ -24,14 +24,14 @@ const RecordGrace = 8 * time.Second
 // errStopping is why a call is cancelled by an orderly stop.
 var errStopping = errors.New("the process is stopping")
 
-// courier owns the goroutines in which calls are made. It is a Runnable. An orderly stop
+// workerPool owns the goroutines in which calls are made. It is a Runnable. An orderly stop
 // takes no new jobs and lets calls in flight go on for a grace period. Then it cancels them
 // and waits until their outcome is recorded. When no job is left, it hands over the claims
 // that this process still holds.
-type courier struct {
-	clock clock.WithTicker
-	grace time.Duration
-	wakes chan event.TypedGenericEvent[*v1alpha1.NotificationOutbox]
+type workerPool struct {
+	clock    clock.WithTicker
+	grace    time.Duration
+	requeues chan event.TypedGenericEvent[*v1alpha1.NotificationOutbox]
 
 	mu      sync.Mutex
 	stopped bool
@@ -48,31 +48,31 @@ type courier struct {
 	handOver func(context.Context)
 }
 
-func newCourier(clk clock.WithTicker, grace time.Duration) *courier {
-	return &courier{
+func newWorkerPool(clk clock.WithTicker, grace time.Duration) *workerPool {
+	return &workerPool{
 		clock: clk, grace: grace,
-		wakes:    make(chan event.TypedGenericEvent[*v1alpha1.NotificationOutbox], 4096),
+		requeues: make(chan event.TypedGenericEvent[*v1alpha1.NotificationOutbox], 4096),
 		cancel:   map[types.UID]context.CancelCauseFunc{},
 		stopping: make(chan struct{}),
 		halt:     make(chan struct{}),
 	}
 }
 
-// wake asks for a pass over an outbox. It waits while there are too many requests, because an
+// enqueue asks for a pass over an outbox. It waits while there are too many requests, because an
 // outbox whose call has ended may have no other reason to be looked at. Once a stop has begun
 // there are no more passes.
-func (c *courier) wake(key types.NamespacedName) {
+func (c *workerPool) enqueue(key types.NamespacedName) {
 	ob := &v1alpha1.NotificationOutbox{}
 	ob.Namespace, ob.Name = key.Namespace, key.Name
 	select {
-	case c.wakes <- event.TypedGenericEvent[*v1alpha1.NotificationOutbox]{Object: ob}:
+	case c.requeues <- event.TypedGenericEvent[*v1alpha1.NotificationOutbox]{Object: ob}:
 	case <-c.stopping:
 	}
 }
 
-// enter begins work that leads to a job, and that a stop waits for. It returns false once an
+// beginReconcile begins work that leads to a job, and that a stop waits for. It returns false once an
 // orderly stop has begun. leave ends that work.
-func (c *courier) enter() bool {
+func (c *workerPool) beginReconcile() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.stopped {
@@ -82,10 +82,10 @@ func (c *courier) enter() bool {
 	return true
 }
 
-func (c *courier) leave() { c.jobs.Done() }
+func (c *workerPool) endReconcile() { c.jobs.Done() }
 
-// carries tells whether a job of an outbox runs in this process.
-func (c *courier) carries(uid types.UID) bool {
+// isRunning tells whether a job of an outbox runs in this process.
+func (c *workerPool) isRunning(uid types.UID) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.cancel[uid] != nil
@@ -93,7 +93,7 @@ func (c *courier) carries(uid types.UID) bool {
 
 // launch runs the job of an outbox in a goroutine of its own, between enter and leave. It
 // returns false if another one runs. The end of the job leads to the next pass.
-func (c *courier) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) bool {
+func (c *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.cancel[ob.UID] != nil {
@@ -107,20 +107,20 @@ func (c *courier) launch(ob *v1alpha1.NotificationOutbox, run func(context.Conte
 	c.jobs.Go(func() {
 		defer cancel(nil)
 		run(ctx)
-		c.done(ob)
+		c.finishJob(ob)
 	})
 	return true
 }
 
-func (c *courier) done(ob *v1alpha1.NotificationOutbox) {
+func (c *workerPool) finishJob(ob *v1alpha1.NotificationOutbox) {
 	c.mu.Lock()
 	delete(c.cancel, ob.UID)
 	c.mu.Unlock()
-	c.wake(client.ObjectKeyFromObject(ob))
+	c.enqueue(client.ObjectKeyFromObject(ob))
 }
 
 // Start waits for the stop and carries it out. It makes courier a Runnable.
-func (c *courier) Start(ctx context.Context) error {
+func (c *workerPool) Start(ctx context.Context) error {
 	<-ctx.Done()
 	c.mu.Lock()
 	c.stopped = true
@@ -131,9 +131,9 @@ func (c *courier) Start(ctx context.Context) error {
 		c.jobs.Wait()
 		close(finished)
 	}()
-	if !c.closesWithin(finished, c.grace) {
+	if !c.waitForClose(finished, c.grace) {
 		c.cancelAll()
-		if !c.closesWithin(finished, RecordGrace) {
+		if !c.waitForClose(finished, RecordGrace) {
 			close(c.halt)
 			return nil
 		}
@@ -143,7 +143,7 @@ func (c *courier) Start(ctx context.Context) error {
 }
 
 // cancelAll cancels the calls in flight: the grace period of a stop is over.
-func (c *courier) cancelAll() {
+func (c *workerPool) cancelAll() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.cancelled = true
@@ -152,8 +152,8 @@ func (c *courier) cancelAll() {
 	}
 }
 
-// closesWithin waits for a channel to be closed, for d at most, and tells whether it was.
-func (c *courier) closesWithin(closed <-chan struct{}, d time.Duration) bool {
+// waitForClose waits for a channel to be closed, for d at most, and tells whether it was.
+func (c *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool {
 	timer := c.clock.NewTimer(d)
 	defer timer.Stop()
 	select {
@@ -165,4 +165,4 @@ func (c *courier) closesWithin(closed <-chan struct{}, d time.Duration) bool {
 }
 
 // NeedLeaderElection tells the manager that jobs run in every replica.
-func (c *courier) NeedLeaderElection() bool { return false }
+func (c *workerPool) NeedLeaderElection() bool { return false }

@@ -18,7 +18,7 @@ import (
 // openBreaker records as many failed requests as open the circuit breaker.
 func openBreaker(r *Reconciler, f outbox.Facts) {
 	for range providerhealth.TripAfter {
-		r.learn(&job{outbox: f.Outbox, provider: f.Provider, admitted: time.Now()}, httpcall.FromStatus(500), time.Now())
+		r.observeResult(&job{outbox: f.Outbox, provider: f.Provider, admitted: time.Now()}, httpcall.FromStatus(500), time.Now())
 	}
 }
 
@@ -26,22 +26,22 @@ func openBreaker(r *Reconciler, f outbox.Facts) {
 func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := newWard(t)
-		r := w.process("a")
+		w := newFakeCluster(t)
+		r := w.newReplica("a")
 		f := w.facts(t, r)
 		openBreaker(r, f)
 		time.Sleep(providerhealth.Break(f.Provider.Spec.Retry))
-		j, err := r.prepare(t.Context(), w.facts(t, r), nil)
+		j, err := r.prepareAttempt(t.Context(), w.facts(t, r), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		j.admitted = time.Now()
-		j.slot, _ = r.gates.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
-		r.keepBack(t.Context(), j)
+		j.slot, _ = r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
+		r.abortAttempt(t.Context(), j)
 		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Phase != providerhealth.Probing {
 			t.Errorf("got %+v, want Probing", a)
 		}
-		if s, _ := r.gates.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{}); s == nil {
+		if s, _ := r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{}); s == nil {
 			t.Error("the slot for the probe is still in use")
 		}
 	})
@@ -50,15 +50,15 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 func TestWaitingForTheBreakerCountsTowardsTheDeadline(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := newWard(t)
-		r := w.process("a")
+		w := newFakeCluster(t)
+		r := w.newReplica("a")
 		f := w.facts(t, r)
 		f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", At: f.Now}, httpcall.FromStatus(401), f.Now, f.Now)
 		if err := w.Status().Update(t.Context(), f.Outbox); err != nil || f.Outbox.Status.ExcusedSince == nil {
 			t.Fatalf("the deadline is not paused: %v", err)
 		}
 		openBreaker(r, f)
-		if err := r.attempt(t.Context(), f); !errors.Is(err, later{providerhealth.Break(f.Provider.Spec.Retry)}) {
+		if err := r.attempt(t.Context(), f); !errors.Is(err, requeueError{providerhealth.Break(f.Provider.Spec.Retry)}) {
 			t.Errorf("got %v, want to wait for the end of the break", err)
 		}
 		if st := w.facts(t, r).Outbox.Status; st.ExcusedSince != nil || st.Attempts != 1 {

@@ -35,7 +35,7 @@ func failInARow(provider *v1alpha1.NotificationProvider, res outcome.Result, n i
 
 // If a shared provider refuses all that the only team sends, the provider may be at fault. Nothing is given up
 // before the retry deadline, also after a restart, which forgets what was refused in a row.
-func TestASharedProviderThatRefusesAllOfOneTeamIsTriedAgain(t *testing.T) {
+func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 	t.Parallel()
 	provider := hook().Retry(time.Hour, time.Second, time.Minute).Obj()
 	provider.Spec.SharedWith = &v1alpha1.Sharing{}
@@ -65,7 +65,7 @@ func TestASharedProviderThatRefusesAllOfOneTeamIsTriedAgain(t *testing.T) {
 }
 
 // What waits for a correction is not given up, and its deadline does not count.
-func TestTheProvidersFaultIsNotBookedOnANotification(t *testing.T) {
+func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	for name, res := range map[string]outcome.Result{"refused": httpcall.FromStatus(400), "too late": late} {
@@ -82,7 +82,7 @@ func TestTheProvidersFaultIsNotBookedOnANotification(t *testing.T) {
 
 // What is refused for good is given up a little later, and not if the provider turns out to be at
 // fault meanwhile: then it is sent once that is corrected, like all that came after it.
-func TestTheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
+func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 	t.Parallel()
 	provider := corrected(noon.Add(-time.Hour), time.Time{})
 	item, _, _ := pair(provider)
@@ -130,7 +130,7 @@ func TestTheFirstOnesRefusedWaitForTheCorrectionToo(t *testing.T) {
 }
 
 // A key that the provider may know from an earlier attempt is the notification's own matter.
-func TestAKeyThatIsKnownIsNoFaultOfTheProvider(t *testing.T) {
+func TestKeyConflictOnARetryIsDeadLettered(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	ob, start := running(provider, 2)
@@ -140,7 +140,7 @@ func TestAKeyThatIsKnownIsNoFaultOfTheProvider(t *testing.T) {
 }
 
 // A receiver that does its work and answers too late is not made to do it again and again.
-func TestRepeatsAfterTimeoutsAreFew(t *testing.T) {
+func TestRetriesAfterTimeoutsBackOff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)
@@ -162,7 +162,7 @@ func TestRepeatsAfterTimeoutsAreFew(t *testing.T) {
 	}
 }
 
-func TestProbeChoosesWhatWasTriedLongestAgo(t *testing.T) {
+func TestProbeChoosesTheLeastRecentlyAttempted(t *testing.T) {
 	t.Parallel()
 	tried := func(name string, ago time.Duration) *v1alpha1.NotificationOutbox {
 		ob := wrappers.MakeOutbox(name, "ops").Attempts(1, noon.Add(-ago)).LastAttempt("a", v1alpha1.OutcomeRejected, outcome.ReasonRefused).Obj()

@@ -31,14 +31,14 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	updated.Status, changed = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
 	if changed || counts {
 		if wait := r.versionSkewDelay(f); wait > 0 {
-			return later{wait}
+			return requeueError{wait}
 		}
 		if err := r.updateStatus(ctx, updated); err != nil {
 			return err
 		}
-		r.memory.note(f.Outbox, func(known *record) { known.heldUp = f.Now })
+		r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
 	}
-	return laterAt(d.At, f.Now)
+	return requeueAt(d.At, f.Now)
 }
 
 // reportRateLimitAfter is the shortest wait for a rate limit that is worth a write.
@@ -54,76 +54,76 @@ func (r *Reconciler) waitForSlot(ctx context.Context, f outbox.Facts, d outbox.D
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return err
 	}
-	r.memory.note(f.Outbox, func(known *record) { known.heldUp = f.Now })
-	r.eventRateLimited(f.Provider)
-	return laterAt(d.At, f.Now)
+	r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
+	r.emitRateLimited(f.Provider)
+	return requeueAt(d.At, f.Now)
 }
 
 func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
-	backlog := r.gates.EstimateBacklog(f.Provider)
+	backlog := r.limiter.EstimateBacklog(f.Provider)
 	if backlog == 0 || outbox.IsRateLimited(&f.Outbox.Status) {
 		return false
 	}
-	r.memory.note(f.Outbox, func(known *record) { known.rateLimited = cmp.Or(known.rateLimited, f.Now) })
-	known, last := r.memory.recall(f.Outbox), f.Outbox.Status.LastAttempt
+	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = cmp.Or(known.rateLimited, f.Now) })
+	known, last := r.tracker.get(f.Outbox), f.Outbox.Status.LastAttempt
 	// The attempt of another replica would conflict with the write. A claim that has expired is no such attempt.
 	isClaimed := f.Now.Sub(known.lease.at) < known.lease.duration
-	mayBeRunning := untouched(f.Outbox) || (last != nil && last.Outcome == "")
+	mayBeRunning := isUntouched(f.Outbox) || (last != nil && last.Outcome == "")
 	// A replica that sees another obstacle overwrites the reason, and the two must not take turns quickly.
-	wroteRecently := f.Now.Sub(known.heldUp) < reportRateLimitAfter
+	wroteRecently := f.Now.Sub(known.lastWaitWrite) < reportRateLimitAfter
 	if (isClaimed && mayBeRunning) || wroteRecently {
 		return false
 	}
 	return f.Now.Sub(known.rateLimited)+backlog >= reportRateLimitAfter
 }
 
-// holdUp records what keeps an outbox from being sent, once for each reason.
-func (r *Reconciler) holdUp(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
+// block records what keeps an outbox from being sent, once for each reason.
+func (r *Reconciler) block(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now)
 	if !equality.Semantic.DeepEqual(updated.Status, f.Outbox.Status) {
 		if wait := r.versionSkewDelay(f); wait > 0 {
-			return later{wait}
+			return requeueError{wait}
 		}
 		if err := r.updateStatus(ctx, updated); err != nil {
 			return err
 		}
-		r.memory.note(f.Outbox, func(known *record) { known.heldUp = f.Now })
+		r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
 		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
-		r.eventHeldUp(updated, f.Item, d)
+		r.emitBlocked(updated, f.Item, d)
 	}
-	return laterAt(outbox.SoonerWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), f.Now)
+	return requeueAt(outbox.SoonerWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), f.Now)
 }
 
-// end ends an outbox without a call. It claims the outbox first: a Lease that another process
+// finish ends an outbox without a call. It claims the outbox first: a Lease that another process
 // could create afterwards would prove the wrong thing.
-func (r *Reconciler) end(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	ctx, stop := r.carryThrough(ctx)
+func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
+	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
-	held, err := r.claim(ctx, f, nil)
+	held, err := r.acquireClaim(ctx, f, nil)
 	if err != nil {
 		return err
 	}
-	if !r.firstByProof(f, held) {
+	if !r.isProvenFirstAttempt(f, held) {
 		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
 			return err
 		}
 		if d.Action != outbox.Finish {
-			return later{againRetry}
+			return requeueError{changedDecisionRetry}
 		}
 	}
-	return r.endHeld(ctx, f, held, d)
+	return r.finishClaimed(ctx, f, held, d)
 }
 
-// endHeld ends an outbox whose claim this process holds.
-func (r *Reconciler) endHeld(ctx context.Context, f outbox.Facts, held *holding, d outbox.Decision) error {
+// finishClaimed ends an outbox whose claim this process holds.
+func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *heldClaim, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now)
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return err
 	}
 	logf.FromContext(ctx).Info("Ended NotificationOutbox without a call", "phase", d.Phase, "reason", d.Reason)
-	r.announceEnd(updated, f.Item)
+	r.reportFinished(updated, f.Item)
 	return nil
 }
 
@@ -132,13 +132,13 @@ func (r *Reconciler) endHeld(ctx context.Context, f outbox.Facts, held *holding,
 // needed: the outbox's resourceVersion lets one writer through, and whoever calls afterwards
 // claims the outbox and counts the attempt.
 func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
-	item, err := r.item(ctx, r.API, f.Outbox)
+	item, err := r.getItem(ctx, r.API, f.Outbox)
 	if err != nil {
 		return err
 	}
 	f.Item = item
 	if outbox.Decide(f).Action != outbox.Revive {
-		return later{staleRetry}
+		return requeueError{staleRetry}
 	}
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordRevival(f.Outbox, f.Now)
@@ -149,8 +149,8 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	return nil
 }
 
-// resolve carries out a person's decision and removes its annotations.
-func (r *Reconciler) resolve(ctx context.Context, f outbox.Facts) error {
+// handleDecision carries out a person's decision and removes its annotations.
+func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 	if strings.TrimSpace(f.Outbox.Annotations[v1alpha1.AnnotationDecisionBy]) == "" {
 		// The decision is then ascribed to the client that set the annotation. Cached outboxes
 		// do not tell who wrote what.
@@ -159,18 +159,18 @@ func (r *Reconciler) resolve(ctx context.Context, f outbox.Facts) error {
 			return err
 		}
 		if live.ResourceVersion != f.Outbox.ResourceVersion {
-			return later{staleRetry}
+			return requeueError{staleRetry}
 		}
 		f.Outbox = live
 	}
-	asked := outbox.ReadDecision(f.Outbox)
-	verdict, why := outbox.ValidateDecision(f.Outbox, asked)
-	switch verdict {
+	decision := outbox.ReadDecision(f.Outbox)
+	validity, why := outbox.ValidateDecision(f.Outbox, decision)
+	switch validity {
 	case outbox.DecisionApplied:
 	case outbox.DecisionInvalid:
-		r.eventRefused(f.Outbox, asked, why)
+		r.emitDecisionRejected(f.Outbox, decision, why)
 	case outbox.DecisionValid:
-		done, err := r.carryOut(ctx, f, asked)
+		done, err := r.applyDecision(ctx, f, decision)
 		if err != nil {
 			return err
 		}
@@ -179,25 +179,25 @@ func (r *Reconciler) resolve(ctx context.Context, f outbox.Facts) error {
 	return r.removeDecision(ctx, f.Outbox)
 }
 
-// carryOut writes what a person decided, under the claim where that is needed.
-func (r *Reconciler) carryOut(ctx context.Context, f outbox.Facts, asked outbox.ManualDecision) (*v1alpha1.NotificationOutbox, error) {
-	ctx, stop := r.carryThrough(ctx)
+// applyDecision writes what a person decided, under the claim where that is needed.
+func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision outbox.ManualDecision) (*v1alpha1.NotificationOutbox, error) {
+	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
 	var lost *outbox.LostAttempt
-	if outbox.NeedsClaim(f.Outbox, asked) {
-		held, err := r.claim(ctx, f, nil)
+	if outbox.NeedsClaim(f.Outbox, decision) {
+		held, err := r.acquireClaim(ctx, f, nil)
 		if err != nil {
 			return nil, err
 		}
 		lost = held.lost
 	}
 	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.RecordDecision(f.Outbox, f.Provider, lost, asked, f.Now)
+	updated.Status = outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now)
 	if err := r.updateStatus(ctx, updated); err != nil {
 		return nil, err
 	}
-	logf.FromContext(ctx).Info("Carried out decision on NotificationOutbox", "action", asked.Action, "by", asked.By, "phase", updated.Status.Phase)
-	r.eventDecision(updated, f.Item, asked)
+	logf.FromContext(ctx).Info("Carried out decision on NotificationOutbox", "action", decision.Action, "by", decision.By, "phase", updated.Status.Phase)
+	r.emitDecision(updated, f.Item, decision)
 	return updated, nil
 }
 
@@ -217,7 +217,7 @@ func (r *Reconciler) removeDecision(ctx context.Context, ob *v1alpha1.Notificati
 	if err := r.Client.Patch(ctx, patched, client.RawPatch(types.MergePatchType, patch)); err != nil {
 		return err
 	}
-	r.wrote(patched)
+	r.trackVersion(patched)
 	return nil
 }
 

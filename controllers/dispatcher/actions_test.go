@@ -22,7 +22,7 @@ import (
 
 // I9, I10: a pass that read the item before the end was reported, and its outbox from a
 // cache that does not have it, would make the outbox again if it were deleted at once.
-func TestI10_AnOutboxIsCollectedOnceItsReportIsKnownToAll(t *testing.T) {
+func TestI10_CollectionWaitsUntilAllReplicasSawTheReport(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	clk := clocktesting.NewFakeClock(now)

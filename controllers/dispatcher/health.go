@@ -11,9 +11,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// learn updates the health of the provider with the result of a request. It returns the result to record, which
+// observeResult updates the health of the provider with the result of a request. It returns the result to record, which
 // does not penalize the notification for a fault of the provider.
-func (r *Reconciler) learn(j *job, res outcome.Result, now time.Time) outcome.Result {
+func (r *Reconciler) observeResult(j *job, res outcome.Result, now time.Time) outcome.Result {
 	observation := providerhealth.Observation{
 		Provider: j.provider, Secrets: j.secrets, Outbox: j.outbox, Attempt: j.start.Number, Prior: j.prior, Result: res,
 		Admitted: j.admitted, Started: j.start.At, Now: now,
@@ -26,8 +26,8 @@ func (r *Reconciler) learn(j *job, res outcome.Result, now time.Time) outcome.Re
 	return recorded
 }
 
-// overhear updates the health of the provider with the last attempt of an outbox, if another replica made it.
-func (r *Reconciler) overhear(f outbox.Facts) {
+// observePeerAttempt updates the health of the provider with the last attempt of an outbox, if another replica made it.
+func (r *Reconciler) observePeerAttempt(f outbox.Facts) {
 	if last := f.Outbox.Status.LastAttempt; f.Provider == nil || last == nil || last.Holder == r.Identity {
 		return
 	}

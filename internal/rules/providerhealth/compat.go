@@ -5,7 +5,6 @@ package providerhealth
 
 import (
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -21,13 +20,4 @@ func IsMisreportedAsInvalid(p *v1alpha1.NotificationProvider) bool {
 	}
 	c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
 	return c != nil && c.Reason == v1alpha1.ReasonSecretInvalid
-}
-
-// isChangedSinceByClock reports whether a configuration change happened after the start of an attempt or a pause that
-// has no observedCorrectionTime. It compares the clocks of different replicas, so it is only a fallback.
-//
-// The newest version that omits the field is fcd4b56. Remove this when upgrades from that version are no longer
-// supported, after checking that every attempt and pause of the current version has the field.
-func isChangedSinceByClock(changed, started *metav1.Time) bool {
-	return started == nil || started.Before(changed)
 }

@@ -50,7 +50,7 @@ func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *me
 	case observed != nil:
 		return observed.Before(last)
 	}
-	return isChangedSinceByClock(last, began)
+	return began == nil || began.Before(last)
 }
 
 // IsFixedSinceAttempt tells whether a provider was corrected after the last attempt of an outbox. Then

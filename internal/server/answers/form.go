@@ -17,13 +17,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxForm is how many bytes a form has at most: a note in any script, and a name.
-const maxForm = 64 << 10
+// maxFormBytes is how many bytes a form has at most: a note in any script, and a name.
+const maxFormBytes = 64 << 10
 
-// fromElsewhere tells whether a page of another site sent a form. Pages here have the policy no-referrer, with
+// isCrossSite tells whether a page of another site sent a form. Pages here have the policy no-referrer, with
 // which browsers send "null" as the origin. Browsers that do not say which site sent a form have to bring the
 // seal of a page.
-func fromElsewhere(req *http.Request) bool {
+func isCrossSite(req *http.Request) bool {
 	if site := req.Header.Get("Sec-Fetch-Site"); site != "" {
 		return site != "same-origin" && site != "none"
 	}
@@ -35,31 +35,31 @@ func fromElsewhere(req *http.Request) bool {
 	return err != nil || u.Host != req.Host
 }
 
-// seal is what a form sends back: what the page showed, and when.
-func seal(saw sight, now time.Time, g signedlink.Grant, keys signedlink.Keys) string {
-	words := strconv.FormatInt(saw.generation, 10) + "." + string(saw.phase) + "." + strconv.FormatInt(now.Unix(), 10)
-	return words + "." + g.Seal(words, keys)
+// sealState is what a form sends back: what the page showed, and when.
+func sealState(state itemState, now time.Time, g signedlink.Grant, keys signedlink.Keys) string {
+	payload := strconv.FormatInt(state.generation, 10) + "." + string(state.phase) + "." + strconv.FormatInt(now.Unix(), 10)
+	return payload + "." + g.Seal(payload, keys)
 }
 
-// unseal reads a seal; ok is false if it is not one of this link.
-func unseal(text string, g signedlink.Grant, keys signedlink.Keys) (saw sight, opened time.Time, ok bool) {
-	at := strings.LastIndexByte(text, '.')
-	if at < 0 || !hmac.Equal([]byte(text[at+1:]), []byte(g.Seal(text[:at], keys))) {
-		return sight{}, time.Time{}, false
+// unsealState reads a seal; ok is false if it is not one of this link.
+func unsealState(text string, g signedlink.Grant, keys signedlink.Keys) (state itemState, openedAt time.Time, ok bool) {
+	dot := strings.LastIndexByte(text, '.')
+	if dot < 0 || !hmac.Equal([]byte(text[dot+1:]), []byte(g.Seal(text[:dot], keys))) {
+		return itemState{}, time.Time{}, false
 	}
-	parts := strings.Split(text[:at], ".")
+	parts := strings.Split(text[:dot], ".")
 	generation, err := strconv.ParseInt(parts[0], 10, 64)
 	if err != nil || len(parts) != 3 {
-		return sight{}, time.Time{}, false
+		return itemState{}, time.Time{}, false
 	}
 	seconds, err := strconv.ParseInt(parts[2], 10, 64)
-	return sight{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: g.Occurrence}, time.Unix(seconds, 0), err == nil
+	return itemState{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: g.Occurrence}, time.Unix(seconds, 0), err == nil
 }
 
-// zoneIn is the time zone that a browser names, or else that of this process.
-func zoneIn(name string) *time.Location {
-	const longest = 64
-	if name == "" || len(name) > longest {
+// parseTimeZone is the time zone that a browser names, or else that of this process.
+func parseTimeZone(name string) *time.Location {
+	const maxLength = 64
+	if name == "" || len(name) > maxLength {
 		return time.Local
 	}
 	zone, err := time.LoadLocation(name)
@@ -69,19 +69,19 @@ func zoneIn(name string) *time.Location {
 	return zone
 }
 
-// formFor is the form of an item.
-func formFor(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
-	f := &ui.Form{Seal: seal(sightOf(item, now), now, g, keys)}
-	for _, s := range snoozes {
-		until := s.end(now, time.Local)
+// buildForm is the form of an item.
+func buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
+	f := &ui.Form{Seal: sealState(observeState(item, now), now, g, keys)}
+	for _, s := range snoozeOptions {
+		until := s.endTime(now, time.Local)
 		if !lifecycle.CanSnooze(item, until) {
 			continue
 		}
-		shown := ui.Snooze{Value: s.value, Label: s.label}
-		if s.zoned {
-			shown.Zone, _ = until.Local().Zone()
+		button := ui.Snooze{Value: s.value, Label: s.label}
+		if s.hasTimeOfDay {
+			button.Zone, _ = until.Local().Zone()
 		}
-		f.Snoozes = append(f.Snoozes, shown)
+		f.Snoozes = append(f.Snoozes, button)
 	}
 	return f
 }

@@ -19,24 +19,24 @@ import (
 
 // handler serves the pages.
 type handler struct {
-	desk
+	itemWriter
 
-	keys   func() (signedlink.Keys, error)
-	limits *limits
+	keys    func() (signedlink.Keys, error)
+	limiter *limiter
 }
 
-// sheet is a page.
-type sheet interface{ Write(w io.Writer) error }
+// renderer is a page.
+type renderer interface{ Write(w io.Writer) error }
 
-// reply is a page with its status.
-type reply struct {
+// response is a page with its status.
+type response struct {
 	status int
-	page   sheet
+	page   renderer
 }
 
-// say is a page of one sentence.
-func say(status int, title, sentence, do string) reply {
-	return reply{status, ui.Notice{Title: title, Says: ui.Sentence{Before: sentence}, Do: do}}
+// noticeResponse is a page of one sentence.
+func noticeResponse(status int, title, sentence, advice string) response {
+	return response{status, ui.Notice{Title: title, Says: ui.Sentence{Before: sentence}, Do: advice}}
 }
 
 // ServeHTTP implements http.Handler.
@@ -49,9 +49,9 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header.Set("X-Robots-Tag", "noindex, nofollow")
 	header.Set("X-Content-Type-Options", "nosniff")
 	header.Set("X-Frame-Options", "DENY")
-	began := h.clock.Now()
-	r := h.reply(w, req)
-	metrics.AnswerRequests(outcomeOf(req.Method, r.status)).Observe(h.clock.Since(began).Seconds())
+	start := h.clock.Now()
+	r := h.handleRequest(w, req)
+	metrics.AnswerRequests(classifyRequest(req.Method, r.status)).Observe(h.clock.Since(start).Seconds())
 	var body bytes.Buffer
 	if err := r.page.Write(&body); err != nil {
 		h.log.Error(err, "Page could not be written")
@@ -70,147 +70,147 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 
 // The outcomes of requests, as the metrics name them.
 const (
-	// shown means that somebody saw the item, or why there is nothing left to answer.
-	shown = "shown"
-	// answered means that the item has the answer.
-	answered = "answered"
-	// turnedDown means that the link or the answer cannot be used.
-	turnedDown = "refused"
-	// unavailable means that the page could not do its work.
-	unavailable = "unavailable"
+	// outcomeShown means that somebody saw the item, or why there is nothing left to answer.
+	outcomeShown = "shown"
+	// outcomeAnswered means that the item has the answer.
+	outcomeAnswered = "answered"
+	// outcomeRefused means that the link or the answer cannot be used.
+	outcomeRefused = "refused"
+	// outcomeUnavailable means that the page could not do its work.
+	outcomeUnavailable = "unavailable"
 )
 
-func outcomeOf(method string, status int) string {
+func classifyRequest(method string, status int) string {
 	switch {
 	case status >= http.StatusInternalServerError:
-		return unavailable
+		return outcomeUnavailable
 	case method == http.MethodPost && status == http.StatusOK:
-		return answered
+		return outcomeAnswered
 	case method != http.MethodPost && (status == http.StatusOK || status == http.StatusGone):
-		return shown
+		return outcomeShown
 	}
-	return turnedDown
+	return outcomeRefused
 }
 
-func (h *handler) reply(w http.ResponseWriter, req *http.Request) reply {
+func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) response {
 	switch req.Method {
 	case http.MethodGet, http.MethodHead, http.MethodPost:
 	default:
 		w.Header().Set("Allow", "GET, HEAD, POST")
-		return say(http.StatusMethodNotAllowed, "This does not work", "This page can be opened and answered, and nothing else.", "")
+		return noticeResponse(http.StatusMethodNotAllowed, "This does not work", "This page can be opened and answered, and nothing else.", "")
 	}
 	token := signedlink.TokenIn(req.URL.Path)
 	if token == "" {
-		return say(http.StatusNotFound, "There is no page here", "A link in a message about a work item leads to its page.", "Open the link in the message.")
+		return noticeResponse(http.StatusNotFound, "There is no page here", "A link in a message about a work item leads to its page.", "Open the link in the message.")
 	}
 	keys, err := h.keys()
 	if err != nil {
 		h.log.Error(err, "Not all links can be read")
 	}
 	if len(keys) == 0 {
-		return say(http.StatusServiceUnavailable, "This does not work at the moment", "The links in messages cannot be checked.", "Try again later. Nothing was changed.")
+		return noticeResponse(http.StatusServiceUnavailable, "This does not work at the moment", "The links in messages cannot be checked.", "Try again later. Nothing was changed.")
 	}
 	grant, err := signedlink.Read(token, keys)
 	if err != nil {
-		return say(http.StatusNotFound, "This link does not work", "The link is not complete, or no longer valid.", "Open it from the message again. If you copied it, copy all of it.")
+		return noticeResponse(http.StatusNotFound, "This link does not work", "The link is not complete, or no longer valid.", "Open it from the message again. If you copied it, copy all of it.")
 	}
 	if grant.Expired(h.clock.Now()) {
-		return say(http.StatusGone, "This link is too old", "A link can be used for "+length(signedlink.Lifetime)+".", "Open the link in the latest message.")
+		return noticeResponse(http.StatusGone, "This link is too old", "A link can be used for "+formatDuration(signedlink.Lifetime)+".", "Open the link in the latest message.")
 	}
-	var broken error
+	var parseErr error
 	if req.Method == http.MethodPost { // First of all: a slow connection must not take a place from others.
-		req.Body = http.MaxBytesReader(w, req.Body, maxForm)
-		broken = req.ParseForm()
+		req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
+		parseErr = req.ParseForm()
 	}
-	leave, ok := h.limits.enter(token)
+	release, ok := h.limiter.tryAcquire(token)
 	if !ok {
-		return say(http.StatusTooManyRequests, "Too many requests", "This page was opened too often just now.", "Try again in a minute. Nothing was changed.")
+		return noticeResponse(http.StatusTooManyRequests, "Too many requests", "This page was opened too often just now.", "Try again in a minute. Nothing was changed.")
 	}
-	defer leave()
+	defer release()
 	if req.Method == http.MethodPost {
-		return h.answer(req, broken, grant, keys)
+		return h.handlePost(req, parseErr, grant, keys)
 	}
-	return h.show(req.Context(), grant, keys)
+	return h.handleGet(req.Context(), grant, keys)
 }
 
-// show is the page of an item. It changes nothing.
-func (h *handler) show(ctx context.Context, g signedlink.Grant, keys signedlink.Keys) reply {
-	item, err := h.read(ctx, g)
+// handleGet is the page of an item. It changes nothing.
+func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signedlink.Keys) response {
+	item, err := h.getItem(ctx, g)
 	if err != nil {
 		h.log.V(1).Info("Could not read a work item", "cause", err.Error())
-		return say(http.StatusServiceUnavailable, "This does not work at the moment", "The cluster with the work item does not answer.", "Try again in a minute. Nothing was changed.")
+		return noticeResponse(http.StatusServiceUnavailable, "This does not work at the moment", "The cluster with the work item does not answer.", "Try again in a minute. Nothing was changed.")
 	}
-	if notice := over(item, g, h.clock.Now()); notice != nil {
-		return reply{http.StatusGone, *notice}
+	if notice := obsoleteLinkNotice(item, g, h.clock.Now()); notice != nil {
+		return response{http.StatusGone, *notice}
 	}
-	return reply{http.StatusOK, h.open(item, g, keys)}
+	return response{http.StatusOK, h.buildActionPage(item, g, keys)}
 }
 
-// open is the page of an item that takes an answer.
-func (h *handler) open(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys) ui.Item {
+// buildActionPage is the page of an item that takes an answer.
+func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys) ui.Item {
 	now := h.clock.Now()
-	p := view(item, now)
-	p.Form = formFor(item, now, g, keys)
+	p := buildItemPage(item, now)
+	p.Form = buildForm(item, now, g, keys)
 	return p
 }
 
-// answer takes what a form sends, and says what became of it. broken is why it cannot be read.
-func (h *handler) answer(req *http.Request, broken error, g signedlink.Grant, keys signedlink.Keys) reply {
-	if fromElsewhere(req) {
-		return say(http.StatusForbidden, "This answer was not written", "It came from a page of another site.", "Open the link in the message, and answer there.")
+// handlePost takes what a form sends, and says what became of it. broken is why it cannot be read.
+func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Grant, keys signedlink.Keys) response {
+	if isCrossSite(req) {
+		return noticeResponse(http.StatusForbidden, "This answer was not written", "It came from a page of another site.", "Open the link in the message, and answer there.")
 	}
-	if broken != nil {
-		return say(http.StatusBadRequest, "This answer was not written", "It is too long, or did not arrive complete.", "Go back, and try again with a shorter note.")
+	if parseErr != nil {
+		return noticeResponse(http.StatusBadRequest, "This answer was not written", "It is too long, or did not arrive complete.", "Go back, and try again with a shorter note.")
 	}
 	form := req.PostForm
-	a := answer{grant: g, kind: form.Get("answer"), zone: zoneIn(form.Get("zone")), at: h.clock.Now()}
+	a := action{grant: g, kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now()}
 	var ok bool
-	if a.saw, a.opened, ok = unseal(form.Get("seal"), g, keys); !ok {
-		return say(http.StatusForbidden, "This answer was not written", "It did not come from the page of this link.", "Open the link in the message, and answer there.")
+	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), g, keys); !ok {
+		return noticeResponse(http.StatusForbidden, "This answer was not written", "It did not come from the page of this link.", "Open the link in the message, and answer there.")
 	}
-	if a.note, ok = noteOf(form.Get("name"), form.Get("note")); !ok {
-		return say(http.StatusBadRequest, "This answer was not written", "The name or the note is too long.", "Go back, and shorten it.")
+	if a.note, ok = buildNote(form.Get("name"), form.Get("note")); !ok {
+		return noticeResponse(http.StatusBadRequest, "This answer was not written", "The name or the note is too long.", "Go back, and shorten it.")
 	}
-	if _, snoozes := a.snooze(); !snoozes && a.kind != have && a.kind != done {
-		return say(http.StatusBadRequest, "This answer was not written", "It does not say what it is.", "Open the link in the message, and choose one of the answers.")
+	if _, isSnooze := a.findSnoozeOption(); !isSnooze && a.kind != actionAcknowledge && a.kind != actionComplete {
+		return noticeResponse(http.StatusBadRequest, "This answer was not written", "It does not say what it is.", "Open the link in the message, and choose one of the answers.")
 	}
-	item, became := h.write(req.Context(), a)
-	return h.became(a, item, became, form.Get("name"), form.Get("note"), keys)
+	item, res := h.writeAction(req.Context(), a)
+	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"), keys)
 }
 
-// became is the page that says what became of an answer.
-func (h *handler) became(a answer, item *v1alpha1.WorkItem, what fate, name, note string, keys signedlink.Keys) reply {
-	switch what {
-	case written:
-		if over(item, a.grant, h.clock.Now()) != nil {
-			return reply{http.StatusOK, ui.Notice{Title: item.Spec.Title, Says: a.thanks(item), Good: true}}
+// buildResultResponse is the page that says what became of an answer.
+func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string, keys signedlink.Keys) response {
+	switch res {
+	case resultWritten:
+		if obsoleteLinkNotice(item, a.grant, h.clock.Now()) != nil {
+			return response{http.StatusOK, ui.Notice{Title: item.Spec.Title, Says: a.describeSuccess(item), Good: true}}
 		}
-		p := h.open(item, a.grant, keys)
-		p.News = &ui.News{Good: true, Says: a.thanks(item)}
-		return reply{http.StatusOK, p}
-	case late:
-		notice := over(item, a.grant, a.at)
+		p := h.buildActionPage(item, a.grant, keys)
+		p.News = &ui.News{Good: true, Says: a.describeSuccess(item)}
+		return response{http.StatusOK, p}
+	case resultLinkObsolete:
+		notice := obsoleteLinkNotice(item, a.grant, a.receivedAt)
 		notice.Do, notice.Calm = "Your answer was not written. "+notice.Do, false
-		return reply{http.StatusConflict, *notice}
-	case changed:
-		p := h.open(item, a.grant, keys)
+		return response{http.StatusConflict, *notice}
+	case resultItemChanged:
+		p := h.buildActionPage(item, a.grant, keys)
 		p.News = &ui.News{Says: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
-		if s, ok := a.snooze(); ok && !lifecycle.CanSnooze(item, s.end(a.at, a.zone)) {
+		if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
 			p.News.Says = ui.Sentence{Before: "Your answer was not written: this is not due before", At: item.Spec.DueTime.Time, After: ". Choose a later time."}
 		} else if p.Holder != nil {
 			p.News.Says.Before = "Your answer was not written: somebody else has answered meanwhile. Look at it, and answer again if you have to."
 		}
 		p.Form.Name, p.Form.Note = name, note
-		return reply{http.StatusConflict, p}
-	case refused:
-		return say(http.StatusForbidden, "This answer was not written", "The cluster does not take it.", "Tell whoever runs the WorkItem operator there. Nothing was changed.")
-	case outdatedCRD:
-		return say(http.StatusServiceUnavailable, "This answer was not written", "The CRD workitems.workitem.dev is outdated.",
+		return response{http.StatusConflict, p}
+	case resultRejected:
+		return noticeResponse(http.StatusForbidden, "This answer was not written", "The cluster does not take it.", "Tell whoever runs the WorkItem operator there. Nothing was changed.")
+	case resultOutdatedCRD:
+		return noticeResponse(http.StatusServiceUnavailable, "This answer was not written", "The CRD workitems.workitem.dev is outdated.",
 			"Ask the cluster administrator to upgrade the CRDs of the WorkItem operator. Nothing was changed.")
-	case unread:
-		return say(http.StatusServiceUnavailable, "This answer was not written", "The cluster with the work item does not answer.", "Go back, and try again in a minute.")
-	case unknown:
+	case resultReadFailed:
+		return noticeResponse(http.StatusServiceUnavailable, "This answer was not written", "The cluster with the work item does not answer.", "Go back, and try again in a minute.")
+	case resultUnknown:
 	}
-	return say(http.StatusServiceUnavailable, "This answer may not have been written", "The cluster with the work item stopped answering.",
+	return noticeResponse(http.StatusServiceUnavailable, "This answer may not have been written", "The cluster with the work item stopped answering.",
 		"Reload this page in a minute, and let the browser send your answer again. It counts once.")
 }

@@ -34,9 +34,9 @@ import (
 
 var keys = signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 
-// site is the page with an API server that has one item. It runs in a bubble, whose time stands still unless
+// fixture is the page with an API server that has one item. It runs in a bubble, whose time stands still unless
 // everybody waits.
-type site struct {
+type fixture struct {
 	*testing.T
 
 	client  client.WithWatch
@@ -48,21 +48,21 @@ type site struct {
 	writes int
 }
 
-// inBubble runs a test with an item that became overdue an hour ago.
-func inBubble(t *testing.T, test func(s *site), changes ...wrappers.ItemChange) {
+// runWithFixture runs a test with an item that became overdue an hour ago.
+func runWithFixture(t *testing.T, test func(s *fixture), changes ...wrappers.ItemChange) {
 	t.Helper()
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		now := time.Now()
 		item := wrappers.MakeWorkItem("approve", "ops").Due(now.Add(-time.Hour)).Notify("pager").
 			Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(now.Add(-time.Hour)).With(changes...).Obj()
-		s := &site{T: t, fault: func(string, bool) error { return nil }}
+		s := &fixture{T: t, fault: func(string, bool) error { return nil }}
 		s.start(item)
 		test(s)
 	})
 }
 
-func (s *site) start(item *v1alpha1.WorkItem) {
+func (s *fixture) start(item *v1alpha1.WorkItem) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		s.Fatal(err)
@@ -91,8 +91,8 @@ func (s *site) start(item *v1alpha1.WorkItem) {
 	s.handler = server.Handler()
 }
 
-// item is what the API server has.
-func (s *site) item() *v1alpha1.WorkItem {
+// getItem is what the API server has.
+func (s *fixture) getItem() *v1alpha1.WorkItem {
 	s.Helper()
 	item := &v1alpha1.WorkItem{}
 	if err := s.client.Get(s.Context(), client.ObjectKey{Namespace: s.grant.Namespace, Name: s.grant.Name}, item); err != nil {
@@ -101,7 +101,7 @@ func (s *site) item() *v1alpha1.WorkItem {
 	return item
 }
 
-func (s *site) request(method, token string, form url.Values, headers ...string) (status int, page string) {
+func (s *fixture) request(method, token string, form url.Values, headers ...string) (status int, page string) {
 	s.Helper()
 	req := httptest.NewRequestWithContext(s.Context(), method, "https://workitems.example.com/a/"+token, strings.NewReader(form.Encode()))
 	if method == http.MethodPost {
@@ -124,8 +124,8 @@ func (s *site) request(method, token string, form url.Values, headers ...string)
 	return w.Code, html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(w.Body.String(), "") + w.Body.String())
 }
 
-// open opens the link, and returns the seal of the form.
-func (s *site) open() (seal string) {
+// openPage opens the link, and returns the seal of the form.
+func (s *fixture) openPage() (seal string) {
 	s.Helper()
 	status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 	found := regexp.MustCompile(`name="seal" value="([^"]+)"`).FindStringSubmatch(page)
@@ -135,8 +135,8 @@ func (s *site) open() (seal string) {
 	return found[1]
 }
 
-// answer sends the form of an opened page.
-func (s *site) answer(seal, kind string, more ...string) (status int, page string) {
+// submitForm sends the form of an opened page.
+func (s *fixture) submitForm(seal, kind string, more ...string) (status int, page string) {
 	s.Helper()
 	form := url.Values{"seal": {seal}, "answer": {kind}}
 	for i := 0; i < len(more); i += 2 {
@@ -145,8 +145,8 @@ func (s *site) answer(seal, kind string, more ...string) (status int, page strin
 	return s.request(http.MethodPost, s.grant.Token(keys), form)
 }
 
-// says expects a page with a status and a text.
-func (s *site) says(status int, page string, wantStatus int, want string) {
+// expectPage expects a page with a status and a text.
+func (s *fixture) expectPage(status int, page string, wantStatus int, want string) {
 	s.Helper()
 	if status != wantStatus || !strings.Contains(page, want) {
 		s.Errorf("got %d, want %d with %q:\n%s", status, wantStatus, want, page)
@@ -154,23 +154,23 @@ func (s *site) says(status int, page string, wantStatus int, want string) {
 }
 
 func TestOpeningALinkChangesNothing(t *testing.T) {
-	inBubble(t, func(s *site) {
-		before := s.item()
+	runWithFixture(t, func(s *fixture) {
+		before := s.getItem()
 		for _, method := range []string{http.MethodGet, http.MethodHead, http.MethodPut} {
 			s.request(method, s.grant.Token(keys), url.Values{"answer": {"done"}})
 		}
-		if after := s.item(); s.writes != 0 || after.ResourceVersion != before.ResourceVersion {
+		if after := s.getItem(); s.writes != 0 || after.ResourceVersion != before.ResourceVersion {
 			s.Errorf("%d writes", s.writes)
 		}
 	})
 }
 
-func TestSomebodyHasIt(t *testing.T) {
-	inBubble(t, func(s *site) {
-		status, page := s.answer(s.open(), "have", "name", " Ada\x00 ", "note", "waiting for\r\nthe CA ")
-		s.says(status, page, http.StatusOK, "you have it, and nobody else is called for now")
-		s.says(status, page, http.StatusOK, "Somebody with the message to pager has it since")
-		item := s.item()
+func TestAcknowledgeViaLink(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		status, page := s.submitForm(s.openPage(), "have", "name", " Ada\x00 ", "note", "waiting for\r\nthe CA ")
+		s.expectPage(status, page, http.StatusOK, "you have it, and nobody else is called for now")
+		s.expectPage(status, page, http.StatusOK, "Somebody with the message to pager has it since")
+		item := s.getItem()
 		now := metav1.Time{Time: time.Now()}
 		if ack := item.Spec.Acknowledgement; ack == nil || ack.By != "link:pager" || ack.Note != "Ada: waiting for\nthe CA" || ack.UID != item.UID ||
 			ack.Occurrence != 1 || ack.Phase != v1alpha1.PhaseOverdue || !ack.Time.Equal(&now) || !ack.DueTime.Equal(item.Spec.DueTime) || ack.Until != nil {
@@ -180,37 +180,37 @@ func TestSomebodyHasIt(t *testing.T) {
 }
 
 // Browsers without scripts show times as they come: in the zone that the Deployment has. Tests beside this one would see it, too.
-func TestTimesAreInTheZoneOfTheProcess(t *testing.T) {
+func TestPageUsesServerTimeZone(t *testing.T) {
 	before := time.Local
 	t.Cleanup(func() { time.Local = before })
 	time.Local = time.FixedZone("IST", 19_800)
 	now := time.Now().Truncate(time.Hour)
-	s := &site{T: t, fault: func(string, bool) error { return nil }}
+	s := &fixture{T: t, fault: func(string, bool) error { return nil }}
 	s.start(wrappers.MakeWorkItem("approve", "ops").Due(now).Notify("pager").Escalate(24*time.Hour, "boss").Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(now).Obj())
 	status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-	s.says(status, page, http.StatusOK, "Due "+now.Format("Monday, 2 January 2006, 15:04")+" IST")
-	s.says(status, page, http.StatusOK, "Tomorrow, 09:00 IST")
+	s.expectPage(status, page, http.StatusOK, "Due "+now.Format("Monday, 2 January 2006, 15:04")+" IST")
+	s.expectPage(status, page, http.StatusOK, "Tomorrow, 09:00 IST")
 	if strings.Contains(page, " UTC") {
 		s.Errorf("the page has another zone, too:\n%s", page)
 	}
 }
 
 // Whoever reloads the page sends the answer again, perhaps on the next day.
-func TestAnAnswerThatIsSentAgainDoesNotHideTheNews(t *testing.T) {
+func TestResubmittedActionShowsCurrentState(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []string{"have", "hour"} {
 		t.Run(kind, func(t *testing.T) {
-			inBubble(t, func(s *site) {
-				seal := s.open()
-				status, page := s.answer(seal, kind)
-				s.says(status, page, http.StatusOK, "Your answer was written")
-				item := s.item()
+			runWithFixture(t, func(s *fixture) {
+				seal := s.openPage()
+				status, page := s.submitForm(seal, kind)
+				s.expectPage(status, page, http.StatusOK, "Your answer was written")
+				item := s.getItem()
 				item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ben", DueTime: item.Spec.DueTime}
 				if err := s.client.Update(s.Context(), item); err != nil {
 					s.Fatal(err)
 				}
-				status, page = s.answer(seal, kind)
-				s.says(status, page, http.StatusOK, "This is done: ben said so")
+				status, page = s.submitForm(seal, kind)
+				s.expectPage(status, page, http.StatusOK, "This is done: ben said so")
 				if s.writes != 1 {
 					s.Errorf("%d writes", s.writes)
 				}
@@ -219,36 +219,36 @@ func TestAnAnswerThatIsSentAgainDoesNotHideTheNews(t *testing.T) {
 	}
 }
 
-func TestSomebodyIsDone(t *testing.T) {
-	inBubble(t, func(s *site) {
-		seal := s.open()
+func TestCompleteViaLink(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		seal := s.openPage()
 		for range 2 { // A double click.
-			status, page := s.answer(seal, "done", "note", "4.2 is out")
-			s.says(status, page, http.StatusOK, "this is done")
+			status, page := s.submitForm(seal, "done", "note", "4.2 is out")
+			s.expectPage(status, page, http.StatusOK, "this is done")
 			time.Sleep(time.Second)
 		}
-		if done := s.item().Spec.Completion; s.writes != 1 || s.item().Spec.State != v1alpha1.StateCompleted || done.By != "link:pager" || done.Note != "4.2 is out" ||
-			!done.DueTime.Equal(s.item().Spec.DueTime) {
+		if done := s.getItem().Spec.Completion; s.writes != 1 || s.getItem().Spec.State != v1alpha1.StateCompleted || done.By != "link:pager" || done.Note != "4.2 is out" ||
+			!done.DueTime.Equal(s.getItem().Spec.DueTime) {
 			s.Errorf("%d writes, %+v", s.writes, done)
 		}
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		s.says(status, page, http.StatusGone, "This is done: somebody with the message to pager said so")
+		s.expectPage(status, page, http.StatusGone, "This is done: somebody with the message to pager said so")
 	})
 }
 
-func TestSomebodyPutsItOff(t *testing.T) {
+func TestSnoozeViaLink(t *testing.T) {
 	t.Parallel()
 	for kind, want := range map[string]time.Time{
 		"hour": time.Date(2000, 1, 1, 1, 0, 0, 0, time.UTC), "tomorrow": time.Date(2000, 1, 2, 8, 0, 0, 0, time.UTC), "week": time.Date(2000, 1, 8, 0, 0, 0, 0, time.UTC),
 	} {
 		t.Run(kind, func(t *testing.T) {
-			inBubble(t, func(s *site) {
-				seal := s.open()
+			runWithFixture(t, func(s *fixture) {
+				seal := s.openPage()
 				for range 2 {
-					status, page := s.answer(seal, kind, "zone", "Europe/Berlin", "name", "Ada")
-					s.says(status, page, http.StatusOK, "this is put off until "+want.Format("Monday, 2 January 2006, 15:04 MST"))
+					status, page := s.submitForm(seal, kind, "zone", "Europe/Berlin", "name", "Ada")
+					s.expectPage(status, page, http.StatusOK, "this is put off until "+want.Format("Monday, 2 January 2006, 15:04 MST"))
 				}
-				spec := s.item().Spec
+				spec := s.getItem().Spec
 				if !spec.SnoozedUntil.Time.Equal(want) || s.writes != 1 || spec.State != v1alpha1.StateActive {
 					s.Errorf("%d writes, until %s", s.writes, spec.SnoozedUntil)
 				}
@@ -257,52 +257,52 @@ func TestSomebodyPutsItOff(t *testing.T) {
 					s.Errorf("got %+v", ack)
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-				s.says(status, page, http.StatusGone, "This was put off until")
+				s.expectPage(status, page, http.StatusGone, "This was put off until")
 			})
 		})
 	}
 }
 
 // A reminder has a link for the occurrence to come, which holds until that is over.
-func TestTheLinkOfAReminder(t *testing.T) {
+func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 	tomorrow := func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(48 * time.Hour)}
 		item.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOpen}
 	}
-	inBubble(t, func(s *site) {
+	runWithFixture(t, func(s *fixture) {
 		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 		if strings.Contains(page, `value="hour"`) || !strings.Contains(page, `value="week"`) {
 			s.Error("it offers a snooze that ends before the item is due, or none")
 		}
-		seal := s.open()
-		status, page := s.answer(seal, "hour")
-		s.says(status, page, http.StatusConflict, "Your answer was not written: this is not due before Monday, 3 January 2000, 00:00 UTC. Choose a later time.")
-		status, page = s.answer(seal, "have")
-		s.says(status, page, http.StatusOK, "If it is not done by Monday, 3 January 2000, 00:00 UTC, people are told all the same")
-		if ack := s.item().Spec.Acknowledgement; ack.Phase != v1alpha1.PhaseOpen || ack.Occurrence != 1 {
+		seal := s.openPage()
+		status, page := s.submitForm(seal, "hour")
+		s.expectPage(status, page, http.StatusConflict, "Your answer was not written: this is not due before Monday, 3 January 2000, 00:00 UTC. Choose a later time.")
+		status, page = s.submitForm(seal, "have")
+		s.expectPage(status, page, http.StatusOK, "If it is not done by Monday, 3 January 2000, 00:00 UTC, people are told all the same")
+		if ack := s.getItem().Spec.Acknowledgement; ack.Phase != v1alpha1.PhaseOpen || ack.Occurrence != 1 {
 			s.Errorf("got %+v", ack)
 		}
-		seal = s.open()
+		seal = s.openPage()
 		time.Sleep(49 * time.Hour)
-		status, page = s.answer(seal, "have", "name", "Bob")
-		s.says(status, page, http.StatusConflict, "this has changed since you opened the page") // It is overdue now.
-		status, page = s.answer(s.open(), "done")
-		s.says(status, page, http.StatusOK, "this is done")
+		status, page = s.submitForm(seal, "have", "name", "Bob")
+		s.expectPage(status, page, http.StatusConflict, "this has changed since you opened the page") // It is overdue now.
+		status, page = s.submitForm(s.openPage(), "done")
+		s.expectPage(status, page, http.StatusOK, "this is done")
 	}, tomorrow)
 }
 
 // A reminder's link stands for the occurrence to come, and there is none without a due time.
-func TestTheLinkOfAReminderWithoutADate(t *testing.T) {
-	inBubble(t, func(s *site) {
-		seal := s.open()
-		item := s.item()
+func TestReminderLinkIsObsoleteWithoutDueTime(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		seal := s.openPage()
+		item := s.getItem()
 		item.Spec.DueTime = nil
 		if err := s.client.Update(s.Context(), item); err != nil {
 			s.Fatal(err)
 		}
-		for _, answer := range []string{"week", "have"} {
-			status, page := s.answer(seal, answer)
-			s.says(status, page, http.StatusConflict, "This has no due time any more.")
+		for _, kind := range []string{"week", "have"} {
+			status, page := s.submitForm(seal, kind)
+			s.expectPage(status, page, http.StatusConflict, "This has no due time any more.")
 		}
 	}, func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
@@ -311,19 +311,19 @@ func TestTheLinkOfAReminderWithoutADate(t *testing.T) {
 }
 
 // After a reminder of one date, its link does not answer for the next one.
-func TestTheLinkOfAReminderEndsWithItsDate(t *testing.T) {
-	inBubble(t, func(s *site) {
+func TestReminderLinkIsObsoleteAfterRescheduling(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		s.says(status, page, http.StatusOK, "I have it")
-		seal := s.open()
+		s.expectPage(status, page, http.StatusOK, "I have it")
+		seal := s.openPage()
 		time.Sleep(time.Minute)
-		item := s.item()
+		item := s.getItem()
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(90 * 24 * time.Hour)}
 		if err := s.client.Update(s.Context(), item); err != nil {
 			s.Fatal(err)
 		}
-		status, page = s.answer(seal, "done")
-		s.says(status, page, http.StatusConflict, "The date was moved: this is due")
+		status, page = s.submitForm(seal, "done")
+		s.expectPage(status, page, http.StatusConflict, "The date was moved: this is due")
 	}, func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(20 * 24 * time.Hour)}
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
@@ -333,7 +333,7 @@ func TestTheLinkOfAReminderEndsWithItsDate(t *testing.T) {
 
 // The page names everybody who will be told: an occurrence to come fires each step, also those that fired in an
 // earlier one, those at the due time, and several at one time.
-func TestWhoIsToldIfNobodyAnswers(t *testing.T) {
+func TestPageListsUpcomingNotifications(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		change wrappers.ItemChange
@@ -349,7 +349,7 @@ func TestWhoIsToldIfNobodyAnswers(t *testing.T) {
 		}, []string{"boss", "director"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBubble(t, func(s *site) {
+			runWithFixture(t, func(s *fixture) {
 				_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 				var got []string
 				for _, found := range regexp.MustCompile(`<strong>([a-z]+)</strong> will be told`).FindAllStringSubmatch(page, -1) {
@@ -364,17 +364,17 @@ func TestWhoIsToldIfNobodyAnswers(t *testing.T) {
 }
 
 // Two people put an item off, and one of them says why: that is not lost behind a word of thanks.
-func TestANoteIsNotLost(t *testing.T) {
-	inBubble(t, func(s *site) {
-		seal := s.open()
-		status, page := s.answer(seal, "hour")
-		s.says(status, page, http.StatusOK, "this is put off until")
-		status, page = s.answer(seal, "hour", "note", "waiting for the authority")
-		s.says(status, page, http.StatusConflict, "Your answer was not written")
+func TestSecondSnoozeWithNoteReportsConflict(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		seal := s.openPage()
+		status, page := s.submitForm(seal, "hour")
+		s.expectPage(status, page, http.StatusOK, "this is put off until")
+		status, page = s.submitForm(seal, "hour", "note", "waiting for the authority")
+		s.expectPage(status, page, http.StatusConflict, "Your answer was not written")
 	})
 }
 
-func TestWhatHappenedMeanwhile(t *testing.T) {
+func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		change func(*v1alpha1.WorkItem)
@@ -402,21 +402,21 @@ func TestWhatHappenedMeanwhile(t *testing.T) {
 		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "this has changed since you opened the page"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBubble(t, func(s *site) {
-				seal := s.open()
-				item := s.item()
+			runWithFixture(t, func(s *fixture) {
+				seal := s.openPage()
+				item := s.getItem()
 				tc.change(item)
 				item.Generation, item.ResourceVersion = 2, ""
-				if err := errors.Join(s.client.Delete(s.Context(), s.item()), s.client.Create(s.Context(), item)); err != nil {
+				if err := errors.Join(s.client.Delete(s.Context(), s.getItem()), s.client.Create(s.Context(), item)); err != nil {
 					s.Fatal(err)
 				}
-				status, page := s.answer(seal, "have", "name", "Ada", "note", "me")
-				s.says(status, page, http.StatusConflict, tc.answered)
+				status, page := s.submitForm(seal, "have", "name", "Ada", "note", "me")
+				s.expectPage(status, page, http.StatusConflict, tc.answered)
 				status, page = s.request(http.MethodGet, s.grant.Token(keys), nil)
 				if tc.opened != "" {
-					s.says(status, page, http.StatusGone, tc.opened)
+					s.expectPage(status, page, http.StatusGone, tc.opened)
 				} else {
-					s.says(status, page, http.StatusOK, "I have it")
+					s.expectPage(status, page, http.StatusOK, "I have it")
 				}
 				if s.writes > 0 {
 					s.Errorf("%d writes", s.writes)
@@ -426,9 +426,9 @@ func TestWhatHappenedMeanwhile(t *testing.T) {
 	}
 }
 
-func TestLinksAndFormsThatAreNoGood(t *testing.T) {
-	inBubble(t, func(s *site) {
-		token, seal := s.grant.Token(keys), s.open()
+func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		token, seal := s.grant.Token(keys), s.openPage()
 		other := s.grant
 		other.Name = "another"
 		form := url.Values{"seal": {seal}, "answer": {"done"}}
@@ -467,28 +467,28 @@ func TestLinksAndFormsThatAreNoGood(t *testing.T) {
 				s.Errorf("%s: got %d, want %d with %q:\n%s", name, status, tc.status, tc.says, page)
 			}
 		}
-		if s.writes > 0 || s.item().Generation != 1 {
+		if s.writes > 0 || s.getItem().Generation != 1 {
 			s.Errorf("%d writes", s.writes)
 		}
 		// Browsers that do not say where a form comes from send this, because the page has no referrer.
 		status, page := s.request("POST", token, form, "Sec-Fetch-Site", "", "Origin", "null")
-		s.says(status, page, http.StatusOK, "this is done")
+		s.expectPage(status, page, http.StatusOK, "this is done")
 		time.Sleep(signedlink.Lifetime)
 		status, page = s.request("GET", token, nil)
-		s.says(status, page, http.StatusGone, "A link can be used for 30 days.")
+		s.expectPage(status, page, http.StatusGone, "A link can be used for 30 days.")
 	})
 }
 
 // Whatever is lost on the way, the answer is written once, or the page says that it was not.
-func TestAnAnswerIsWrittenOnceOrNot(t *testing.T) {
+func TestActionIsWrittenAtMostOnce(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []string{"have", "done", "hour"} {
 		for _, verb := range []string{"get", "patch"} {
 			for _, after := range []bool{false, true} {
 				for _, times := range []int{1, 2, 1000} {
 					t.Run(fmt.Sprintf("%s: %d times %s, after it: %t", kind, times, verb, after), func(t *testing.T) {
-						inBubble(t, func(s *site) {
-							seal, left := s.open(), times
+						runWithFixture(t, func(s *fixture) {
+							seal, left := s.openPage(), times
 							s.fault = func(v string, a bool) error {
 								if v != verb || a != after || left == 0 {
 									return nil
@@ -496,23 +496,23 @@ func TestAnAnswerIsWrittenOnceOrNot(t *testing.T) {
 								left--
 								return errors.New("connection lost")
 							}
-							status, page := s.answer(seal, kind, "name", "Ada")
+							status, page := s.submitForm(seal, kind, "name", "Ada")
 							switch {
 							case times < 1000:
-								s.says(status, page, http.StatusOK, "Your answer was written")
+								s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							case verb == "get":
-								s.says(status, page, http.StatusServiceUnavailable, "This answer was not written")
+								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer was not written")
 							case after: // It was, and was found.
-								s.says(status, page, http.StatusOK, "Your answer was written")
+								s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							default:
-								s.says(status, page, http.StatusServiceUnavailable, "This answer may not have been written")
+								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer may not have been written")
 							}
 							if want := map[bool]int{true: 1}[status == http.StatusOK]; s.writes != want {
 								s.Errorf("%d writes, and the page has the status %d", s.writes, status)
 							}
 							left = 0
-							status, page = s.answer(seal, kind, "name", "Ada")
-							s.says(status, page, http.StatusOK, "Your answer was written")
+							status, page = s.submitForm(seal, kind, "name", "Ada")
+							s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							if s.writes != 1 {
 								s.Errorf("%d writes after another try", s.writes)
 							}
@@ -525,8 +525,8 @@ func TestAnAnswerIsWrittenOnceOrNot(t *testing.T) {
 }
 
 // A link that is opened again and again holds up only few others, and asks the API server for nothing then.
-func TestTooManyRequests(t *testing.T) {
-	inBubble(t, func(s *site) {
+func TestRequestsAreRateLimitedPerLink(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
 		reads := 0
 		s.fault = func(verb string, after bool) error {
 			if verb == "get" && !after {
@@ -534,14 +534,14 @@ func TestTooManyRequests(t *testing.T) {
 			}
 			return nil
 		}
-		refused := 0
+		limited := 0
 		for range 1000 {
 			if status, _ := s.request(http.MethodGet, s.grant.Token(keys), nil); status == http.StatusTooManyRequests {
-				refused++
+				limited++
 			}
 		}
-		if reads > 100 || refused+reads != 1000 {
-			s.Errorf("%d of 1000 requests were refused, and %d reached the API server", refused, reads)
+		if reads > 100 || limited+reads != 1000 {
+			s.Errorf("%d of 1000 requests were refused, and %d reached the API server", limited, reads)
 		}
 		served := 0
 		for i := range 100 {
@@ -555,6 +555,6 @@ func TestTooManyRequests(t *testing.T) {
 			s.Errorf("%d of 100 other links work", served)
 		}
 		time.Sleep(time.Minute)
-		s.open()
+		s.openPage()
 	})
 }

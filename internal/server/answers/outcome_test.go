@@ -8,25 +8,25 @@ import (
 	"testing"
 )
 
-func TestOutcomesOfRequests(t *testing.T) {
+func TestClassifyRequest(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		method string
 		status int
 		want   string
 	}{
-		{http.MethodGet, http.StatusOK, shown},
-		{http.MethodHead, http.StatusOK, shown},
-		{http.MethodGet, http.StatusGone, shown},
-		{http.MethodGet, http.StatusNotFound, turnedDown},
-		{http.MethodGet, http.StatusTooManyRequests, turnedDown},
-		{http.MethodGet, http.StatusServiceUnavailable, unavailable},
-		{http.MethodPost, http.StatusOK, answered},
-		{http.MethodPost, http.StatusGone, turnedDown},
-		{http.MethodPost, http.StatusConflict, turnedDown},
-		{http.MethodPost, http.StatusServiceUnavailable, unavailable},
+		{http.MethodGet, http.StatusOK, outcomeShown},
+		{http.MethodHead, http.StatusOK, outcomeShown},
+		{http.MethodGet, http.StatusGone, outcomeShown},
+		{http.MethodGet, http.StatusNotFound, outcomeRefused},
+		{http.MethodGet, http.StatusTooManyRequests, outcomeRefused},
+		{http.MethodGet, http.StatusServiceUnavailable, outcomeUnavailable},
+		{http.MethodPost, http.StatusOK, outcomeAnswered},
+		{http.MethodPost, http.StatusGone, outcomeRefused},
+		{http.MethodPost, http.StatusConflict, outcomeRefused},
+		{http.MethodPost, http.StatusServiceUnavailable, outcomeUnavailable},
 	} {
-		if got := outcomeOf(c.method, c.status); got != c.want {
+		if got := classifyRequest(c.method, c.status); got != c.want {
 			t.Errorf("%s with the status %d is %s, want %s", c.method, c.status, got, c.want)
 		}
 	}

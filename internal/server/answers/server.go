@@ -20,10 +20,10 @@ import (
 )
 
 const (
-	// wireTimeout is how long a request may take to arrive.
-	wireTimeout = 15 * time.Second
-	idleTimeout = time.Minute
-	maxHeader   = 16 << 10
+	// readTimeout is how long a request may take to arrive.
+	readTimeout    = 15 * time.Second
+	idleTimeout    = time.Minute
+	maxHeaderBytes = 16 << 10
 )
 
 // Options are what a Server needs.
@@ -48,7 +48,7 @@ func (s *Server) NeedLeaderElection() bool { return false }
 // Handler serves the page without a server of its own.
 func (s *Server) Handler() http.Handler {
 	return &handler{
-		desk: desk{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limits: newLimits(s.Clock),
+		itemWriter: itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limiter: newLimiter(s.Clock),
 	}
 }
 
@@ -57,7 +57,7 @@ func (s *Server) Start(ctx context.Context) error {
 	if _, err := s.Keys(); err != nil {
 		s.Log.Error(err, "Links cannot be read until this is corrected")
 	}
-	for _, outcome := range []string{shown, answered, turnedDown, unavailable} {
+	for _, outcome := range []string{outcomeShown, outcomeAnswered, outcomeRefused, outcomeUnavailable} {
 		metrics.AnswerRequests(outcome) // A rate misses the first request of a series that begins with it.
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
@@ -66,16 +66,16 @@ func (s *Server) Start(ctx context.Context) error {
 	}
 	server := &http.Server{
 		Handler:           s.Handler(),
-		ReadHeaderTimeout: wireTimeout, ReadTimeout: wireTimeout, WriteTimeout: wireTimeout + writeTimeout, IdleTimeout: idleTimeout,
-		MaxHeaderBytes: maxHeader,
+		ReadHeaderTimeout: readTimeout, ReadTimeout: readTimeout, WriteTimeout: readTimeout + writeTimeout, IdleTimeout: idleTimeout,
+		MaxHeaderBytes: maxHeaderBytes,
 	}
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
 		<-ctx.Done()
-		bounded, stop := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
-		defer stop()
-		_ = server.Shutdown(bounded)
+		shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
+		defer cancel()
+		_ = server.Shutdown(shutdownCtx)
 	}()
 	s.Log.Info("Serving the page for answers", "address", listener.Addr().String())
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {

@@ -15,17 +15,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxTold is how many notifications a page lists.
-const maxTold = 20
+// maxHistory is how many notifications a page lists.
+const maxHistory = 20
 
-// view is the page of an item, without a form.
-func view(item *v1alpha1.WorkItem, now time.Time) ui.Item {
-	spec, saw := &item.Spec, sightOf(item, now)
+// buildItemPage is the page of an item, without a form.
+func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
+	spec, state := &item.Spec, observeState(item, now)
 	p := ui.Item{
 		Title: spec.Title, State: "Not due yet", Description: strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(spec.Description)),
-		Place: item.Namespace + "/" + item.Name, Ahead: ahead(item, now), Told: told(item),
+		Place: item.Namespace + "/" + item.Name, Ahead: listUpcoming(item, now), Told: listHistory(item),
 	}
-	if saw.phase == v1alpha1.PhaseOverdue {
+	if state.phase == v1alpha1.PhaseOverdue {
 		p.State, p.Late = "Overdue", true
 	}
 	if spec.DueTime != nil {
@@ -46,8 +46,8 @@ func view(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 		}
 		p.Links = append(p.Links, ui.Link{Title: title, URL: l.URL})
 	}
-	if ack := spec.Acknowledgement; saw.taken {
-		name := nameOf(ack.By)
+	if ack := spec.Acknowledgement; state.isAcknowledged {
+		name := describeActor(ack.By)
 		p.Holder = &ui.Holder{Who: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
 		if name == ack.By {
 			p.Holder.Who = name // It is a name, and stays as it is.
@@ -62,37 +62,37 @@ func view(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	return p
 }
 
-// news is what people are told of an item.
-var news = map[v1alpha1.Transition]string{
+// transitionLabels is what people are told of an item.
+var transitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder: "due soon", v1alpha1.TransitionOverdue: "overdue",
 	v1alpha1.TransitionEscalated: "still overdue", v1alpha1.TransitionRepeated: "still overdue",
 }
 
-// told are the notifications that reached somebody or are to, the latest first.
-func told(item *v1alpha1.WorkItem) []ui.Event {
+// listHistory are the notifications that reached somebody or are to, the latest first.
+func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	problems := map[v1alpha1.NotificationPhase]string{
 		v1alpha1.NotificationRecorded: "on its way", v1alpha1.NotificationPending: "on its way",
 		v1alpha1.NotificationHeld: "may not have arrived", v1alpha1.NotificationDeadLettered: "has not arrived",
 	}
 	var out []ui.Event
 	for _, in := range slices.Backward(item.Status.Notifications) {
-		what, ok := news[in.Transition]
+		label, ok := transitionLabels[in.Transition]
 		if !ok || in.Phase == v1alpha1.NotificationSuperseded || in.TransitionTime == nil {
 			continue
 		}
-		out = append(out, ui.Event{At: in.TransitionTime.Local(), Who: in.ProviderName, What: "was told that it is " + what, Problem: problems[in.Phase]})
+		out = append(out, ui.Event{At: in.TransitionTime.Local(), Who: in.ProviderName, What: "was told that it is " + label, Problem: problems[in.Phase]})
 	}
 	slices.SortStableFunc(out, func(a, b ui.Event) int { return b.At.Compare(a.At) })
-	return out[:min(len(out), maxTold)]
+	return out[:min(len(out), maxHistory)]
 }
 
-// ahead lists the notifications that follow if no user acts. Of the reminders and repeats it lists only the next one.
-func ahead(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
+// listUpcoming lists the notifications that follow if no user acts. Of the reminders and repeats it lists only the next one.
+func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var out []ui.Event
 	// This server has no permission to read providers, so it cannot know which repeats are skipped.
 	const unlessIncident = ", unless it has an unacknowledged incident"
 	for next := range lifecycle.Forecast(item, nil, now) {
-		event := upcoming(next.At, next.Transition, next.Notify)
+		event := describeUpcoming(next.At, next.Transition, next.Notify)
 		if next.Transition == v1alpha1.TransitionRepeated {
 			event.What += unlessIncident
 		}
@@ -101,33 +101,33 @@ func ahead(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 		}
 	}
 	if every, err := period.Of(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
-		out = append(out, ui.Event{What: "Whoever was told last is told again every " + length(every) + unlessIncident + "."})
+		out = append(out, ui.Event{What: "Whoever was told last is told again every " + formatDuration(every) + unlessIncident + "."})
 	}
 	return out
 }
 
-func upcoming(at time.Time, what v1alpha1.Transition, targets []v1alpha1.NotifyTarget) ui.Event {
+func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1alpha1.NotifyTarget) ui.Event {
 	if len(targets) == 0 {
-		return ui.Event{At: at.Local(), What: "It is " + news[what] + ", and nobody is told."}
+		return ui.Event{At: at.Local(), What: "It is " + transitionLabels[transition] + ", and nobody is told."}
 	}
 	var names []string
 	for _, target := range targets {
 		names = append(names, target.ProviderName)
 	}
-	return ui.Event{At: at.Local(), Who: strings.Join(names, ", "), What: "will be told that it is " + news[what]}
+	return ui.Event{At: at.Local(), Who: strings.Join(names, ", "), What: "will be told that it is " + transitionLabels[transition]}
 }
 
-// length is a period in words: day, 2 days, 90 minutes.
-func length(d time.Duration) string {
-	unit, of := "minute", time.Minute
+// formatDuration is a period in words: day, 2 days, 90 minutes.
+func formatDuration(d time.Duration) string {
+	unit, unitLength := "minute", time.Minute
 	switch {
 	case d%(24*time.Hour) == 0:
-		unit, of = "day", 24*time.Hour
+		unit, unitLength = "day", 24*time.Hour
 	case d%time.Hour == 0:
-		unit, of = "hour", time.Hour
+		unit, unitLength = "hour", time.Hour
 	}
-	if d == of {
+	if d == unitLength {
 		return unit
 	}
-	return strconv.Itoa(int(d/of)) + " " + unit + "s"
+	return strconv.Itoa(int(d/unitLength)) + " " + unit + "s"
 }

@@ -10,22 +10,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// serverError is the HTTP status that a receiver may keep with a key and repeat.
-const serverError = 500
+// statusInternalServerError is the HTTP status that a receiver may keep with a key and repeat.
+const statusInternalServerError = 500
 
-// correction says what to correct of a provider that answered for a reason, by its field or
+// adviseProviderFix says what to correct of a provider that answered for a reason, by its field or
 // its Secret.
-func correction(p *v1alpha1.NotificationProvider, reason string) string {
+func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 	switch reason {
 	case outcome.ReasonUnauthorized, outcome.ReasonForbidden:
 		if reason == outcome.ReasonUnauthorized && hasSMTPPassword(p) {
-			return "If the server has disabled password authentication, set spec.email.auth.oauth2. Otherwise check " + credentials(p) + "."
+			return "If the server has disabled password authentication, set spec.email.auth.oauth2. Otherwise check " + locateCredentials(p) + "."
 		}
-		return "Correct the credential: " + credentials(p) + "."
+		return "Correct the credential: " + locateCredentials(p) + "."
 	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:
-		return "Correct the address: " + address(p) + "."
+		return "Correct the address: " + locateAddress(p) + "."
 	case v1alpha1.ReasonTimesOut, outcome.ReasonTimeout:
-		return raiseTimeout(p)
+		return adviseLongerTimeout(p)
 	}
 	return "Read what it answered, and correct the provider's spec."
 }
@@ -35,8 +35,8 @@ func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Type == v1alpha1.ProviderEmail && settings != nil && settings.Auth != nil && settings.Auth.OAuth2 == nil
 }
 
-// search says how to find out whether a notification has arrived. What people read has no key to ask for.
-func search(ob *v1alpha1.NotificationOutbox) string {
+// adviseWhereToLook says how to find out whether a notification has arrived. What people read has no key to ask for.
+func adviseWhereToLook(ob *v1alpha1.NotificationOutbox) string {
 	switch ob.Spec.Payload.Format {
 	case v1alpha1.ProviderSlack:
 		return "look for it in Slack, in the channel and its threads"
@@ -49,49 +49,49 @@ func search(ob *v1alpha1.NotificationOutbox) string {
 	return "ask the receiver for the key " + ob.Spec.IdempotencyKey
 }
 
-// service names where a provider that is no webhook has its credential, which is also its address
+// locateServiceCredential names where a provider that is no webhook has its credential, which is also its address
 // or a part of it; empty for a webhook.
-func service(p *v1alpha1.NotificationProvider) string {
+func locateServiceCredential(p *v1alpha1.NotificationProvider) string {
 	switch s := &p.Spec; {
 	case s.Slack != nil && s.Slack.TokenFrom != nil && s.Type == v1alpha1.ProviderSlack:
-		return secret(s.Slack.TokenFrom.SecretKeyRef) + ", or spec.slack.channel"
+		return describeSecretKey(s.Slack.TokenFrom.SecretKeyRef) + ", or spec.slack.channel"
 	case s.Slack != nil && s.Slack.WebhookURLFrom != nil && s.Type == v1alpha1.ProviderSlack:
-		return secret(s.Slack.WebhookURLFrom.SecretKeyRef)
+		return describeSecretKey(s.Slack.WebhookURLFrom.SecretKeyRef)
 	case s.MicrosoftTeams != nil && s.Type == v1alpha1.ProviderMicrosoftTeams:
-		return secret(s.MicrosoftTeams.URLFrom.SecretKeyRef)
+		return describeSecretKey(s.MicrosoftTeams.URLFrom.SecretKeyRef)
 	case s.PagerDuty != nil && s.Type == v1alpha1.ProviderPagerDuty:
-		return secret(s.PagerDuty.RoutingKeyFrom.SecretKeyRef) + ", or spec.pagerDuty.region"
+		return describeSecretKey(s.PagerDuty.RoutingKeyFrom.SecretKeyRef) + ", or spec.pagerDuty.region"
 	case s.Email != nil && s.Email.Auth != nil && s.Type == v1alpha1.ProviderEmail:
 		if settings := s.Email.Auth.OAuth2; settings != nil {
-			return secret(settings.ClientSecretFrom.SecretKeyRef) + ", or spec.email"
+			return describeSecretKey(settings.ClientSecretFrom.SecretKeyRef) + ", or spec.email"
 		}
-		return secret(s.Email.Auth.PasswordFrom.SecretKeyRef) + ", or spec.email"
+		return describeSecretKey(s.Email.Auth.PasswordFrom.SecretKeyRef) + ", or spec.email"
 	case s.Type != v1alpha1.ProviderWebhook || s.Webhook == nil:
 		return "the provider's spec names it"
 	}
 	return ""
 }
 
-// credentials names where a provider has its credentials.
-func credentials(p *v1alpha1.NotificationProvider) string {
-	if place := service(p); place != "" {
+// locateCredentials names where a provider has its credentials.
+func locateCredentials(p *v1alpha1.NotificationProvider) string {
+	if place := locateServiceCredential(p); place != "" {
 		return place
 	}
 	hook := p.Spec.Webhook
 	var places []string
 	for _, h := range hook.Headers {
 		if h.ValueFrom != nil {
-			places = append(places, secret(h.ValueFrom.SecretKeyRef)+" (header "+h.Name+")")
+			places = append(places, describeSecretKey(h.ValueFrom.SecretKeyRef)+" (header "+h.Name+")")
 		}
 	}
 	if hook.OAuth2 != nil {
-		places = append(places, secret(hook.OAuth2.ClientSecretFrom.SecretKeyRef)+" (spec.webhook.oauth2)")
+		places = append(places, describeSecretKey(hook.OAuth2.ClientSecretFrom.SecretKeyRef)+" (spec.webhook.oauth2)")
 	}
 	if hook.SigningSecretRef != nil {
-		places = append(places, secret(*hook.SigningSecretRef)+" (the signature)")
+		places = append(places, describeSecretKey(*hook.SigningSecretRef)+" (the signature)")
 	}
 	if hook.URLFrom != nil {
-		places = append(places, secret(hook.URLFrom.SecretKeyRef)+" (the address)")
+		places = append(places, describeSecretKey(hook.URLFrom.SecretKeyRef)+" (the address)")
 	}
 	if len(places) == 0 {
 		return "the provider has none, and spec.webhook.headers is the place for it"
@@ -99,84 +99,84 @@ func credentials(p *v1alpha1.NotificationProvider) string {
 	return strings.Join(places, ", or ")
 }
 
-// address names where a provider has its address.
-func address(p *v1alpha1.NotificationProvider) string {
+// locateAddress names where a provider has its address.
+func locateAddress(p *v1alpha1.NotificationProvider) string {
 	hook := p.Spec.Webhook
-	switch place := service(p); {
+	switch place := locateServiceCredential(p); {
 	case place != "":
 		return place
 	case hook.URLFrom != nil:
-		return secret(hook.URLFrom.SecretKeyRef)
+		return describeSecretKey(hook.URLFrom.SecretKeyRef)
 	}
 	return "spec.webhook.url"
 }
 
-func secret(ref v1alpha1.SecretKeyReference) string {
+func describeSecretKey(ref v1alpha1.SecretKeyReference) string {
 	return "the key " + ref.Key + " of the Secret " + ref.Name
 }
 
-// raiseTimeout is the advice for a receiver that takes longer than it has.
-func raiseTimeout(p *v1alpha1.NotificationProvider) string {
+// adviseLongerTimeout is the advice for a receiver that takes longer than it has.
+func adviseLongerTimeout(p *v1alpha1.NotificationProvider) string {
 	field, limit := p.Spec.AnswerTimeout()
 	return "Set " + field + " of " + p.Name + " (it is " + limit.String() +
 		") to more than the receiver takes, or have the receiver answer first and work afterwards."
 }
 
-// keepsItsAnswer tells whether a receiver seems to give the same failure to every call with a
+// hasCachedFailure tells whether a receiver seems to give the same failure to every call with a
 // key that it knows, as some do that keep idempotency keys: then no further call helps.
-func keepsItsAnswer(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) bool {
+func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) bool {
 	if p == nil || p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return false
 	}
-	const enough = 3
-	same := 0
+	const minFailures = 3
+	failures := 0
 	for _, a := range ob.Status.History {
-		if a.HTTPStatus != serverError {
+		if a.HTTPStatus != statusInternalServerError {
 			return false
 		}
-		same++
+		failures++
 	}
-	return same >= enough
+	return failures >= minFailures
 }
 
-// keptAnswer is the advice for that.
-func keptAnswer(ob *v1alpha1.NotificationOutbox) string {
+// adviseOnCachedFailure is the advice for that.
+func adviseOnCachedFailure(ob *v1alpha1.NotificationOutbox) string {
 	return "It answers 500 each time. A receiver that keeps its answer with the key does so for ever, and no replay helps. " +
 		"Ask it for the key " + ob.Spec.IdempotencyKey + ". If it had its effect, or people know by now, mark it as sent."
 }
 
-// buried says what helps with a notification that the operator gave up, and with which command.
-func (e explainer) buried(ob *v1alpha1.NotificationOutbox) (do, command string) {
+// adviseOnDeadLetter says what helps with a notification that the operator gave up, and with which command.
+func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, command string) {
 	name, p, last := ob.Spec.ProviderName, e.Provider(ob.Spec.ProviderName), ob.Status.LastAttempt
-	reason, _ := delivered(ob)
+	reason, _ := readDeliveredCondition(ob)
 	if reason == outcome.ReasonIdempotencyKeyConflict && p != nil && p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		reason = outcome.ReasonRefused // Earlier versions recorded every 422 as a key conflict.
 	}
 	// A Cleared has hardly any text of the item, and is not told anew.
-	aboutText := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
+	isContentRejected := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
 	switch {
 	case reason == outcome.ReasonPartiallyDelivered:
-		return "Fix or remove the failing addresses in spec.email.to of " + name + ", then replay. Recipients who have the message are skipped.", e.replay(ob)
+		return "Fix or remove the failing addresses in spec.email.to of " + name + ", then replay. Recipients who have the message are skipped.", e.replayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
-		return "The receiver knows the key " + ob.Spec.IdempotencyKey + " with another text. Ask it; if that had its effect, mark this as sent.", e.markSent(ob)
-	case aboutText && last != nil && last.HTTPStatus == outcome.StatusTooLarge:
+		return "The receiver knows the key " + ob.Spec.IdempotencyKey + " with another text. Ask it; if that had its effect, mark this as sent.", e.markSentCommand(ob)
+	case isContentRejected && last != nil && last.HTTPStatus == outcome.StatusTooLarge:
 		return "The text is too long for the receiver, and a replay sends the same again. Shorten title or description, then snooze the item for a " +
-			"minute: after that everybody is told anew, with the new text.", e.anew()
-	case aboutText && e.accepts(name):
+			"minute: after that everybody is told anew, with the new text.", e.renotifyCommand()
+	case isContentRejected && e.hasAcceptedAny(name):
 		return name + " accepts others, so it refuses this text, and a replay sends the same again. Change title or description, then snooze the " +
-			"item for a minute: after that everybody is told anew, with the new text.", e.anew()
+			"item for a minute: after that everybody is told anew, with the new text.", e.renotifyCommand()
 	case reason == outcome.ReasonRedirected && p != nil:
-		return "Correct the address: " + address(p) + ". Then send all that " + name + " did not get.", e.replayAll(name)
-	case keepsItsAnswer(ob, p):
-		return keptAnswer(ob), e.markSent(ob)
+		return "Correct the address: " + locateAddress(p) + ". Then send all that " + name + " did not get.", e.replayAllCommand(name)
+	case hasCachedFailure(ob, p):
+		return adviseOnCachedFailure(ob), e.markSentCommand(ob)
 	case last != nil && last.Reason == outcome.ReasonTimeout && p != nil:
-		return raiseTimeout(p) + " Then send all that it did not get.", e.replayAll(name)
+		return adviseLongerTimeout(p) + " Then send all that it did not get.", e.replayAllCommand(name)
 	}
-	return "Put the receiver right, then send all that " + name + " did not get, with the same keys.", e.replayAll(name)
+	return "Put the receiver right, then send all that " + name + " did not get, with the same keys.", e.replayAllCommand(name)
 }
 
-// accepts tells whether a provider is known to have accepted another notification.
-func (e explainer) accepts(provider string) bool {
+// hasAcceptedAny tells whether a provider is known to have accepted another notification.
+func (e explainer) hasAcceptedAny(provider string) bool {
 	for _, all := range [][]v1alpha1.NotificationOutbox{e.Outboxes, e.Others} {
 		for i := range all {
 			if all[i].Spec.ProviderName == provider && all[i].Status.SentTime != nil && all[i].Status.Attempts > 0 {

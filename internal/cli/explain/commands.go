@@ -12,53 +12,59 @@ import (
 
 // The kinds as commands name them: a short name may be another definition's.
 const (
-	workItems = "workitems.workitem.dev"
-	outboxes  = "notificationoutboxes.workitem.dev"
-	providers = "notificationproviders.workitem.dev"
+	workItemsResource = "workitems.workitem.dev"
+	outboxesResource  = "notificationoutboxes.workitem.dev"
+	providersResource = "notificationproviders.workitem.dev"
 )
 
-// operatorPods lists the operator's pods, wherever it is installed.
-const operatorPods = "kubectl get pods -A -l app.kubernetes.io/name=workitem-operator"
+// operatorPodsCommand lists the operator's pods, wherever it is installed.
+const operatorPodsCommand = "kubectl get pods -A -l app.kubernetes.io/name=workitem-operator"
 
-// plugin is a command of the plugin in the item's namespace.
-func (e explainer) plugin(words string) string {
-	return "kubectl workitem -n " + e.Item.Namespace + " " + words
+// pluginCommand is a command of the plugin in the item's namespace.
+func (e explainer) pluginCommand(args string) string {
+	return "kubectl workitem -n " + e.Item.Namespace + " " + args
 }
 
-// kubectl is a command of kubectl in the item's namespace.
-func (e explainer) kubectl(words string) string {
-	return "kubectl -n " + e.Item.Namespace + " " + words
+// kubectlCommand is a command of kubectl in the item's namespace.
+func (e explainer) kubectlCommand(args string) string {
+	return "kubectl -n " + e.Item.Namespace + " " + args
 }
 
-func (e explainer) complete() string { return e.plugin("complete " + e.Item.Name) }
+func (e explainer) completeCommand() string { return e.pluginCommand("complete " + e.Item.Name) }
 
-func (e explainer) snooze() string { return e.plugin("snooze " + e.Item.Name + " --for 24h") }
-
-func (e explainer) reopen() string {
-	return e.plugin("reopen " + e.Item.Name + " --until " + e.Now.Add(24*time.Hour).UTC().Format(time.RFC3339))
+func (e explainer) snoozeCommand() string {
+	return e.pluginCommand("snooze " + e.Item.Name + " --for 24h")
 }
 
-func (e explainer) timeline() string { return e.plugin("timeline " + e.Item.Name) }
-
-func (e explainer) test(provider string) string { return e.plugin("provider test " + provider) }
-
-func (e explainer) replay(ob *v1alpha1.NotificationOutbox) string {
-	return e.plugin("outbox replay " + ob.Name)
+func (e explainer) reopenCommand() string {
+	return e.pluginCommand("reopen " + e.Item.Name + " --until " + e.Now.Add(24*time.Hour).UTC().Format(time.RFC3339))
 }
 
-// replayAll sends all that a provider did not get.
-func (e explainer) replayAll(provider string) string {
-	return e.plugin("outbox replay --provider " + provider)
+func (e explainer) timelineCommand() string { return e.pluginCommand("timeline " + e.Item.Name) }
+
+func (e explainer) testProviderCommand(provider string) string {
+	return e.pluginCommand("provider test " + provider)
 }
 
-func (e explainer) markSent(ob *v1alpha1.NotificationOutbox) string {
-	return e.plugin("outbox resolve " + ob.Name + ` --mark sent --reason "the receiver has it"`)
+func (e explainer) replayCommand(ob *v1alpha1.NotificationOutbox) string {
+	return e.pluginCommand("outbox replay " + ob.Name)
 }
 
-// anew has everybody told again, with the text that the item has now.
-func (e explainer) anew() string { return e.plugin("snooze " + e.Item.Name + " --for 1m") }
+// replayAllCommand sends all that a provider did not get.
+func (e explainer) replayAllCommand(provider string) string {
+	return e.pluginCommand("outbox replay --provider " + provider)
+}
 
-func (e explainer) showProvider(name string) string {
+func (e explainer) markSentCommand(ob *v1alpha1.NotificationOutbox) string {
+	return e.pluginCommand("outbox resolve " + ob.Name + ` --mark sent --reason "the receiver has it"`)
+}
+
+// renotifyCommand has everybody told again, with the text that the item has now.
+func (e explainer) renotifyCommand() string {
+	return e.pluginCommand("snooze " + e.Item.Name + " --for 1m")
+}
+
+func (e explainer) describeProviderCommand(name string) string {
 	key := apiutil.ProviderKey(e.Item.Namespace, name)
-	return "kubectl -n " + key.Namespace + " describe " + providers + " " + key.Name
+	return "kubectl -n " + key.Namespace + " describe " + providersResource + " " + key.Name
 }

@@ -17,29 +17,29 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// delivery is the answer for a notification that has an outbox.
-func (e explainer) delivery(ob *v1alpha1.NotificationOutbox) Answer {
-	a := e.decide(ob)
-	a.Why += describeRecipients(&ob.Status)
-	a.Notification = snapshot.Label(ob.Spec.IdempotencyKey)
-	return a
+// explainOutbox is the answer for a notification that has an outbox.
+func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Answer {
+	finding := e.explainNextAction(ob)
+	finding.Why += describeRecipients(&ob.Status)
+	finding.Notification = snapshot.Label(ob.Spec.IdempotencyKey)
+	return finding
 }
 
-// decide asks what the dispatcher would do now.
-func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
+// explainNextAction asks what the dispatcher would do now.
+func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Answer {
 	f := outbox.Facts{Outbox: ob, Item: e.Item, IsItemLive: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
 	f.Quiet = outbox.QuietHours(e.Item, f.Provider, e.Provider)
 	if p := f.Provider; p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, e.Now) {
 		f.Pause = p.Status.Pause
 	}
 	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
-		return e.finished(ob)
+		return e.explainFinished(ob)
 	}
-	if lease := e.Claim(ob); e.borrowed(ob.Spec.ProviderName) && (lease == nil || !running(ob)) {
-		return e.lent(ob)
+	if lease := e.Claim(ob); e.isCrossNamespace(ob.Spec.ProviderName) && (lease == nil || !isAttemptInFlight(ob)) {
+		return e.explainCrossNamespace(ob)
 	}
 	if why := e.WhyUnread(v1alpha1.KindNotificationProvider); f.Provider == nil && why != "" {
-		return e.recorded(ob, ", which could not be read: "+why)
+		return e.explainFromStatus(ob, ", which could not be read: "+why)
 	}
 	d := outbox.Decide(f)
 	if why := e.WhyUnread(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
@@ -52,130 +52,130 @@ func (e explainer) decide(ob *v1alpha1.NotificationOutbox) Answer {
 	case outbox.Ignore:
 		return Answer{State: Deleting, Why: "The outbox is being deleted.", Next: "It is not sent.", Do: "Nothing."}
 	case outbox.ApplyDecision:
-		return e.deciding(ob)
+		return e.explainPendingDecision(ob)
 	case outbox.Block:
-		return e.heldUp(f, d)
+		return e.explainBlocked(f, d)
 	case outbox.Wait:
 		if d.Reason == v1alpha1.ReasonOutdated {
-			return e.outdated(ob)
+			return e.explainOutdated(ob)
 		}
-		return e.waiting(f)
+		return e.explainWaiting(f)
 	case outbox.Finish:
-		return e.ending(f, d)
+		return e.explainFinishing(f, d)
 	case outbox.Attempt:
-		return e.ready(f)
+		return e.explainReady(f)
 	case outbox.Confirm, outbox.Collect, outbox.Revive:
 	}
-	return e.finished(ob)
+	return e.explainFinished(ob)
 }
 
-// ending is the answer for what ends without another call. Whoever records that has to
+// explainFinishing is the answer for what ends without another call. Whoever records that has to
 // have the claim.
-func (e explainer) ending(f outbox.Facts, d outbox.Decision) Answer {
+func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Answer {
 	lease, end := e.Claim(f.Outbox), "It ends as "+string(d.Phase)+" ("+d.Reason+") "
-	if lease != nil && running(f.Outbox) {
-		a := e.calling(f, lease)
-		a.Next = end + "after that, unless the call is accepted."
-		return a
+	if lease != nil && isAttemptInFlight(f.Outbox) {
+		finding := e.explainInFlight(f, lease)
+		finding.Next = end + "after that, unless the call is accepted."
+		return finding
 	}
 	if lease != nil {
-		if s := e.standing(lease, f.Outbox); s.Action == claim.Wait {
-			a := e.reserved(f.Outbox, lease, e.Now.Add(s.After))
-			a.Next = end + "without another call, when the claim has run out at the latest."
-			return a
+		if s := e.evaluateClaim(lease, f.Outbox); s.Action == claim.Wait {
+			finding := e.explainIdleClaim(f.Outbox, lease, e.Now.Add(s.After))
+			finding.Next = end + "without another call, when the claim has run out at the latest."
+			return finding
 		}
 	}
-	return e.awaited("The notification has been due to end as "+string(d.Phase)+" ("+d.Reason+")", e.readySince(f))
+	return e.explainAwaitingOperator("The notification has been due to end as "+string(d.Phase)+" ("+d.Reason+")", e.readySince(f))
 }
 
-// finished is the answer for a notification that has ended.
-func (e explainer) finished(ob *v1alpha1.NotificationOutbox) Answer {
+// explainFinished is the answer for a notification that has ended.
+func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Answer {
 	st, name := &ob.Status, ob.Spec.ProviderName
-	a := Answer{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timeline()}
-	reason, words := delivered(ob)
+	finding := Answer{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timelineCommand()}
+	reason, message := readDeliveredCondition(ob)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
-		words = last.Message // Without the advice, which has a line of its own here.
+		message = last.Message // Without the advice, which has a line of its own here.
 	}
 	if st.FinishedTime != nil {
-		words = "at " + e.at(st.FinishedTime.Time) + ": " + words
+		message = "at " + e.formatTime(st.FinishedTime.Time) + ": " + message
 	}
 	switch st.Phase {
 	case v1alpha1.OutboxSent:
-		a.Why = name + " accepted it" + e.recipient(ob) + " at attempt " + strconv.Itoa(int(st.Attempts)) + ", " + words + "."
+		finding.Why = name + " accepted it" + e.describeLastRecipient(ob) + " at attempt " + strconv.Itoa(int(st.Attempts)) + ", " + message + "."
 		if reason == v1alpha1.ReasonMarkedSent {
-			a.Why = "It was marked as sent " + words + "."
+			finding.Why = "It was marked as sent " + message + "."
 		}
-		a.Do = "If nobody saw it, " + search(ob) + "."
+		finding.Do = "If nobody saw it, " + adviseWhereToLook(ob) + "."
 	case v1alpha1.OutboxDeadLettered:
-		a.Why = "The operator gave up (" + reason + ") " + words + "."
-		a.Next = "Nothing, until a person decides. The outbox is kept for the ttlAfterFinished of " + name + "."
-		a.Do, a.Command = e.buried(ob)
+		finding.Why = "The operator gave up (" + reason + ") " + message + "."
+		finding.Next = "Nothing, until a person decides. The outbox is kept for the ttlAfterFinished of " + name + "."
+		finding.Do, finding.Command = e.adviseOnDeadLetter(ob)
 	case v1alpha1.OutboxHeld:
-		a.Why = name + " may or may not have accepted the last attempt" + e.recipient(ob) + ", and its onAmbiguous is Hold; " + words + "."
-		a.Next = "Nothing, until a person decides."
-		a.Do = "To find out, " + search(ob) + ". If it is not there, send it again; if it is, mark it as sent."
-		a.Command = e.replay(ob)
+		finding.Why = name + " may or may not have accepted the last attempt" + e.describeLastRecipient(ob) + ", and its onAmbiguous is Hold; " + message + "."
+		finding.Next = "Nothing, until a person decides."
+		finding.Do = "To find out, " + adviseWhereToLook(ob) + ". If it is not there, send it again; if it is, mark it as sent."
+		finding.Command = e.replayCommand(ob)
 		switch {
 		case reason == v1alpha1.ReasonDuplicateLimitReached:
-			a.Why = name + " does not deduplicate requests, and the notification was held " + words + "."
-			a.Command = e.markSent(ob)
+			finding.Why = name + " does not deduplicate requests, and the notification was held " + message + "."
+			finding.Command = e.markSentCommand(ob)
 		case reason == outcome.ReasonKeyGone:
-			a.Why = "An incident stays open, " + words + "."
-			a.Do, a.Command = "Resolve it there, and mark this as sent.", e.markSent(ob)
-		case keepsItsAnswer(ob, e.Provider(name)):
-			a.Do, a.Command = keptAnswer(ob), e.markSent(ob)
+			finding.Why = "An incident stays open, " + message + "."
+			finding.Do, finding.Command = "Resolve it there, and mark this as sent.", e.markSentCommand(ob)
+		case hasCachedFailure(ob, e.Provider(name)):
+			finding.Do, finding.Command = adviseOnCachedFailure(ob), e.markSentCommand(ob)
 		}
 	case v1alpha1.OutboxSuperseded:
-		a.Why = "There was no more need to send it (" + reason + ") " + words + "."
+		finding.Why = "There was no more need to send it (" + reason + ") " + message + "."
 	case v1alpha1.OutboxPending:
 	}
 	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !lifecycle.IsActive(e.Item) &&
 		ob.Spec.Transition != v1alpha1.TransitionCleared {
-		a.Do, a.Command = "Nothing: the item has ended, so it would not be sent again.", e.timeline()
+		finding.Do, finding.Command = "Nothing: the item has ended, so it would not be sent again.", e.timelineCommand()
 	}
-	return a
+	return finding
 }
 
-// recipient says for whom the last attempt was, where a provider has more than one recipient.
-func (e explainer) recipient(ob *v1alpha1.NotificationOutbox) string {
+// describeLastRecipient says for whom the last attempt was, where a provider has more than one recipient.
+func (e explainer) describeLastRecipient(ob *v1alpha1.NotificationOutbox) string {
 	if last := ob.Status.LastAttempt; last != nil {
-		if who := e.Recipient(ob.Spec.ProviderName, last); who != "" {
-			return " for " + who
+		if recipient := e.Recipient(ob.Spec.ProviderName, last); recipient != "" {
+			return " for " + recipient
 		}
 	}
 	return ""
 }
 
-// delivered is what the condition Delivered says.
-func delivered(ob *v1alpha1.NotificationOutbox) (reason, words string) {
+// readDeliveredCondition is what the condition Delivered says.
+func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message string) {
 	c := apiutil.DeliveredCondition(&ob.Status)
 	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
 }
 
-// recorded is the answer when the provider is not known, which why explains: what the dispatcher wrote
+// explainFromStatus is the answer when the provider is not known, which why explains: what the dispatcher wrote
 // down last.
-func (e explainer) recorded(ob *v1alpha1.NotificationOutbox, why string) Answer {
-	a := Answer{
+func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string) Answer {
+	finding := Answer{
 		State: Unknown,
 		Next:  "That depends on the NotificationProvider " + ob.Spec.ProviderName + why + ".",
 		Do:    "Ask for the permission, or ask somebody who has it.", Why: "The operator has recorded nothing about it yet.",
 	}
-	if reason, words := delivered(ob); len(ob.Status.Conditions) > 0 {
-		a.State, a.Why = State(reason), "The operator recorded "+reason+": "+words+"."
+	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
+		finding.State, finding.Why = State(reason), "The operator recorded "+reason+": "+message+"."
 	}
 	if next := ob.Status.NextAttemptTime; next != nil && next.After(e.Now) {
-		a.Next = "The next attempt is due at " + e.at(next.Time) + ". " + a.Next
-		return a.when(next.Time)
+		finding.Next = "The next attempt is due at " + e.formatTime(next.Time) + ". " + finding.Next
+		return finding.withTime(next.Time)
 	}
-	return a
+	return finding
 }
 
-func (e explainer) deciding(ob *v1alpha1.NotificationOutbox) Answer {
-	asked := outbox.ReadDecision(ob)
-	a := Answer{
-		State: Deciding, Why: asked.By + " decided " + string(asked.Action) + ", and the operator has not carried it out yet.",
+func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Answer {
+	decision := outbox.ReadDecision(ob)
+	finding := Answer{
+		State: Deciding, Why: decision.By + " decided " + string(decision.Action) + ", and the operator has not carried it out yet.",
 		Next: "It does, or refuses with an Event that says why, as soon as a replica has the claim.",
-		Do:   "If this stays so, look for the operator.", Command: operatorPods,
+		Do:   "If this stays so, look for the operator.", Command: operatorPodsCommand,
 	}
-	return a
+	return finding
 }

@@ -25,28 +25,28 @@ import (
 
 func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
 	t.Parallel()
-	unclear := late(hook().Obj())
+	unclear := newOverdueStage(makeWebhookProvider().Obj())
 	for range 3 {
-		unclear.Call(here, "hook", outcome.Unanswered(outcome.ReasonUnclearAnswer, "HTML"), 0)
+		unclear.Call(replicaA, "hook", outcome.Unanswered(outcome.ReasonUnclearAnswer, "HTML"), 0)
 	}
-	relay := hook().Type(v1alpha1.ProviderEmail).Obj()
+	relay := makeWebhookProvider().Type(v1alpha1.ProviderEmail).Obj()
 	relay.Spec.Email = &v1alpha1.EmailProvider{Auth: &v1alpha1.EmailAuth{Username: "work"}}
 	for name, tc := range map[string]struct {
 		stage            *stage.Stage
 		why, do, history string
 	}{
 		"deferred recipient": {
-			late(hook().Obj()).Call(here, "hook", stage.PartialResult(outcome.RecipientDeferred), 0),
+			newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", stage.PartialResult(outcome.RecipientDeferred), 0),
 			"Accepted: ada@x.test. Deferred: bob@x.test.", "only the deferred", "only some recipients (RecipientsDeferred)",
 		},
 		"rejected recipient": {
-			late(hook().Obj()).Call(here, "hook", stage.PartialResult(outcome.RecipientRejected), 0),
+			newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", stage.PartialResult(outcome.RecipientRejected), 0),
 			"Rejected: bob@x.test.", "spec.email.to", "only some recipients (PartiallyDelivered)",
 		},
 		"duplicate limit":   {unclear, "does not deduplicate", "mark it as sent", "DuplicateLimitReached"},
-		"password rejected": {late(relay).Call(here, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
+		"password rejected": {newOverdueStage(relay).Call(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
 	} {
-		if got := answer(t, explain.Of(&tc.stage.Dossier), first); !strings.Contains(got.Why, tc.why) || !strings.Contains(got.Do, tc.do) {
+		if got := getFinding(t, explain.Of(&tc.stage.Dossier), firstNotification); !strings.Contains(got.Why, tc.why) || !strings.Contains(got.Do, tc.do) {
 			t.Errorf("%s: got %+v", name, got)
 		}
 		if got := fmt.Sprint(timeline.Of(&tc.stage.Dossier)); !strings.Contains(got, tc.history) {
@@ -58,8 +58,8 @@ func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
 func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
 	t.Parallel()
 	for reason, s := range map[string]*stage.Stage{
-		v1alpha1.ReasonWaitingForRateLimit: late(hook().Obj()),
-		v1alpha1.ReasonQuietHours:          late(hook().With(wrappers.Quiet("08:00", "13:00")).Obj()).Dispatch("hook"),
+		v1alpha1.ReasonWaitingForRateLimit: newOverdueStage(makeWebhookProvider().Obj()),
+		v1alpha1.ReasonQuietHours:          newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "13:00")).Obj()).Dispatch("hook"),
 	} {
 		s.Wait(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}}
 		ob := s.To("hook")
@@ -67,7 +67,7 @@ func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
 		if got := apiutil.DeliveredCondition(&ob.Status).Reason; got != reason {
 			t.Errorf("Delivered has the reason %s, want %s", got, reason)
 		}
-		if got := answer(t, explain.Of(&s.Dossier), first); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {
+		if got := getFinding(t, explain.Of(&s.Dossier), firstNotification); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {
 			t.Errorf("%s: got %+v", reason, got)
 		}
 		if got := fmt.Sprint(timeline.Of(&s.Dossier)); !strings.Contains(got, v1alpha1.ReasonWaitingForRateLimit) {

@@ -105,20 +105,20 @@ type explainer struct{ *snapshot.Dossier }
 // Of explains an item.
 func Of(d *snapshot.Dossier) Explanation {
 	e := explainer{d}
-	answers := []Answer{e.item()}
-	told := map[string]bool{}
+	findings := []Answer{e.explainItem()}
+	hasIntent := map[string]bool{}
 	for i := range d.Item.Status.Notifications {
 		in := &d.Item.Status.Notifications[i]
-		told[in.OutboxName] = true
-		answers = append(answers, e.intent(in))
+		hasIntent[in.OutboxName] = true
+		findings = append(findings, e.explainIntent(in))
 	}
 	for i := range d.Outboxes {
 		// Of a former occurrence, or made by hand.
-		if ob := &d.Outboxes[i]; !told[ob.Name] && ob.Spec.WorkItemRef.UID == d.Item.UID && open(ob) {
-			answers = append(answers, e.delivery(ob))
+		if ob := &d.Outboxes[i]; !hasIntent[ob.Name] && ob.Spec.WorkItemRef.UID == d.Item.UID && isPendingOrHeld(ob) {
+			findings = append(findings, e.explainOutbox(ob))
 		}
 	}
-	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Answers: answers, Unread: d.Unread}
+	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Answers: findings, Unread: d.Unread}
 }
 
 // NeedsOthers tells whether an explanation would say more if the dossier had the outboxes
@@ -132,45 +132,45 @@ func (x *Explanation) NeedsOthers() bool {
 	return false
 }
 
-// at is a time in words: when, and how far from now.
-func (e explainer) at(t time.Time) string {
-	words := t.UTC().Format(time.RFC3339)
+// formatTime is a time in words: when, and how far from now.
+func (e explainer) formatTime(t time.Time) string {
+	text := t.UTC().Format(time.RFC3339)
 	switch d := t.Sub(e.Now); {
 	case d.Round(time.Second) > 0:
-		return words + ", in " + duration.HumanDuration(d.Round(time.Second))
+		return text + ", in " + duration.HumanDuration(d.Round(time.Second))
 	case d > 0:
-		return words + ", in a moment"
+		return text + ", in a moment"
 	}
-	return words + ", " + duration.HumanDuration(e.Now.Sub(t)) + " ago"
+	return text + ", " + duration.HumanDuration(e.Now.Sub(t)) + " ago"
 }
 
-func (a Answer) when(t time.Time) Answer {
+func (a Answer) withTime(t time.Time) Answer {
 	a.Time = &metav1.Time{Time: t.UTC()}
 	return a
 }
 
-// patience is how long an operator may take to look at something before it is said that
+// reconcileGracePeriod is how long an operator may take to look at something before it is said that
 // none does. It normally takes less than a second.
-const patience = 15 * time.Second
+const reconcileGracePeriod = 15 * time.Second
 
-// awaited is the answer for what an operator has to do: in a moment, or, since it has had
+// explainAwaitingOperator is the answer for what an operator has to do: in a moment, or, since it has had
 // its time, because there is none.
-func (e explainer) awaited(what string, since time.Time) Answer {
-	if e.Now.Sub(since) < patience {
+func (e explainer) explainAwaitingOperator(what string, since time.Time) Answer {
+	if e.Now.Sub(since) < reconcileGracePeriod {
 		return Answer{
-			State: Expected, Why: what + " since " + e.at(since) + ".",
+			State: Expected, Why: what + " since " + e.formatTime(since) + ".",
 			Next: "The operator does it, normally within a second.", Do: "Nothing; look again in a moment.",
 		}
 	}
 	return Answer{
 		State:   NotWatched,
-		Why:     what + " since " + e.at(since) + ": no operator runs, or none watches the namespace " + e.Item.Namespace + ".",
+		Why:     what + " since " + e.formatTime(since) + ": no operator runs, or none watches the namespace " + e.Item.Namespace + ".",
 		Next:    "Nothing happens until an operator runs and watches the namespace. It then catches up, and nothing is lost.",
 		Do:      "Look for the operator, and in its log for errors; its flag --watch-namespaces may leave this namespace out.",
-		Command: operatorPods,
+		Command: operatorPodsCommand,
 	}
 }
 
-func open(ob *v1alpha1.NotificationOutbox) bool {
+func isPendingOrHeld(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.Phase == "" || ob.Status.Phase == v1alpha1.OutboxPending || ob.Status.Phase == v1alpha1.OutboxHeld
 }

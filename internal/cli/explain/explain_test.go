@@ -25,35 +25,35 @@ import (
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 const (
-	first = "hook/overdue-1"
-	here  = "here_11111111-2222"
-	there = "there_33333333-4444"
+	firstNotification = "hook/overdue-1"
+	replicaA          = "here_11111111-2222"
+	replicaB          = "there_33333333-4444"
 )
 
-func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
+func makeWebhookProvider() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
-func renew() *wrappers.WorkItem {
+func makeItem() *wrappers.WorkItem {
 	return wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook")
 }
 
-// late is a stage on which the item has just become overdue.
-func late(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
-	return stage.New(noon.Add(-time.Hour), renew().Obj(), providers...).Pass().Wait(time.Hour).Pass()
+// newOverdueStage is a stage on which the item has just become overdue.
+func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
+	return stage.New(noon.Add(-time.Hour), makeItem().Obj(), providers...).Pass().Wait(time.Hour).Pass()
 }
 
-func unavailable(after time.Duration) outcome.Result { return httpcall.FromAnswer(503, after) }
+func unavailableResult(after time.Duration) outcome.Result { return httpcall.FromAnswer(503, after) }
 
-// neighbour is the outbox of another item, with its claim if there is one.
-func neighbour(s *stage.Stage, name string, call func(*stage.Stage)) {
-	other := stage.New(s.Now.Add(-time.Minute), wrappers.MakeWorkItem(name, "ops").Due(s.Now.Add(-time.Minute)).Notify("hook").Obj(), hook().Obj())
+// addOtherOutbox is the outbox of another item, with its claim if there is one.
+func addOtherOutbox(s *stage.Stage, name string, call func(*stage.Stage)) {
+	other := stage.New(s.Now.Add(-time.Minute), wrappers.MakeWorkItem(name, "ops").Due(s.Now.Add(-time.Minute)).Notify("hook").Obj(), makeWebhookProvider().Obj())
 	other.Pass()
 	call(other)
 	s.Others = append(s.Others, *other.To("hook"))
 	s.Leases = append(s.Leases, other.Leases...)
 }
 
-// snoozed puts an item off until one o'clock.
-func snoozed(item *v1alpha1.WorkItem) {
+// snoozeItem puts an item off until one o'clock.
+func snoozeItem(item *v1alpha1.WorkItem) {
 	item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)}
 }
 
@@ -73,15 +73,15 @@ func TestEachStateIsExplained(t *testing.T) {
 			want:  explain.NoDueTime, at: -1, says: "kubectl workitem -n ops snooze renew",
 		},
 		"not yet due": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass(),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass(),
 			want:  explain.NotDue, says: "due at 2026-12-01T12:00:00Z, in 60m. It becomes overdue then; hook will be notified.",
 		},
 		"not yet due, and the name of a later one is misspelt": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Escalate(time.Hour, "hook", "pagr").Obj(), hook().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Pass(),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Pass(),
 			want:  explain.NotDue, says: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
 		"just created, and a name is misspelt": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Notify("pagr").Obj(), hook().Obj(), wrappers.MakeProvider("pager", "ops").Obj()),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()),
 			want:  explain.Expected, at: -1, says: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
 		"no due time, and a name is misspelt": {
@@ -89,24 +89,24 @@ func TestEachStateIsExplained(t *testing.T) {
 			want:  explain.NoDueTime, at: -1, says: "There is one called pager.",
 		},
 		"no operator looks, and a name is misspelt": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Wait(30 * time.Minute),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Wait(30 * time.Minute),
 			want:  explain.NotWatched, at: -1, says: "There is one called pager.",
 		},
 		"overdue, and the name of a later one is misspelt": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Escalate(time.Hour, "hook", "pagr").Obj(), hook().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).
 				Pass().Wait(time.Hour).Pass(),
 			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, says: "There is one called pager.",
 		},
 		"overdue, without escalations": {
-			stage: late(hook().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, says: "Nothing, until somebody answers.",
+			stage: newOverdueStage(makeWebhookProvider().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, says: "Nothing, until somebody answers.",
 		},
 		"not yet due, and the provider does not exist": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Obj()).Pass(),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Pass(),
 			want:  explain.NotDue, says: "as soon as the NotificationProvider exists: hook",
 		},
 		"due earlier than before": {
 			stage: func() *stage.Stage {
-				s := stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass().Wait(time.Minute)
+				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Wait(time.Minute)
 				s.Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(-30 * time.Minute)} })
 				s.Item.ManagedFields[0].FieldsV1 = metav1.NewFieldsV1(`{"f:spec":{"f:title":{}}}`)
 				s.Wrote(s.Item, "kubectl-patch", "", `{"f:spec":{"f:dueTime":{}}}`)
@@ -115,12 +115,12 @@ func TestEachStateIsExplained(t *testing.T) {
 			want: explain.NotDue, at: -30 * time.Minute, says: "The item is due at 2026-12-01T11:30:00Z",
 		},
 		"snoozed when it was overdue": {
-			stage: late(hook().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Pass(),
 			want:  explain.Snoozed, at: time.Hour, says: "moved to 2026-12-01T13:00:00Z",
 		},
 		"snoozed by an earlier version of the plugin": {
 			stage: func() *stage.Stage {
-				s := stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass().Wait(time.Minute)
+				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Wait(time.Minute)
 				s.Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
 				s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{}}}`)
 				return s.Pass()
@@ -128,15 +128,15 @@ func TestEachStateIsExplained(t *testing.T) {
 			want: explain.Snoozed, at: time.Hour, says: "moved to 2026-12-01T13:00:00Z",
 		},
 		"put off": {
-			stage: late(hook().Obj()).Change(snoozed).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Change(snoozeItem).Pass(),
 			want:  explain.Snoozed, at: time.Hour, says: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
 		},
 		"put off before there was an outbox": {
-			stage: late().Change(snoozed), about: first, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "The item was put off",
+			stage: newOverdueStage().Change(snoozeItem), about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "The item was put off",
 		},
 		"the provider's expression does not compile": {
 			stage: func() *stage.Stage {
-				s, p := late(), hook().Obj()
+				s, p := newOverdueStage(), makeWebhookProvider().Obj()
 				p.Status.Conditions = []metav1.Condition{{
 					Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, ObservedGeneration: p.Generation,
 					Reason: v1alpha1.ReasonExpressionInvalid, Message: "spec.text cannot be used: undefined field 'titel'",
@@ -144,18 +144,18 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Providers = append(s.Providers, *p)
 				return s
 			}(),
-			about: first, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, says: "Spec.text cannot be used: undefined field 'titel'.",
+			about: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, says: "Spec.text cannot be used: undefined field 'titel'.",
 		},
 		"taken out of the item before there was an outbox": {
-			stage: late().Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
-			about: first, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "does not name hook any more",
+			stage: newOverdueStage().Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
+			about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "does not name hook any more",
 		},
 		"completed": {
-			stage: late(hook().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
 			want:  explain.State(v1alpha1.PhaseCompleted), at: -1, says: "kubectl workitem -n ops reopen renew",
 		},
 		"overdue, and escalated later": {
-			stage: stage.New(noon, renew().Escalate(2*time.Hour, "pager").Obj(), hook().Obj()).Pass(),
+			stage: stage.New(noon, makeItem().Escalate(2*time.Hour, "pager").Obj(), makeWebhookProvider().Obj()).Pass(),
 			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, says: "It escalates at 2026-12-01T14:00:00Z",
 		},
 		"overdue, and nobody to notify": {
@@ -163,243 +163,243 @@ func TestEachStateIsExplained(t *testing.T) {
 			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, says: "names nobody to notify",
 		},
 		"just created": {
-			stage: stage.New(noon, renew().Obj(), hook().Obj()).Wait(time.Second),
+			stage: stage.New(noon, makeItem().Obj(), makeWebhookProvider().Obj()).Wait(time.Second),
 			want:  explain.Expected, at: -1,
 		},
 		"the namespace is not watched": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Wait(time.Minute),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Wait(time.Minute),
 			want:  explain.NotWatched, at: -1, says: "since 2026-12-01T11:00:00Z, 60s ago: no operator runs, or none watches the namespace ops",
 		},
 		"the operator stopped before the item was due": {
-			stage: stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass().Wait(2 * time.Hour),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Wait(2 * time.Hour),
 			want:  explain.NotWatched, at: -1, says: "since 2026-12-01T12:00:00Z, 60m ago",
 		},
 
 		"the provider does not exist": {
-			stage: late(), about: first, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1, says: "kubectl -n ops get notificationproviders.workitem.dev",
+			stage: newOverdueStage(), about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1, says: "kubectl -n ops get notificationproviders.workitem.dev",
 		},
 		"the provider was deleted": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.Providers = nil
 				return s
 			}(),
-			about: first, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1,
+			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1,
 		},
 		"a Secret does not exist": {
-			stage: late(hook().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "the Secret hook does not exist").Obj()).Dispatch("hook"),
-			about: first, want: explain.State(v1alpha1.ReasonSecretNotFound), at: -1, says: "The Secret hook does not exist.",
+			stage: newOverdueStage(makeWebhookProvider().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "the Secret hook does not exist").Obj()).Dispatch("hook"),
+			about: firstNotification, want: explain.State(v1alpha1.ReasonSecretNotFound), at: -1, says: "The Secret hook does not exist.",
 		},
 		"the provider is suspended": {
-			stage: late(hook().Suspend().Obj()).Dispatch("hook"),
-			about: first, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: `patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'`,
+			stage: newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook"),
+			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: `patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'`,
 		},
 		"the provider has quiet hours": {
-			stage: late(hook().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
-			about: first, want: explain.State(v1alpha1.ReasonQuietHours), at: 2 * time.Hour, says: "Quiet hours delay it until 2026-12-01T14:00:00Z.",
+			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
+			about: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: 2 * time.Hour, says: "Quiet hours delay it until 2026-12-01T14:00:00Z.",
 		},
 		"the provider's quiet hours never end": {
-			stage: late(hook().With(wrappers.Quiet("00:00", "24:00")).Obj()).Dispatch("hook"),
-			about: first, want: explain.State(v1alpha1.ReasonQuietHours), at: -1,
+			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("00:00", "24:00")).Obj()).Dispatch("hook"),
+			about: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: -1,
 			says: "Nothing, until spec.quiet of hook is changed. The wait does not count towards its deadline. Leave a time in spec.quiet that is not quiet, or remove it. " +
 				"kubectl -n ops edit notificationproviders.workitem.dev hook",
 		},
 		"quiet hours are over, and there is newer news": {
-			stage: late(hook().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook").
+			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook").
 				Change(wrappers.Escalate(time.Hour, "hook")).Wait(time.Hour).Pass().Wait(time.Hour),
-			about: first, want: explain.State(v1alpha1.ReasonOutdated), at: -1, says: "a later notification tells hook more by now",
+			about: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, says: "a later notification tells hook more by now",
 		},
 		"the credential is wrong": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(401), 0),
-			about: first, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, says: "hook is not called (Unauthorized)",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(401), 0),
+			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, says: "hook is not called (Unauthorized)",
 		},
 		"completed after a lost answer": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Wait(30 * time.Second).
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(500), 0).Wait(30 * time.Second).
 				Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
-			about: first, want: explain.Claimed, at: time.Minute, says: "without another call",
+			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "without another call",
 		},
 		"given up, and completed": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0).
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0).
 				Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
-			about: first, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "it would not be sent again",
+			about: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "it would not be sent again",
 		},
 		"the deadline comes before the next attempt": {
-			stage: late(hook().Retry(time.Second, time.Hour, time.Hour).Obj()).Call(here, "hook", unavailable(0), 0),
-			about: first, want: explain.BackingOff, at: time.Second, says: "No further attempt is made",
+			stage: newOverdueStage(makeWebhookProvider().Retry(time.Second, time.Hour, time.Hour).Obj()).Call(replicaA, "hook", unavailableResult(0), 0),
+			about: firstNotification, want: explain.BackingOff, at: time.Second, says: "No further attempt is made",
 		},
 		"claims cannot be read": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "you lack a permission"}}
 				return s
 			}(),
-			about: first, want: explain.Unknown, at: -1, says: "you lack a permission",
+			about: firstNotification, want: explain.Unknown, at: -1, says: "you lack a permission",
 		},
 		"the endpoint is gone": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(410), 0),
-			about: first, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, says: "once the provider or its Secret is corrected",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(410), 0),
+			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, says: "once the provider or its Secret is corrected",
 		},
 		"throttled by Retry-After": {
-			stage: late(hook().Obj()).Call(here, "hook", unavailable(5*time.Minute), 0),
-			about: first, want: explain.Throttled, at: 5 * time.Minute, says: "hook asked to be left alone until 2026-12-01T12:05:00Z",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", unavailableResult(5*time.Minute), 0),
+			about: firstNotification, want: explain.Throttled, at: 5 * time.Minute, says: "hook asked to be left alone until 2026-12-01T12:05:00Z",
 		},
 		"throttled by maxInFlight": {
 			stage: func() *stage.Stage {
-				s := late(hook().MaxInFlight(2).Obj())
+				s := newOverdueStage(makeWebhookProvider().MaxInFlight(2).Obj())
 				for _, other := range []string{"a", "b"} {
-					neighbour(s, other, func(o *stage.Stage) { o.Wait(time.Minute).Begin(here, "hook") })
+					addOtherOutbox(s, other, func(o *stage.Stage) { o.Wait(time.Minute).Begin(replicaA, "hook") })
 				}
 				return s
 			}(),
-			about: first, want: explain.SlotsFull, at: -1, says: "here_11111111 has 2 calls to hook under way",
+			about: firstNotification, want: explain.SlotsFull, at: -1, says: "here_11111111 has 2 calls to hook under way",
 		},
 		"the circuit breaker is open": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				for n := range 10 {
-					neighbour(s, string(rune('a'+n)), func(o *stage.Stage) { o.Call(here, "hook", httpcall.FromStatus(500), time.Minute) })
+					addOtherOutbox(s, string(rune('a'+n)), func(o *stage.Stage) { o.Call(replicaA, "hook", httpcall.FromStatus(500), time.Minute) })
 				}
 				return s
 			}(),
-			about: first, want: explain.BreakerOpen, at: 15 * time.Second, says: "The last 10 calls of here_11111111 to hook failed",
+			about: firstNotification, want: explain.BreakerOpen, at: 15 * time.Second, says: "The last 10 calls of here_11111111 to hook failed",
 		},
 		"nine failures open no circuit breaker": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				for n := range 9 {
-					neighbour(s, string(rune('a'+n)), func(o *stage.Stage) { o.Call(here, "hook", httpcall.FromStatus(500), time.Minute) })
+					addOtherOutbox(s, string(rune('a'+n)), func(o *stage.Stage) { o.Call(replicaA, "hook", httpcall.FromStatus(500), time.Minute) })
 				}
 				return s
 			}(),
-			about: first, want: explain.Expected, at: -1,
+			about: firstNotification, want: explain.Expected, at: -1,
 		},
 		"backing off": {
-			stage: late(hook().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).Call(here, "hook", httpcall.FromStatus(425), 0),
-			about: first, want: explain.BackingOff, at: 30 * time.Second, says: "Attempt 1 was Rejected (TooEarly)",
+			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).Call(replicaA, "hook", httpcall.FromStatus(425), 0),
+			about: firstNotification, want: explain.BackingOff, at: 30 * time.Second, says: "Attempt 1 was Rejected (TooEarly)",
 		},
 		"claimed by another": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
-				s.Begin(here, "hook")
+				s := newOverdueStage(makeWebhookProvider().Obj())
+				s.Begin(replicaA, "hook")
 				return s.Wait(10 * time.Second)
 			}(),
-			about: first, want: explain.Claimed, at: time.Minute, says: "here_11111111 has the claim",
+			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "here_11111111 has the claim",
 		},
 		"claimed by a replica that has stopped": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
-				s.Begin(here, "hook")
+				s := newOverdueStage(makeWebhookProvider().Obj())
+				s.Begin(replicaA, "hook")
 				return s.Wait(2 * time.Minute)
 			}(),
-			about: first, want: explain.ClaimLeft, at: -1, says: "it has probably stopped in the middle of a call",
+			about: firstNotification, want: explain.ClaimLeft, at: -1, says: "it has probably stopped in the middle of a call",
 		},
 		"the claim is refused": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.To("hook").Status = wrappers.MakeOutbox("x", "ops").Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused).Obj().Status
 				return s
 			}(),
-			about: first, want: explain.State(v1alpha1.ReasonClaimRefused), at: -1,
+			about: firstNotification, want: explain.State(v1alpha1.ReasonClaimRefused), at: -1,
 		},
 		"no dispatcher": {
-			stage: late(hook().Obj()).Wait(time.Minute), about: first, want: explain.NotWatched, at: -1, says: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Wait(time.Minute), about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
 		},
 		"no more wanted, and not ended yet": {
-			stage: late(hook().Obj()).Wait(time.Minute).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
-			about: first, want: explain.NotWatched, at: -1, says: "The notification has been due to end as Superseded (WorkItemCompleted)",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Wait(time.Minute).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
+			about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been due to end as Superseded (WorkItemCompleted)",
 		},
 		"no more wanted, and being called": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
-				s.Begin(here, "hook")
+				s := newOverdueStage(makeWebhookProvider().Obj())
+				s.Begin(replicaA, "hook")
 				return s.Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
 			}(),
-			about: first, want: explain.Claimed, at: time.Minute, says: "unless the call is accepted",
+			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "unless the call is accepted",
 		},
-		"to be sent in a moment": {stage: late(hook().Obj()), about: first, want: explain.Expected, at: -1},
+		"to be sent in a moment": {stage: newOverdueStage(makeWebhookProvider().Obj()), about: firstNotification, want: explain.Expected, at: -1},
 
 		"held": {
-			stage: late(hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", outcome.Unanswered(outcome.ReasonTimeout, "late"), 0),
-			about: first, want: explain.State(v1alpha1.OutboxHeld), at: -1, says: "kubectl workitem -n ops outbox replay renew-overdue-1-",
+			stage: newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(replicaA, "hook", outcome.Unanswered(outcome.ReasonTimeout, "late"), 0),
+			about: firstNotification, want: explain.State(v1alpha1.OutboxHeld), at: -1, says: "kubectl workitem -n ops outbox replay renew-overdue-1-",
 		},
 		"dead-lettered": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0),
-			about: first, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "The operator gave up (Refused)",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0),
+			about: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "The operator gave up (Refused)",
 		},
 		"a decision is on its way": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0)
+				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0)
 				s.To("hook").Annotations = map[string]string{
 					v1alpha1.AnnotationDecision: "Replay", v1alpha1.AnnotationDecisionReason: "mended", v1alpha1.AnnotationDecisionBy: "anna",
 				}
 				return s
 			}(),
-			about: first, want: explain.Deciding, at: -1, says: "anna decided Replay",
+			about: firstNotification, want: explain.Deciding, at: -1, says: "anna decided Replay",
 		},
 		"superseded": {
-			stage: late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Pass(),
-			about: first, want: explain.State(v1alpha1.OutboxSuperseded), at: -1, says: "WorkItemCompleted",
+			stage: newOverdueStage(makeWebhookProvider().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Pass(),
+			about: firstNotification, want: explain.State(v1alpha1.OutboxSuperseded), at: -1, says: "WorkItemCompleted",
 		},
 		"sent": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass(),
-			about: first, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it at attempt 1",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass(),
+			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it at attempt 1",
 		},
 		"sent, to a recipient of the assignee": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass()
 				s.To("hook").Status.LastAttempt.Recipient, s.To("hook").Spec.Payload.Format = "U0ADA", v1alpha1.ProviderSlack
 				return s
 			}(),
-			about: first, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it for U0ADA at attempt 1",
+			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it for U0ADA at attempt 1",
 		},
 		"sent to a channel, which has no key to ask for": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass()
 				s.To("hook").Spec.Payload.Format = v1alpha1.ProviderSlack
 				return s
 			}(),
-			about: first, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "If nobody saw it, look for it in Slack",
+			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "If nobody saw it, look for it in Slack",
 		},
 		"sent, and collected": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Collect(),
-			about: first, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "there is no outbox for it",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass().Collect(),
+			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "there is no outbox for it",
 		},
 		"the name is taken": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.To("hook").Spec.WorkItemRef.UID = "another"
 				return s.Pass()
 			}(),
-			about: first, want: explain.State(v1alpha1.ReasonOutboxNameTaken), at: -1, says: "kubectl -n ops delete notificationoutboxes.workitem.dev renew-overdue-1-",
+			about: firstNotification, want: explain.State(v1alpha1.ReasonOutboxNameTaken), at: -1, says: "kubectl -n ops delete notificationoutboxes.workitem.dev renew-overdue-1-",
 		},
 		"the provider cannot be read": {
 			stage: func() *stage.Stage {
-				s := late(hook().Suspend().Obj()).Dispatch("hook")
+				s := newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook")
 				s.Providers, s.Unread = nil, []snapshot.Unread{{Kind: v1alpha1.KindNotificationProvider, Cause: "you lack a permission"}}
 				return s
 			}(),
-			about: first, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: "could not be read: you lack a permission",
+			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: "could not be read: you lack a permission",
 		},
 		"outboxes cannot be read": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj())
+				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.Outboxes, s.Unread = nil, []snapshot.Unread{{Kind: v1alpha1.KindNotificationOutbox, Cause: "you lack a permission"}}
 				return s
 			}(),
-			about: first, want: explain.Unknown, at: -1, says: "you lack a permission",
+			about: firstNotification, want: explain.Unknown, at: -1, says: "you lack a permission",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := answer(t, explain.Of(&tc.stage.Dossier), tc.about)
+			got := getFinding(t, explain.Of(&tc.stage.Dossier), tc.about)
 			if got.State != tc.want {
 				t.Errorf("the state is %s, want %s: %+v", got.State, tc.want, got)
 			}
 			if tc.at == -1 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
 				t.Errorf("the time is %v, want %s after noon: %+v", got.Time, tc.at, got)
 			}
-			if words := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); !strings.Contains(words, tc.says) {
-				t.Errorf("%q is not said: %s", tc.says, words)
+			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); !strings.Contains(text, tc.says) {
+				t.Errorf("%q is not said: %s", tc.says, text)
 			}
 			for _, sentence := range []string{got.Why, got.Next, got.Do} {
 				if !strings.HasSuffix(sentence, ".") || strings.HasSuffix(sentence, "..") {
@@ -410,9 +410,9 @@ func TestEachStateIsExplained(t *testing.T) {
 	}
 }
 
-func TestWhatTellsThatAnItemIsDoneIsExplained(t *testing.T) {
+func TestClearedNotificationIsExplained(t *testing.T) {
 	t.Parallel()
-	told := hook().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 	done := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }
 	gone := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: "the incident x has another key"}
 	accepted := httpcall.FromStatus(200)
@@ -423,43 +423,43 @@ func TestWhatTellsThatAnItemIsDoneIsExplained(t *testing.T) {
 	}{
 		"not before what it takes back": {
 			stage: func() *stage.Stage {
-				s := late(told.Obj())
-				s.Begin(here, "hook")
+				s := newOverdueStage(provider.Obj())
+				s.Begin(replicaA, "hook")
 				return s.Change(done).Pass()
 			}(),
 			want: explain.State(v1alpha1.NotificationPending), says: "It is about hook/overdue-1, and must not come first.",
 		},
 		"to be sent in a moment": {
-			stage: late(told.Obj()).Call(here, "hook", accepted, 0).Change(done).Pass(), want: explain.Expected, says: "ready to be sent",
+			stage: newOverdueStage(provider.Obj()).Call(replicaA, "hook", accepted, 0).Change(done).Pass(), want: explain.Expected, says: "ready to be sent",
 		},
 		"dead-lettered": {
-			stage: late(told.Obj()).Call(here, "hook", accepted, 0).Change(done).Pass().Call(here, "hook", httpcall.FromStatus(413), 0),
+			stage: newOverdueStage(provider.Obj()).Call(replicaA, "hook", accepted, 0).Change(done).Pass().Call(replicaA, "hook", httpcall.FromStatus(413), 0),
 			want:  explain.State(v1alpha1.OutboxDeadLettered), says: "outbox replay --provider hook",
 		},
 		"an incident that cannot be resolved": {
-			stage: late(told.Obj()).Call(here, "hook", accepted, 0).Change(done).Pass().Call(here, "hook", gone, 0),
+			stage: newOverdueStage(provider.Obj()).Call(replicaA, "hook", accepted, 0).Change(done).Pass().Call(replicaA, "hook", gone, 0),
 			want:  explain.State(v1alpha1.OutboxHeld), says: "the incident x has another key. Nothing, until a person decides. Resolve it there",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := answer(t, explain.Of(&tc.stage.Dossier), "hook/cleared-1-1")
-			if words := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); got.State != tc.want || !strings.Contains(words, tc.says) {
-				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, words, tc.want, tc.says)
+			got := getFinding(t, explain.Of(&tc.stage.Dossier), "hook/cleared-1-1")
+			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); got.State != tc.want || !strings.Contains(text, tc.says) {
+				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
 			}
 		})
 	}
 }
 
-func TestWhatIsAheadIsExplained(t *testing.T) {
+func TestUpcomingNotificationsAreExplained(t *testing.T) {
 	t.Parallel()
-	insisting := func() *v1alpha1.WorkItem {
-		item := renew().Escalate(90*time.Minute, "boss").Obj()
+	makeRepeatingItem := func() *v1alpha1.WorkItem {
+		item := makeItem().Escalate(90*time.Minute, "boss").Obj()
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "2h"}, {Before: "30m", Notify: []v1alpha1.NotifyTarget{{ProviderName: "boss"}}}}
 		item.Spec.RepeatEvery = "1h"
 		return item
 	}
-	has := func(until time.Duration) func(*v1alpha1.WorkItem) {
+	acknowledge := func(until time.Duration) func(*v1alpha1.WorkItem) {
 		return func(item *v1alpha1.WorkItem) {
 			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Note: "waiting"}
 			if until != 0 {
@@ -468,7 +468,9 @@ func TestWhatIsAheadIsExplained(t *testing.T) {
 		}
 	}
 	boss := wrappers.MakeProvider("boss", "ops").Obj()
-	open := func() *stage.Stage { return stage.New(noon.Add(-time.Hour), insisting(), hook().Obj(), boss).Pass() }
+	open := func() *stage.Stage {
+		return stage.New(noon.Add(-time.Hour), makeRepeatingItem(), makeWebhookProvider().Obj(), boss).Pass()
+	}
 	overdue := func() *stage.Stage { return open().Wait(time.Hour).Pass() }
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
@@ -483,7 +485,7 @@ func TestWhatIsAheadIsExplained(t *testing.T) {
 		},
 		"no reminder is left": {open().Wait(30 * time.Minute).Pass(), explain.NotDue, 0, v1alpha1.TransitionOverdue, "It becomes overdue then; hook will be notified."},
 		"somebody has it before it is due": {
-			open().Change(has(0)).Pass(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "ada has it (waiting), so nobody is reminded. It becomes overdue then",
+			open().Change(acknowledge(0)).Pass(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "ada has it (waiting), so nobody is reminded. It becomes overdue then",
 		},
 		"a repetition, then a step": {
 			overdue(), "Overdue", time.Hour, v1alpha1.TransitionRepeated,
@@ -493,20 +495,20 @@ func TestWhatIsAheadIsExplained(t *testing.T) {
 			overdue().Wait(time.Hour).Pass(), "Overdue", 90 * time.Minute, v1alpha1.TransitionEscalated, "It escalates at 2026-12-01T13:30:00Z, in 30m; boss will be notified. The next repetition is at 2026-12-01T14:00:00Z",
 		},
 		"somebody has it for two hours": {
-			overdue().Change(has(2 * time.Hour)).Pass(), "Acknowledged", 2 * time.Hour, v1alpha1.TransitionEscalated,
+			overdue().Change(acknowledge(2 * time.Hour)).Pass(), "Acknowledged", 2 * time.Hour, v1alpha1.TransitionEscalated,
 			"ada has it until 2026-12-01T14:00:00Z, in 120m (waiting), so nobody is told again. It escalates at 2026-12-01T14:00:00Z",
 		},
 		"a step that has fired is taken out": {
 			overdue().Wait(100 * time.Minute).Pass().Change(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = nil }).Pass(), "Overdue", 2 * time.Hour,
 			v1alpha1.TransitionRepeated, "The next repetition is at 2026-12-01T14:00:00Z",
 		},
-		"somebody has it": {overdue().Change(has(0)).Pass(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
+		"somebody has it": {overdue().Change(acknowledge(0)).Pass(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := answer(t, explain.Of(&tc.stage.Dossier), "")
-			if words := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(words, tc.says) {
-				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, words, tc.want, tc.says)
+			got := getFinding(t, explain.Of(&tc.stage.Dossier), "")
+			if text := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(text, tc.says) {
+				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
 			}
 			if tc.at == -1 != (got.Time == nil) || got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at)) {
 				t.Errorf("the time is %v, want %s after noon", got.Time, tc.at)
@@ -518,13 +520,13 @@ func TestWhatIsAheadIsExplained(t *testing.T) {
 	}
 }
 
-func TestQuietHoursDelayWhatIsAhead(t *testing.T) {
+func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 	t.Parallel()
-	item := renew().Notify("boss").Escalate(2*time.Hour, "boss").Obj()
+	item := makeItem().Notify("boss").Escalate(2*time.Hour, "boss").Obj()
 	item.Spec.Reminders, item.Spec.RepeatEvery = []v1alpha1.Reminder{{Before: "30m"}}, "1h"
 	open := func(from, to string) *stage.Stage {
 		boss := wrappers.MakeProvider("boss", "ops").With(wrappers.Quiet(from, to)).Obj()
-		return stage.New(noon.Add(-time.Hour), item.DeepCopy(), hook().Obj(), boss).Pass()
+		return stage.New(noon.Add(-time.Hour), item.DeepCopy(), makeWebhookProvider().Obj(), boss).Pass()
 	}
 	const after = "; hook will be notified; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in "
 	for name, tc := range map[string]struct {
@@ -539,14 +541,14 @@ func TestQuietHoursDelayWhatIsAhead(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := answer(t, explain.Of(&tc.stage.Dossier), ""); !strings.Contains(got.Next, tc.says) {
+			if got := getFinding(t, explain.Of(&tc.stage.Dossier), ""); !strings.Contains(got.Next, tc.says) {
 				t.Errorf("%q is not said: %s", tc.says, got.Next)
 			}
 		})
 	}
 }
 
-func answer(t *testing.T, x explain.Explanation, about string) explain.Answer {
+func getFinding(t *testing.T, x explain.Explanation, about string) explain.Answer {
 	t.Helper()
 	for _, a := range x.Answers {
 		if a.Notification == about {
@@ -557,10 +559,10 @@ func answer(t *testing.T, x explain.Explanation, about string) explain.Answer {
 	return explain.Answer{}
 }
 
-func TestEachNotificationHasAnAnswer(t *testing.T) {
+func TestEachNotificationHasAFinding(t *testing.T) {
 	t.Parallel()
-	s := stage.New(noon, renew().Notify("mail").Escalate(0, "pager").Obj(), hook().Obj(), wrappers.MakeProvider("mail", "ops").Suspend().Obj()).Pass()
-	s.Call(here, "hook", httpcall.FromStatus(200), 0).Dispatch("mail")
+	s := stage.New(noon, makeItem().Notify("mail").Escalate(0, "pager").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("mail", "ops").Suspend().Obj()).Pass()
+	s.Call(replicaA, "hook", httpcall.FromStatus(200), 0).Dispatch("mail")
 	var got []string
 	for _, a := range explain.Of(&s.Dossier).Answers {
 		got = append(got, a.Notification+" "+string(a.State))
@@ -570,24 +572,24 @@ func TestEachNotificationHasAnAnswer(t *testing.T) {
 	}
 }
 
-func TestAClaimThatRanOutAfterAnAttemptIsNoStoppedReplica(t *testing.T) {
+func TestExpiredIdleClaimIsNotReportedAsClaimLeft(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Retry(time.Hour, 2*time.Minute, 2*time.Minute).Obj()).Call(here, "hook", unavailable(0), 0).Wait(2 * time.Minute)
-	if got := answer(t, explain.Of(&s.Dossier), first); got.State != explain.Expected {
+	s := newOverdueStage(makeWebhookProvider().Retry(time.Hour, 2*time.Minute, 2*time.Minute).Obj()).Call(replicaA, "hook", unavailableResult(0), 0).Wait(2 * time.Minute)
+	if got := getFinding(t, explain.Of(&s.Dossier), firstNotification); got.State != explain.Expected {
 		t.Errorf("the answer is %+v", got)
 	}
-	s.Leases = []coordinationv1.Lease{*wrappers.MakeLease(s.To("hook").Name, "ops").Owner("x", s.To("hook").UID).Holder(there).Seconds(60).Renewed(s.Now).Obj()}
-	if got := answer(t, explain.Of(&s.Dossier), first); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has the claim since attempt 1") {
+	s.Leases = []coordinationv1.Lease{*wrappers.MakeLease(s.To("hook").Name, "ops").Owner("x", s.To("hook").UID).Holder(replicaB).Seconds(60).Renewed(s.Now).Obj()}
+	if got := getFinding(t, explain.Of(&s.Dossier), firstNotification); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has the claim since attempt 1") {
 		t.Errorf("the answer is %+v", got)
 	}
 }
 
-func TestTheAdviceIsWhatHelps(t *testing.T) {
+func TestAdviceMatchesFailure(t *testing.T) {
 	t.Parallel()
-	long := hook().Keyed(time.Hour).Retry(time.Minute, time.Second, time.Second).Obj()
-	repeated := late(long)
+	long := makeWebhookProvider().Keyed(time.Hour).Retry(time.Minute, time.Second, time.Second).Obj()
+	repeated := newOverdueStage(long)
 	for range 4 {
-		repeated.Call(here, "hook", httpcall.FromStatus(500), 0).Wait(61 * time.Second)
+		repeated.Call(replicaA, "hook", httpcall.FromStatus(500), 0).Wait(61 * time.Second)
 	}
 	repeated.Dispatch("hook")
 	for name, tc := range map[string]struct {
@@ -597,71 +599,71 @@ func TestTheAdviceIsWhatHelps(t *testing.T) {
 		with string
 	}{
 		"the text is too long": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(413), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(413), 0),
 			do:    "Shorten title or description", with: "snooze renew --for 1m",
 		},
 		"this text alone is refused": {
 			stage: func() *stage.Stage {
-				s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0)
-				neighbour(s, "other", func(o *stage.Stage) { o.Call(here, "hook", httpcall.FromStatus(200), 0) })
+				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0)
+				addOtherOutbox(s, "other", func(o *stage.Stage) { o.Call(replicaA, "hook", httpcall.FromStatus(200), 0) })
 				return s
 			}(),
 			do: "hook accepts others", with: "snooze renew --for 1m",
 		},
 		"nothing is known to be accepted": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0),
 			do:    "Put the receiver right", with: "outbox replay --provider hook",
 		},
 		"a key conflict is stored for a receiver without keys": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(422), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "Put the receiver right", with: "outbox replay",
 		},
 		"the key is known with another text": {
-			stage: late(hook().Keyed(time.Hour).Obj()).Call(here, "hook", httpcall.FromStatus(422), 0),
+			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).Call(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "mark this as sent", with: "outbox resolve renew-overdue-1-",
 		},
 		"a receiver keeps a 500 under the key": {stage: repeated, do: "no replay helps", with: "--mark sent"},
 		"the receiver takes too long": {
-			stage: late(hook().Retry(time.Hour, time.Minute, time.Minute).Obj()).Call(here, "hook", outcome.Unanswered(outcome.ReasonTimeout, "late"), 0),
+			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, time.Minute, time.Minute).Obj()).Call(replicaA, "hook", outcome.Unanswered(outcome.ReasonTimeout, "late"), 0),
 			do:    "Set spec.timeout of hook (it is 10s)", with: "provider test hook",
 		},
 		"the credential is wrong": {
-			stage: late(hook().HeaderFrom("Authorization", "keys", "token").Obj()).Call(here, "hook", httpcall.FromStatus(401), 0),
+			stage: newOverdueStage(makeWebhookProvider().HeaderFrom("Authorization", "keys", "token").Obj()).Call(replicaA, "hook", httpcall.FromStatus(401), 0),
 			do:    "the key token of the Secret keys (header Authorization)", with: "provider test hook",
 		},
 		"the address is wrong": {
-			stage: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(404), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(404), 0),
 			do:    "Correct the address: spec.webhook.url.", with: "provider test hook",
 		},
 		"the name is misspelt": {
-			stage: late(wrappers.MakeProvider("hooks", "ops").Obj()),
+			stage: newOverdueStage(wrappers.MakeProvider("hooks", "ops").Obj()),
 			do:    "correct the name in spec.notify", with: "edit workitems.workitem.dev renew",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := answer(t, explain.Of(&tc.stage.Dossier), first); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.with) {
+			if got := getFinding(t, explain.Of(&tc.stage.Dossier), firstNotification); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.with) {
 				t.Errorf("the answer is %+v", got)
 			}
 		})
 	}
 }
 
-func TestOneWordSaysWhoWasTold(t *testing.T) {
+func TestNotifiedSummarizesDeliveryState(t *testing.T) {
 	t.Parallel()
 	for want, s := range map[diagnosis.Notice]*stage.Stage{
-		"":                           stage.New(noon, renew().Obj()),
-		diagnosis.NoticeNotDue:       stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass(),
+		"":                           stage.New(noon, makeItem().Obj()),
+		diagnosis.NoticeNotDue:       stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass(),
 		diagnosis.NoticeNobody:       stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Pass(),
-		diagnosis.NoticePending:      late(hook().Obj()),
-		diagnosis.NoticeRetrying:     late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(503), 0),
-		diagnosis.NoticeWaiting:      late(),
-		diagnosis.NoticeQuiet:        late(hook().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
-		diagnosis.NoticeSuspended:    late(hook().Suspend().Obj()).Dispatch("hook"),
-		diagnosis.NoticeHeld:         late(hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
-		diagnosis.NoticeDeadLettered: late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0),
-		diagnosis.NoticeSent:         late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass(),
-		diagnosis.NoticeSuperseded: late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
+		diagnosis.NoticePending:      newOverdueStage(makeWebhookProvider().Obj()),
+		diagnosis.NoticeRetrying:     newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(503), 0),
+		diagnosis.NoticeWaiting:      newOverdueStage(),
+		diagnosis.NoticeQuiet:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
+		diagnosis.NoticeSuspended:    newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook"),
+		diagnosis.NoticeHeld:         newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(replicaA, "hook", httpcall.FromStatus(500), 0).Pass(),
+		diagnosis.NoticeDeadLettered: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0),
+		diagnosis.NoticeSent:         newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass(),
+		diagnosis.NoticeSuperseded: newOverdueStage(makeWebhookProvider().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
 			Dispatch("hook").Pass(),
 	} {
 		if got := diagnosis.Notified(s.Item, s.Outbox); got != want {

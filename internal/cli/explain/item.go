@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// item is the answer for the item itself.
-func (e explainer) item() Answer {
+// explainItem is the answer for the item itself.
+func (e explainer) explainItem() Answer {
 	item := e.Item
 	if item.DeletionTimestamp != nil {
 		return Answer{
@@ -26,18 +26,18 @@ func (e explainer) item() Answer {
 			Why:     "The item is being deleted, and a finalizer holds it: " + strings.Join(item.Finalizers, ", ") + ".",
 			Next:    "Nobody is notified any more.",
 			Do:      "Let whoever set the finalizer finish.",
-			Command: e.kubectl("get " + workItems + " " + item.Name + " -o yaml"),
+			Command: e.kubectlCommand("get " + workItemsResource + " " + item.Name + " -o yaml"),
 		}
 	}
 	decision := lifecycle.Evaluate(item, nil, e.Now)
 	if decision.Changed || item.Status.ObservedGeneration != item.Generation {
-		return e.unseen()
+		return e.explainUnreconciled()
 	}
 	switch item.Status.Phase {
 	case v1alpha1.PhaseOpen:
-		return e.open(decision.IsAcknowledged)
+		return e.explainOpen(decision.IsAcknowledged)
 	case v1alpha1.PhaseOverdue:
-		return e.overdue(decision)
+		return e.explainOverdue(decision)
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
 	}
 	if intent.IsWithdrawnBySource(item) {
@@ -45,33 +45,33 @@ func (e explainer) item() Answer {
 			State: State(item.Status.Phase),
 			Why:   "The item's source withdrew it: " + item.Annotations[v1alpha1.AnnotationObject] + " was deleted, is no longer selected or has no date.",
 			Next:  "It reopens if the date returns. Otherwise it is deleted within 24 hours.",
-			Do:    "If that is wrong, check the object and the source.", Command: e.kubectl("get workitemsources.workitem.dev"),
+			Do:    "If that is wrong, check the object and the source.", Command: e.kubectlCommand("get workitemsources.workitem.dev"),
 		}
 	}
 	return Answer{
 		State: State(item.Status.Phase),
 		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so nobody is told any more that it is late.",
-		Next:  "Nothing.", Do: "If that is wrong, open it again, snoozed for a day.", Command: e.reopen(),
+		Next:  "Nothing.", Do: "If that is wrong, open it again, snoozed for a day.", Command: e.reopenCommand(),
 	}
 }
 
-// unseen is the answer for an item that the operator has still to look at. A misspelt name is no less wrong
+// explainUnreconciled is the answer for an item that the operator has still to look at. A misspelt name is no less wrong
 // until then.
-func (e explainer) unseen() Answer {
-	a := e.awaited("The item has waited for the operator", e.unseenSince())
+func (e explainer) explainUnreconciled() Answer {
+	finding := e.explainAwaitingOperator("The item has waited for the operator", e.unreconciledSince())
 	if !lifecycle.IsActive(e.Item) {
-		return a
+		return finding
 	}
-	hinted := e.misnamed(a, e.Item.Spec.Notify, e.Item.Spec.Escalations)
-	if a.State == NotWatched {
-		hinted.Do, hinted.Command = a.Do, a.Command // That comes first.
+	hinted := e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
+	if finding.State == NotWatched {
+		hinted.Do, hinted.Command = finding.Do, finding.Command // That comes first.
 	}
 	return hinted
 }
 
-// unseenSince is since when the operator should have done something about the item: since
+// unreconciledSince is since when the operator should have done something about the item: since
 // its spec was written, or since the time came at which that says something else.
-func (e explainer) unseenSince() time.Time {
+func (e explainer) unreconciledSince() time.Time {
 	written := snapshot.SpecWritten(e.Item)
 	then := lifecycle.Evaluate(e.Item, nil, written)
 	if e.Item.Status.ObservedGeneration == e.Item.Generation && !then.Changed && !then.NextCheck.IsZero() {
@@ -80,60 +80,60 @@ func (e explainer) unseenSince() time.Time {
 	return written
 }
 
-// open is the answer for an item whose due time has not passed.
-func (e explainer) open(taken bool) Answer {
+// explainOpen is the answer for an item whose due time has not passed.
+func (e explainer) explainOpen(isAcknowledged bool) Answer {
 	due := e.Item.Spec.DueAt()
 	if due == nil {
-		a := Answer{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
-		a = e.misnamed(a, e.Item.Spec.Notify, e.Item.Spec.Escalations)
-		a.Do, a.Command = "Give it a due time.", e.snooze()
-		return a
+		finding := Answer{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
+		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
+		finding.Do, finding.Command = "Give it a due time.", e.snoozeCommand()
+		return finding
 	}
-	a := Answer{
+	finding := Answer{
 		State: NotDue,
-		Why:   "The item is due at " + e.at(due.Time) + ".",
-		Next:  "It becomes overdue then; " + e.told(e.Item.Spec.Notify, due.Time) + "." + steps(e.Item.Spec.Escalations),
-		Do:    "Complete it when it is done.", Command: e.complete(),
+		Why:   "The item is due at " + e.formatTime(due.Time) + ".",
+		Next:  "It becomes overdue then; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." + describeEscalations(e.Item.Spec.Escalations),
+		Do:    "Complete it when it is done.", Command: e.completeCommand(),
 	}
 	next := lifecycle.NextNotification(e.Item, e.capabilities(), e.Now)
 	at := next.At
 	if next.Transition == v1alpha1.TransitionReminder {
-		a.Next = "The next reminder is at " + e.at(at) + "; " + e.told(next.Notify, at) + ". " + strings.Replace(a.Next, "then", "when it is due", 1)
+		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". " + strings.Replace(finding.Next, "then", "when it is due", 1)
 	}
 	switch {
 	case due != e.Item.Spec.DueTime:
-		a.State, a.Why = Snoozed, "The item is snoozed until "+e.at(due.Time)+"; its due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+"."
-		a.Do = "Complete it when it is done, or reopen it to end the snooze."
-	case e.putOff():
-		a.State, a.Why = Snoozed, "The item is put off: its due time was moved to "+e.at(due.Time)+"."
+		finding.State, finding.Why = Snoozed, "The item is snoozed until "+e.formatTime(due.Time)+"; its due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+"."
+		finding.Do = "Complete it when it is done, or reopen it to end the snooze."
+	case e.isSnoozedByDueTime():
+		finding.State, finding.Why = Snoozed, "The item is put off: its due time was moved to "+e.formatTime(due.Time)+"."
 	}
-	if taken {
-		a.State = State(v1alpha1.ConditionAcknowledged)
-		a.Why += " " + e.holder() + ", so nobody is reminded."
+	if isAcknowledged {
+		finding.State = State(v1alpha1.ConditionAcknowledged)
+		finding.Why += " " + e.describeAcknowledgement() + ", so nobody is reminded."
 	}
 	targets := slices.Clone(e.Item.Spec.Notify)
 	for _, reminder := range e.Item.Spec.Reminders {
 		targets = append(targets, reminder.Notify...)
 	}
-	return e.misnamed(a, targets, e.Item.Spec.Escalations).when(at)
+	return e.addMissingProviderHints(finding, targets, e.Item.Spec.Escalations).withTime(at)
 }
 
-// holder says who has the item.
-func (e explainer) holder() string {
+// describeAcknowledgement says who has the item.
+func (e explainer) describeAcknowledgement() string {
 	ack := e.Item.Spec.Acknowledgement
-	words := cmp.Or(ack.By, "Somebody") + " has it"
+	text := cmp.Or(ack.By, "Somebody") + " has it"
 	if ack.Until != nil {
-		words += " until " + e.at(ack.Until.Time)
+		text += " until " + e.formatTime(ack.Until.Time)
 	}
 	if ack.Note != "" {
-		words += " (" + ack.Note + ")"
+		text += " (" + ack.Note + ")"
 	}
-	return words
+	return text
 }
 
-// steps says who is notified later, the longer the item stays undone.
-func steps(escalations []v1alpha1.EscalationStep) string {
-	var words strings.Builder
+// describeEscalations says who is notified later, the longer the item stays undone.
+func describeEscalations(escalations []v1alpha1.EscalationStep) string {
+	var text strings.Builder
 	for _, step := range escalations {
 		var names []string
 		for _, target := range step.Notify {
@@ -143,42 +143,42 @@ func steps(escalations []v1alpha1.EscalationStep) string {
 		if step.After.Duration > 0 {
 			after = "After " + snapshot.Length(step.After.Duration)
 		}
-		words.WriteString(" " + after + ": " + strings.Join(names, ", ") + ".")
+		text.WriteString(" " + after + ": " + strings.Join(names, ", ") + ".")
 	}
-	return words.String()
+	return text.String()
 }
 
-// misnamed adds to an answer which providers do not exist of those that are told later, while there is
+// addMissingProviderHints adds to an answer which providers do not exist of those that are told later, while there is
 // time to correct the names.
-func (e explainer) misnamed(a Answer, notify []v1alpha1.NotifyTarget, steps []v1alpha1.EscalationStep) Answer {
+func (e explainer) addMissingProviderHints(finding Answer, notify []v1alpha1.NotifyTarget, steps []v1alpha1.EscalationStep) Answer {
 	all := slices.Clone(notify)
 	for _, step := range steps {
 		all = append(all, step.Notify...)
 	}
-	for i, name := range e.missing(all) {
-		hint := e.noProvider(name)
-		a.Why += " " + hint.Why
+	for i, name := range e.listMissingProviders(all) {
+		hint := e.explainMissingProvider(name)
+		finding.Why += " " + hint.Why
 		if i == 0 {
-			a.Do, a.Command = hint.Do, hint.Command
+			finding.Do, finding.Command = hint.Do, hint.Command
 		}
 	}
-	return a
+	return finding
 }
 
-// missing are the providers, each once, that do not exist. There are none while they cannot be read.
-func (e explainer) missing(targets []v1alpha1.NotifyTarget) []string {
+// listMissingProviders are the providers, each once, that do not exist. There are none while they cannot be read.
+func (e explainer) listMissingProviders(targets []v1alpha1.NotifyTarget) []string {
 	var names []string
 	for _, target := range targets {
-		if e.lacks(target.ProviderName) && !slices.Contains(names, target.ProviderName) {
+		if e.isProviderMissing(target.ProviderName) && !slices.Contains(names, target.ProviderName) {
 			names = append(names, target.ProviderName)
 		}
 	}
 	return names
 }
 
-// putOff tells whether the due time was moved to a later one, which is how the plugin of earlier versions
+// isSnoozedByDueTime tells whether the due time was moved to a later one, which is how the plugin of earlier versions
 // snoozed items: the item was overdue before, or that plugin wrote the due time.
-func (e explainer) putOff() bool {
+func (e explainer) isSnoozedByDueTime() bool {
 	if missed := e.Item.Status.OverdueTime; missed != nil {
 		return e.Item.Spec.DueTime.After(missed.Time)
 	}
@@ -186,36 +186,36 @@ func (e explainer) putOff() bool {
 	return ok && moved.By == "kubectl-workitem"
 }
 
-// overdue is the answer for an item that is overdue; who was told is another one's.
-func (e explainer) overdue(d lifecycle.Decision) Answer {
+// explainOverdue is the answer for an item that is overdue; who was told is another one's.
+func (e explainer) explainOverdue(d lifecycle.Decision) Answer {
 	st := &e.Item.Status
 	missed := "it was due at "
 	if st.OverdueTime.Equal(e.Item.Spec.SnoozedUntil) {
 		missed = "its snooze ended at "
 	}
-	a := Answer{
+	finding := Answer{
 		State: State(v1alpha1.PhaseOverdue),
-		Why:   "The item is overdue for the " + ordinal(st.Occurrence) + " time: " + missed + e.at(st.OverdueTime.Time) + ".",
-		Next:  "No further step of its escalations follows.", Do: "Complete it, or snooze it.", Command: e.complete(),
+		Why:   "The item is overdue for the " + formatOrdinal(st.Occurrence) + " time: " + missed + e.formatTime(st.OverdueTime.Time) + ".",
+		Next:  "No further step of its escalations follows.", Do: "Complete it, or snooze it.", Command: e.completeCommand(),
 	}
 	if len(st.Notifications) == 0 {
-		a.Why += " It names nobody to notify."
+		finding.Why += " It names nobody to notify."
 	}
 	if len(e.Item.Spec.Escalations) == 0 {
-		a.Next = "Nothing, until somebody answers."
+		finding.Next = "Nothing, until somebody answers."
 	}
 	if d.IsAcknowledged {
-		a.State, a.Do = State(v1alpha1.ConditionAcknowledged), "Complete it when it is done."
-		a.Why += " " + e.holder() + ", so nobody is told again."
+		finding.State, finding.Do = State(v1alpha1.ConditionAcknowledged), "Complete it when it is done."
+		finding.Why += " " + e.describeAcknowledgement() + ", so nobody is told again."
 	}
 	upcoming := slices.Collect(lifecycle.Forecast(e.Item, e.capabilities(), e.Now))
 	if len(upcoming) == 0 {
-		return a
+		return finding
 	}
-	if words := e.describeUpcoming(upcoming); words != "" {
-		a.Next = words
+	if text := e.describeUpcoming(upcoming); text != "" {
+		finding.Next = text
 	}
-	return e.misnamed(a, nil, e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]).when(upcoming[0].At)
+	return e.addMissingProviderHints(finding, nil, e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]).withTime(upcoming[0].At)
 }
 
 // describeUpcoming describes the next repeat and the next escalation, in order.
@@ -228,7 +228,7 @@ func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
 			sentences = append(sentences, e.describeRepeat(next))
 		case next.Transition == v1alpha1.TransitionEscalated && !hasEscalated:
 			hasEscalated = true
-			sentences = append(sentences, "It escalates at "+e.at(next.At)+"; "+e.told(next.Notify, next.At)+".")
+			sentences = append(sentences, "It escalates at "+e.formatTime(next.At)+"; "+e.describeTargets(next.Notify, next.At)+".")
 		}
 	}
 	return strings.Join(sentences, " ")
@@ -241,11 +241,11 @@ func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
 		if !capabilities.OpensIncidents { // Otherwise the repeat opens an incident, and further ones are skipped.
 			every = ", and one follows every " + e.Item.Spec.RepeatEvery
 		}
-		if !isKnown && !e.lacks(target.ProviderName) {
+		if !isKnown && !e.isProviderMissing(target.ProviderName) {
 			unless = ", unless it is PagerDuty, which rings by itself"
 		}
 	}
-	return "The next repetition is at " + e.at(next.At) + every + "; " + e.told(next.Notify, next.At) + unless + "."
+	return "The next repetition is at " + e.formatTime(next.At) + every + "; " + e.describeTargets(next.Notify, next.At) + unless + "."
 }
 
 // capabilities returns the capabilities of the providers whose type is known. A provider in another namespace is not
@@ -265,33 +265,33 @@ func (e explainer) capabilities() lifecycle.Providers {
 	return known
 }
 
-// told says who is notified of something at a time, who only after quiet hours, and who of them does not
+// describeTargets says who is notified of something at a time, who only after quiet hours, and who of them does not
 // exist.
-func (e explainer) told(targets []v1alpha1.NotifyTarget, at time.Time) string {
+func (e explainer) describeTargets(targets []v1alpha1.NotifyTarget, at time.Time) string {
 	if len(targets) == 0 {
 		return "it names nobody to notify of that"
 	}
-	var names, words []string
+	var names, clauses []string
 	for _, target := range targets {
-		if delayed := e.delayed(target.ProviderName, at); delayed != "" {
-			words = append(words, delayed)
+		if delayed := e.describeQuietHoursDelay(target.ProviderName, at); delayed != "" {
+			clauses = append(clauses, delayed)
 		} else {
 			names = append(names, target.ProviderName)
 		}
 	}
 	if len(names) > 0 {
 		now := strings.Join(names, ", ") + " will be notified"
-		if missing := e.missing(targets); len(missing) > 0 {
+		if missing := e.listMissingProviders(targets); len(missing) > 0 {
 			now += ", as soon as the NotificationProvider exists: " + strings.Join(missing, ", ")
 		}
-		words = slices.Insert(words, 0, now)
+		clauses = slices.Insert(clauses, 0, now)
 	}
-	return strings.Join(words, "; ")
+	return strings.Join(clauses, "; ")
 }
 
-// delayed says when a provider is notified that is quiet at a time; empty if it is not. That may be later than
+// describeQuietHoursDelay says when a provider is notified that is quiet at a time; empty if it is not. That may be later than
 // the end of its quiet hours: escalations keep their distance.
-func (e explainer) delayed(name string, at time.Time) string {
+func (e explainer) describeQuietHoursDelay(name string, at time.Time) string {
 	p := e.Provider(name)
 	if p == nil {
 		return ""
@@ -303,11 +303,11 @@ func (e explainer) delayed(name string, at time.Time) string {
 	case until.IsZero():
 		return name + " will not be notified, because its quiet hours never end"
 	default:
-		return name + " will be notified after its quiet hours, which end at " + e.at(until)
+		return name + " will be notified after its quiet hours, which end at " + e.formatTime(until)
 	}
 }
 
-func ordinal(n int32) string {
+func formatOrdinal(n int32) string {
 	switch n {
 	case 1:
 		return "first"

@@ -24,21 +24,21 @@ func TestListAndConditionAgree(t *testing.T) {
 	status := map[diagnosis.Notice]metav1.ConditionStatus{diagnosis.NoticeSent: metav1.ConditionTrue, diagnosis.NoticeNobody: metav1.ConditionUnknown}
 	done := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }
 	reminded := func() *stage.Stage {
-		item := renew().Obj()
+		item := makeItem().Obj()
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "2h"}}
-		told := hook().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
-		return stage.New(noon.Add(-time.Hour), item, told.Obj()).Pass().Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+		provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+		return stage.New(noon.Add(-time.Hour), item, provider.Obj()).Pass().Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass()
 	}
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
 		want  diagnosis.Notice
 	}{
 		"reminded":                    {reminded(), diagnosis.NoticeNotDue},
-		"reminded, and then done":     {reminded().Change(done).Pass().Call(here, "hook", httpcall.FromStatus(200), 0).Pass(), diagnosis.NoticeNobody},
-		"done before it was due":      {stage.New(noon.Add(-time.Hour), renew().Obj(), hook().Obj()).Pass().Change(done).Pass(), diagnosis.NoticeNobody},
-		"done late":                   {late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Change(done).Pass(), diagnosis.NoticeSent},
-		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), hook().Obj()).Pass(), diagnosis.NoticeNotDue},
-		"names nobody any more":       {late(hook().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Pass(), diagnosis.NoticeNobody},
+		"reminded, and then done":     {reminded().Change(done).Pass().Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass(), diagnosis.NoticeNobody},
+		"done before it was due":      {stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Change(done).Pass(), diagnosis.NoticeNobody},
+		"done late":                   {newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass().Change(done).Pass(), diagnosis.NoticeSent},
+		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), makeWebhookProvider().Obj()).Pass(), diagnosis.NoticeNotDue},
+		"names nobody any more":       {newOverdueStage(makeWebhookProvider().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Pass(), diagnosis.NoticeNobody},
 	} {
 		want := cmp.Or(status[tc.want], metav1.ConditionFalse)
 		got := diagnosis.Notified(tc.stage.Item, tc.stage.Outbox)

@@ -20,38 +20,38 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// ready is the answer for what a replica may take up now: one calls already, or something
+// explainReady is the answer for what a replica may take up now: one calls already, or something
 // keeps all of them from it.
-func (e explainer) ready(f outbox.Facts) Answer {
-	if reason, words := delivered(f.Outbox); reason == v1alpha1.ReasonClaimRefused {
+func (e explainer) explainReady(f outbox.Facts) Answer {
+	if reason, message := readDeliveredCondition(f.Outbox); reason == v1alpha1.ReasonClaimRefused {
 		return Answer{
-			State: State(reason), Why: sentence(words), Next: "The operator tries again every 30s.",
-			Do: "Put right what the API server names, such as a quota for Leases.", Command: e.kubectl("get resourcequota"),
+			State: State(reason), Why: formatSentence(message), Next: "The operator tries again every 30s.",
+			Do: "Put right what the API server names, such as a quota for Leases.", Command: e.kubectlCommand("get resourcequota"),
 		}
 	}
 	lease := e.Claim(f.Outbox)
-	if lease != nil && running(f.Outbox) {
-		return e.calling(f, lease)
+	if lease != nil && isAttemptInFlight(f.Outbox) {
+		return e.explainInFlight(f, lease)
 	}
 	if outbox.IsRateLimited(&f.Outbox.Status) && f.Provider.Spec.RateLimit != nil {
 		return e.explainRateLimit(f)
 	}
 	if f.Provider != nil {
-		if a, crowded := e.crowded(f.Provider); crowded {
-			return a
+		if finding, isLimited := e.explainConcurrencyLimit(f.Provider); isLimited {
+			return finding
 		}
 	}
 	if lease != nil {
-		if d := e.standing(lease, f.Outbox); d.Action == claim.Wait {
-			return e.reserved(f.Outbox, lease, e.Now.Add(d.After))
+		if d := e.evaluateClaim(lease, f.Outbox); d.Action == claim.Wait {
+			return e.explainIdleClaim(f.Outbox, lease, e.Now.Add(d.After))
 		}
 	}
-	return e.awaited("The notification has been ready to be sent", e.readySince(f))
+	return e.explainAwaitingOperator("The notification has been ready to be sent", e.readySince(f))
 }
 
-// running tells whether the last known attempt has no outcome yet. The first one is known
+// isAttemptInFlight tells whether the last known attempt has no outcome yet. The first one is known
 // from its claim alone.
-func running(ob *v1alpha1.NotificationOutbox) bool {
+func isAttemptInFlight(ob *v1alpha1.NotificationOutbox) bool {
 	last := ob.Status.LastAttempt
 	if last == nil && ob.Status.NextAttemptTime != nil {
 		return false // The claim did not lead to a request.
@@ -61,91 +61,91 @@ func running(ob *v1alpha1.NotificationOutbox) bool {
 
 func (e explainer) explainRateLimit(f outbox.Facts) Answer {
 	p, limit := f.Provider, f.Provider.Spec.RateLimit
-	a := Answer{
+	finding := Answer{
 		State: State(v1alpha1.ReasonWaitingForRateLimit),
 		Why:   fmt.Sprintf("%s is limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
 		Next:  "It is sent when the limit allows, in order of priority and age.",
-		Do:    "Nothing, or raise spec.rateLimit if the receiver allows more.", Command: e.showProvider(p.Name),
+		Do:    "Nothing, or raise spec.rateLimit if the receiver allows more.", Command: e.describeProviderCommand(p.Name),
 	}
 	if last := f.Outbox.Status.LastAttempt; last != nil && last.Outcome != "" {
-		a.Why += " The last attempt ended with " + last.Reason + "."
+		finding.Why += " The last attempt ended with " + last.Reason + "."
 	}
 	if backlog := p.Status.Waiting; backlog != nil && backlog.Until != nil {
-		a.Next += " The backlog ends at about " + e.at(backlog.Until.Time) + "."
+		finding.Next += " The backlog ends at about " + e.formatTime(backlog.Until.Time) + "."
 	}
-	return a
+	return finding
 }
 
-// crowded is the answer when no replica makes another call to a provider for now.
-func (e explainer) crowded(p *v1alpha1.NotificationProvider) (Answer, bool) {
+// explainConcurrencyLimit is the answer when no replica makes another call to a provider for now.
+func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Answer, bool) {
 	admission := providerhealth.State{Pause: p.Status.Pause}.Admission(p, e.Now)
-	if who, n := e.busiest(p); n >= admission.Concurrency {
+	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency {
 		return Answer{
 			State: SlotsFull,
-			Why:   who + " has " + strconv.Itoa(n) + " calls to " + p.Name + " under way, and makes no more at once (maxInFlight).",
+			Why:   replica + " has " + strconv.Itoa(n) + " calls to " + p.Name + " under way, and makes no more at once (maxInFlight).",
 			Next:  "It is sent as soon as one of them has ended, or by another replica.",
-			Do:    "Wait, or have the provider's maxInFlight raised.", Command: e.showProvider(p.Name),
+			Do:    "Wait, or have the provider's maxInFlight raised.", Command: e.describeProviderCommand(p.Name),
 		}, true
 	}
-	who, until, failures := e.broken(p)
+	replica, until, failures := e.findFailingReplica(p)
 	if failures < providerhealth.TripAfter {
 		return Answer{}, false
 	}
 	return Answer{
 		State: BreakerOpen,
-		Why: "The last " + strconv.Itoa(failures) + " calls of " + who + " to " + p.Name +
+		Why: "The last " + strconv.Itoa(failures) + " calls of " + replica + " to " + p.Name +
 			" failed, so it makes one at a time to see whether " + p.Name + " is well again.",
-		Next: "The next call may be made at " + e.at(until) + ". Once one succeeds, all others follow.",
-		Do:   "Put the receiver right, and test it.", Command: e.test(p.Name),
-	}.when(until), true
+		Next: "The next call may be made at " + e.formatTime(until) + ". Once one succeeds, all others follow.",
+		Do:   "Put the receiver right, and test it.", Command: e.testProviderCommand(p.Name),
+	}.withTime(until), true
 }
 
 // readySince is since when nothing is known to keep a notification from being sent.
 func (e explainer) readySince(f outbox.Facts) time.Time {
 	since := f.Outbox.CreationTimestamp.Time
-	later := func(t time.Time) {
+	advanceTo := func(t time.Time) {
 		if t.After(since) && !t.After(e.Now) {
 			since = t
 		}
 	}
-	later(snapshot.SpecWritten(e.Item))
+	advanceTo(snapshot.SpecWritten(e.Item))
 	if next := f.Outbox.Status.NextAttemptTime; next != nil {
-		later(next.Time)
+		advanceTo(next.Time)
 	}
 	if p := f.Provider; p != nil {
-		later(snapshot.SpecWritten(p))
+		advanceTo(snapshot.SpecWritten(p))
 		if pause := p.Status.Pause; pause != nil && pause.Until != nil {
-			later(pause.Until.Time)
+			advanceTo(pause.Until.Time)
 		}
 	}
 	return since
 }
 
-// standing is whether a claim still holds. That is for the replicas to say, which watch
+// evaluateClaim is whether a claim still holds. That is for the replicas to say, which watch
 // it; here the clock of its holder is believed.
-func (e explainer) standing(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox) claim.Decision {
-	return claim.Decide(claim.Facts{Lease: lease, OutboxUID: ob.UID, Duration: time.Minute, ObservedAt: renewed(lease), Now: e.Now})
+func (e explainer) evaluateClaim(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox) claim.Decision {
+	return claim.Decide(claim.Facts{Lease: lease, OutboxUID: ob.UID, Duration: time.Minute, ObservedAt: lastRenewTime(lease), Now: e.Now})
 }
 
-func renewed(lease *coordinationv1.Lease) time.Time {
+func lastRenewTime(lease *coordinationv1.Lease) time.Time {
 	if lease.Spec.RenewTime != nil {
 		return lease.Spec.RenewTime.Time
 	}
 	return lease.CreationTimestamp.Time
 }
 
-// calling is the answer while a replica calls the provider, or has stopped in the middle
+// explainInFlight is the answer while a replica calls the provider, or has stopped in the middle
 // of that.
-func (e explainer) calling(f outbox.Facts, lease *coordinationv1.Lease) Answer {
-	who, name, d := snapshot.Replica(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.standing(lease, f.Outbox)
+func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) Answer {
+	replica, name, d := snapshot.Replica(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.evaluateClaim(lease, f.Outbox)
 	if d.Action == claim.Wait {
 		end := e.Now.Add(d.After)
 		return Answer{
-			State: Claimed, Why: who + " has the claim, renewed at " + e.at(renewed(lease)) + ", and is calling " + name + ".",
-			Next: "The outcome is recorded when the call ends. If " + who +
-				" stops before, another replica takes the claim over, at " + e.at(end) + " or later.",
-			Do: "Nothing.", Command: e.kubectl("get lease " + lease.Name),
-		}.when(end)
+			State: Claimed, Why: replica + " has the claim, renewed at " + e.formatTime(lastRenewTime(lease)) + ", and is calling " + name + ".",
+			Next: "The outcome is recorded when the call ends. If " + replica +
+				" stops before, another replica takes the claim over, at " + e.formatTime(end) + " or later.",
+			Do: "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
+		}.withTime(end)
 	}
 	again := "makes the next attempt, with the same key"
 	if f.Provider != nil && f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold {
@@ -153,26 +153,26 @@ func (e explainer) calling(f outbox.Facts, lease *coordinationv1.Lease) Answer {
 	}
 	return Answer{
 		State: ClaimLeft,
-		Why: who + " has the claim and has not renewed it since " + e.at(renewed(lease)) +
+		Why: replica + " has the claim and has not renewed it since " + e.formatTime(lastRenewTime(lease)) +
 			": it has probably stopped in the middle of a call.",
 		Next: "Another replica takes the claim over once it has watched it for " +
 			claim.DurationOf(lease, time.Minute).String() + ", and " + again + ".",
-		Do: "Nothing, if another replica runs.", Command: operatorPods,
+		Do: "Nothing, if another replica runs.", Command: operatorPodsCommand,
 	}
 }
 
-// reserved is the answer between two attempts of one replica.
-func (e explainer) reserved(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Answer {
-	who := snapshot.Replica(claim.Holder(lease))
+// explainIdleClaim is the answer between two attempts of one replica.
+func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Answer {
+	replica := snapshot.Replica(claim.Holder(lease))
 	return Answer{
-		State: Claimed, Why: who + " has the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
-		Next: "It makes the next attempt itself, or another replica does at " + e.at(end) + " or later.",
-		Do:   "Nothing.", Command: e.kubectl("get lease " + lease.Name),
-	}.when(end)
+		State: Claimed, Why: replica + " has the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
+		Next: "It makes the next attempt itself, or another replica does at " + e.formatTime(end) + " or later.",
+		Do:   "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
+	}.withTime(end)
 }
 
-// of are the known outboxes of a provider.
-func (e explainer) of(p *v1alpha1.NotificationProvider) []*v1alpha1.NotificationOutbox {
+// listProviderOutboxes are the known outboxes of a provider.
+func (e explainer) listProviderOutboxes(p *v1alpha1.NotificationProvider) []*v1alpha1.NotificationOutbox {
 	var out []*v1alpha1.NotificationOutbox
 	for _, all := range [][]v1alpha1.NotificationOutbox{e.Outboxes, e.Others} {
 		for i := range all {
@@ -184,52 +184,52 @@ func (e explainer) of(p *v1alpha1.NotificationProvider) []*v1alpha1.Notification
 	return out
 }
 
-// busiest is the replica with the most calls to a provider under way.
-func (e explainer) busiest(p *v1alpha1.NotificationProvider) (who string, calls int) {
+// findBusiestReplica is the replica with the most calls to a provider under way.
+func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica string, inFlight int) {
 	count := map[string]int{}
-	for _, ob := range e.of(p) {
+	for _, ob := range e.listProviderOutboxes(p) {
 		lease := e.Claim(ob)
-		if lease == nil || !running(ob) || e.standing(lease, ob).Action != claim.Wait {
+		if lease == nil || !isAttemptInFlight(ob) || e.evaluateClaim(lease, ob).Action != claim.Wait {
 			continue
 		}
 		holder := claim.Holder(lease)
 		count[holder]++
-		if n := count[holder]; n > calls || (n == calls && holder < who) {
-			who, calls = holder, n
+		if n := count[holder]; n > inFlight || (n == inFlight && holder < replica) {
+			replica, inFlight = holder, n
 		}
 	}
-	return snapshot.Replica(who), calls
+	return snapshot.Replica(replica), inFlight
 }
 
-// broken finds the replica that has failed most often in a row to get an answer from a
+// findFailingReplica finds the replica that has failed most often in a row to get an answer from a
 // provider, and until when it calls nobody there.
-func (e explainer) broken(p *v1alpha1.NotificationProvider) (who string, until time.Time, failures int) {
+func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica string, until time.Time, failures int) {
 	var all []v1alpha1.Attempt
-	for _, ob := range e.of(p) {
+	for _, ob := range e.listProviderOutboxes(p) {
 		all = append(all, ob.Status.History...)
 	}
 	since := snapshot.SpecWritten(p) // A change of spec closes the breaker.
 	all = slices.DeleteFunc(all, func(a v1alpha1.Attempt) bool { return a.FinishTime == nil || a.FinishTime.Time.Before(since) })
 	slices.SortStableFunc(all, func(a, b v1alpha1.Attempt) int { return a.FinishTime.Compare(b.FinishTime.Time) })
-	row, last := map[string]int{}, map[string]time.Time{}
+	consecutive, last := map[string]int{}, map[string]time.Time{}
 	for _, a := range all {
 		switch outcome.HealthOf(outcome.Result{Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}) {
 		case outcome.Unjudged:
 		case outcome.Well:
-			row[a.Holder] = 0
+			consecutive[a.Holder] = 0
 		case outcome.Unwell:
-			row[a.Holder]++
+			consecutive[a.Holder]++
 			last[a.Holder] = a.FinishTime.Time
 		}
 	}
-	_, answered := p.Spec.AnswerTimeout()
-	for holder, n := range row {
-		if e.Now.Sub(last[holder]) > providerhealth.Break(p.Spec.Retry)+answered+patience {
+	_, responseTimeout := p.Spec.AnswerTimeout()
+	for holder, n := range consecutive {
+		if e.Now.Sub(last[holder]) > providerhealth.Break(p.Spec.Retry)+responseTimeout+reconcileGracePeriod {
 			continue // It has not tried again since, so it is gone.
 		}
-		if n > failures || (n == failures && holder < who) {
-			who, failures = holder, n
+		if n > failures || (n == failures && holder < replica) {
+			replica, failures = holder, n
 		}
 	}
-	return snapshot.Replica(who), last[who].Add(providerhealth.Break(p.Spec.Retry)), failures
+	return snapshot.Replica(replica), last[replica].Add(providerhealth.Break(p.Spec.Retry)), failures
 }

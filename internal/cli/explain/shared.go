@@ -14,15 +14,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// borrowed tells whether a provider belongs to another namespace. It is not read, even by those who may: only the
+// isCrossNamespace tells whether a provider belongs to another namespace. It is not read, even by those who may: only the
 // operator knows whether it is shared, and what it recorded is what everybody sees.
-func (e explainer) borrowed(name string) bool {
+func (e explainer) isCrossNamespace(name string) bool {
 	return apiutil.IsCrossNamespace(e.Item.Namespace, name)
 }
 
-// lacks tells whether the item's namespace has no provider of a name that it may use, as far as that is known.
-func (e explainer) lacks(name string) bool {
-	if !e.borrowed(name) {
+// isProviderMissing tells whether the item's namespace has no provider of a name that it may use, as far as that is known.
+func (e explainer) isProviderMissing(name string) bool {
+	if !e.isCrossNamespace(name) {
 		return e.Provider(name) == nil && e.WhyUnread(v1alpha1.KindNotificationProvider) == ""
 	}
 	return slices.ContainsFunc(e.Item.Status.Conditions, func(c metav1.Condition) bool {
@@ -31,9 +31,9 @@ func (e explainer) lacks(name string) bool {
 	})
 }
 
-// notShared is the answer for a provider of another namespace that this one may not use. Whether it exists makes no
+// explainNotShared is the answer for a provider of another namespace that this one may not use. Whether it exists makes no
 // difference.
-func (e explainer) notShared(name string) Answer {
+func (e explainer) explainNotShared(name string) Answer {
 	owner := apiutil.ProviderKey(e.Item.Namespace, name).Namespace
 	return Answer{
 		State:   State(v1alpha1.ReasonProviderNotFound),
@@ -44,16 +44,16 @@ func (e explainer) notShared(name string) Answer {
 	}
 }
 
-// lent is the answer for a notification through a provider of another namespace: what the operator recorded.
-func (e explainer) lent(ob *v1alpha1.NotificationOutbox) Answer {
+// explainCrossNamespace is the answer for a notification through a provider of another namespace: what the operator recorded.
+func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Answer {
 	name := ob.Spec.ProviderName
-	a := e.recorded(ob, ", which another namespace shares")
-	if a.State == State(v1alpha1.ReasonProviderNotFound) {
-		return e.notShared(name)
+	finding := e.explainFromStatus(ob, ", which another namespace shares")
+	if finding.State == State(v1alpha1.ReasonProviderNotFound) {
+		return e.explainNotShared(name)
 	}
 	if outbox.IsRateLimited(&ob.Status) {
-		a.State, a.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
+		finding.State, finding.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
 	}
-	a.Do = "If it takes long, ask the people of the namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
-	return a
+	finding.Do = "If it takes long, ask the people of the namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
+	return finding
 }

@@ -17,7 +17,7 @@ import (
 
 // What the operator recorded is all that is said about a provider of another namespace, also to people who may read
 // that one.
-func TestASharedProviderIsExplained(t *testing.T) {
+func TestSharedProviderIsExplained(t *testing.T) {
 	t.Parallel()
 	const name, about = "platform/pager", "platform/pager/overdue-1"
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify(name)
@@ -28,11 +28,11 @@ func TestASharedProviderIsExplained(t *testing.T) {
 		says  string
 	}{
 		"not shared":  {stage.New(noon, item.Obj()).Pass(), explain.State(v1alpha1.ReasonProviderNotFound), "No NotificationProvider platform/pager is shared with the namespace ops."},
-		"sent":        {stage.New(noon, item.Obj(), shared).Pass().Call(here, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted it at attempt 1"},
-		"unavailable": {stage.New(noon, item.Obj(), shared).Pass().Call(here, name, httpcall.FromStatus(503), 0).Wait(time.Millisecond), explain.State("Unavailable"), "ask the people of the namespace platform"},
+		"sent":        {stage.New(noon, item.Obj(), shared).Pass().Call(replicaA, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted it at attempt 1"},
+		"unavailable": {stage.New(noon, item.Obj(), shared).Pass().Call(replicaA, name, httpcall.FromStatus(503), 0).Wait(time.Millisecond), explain.State("Unavailable"), "ask the people of the namespace platform"},
 	} {
-		a := answer(t, explain.Of(&tc.stage.Dossier), about)
-		if words := a.Why + a.Next + a.Do; a.State != tc.want || !strings.Contains(words, tc.says) {
+		a := getFinding(t, explain.Of(&tc.stage.Dossier), about)
+		if text := a.Why + a.Next + a.Do; a.State != tc.want || !strings.Contains(text, tc.says) {
 			t.Errorf("%s: %+v, want %s and %q", what, a, tc.want, tc.says)
 		}
 	}
@@ -40,7 +40,7 @@ func TestASharedProviderIsExplained(t *testing.T) {
 
 // PagerDuty rings by itself, and gets no repetitions unless somebody has answered. Of a provider of another namespace,
 // only what was made for it says that it is one.
-func TestABorrowedPagerIsPromisedNoRepetition(t *testing.T) {
+func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 	t.Parallel()
 	pager := wrappers.MakeProvider("pager", "platform").With(func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{}
@@ -53,10 +53,10 @@ func TestABorrowedPagerIsPromisedNoRepetition(t *testing.T) {
 		obj := item.Obj()
 		obj.Spec.RepeatEvery = "1h"
 		s := stage.New(noon.Add(-time.Hour), obj, pager).Pass().Wait(time.Hour).Pass()
-		s.Providers = []v1alpha1.NotificationProvider{*hook().Obj()} // The other one belongs to another namespace.
+		s.Providers = []v1alpha1.NotificationProvider{*makeWebhookProvider().Obj()} // The other one belongs to another namespace.
 		return s
 	}
-	answered := overdue().Change(func(item *v1alpha1.WorkItem) {
+	acknowledged := overdue().Change(func(item *v1alpha1.WorkItem) {
 		item.Status.Notifications = append(item.Status.Notifications, v1alpha1.Intent{
 			OutboxName: "renew-acknowledged-1-1", Transition: v1alpha1.TransitionAcknowledged, Occurrence: 1, ProviderName: "platform/pager",
 			IdempotencyKey: "work-item:u:status:Acknowledged-1:1:platform/pager", Phase: v1alpha1.NotificationSent, Acknowledges: item.Status.Notifications[0].OutboxName,
@@ -73,13 +73,13 @@ func TestABorrowedPagerIsPromisedNoRepetition(t *testing.T) {
 		"it rings": {overdue(), "Nothing, until somebody answers.", 0},
 		"a step follows": {overdue("hook"), "It escalates at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
 			"The next repetition is at 2026-12-01T14:00:00Z, in 120m, and one follows every 1h; hook will be notified.", 90 * time.Minute},
-		"somebody has answered": {answered, "The next repetition is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
+		"somebody has answered": {acknowledged, "The next repetition is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
 		"it is not known": {
 			collected, "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; platform/pager will be notified, unless it is PagerDuty, which rings by itself.",
 			time.Hour,
 		},
 	} {
-		got := answer(t, explain.Of(&tc.stage.Dossier), "")
+		got := getFinding(t, explain.Of(&tc.stage.Dossier), "")
 		if got.Next != tc.next {
 			t.Errorf("%s: %q, want %q", name, got.Next, tc.next)
 		}

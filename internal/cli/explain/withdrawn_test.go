@@ -19,9 +19,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-func TestAWithdrawnAndRestoredItemIsExplained(t *testing.T) {
+func TestWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 	t.Parallel()
-	s := late(hook().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0)
+	s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0)
 	until := s.Now.Add(time.Hour)
 	s.Change(func(item *v1alpha1.WorkItem) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: &metav1.Time{Time: until}}

@@ -10,11 +10,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// statusInternalServerError is the HTTP status that a receiver may keep with a key and repeat.
+// statusInternalServerError is the HTTP status that a receiver may cache for an idempotency key.
 const statusInternalServerError = 500
 
-// adviseProviderFix says what to correct of a provider that answered for a reason, by its field or
-// its Secret.
+// adviseProviderFix returns advice on which field or Secret to fix when a provider fails with the given reason.
 func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 	switch reason {
 	case outcome.ReasonUnauthorized, outcome.ReasonForbidden:
@@ -35,7 +34,8 @@ func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Type == v1alpha1.ProviderEmail && settings != nil && settings.Auth != nil && settings.Auth.OAuth2 == nil
 }
 
-// adviseWhereToLook says how to find out whether a notification has arrived. What people read has no key to ask for.
+// adviseWhereToLook returns advice on how to check whether a notification arrived. Chat and e-mail messages cannot be
+// looked up by idempotency key.
 func adviseWhereToLook(ob *v1alpha1.NotificationOutbox) string {
 	switch ob.Spec.Payload.Format {
 	case v1alpha1.ProviderSlack:
@@ -49,8 +49,8 @@ func adviseWhereToLook(ob *v1alpha1.NotificationOutbox) string {
 	return "ask the receiver for the key " + ob.Spec.IdempotencyKey
 }
 
-// locateServiceCredential names where a provider that is no webhook has its credential, which is also its address
-// or a part of it; empty for a webhook.
+// locateServiceCredential describes where the credential of a non-webhook provider is configured. That is also its
+// address, or part of it. It returns "" for a webhook.
 func locateServiceCredential(p *v1alpha1.NotificationProvider) string {
 	switch s := &p.Spec; {
 	case s.Slack != nil && s.Slack.TokenFrom != nil && s.Type == v1alpha1.ProviderSlack:
@@ -72,7 +72,7 @@ func locateServiceCredential(p *v1alpha1.NotificationProvider) string {
 	return ""
 }
 
-// locateCredentials names where a provider has its credentials.
+// locateCredentials describes where a provider's credentials are configured.
 func locateCredentials(p *v1alpha1.NotificationProvider) string {
 	if place := locateServiceCredential(p); place != "" {
 		return place
@@ -99,7 +99,7 @@ func locateCredentials(p *v1alpha1.NotificationProvider) string {
 	return strings.Join(places, ", or ")
 }
 
-// locateAddress names where a provider has its address.
+// locateAddress describes where a provider's address is configured.
 func locateAddress(p *v1alpha1.NotificationProvider) string {
 	hook := p.Spec.Webhook
 	switch place := locateServiceCredential(p); {
@@ -115,15 +115,15 @@ func describeSecretKey(ref v1alpha1.SecretKeyReference) string {
 	return "the key " + ref.Key + " of the Secret " + ref.Name
 }
 
-// adviseLongerTimeout is the advice for a receiver that takes longer than it has.
+// adviseLongerTimeout returns advice for a receiver that does not respond within the timeout.
 func adviseLongerTimeout(p *v1alpha1.NotificationProvider) string {
 	field, limit := p.Spec.AnswerTimeout()
 	return "Set " + field + " of " + p.Name + " (it is " + limit.String() +
 		") to more than the receiver takes, or have the receiver answer first and work afterwards."
 }
 
-// hasCachedFailure tells whether a receiver seems to give the same failure to every call with a
-// key that it knows, as some do that keep idempotency keys: then no further call helps.
+// hasCachedFailure reports whether the receiver appears to return a cached failure for the idempotency key, as some
+// receivers that store keys do. Retries cannot succeed in that case.
 func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) bool {
 	if p == nil || p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return false
@@ -139,20 +139,20 @@ func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationP
 	return failures >= minFailures
 }
 
-// adviseOnCachedFailure is the advice for that.
+// adviseOnCachedFailure returns advice for an outbox that hasCachedFailure matches.
 func adviseOnCachedFailure(ob *v1alpha1.NotificationOutbox) string {
 	return "It answers 500 each time. A receiver that keeps its answer with the key does so for ever, and no replay helps. " +
 		"Ask it for the key " + ob.Spec.IdempotencyKey + ". If it had its effect, or people know by now, mark it as sent."
 }
 
-// adviseOnDeadLetter says what helps with a notification that the operator gave up, and with which command.
+// adviseOnDeadLetter returns advice and a command for a dead-lettered notification.
 func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, command string) {
 	name, p, last := ob.Spec.ProviderName, e.Provider(ob.Spec.ProviderName), ob.Status.LastAttempt
 	reason, _ := readDeliveredCondition(ob)
 	if reason == outcome.ReasonIdempotencyKeyConflict && p != nil && p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		reason = outcome.ReasonRefused // Earlier versions recorded every 422 as a key conflict.
 	}
-	// A Cleared has hardly any text of the item, and is not told anew.
+	// A Cleared notification contains little of the item's text, and snoozing does not send it again.
 	isContentRejected := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
 	switch {
 	case reason == outcome.ReasonPartiallyDelivered:
@@ -175,7 +175,7 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	return "Put the receiver right, then send all that " + name + " did not get, with the same keys.", e.replayAllCommand(name)
 }
 
-// hasAcceptedAny tells whether a provider is known to have accepted another notification.
+// hasAcceptedAny reports whether a provider is known to have accepted any notification.
 func (e explainer) hasAcceptedAny(provider string) bool {
 	for _, all := range [][]v1alpha1.NotificationOutbox{e.Outboxes, e.Others} {
 		for i := range all {

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// formatSentence makes a sentence of words that others wrote.
+// formatSentence capitalizes a message from another component and ends it with a period.
 func formatSentence(message string) string {
 	if message == "" {
 		return "No more is known."
@@ -24,7 +24,7 @@ func formatSentence(message string) string {
 	return string(unicode.ToUpper(first)) + strings.TrimSuffix(message[size:], ".") + "."
 }
 
-// explainBlocked is the answer for what cannot be sent as things are.
+// explainBlocked returns the finding for a notification that is blocked from being sent.
 func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Answer {
 	name := f.Outbox.Spec.ProviderName
 	finding := Answer{
@@ -64,7 +64,8 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Answer {
 	return finding
 }
 
-// explainOutdated is the answer for what quiet hours delayed, and what a later notification is to replace.
+// explainOutdated returns the finding for a notification that was delayed by quiet hours and is to be superseded by a
+// later one.
 func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Answer {
 	return Answer{
 		State: State(v1alpha1.ReasonOutdated), Why: "Quiet hours delayed it, and a later notification tells " + ob.Spec.ProviderName + " more by now.",
@@ -73,7 +74,8 @@ func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Answer {
 	}
 }
 
-// explainPaused is the answer when the provider's answers say that something has to be corrected.
+// explainPaused returns the finding for a provider that is paused because its responses indicate a problem that must be
+// fixed.
 func (e explainer) explainPaused(f outbox.Facts) Answer {
 	p := f.Provider
 	finding := Answer{
@@ -81,7 +83,7 @@ func (e explainer) explainPaused(f outbox.Facts) Answer {
 		Why:   p.Name + " is not called (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
 		Next:  "It is sent by itself once the provider or its Secret is corrected.",
 		Do:    adviseProviderFix(p, f.Pause.Reason) + " If the receiver was at fault, test the provider once it is well: what waits is sent then.",
-		// A successful test has the operator try again at once.
+		// A successful test makes the operator retry immediately.
 		Command: e.testProviderCommand(p.Name),
 	}
 	if f.Pause.Until == nil {
@@ -91,7 +93,7 @@ func (e explainer) explainPaused(f outbox.Facts) Answer {
 	return finding.withTime(f.Pause.Until.Time)
 }
 
-// explainWaiting is the answer for what waits for its time.
+// explainWaiting returns the finding for a notification that is waiting for its next attempt.
 func (e explainer) explainWaiting(f outbox.Facts) Answer {
 	st, name, at := &f.Outbox.Status, f.Provider.Name, outbox.NextAttempt(f)
 	if f.Pause != nil && providerhealth.NeedsFix(f.Pause) {

@@ -10,22 +10,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// The kinds as commands name them: a short name may be another definition's.
+// Resource names for suggested commands. They are fully qualified because a short name may belong to another CRD.
 const (
 	workItemsResource = "workitems.workitem.dev"
 	outboxesResource  = "notificationoutboxes.workitem.dev"
 	providersResource = "notificationproviders.workitem.dev"
 )
 
-// operatorPodsCommand lists the operator's pods, wherever it is installed.
+// operatorPodsCommand lists the operator's pods in all namespaces.
 const operatorPodsCommand = "kubectl get pods -A -l app.kubernetes.io/name=workitem-operator"
 
-// pluginCommand is a command of the plugin in the item's namespace.
+// pluginCommand returns a "kubectl workitem" command for the item's namespace.
 func (e explainer) pluginCommand(args string) string {
 	return "kubectl workitem -n " + e.Item.Namespace + " " + args
 }
 
-// kubectlCommand is a command of kubectl in the item's namespace.
+// kubectlCommand returns a kubectl command for the item's namespace.
 func (e explainer) kubectlCommand(args string) string {
 	return "kubectl -n " + e.Item.Namespace + " " + args
 }
@@ -50,7 +50,7 @@ func (e explainer) replayCommand(ob *v1alpha1.NotificationOutbox) string {
 	return e.pluginCommand("outbox replay " + ob.Name)
 }
 
-// replayAllCommand sends all that a provider did not get.
+// replayAllCommand returns the command that replays all undelivered notifications of a provider.
 func (e explainer) replayAllCommand(provider string) string {
 	return e.pluginCommand("outbox replay --provider " + provider)
 }
@@ -59,7 +59,7 @@ func (e explainer) markSentCommand(ob *v1alpha1.NotificationOutbox) string {
 	return e.pluginCommand("outbox resolve " + ob.Name + ` --mark sent --reason "the receiver has it"`)
 }
 
-// renotifyCommand has everybody told again, with the text that the item has now.
+// renotifyCommand returns a short snooze, after which the providers are notified again with the item's current text.
 func (e explainer) renotifyCommand() string {
 	return e.pluginCommand("snooze " + e.Item.Name + " --for 1m")
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// explainOutbox is the answer for a notification that has an outbox.
+// explainOutbox returns the finding for a notification that has an outbox.
 func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Answer {
 	finding := e.explainNextAction(ob)
 	finding.Why += describeRecipients(&ob.Status)
@@ -25,7 +25,7 @@ func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Answer {
 	return finding
 }
 
-// explainNextAction asks what the dispatcher would do now.
+// explainNextAction returns the finding for what the dispatcher would do with the outbox now.
 func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Answer {
 	f := outbox.Facts{Outbox: ob, Item: e.Item, IsItemLive: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
 	f.Quiet = outbox.QuietHours(e.Item, f.Provider, e.Provider)
@@ -69,8 +69,8 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Answer {
 	return e.explainFinished(ob)
 }
 
-// explainFinishing is the answer for what ends without another call. Whoever records that has to
-// have the claim.
+// explainFinishing returns the finding for a notification that is about to finish without another attempt. A replica
+// must hold the claim to record that.
 func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Answer {
 	lease, end := e.Claim(f.Outbox), "It ends as "+string(d.Phase)+" ("+d.Reason+") "
 	if lease != nil && isAttemptInFlight(f.Outbox) {
@@ -88,13 +88,13 @@ func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Answer {
 	return e.explainAwaitingOperator("The notification has been due to end as "+string(d.Phase)+" ("+d.Reason+")", e.readySince(f))
 }
 
-// explainFinished is the answer for a notification that has ended.
+// explainFinished returns the finding for a finished outbox.
 func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Answer {
 	st, name := &ob.Status, ob.Spec.ProviderName
 	finding := Answer{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
-		message = last.Message // Without the advice, which has a line of its own here.
+		message = last.Message // Unlike the condition, this omits the advice, which goes into Do.
 	}
 	if st.FinishedTime != nil {
 		message = "at " + e.formatTime(st.FinishedTime.Time) + ": " + message
@@ -136,7 +136,7 @@ func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Answer {
 	return finding
 }
 
-// describeLastRecipient says for whom the last attempt was, where a provider has more than one recipient.
+// describeLastRecipient names the recipient of the last attempt if the provider has more than one.
 func (e explainer) describeLastRecipient(ob *v1alpha1.NotificationOutbox) string {
 	if last := ob.Status.LastAttempt; last != nil {
 		if recipient := e.Recipient(ob.Spec.ProviderName, last); recipient != "" {
@@ -146,14 +146,14 @@ func (e explainer) describeLastRecipient(ob *v1alpha1.NotificationOutbox) string
 	return ""
 }
 
-// readDeliveredCondition is what the condition Delivered says.
+// readDeliveredCondition returns the reason and message of the Delivered condition, with fallbacks for empty values.
 func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message string) {
 	c := apiutil.DeliveredCondition(&ob.Status)
 	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
 }
 
-// explainFromStatus is the answer when the provider is not known, which why explains: what the dispatcher wrote
-// down last.
+// explainFromStatus returns a finding based only on the outbox status, for when the provider cannot be read. why is a
+// clause that gives the cause.
 func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string) Answer {
 	finding := Answer{
 		State: Unknown,

@@ -1,14 +1,13 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package explain says why nothing happens to a WorkItem and its notifications, or what
-// happens next and when, and what a person can do about it.
+// Package explain reports the state of a WorkItem and its notifications: why they are in that state, what happens next
+// and when, and what the user can do.
 //
-// It is a rule package, and has no policy of its own: it asks the rules by which the
-// operator decides, with what a person may read. It promises one answer for the item and
-// one for each of its notifications. It cannot see into a replica: that a circuit breaker
-// is open, or that all slots are taken, it concludes from the attempts and claims that
-// the outboxes of a provider record.
+// It is a rule package with no policy of its own: it applies the operator's rules to the objects that the user can
+// read. It returns one finding for the item and one for each of its notifications. It has no access to a replica's
+// memory, so it infers an open circuit breaker or exhausted request slots from the attempts and claims of the
+// provider's outboxes.
 package explain
 
 import (
@@ -22,15 +21,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
-// State is one word for what an answer is about. Besides these it is a phase, or the
-// reason of a condition.
+// State summarizes a finding in one word. It is one of the constants below, a phase or a condition reason.
 type State string
 
 // The states of an item.
 const (
-	// NotDue means that the due time is still to come.
+	// NotDue means that the due time is in the future.
 	NotDue State = "NotDue"
-	// Snoozed means the same of an item that was put off.
+	// Snoozed means that the item is not due because it was snoozed.
 	Snoozed State = "Snoozed"
 	// NoDueTime means that the item never becomes overdue.
 	NoDueTime State = "NoDueTime"
@@ -38,71 +36,68 @@ const (
 	Deleting State = "Deleting"
 )
 
-// The states of an item or a notification that an operator has to look at.
+// The states of an item or a notification that is waiting to be reconciled.
 const (
-	// Expected means that the operator does it in a moment.
+	// Expected means that the operator is expected to reconcile it shortly.
 	Expected State = "Expected"
-	// NotWatched means that no operator has looked for too long: none runs, or none watches
-	// the namespace.
+	// NotWatched means that reconciliation is overdue: no operator is running, or none watches the namespace.
 	NotWatched State = "NotWatched"
 )
 
 // The states of a notification.
 const (
-	// BackingOff means that the next attempt waits for its time.
+	// BackingOff means that the next attempt is delayed by the retry backoff.
 	BackingOff State = "BackingOff"
-	// Throttled means that the provider asked to be left alone for a while.
+	// Throttled means that the receiver requested a delay with Retry-After.
 	Throttled State = "Throttled"
-	// SlotsFull means that as many calls are under way as the provider gets at once.
+	// SlotsFull means that the provider's limit of concurrent requests is reached.
 	SlotsFull State = "SlotsFull"
-	// BreakerOpen means that the last calls to the provider failed, so that only one at a
-	// time probes it.
+	// BreakerOpen means that recent requests to the provider failed, so only one probe request is sent at a time.
 	BreakerOpen State = "BreakerOpen"
-	// Claimed means that a replica has the claim and uses it.
+	// Claimed means that a replica holds an unexpired claim.
 	Claimed State = "Claimed"
-	// ClaimLeft means that a replica has the claim and does not renew it any more.
+	// ClaimLeft means that the replica that holds the claim has stopped renewing it.
 	ClaimLeft State = "ClaimLeft"
-	// Deciding means that a person's decision is not carried out yet.
+	// Deciding means that a user's decision has not been applied yet.
 	Deciding State = "Deciding"
-	// Unknown means that what tells more could not be read.
+	// Unknown means that the objects needed to determine the state could not be read.
 	Unknown State = "Unknown"
 )
 
-// Answer is one answer.
+// Answer describes the state of the item or of one of its notifications, and what to do about it.
 type Answer struct {
-	// Notification is which notification it is about, such as ops-webhook/overdue-1; empty
-	// for the item itself.
+	// Notification identifies the notification, such as ops-webhook/overdue-1. It is empty for the item itself.
 	Notification string `json:"notification,omitempty"`
-	// State is the answer in one word.
+	// State summarizes the finding in one word.
 	State State `json:"state"`
-	// Why says why it is so.
+	// Why explains the cause of the state.
 	Why string `json:"why"`
-	// Next says what happens next, and Time when, if that is known.
+	// Next describes what happens next. Time is when it happens, if known.
 	Next string       `json:"next"`
 	Time *metav1.Time `json:"time,omitempty"`
-	// Do says what a person can do about it, and Command with which command.
+	// Do describes what the user can do. Command is a suggested command for it.
 	Do      string `json:"do"`
 	Command string `json:"command,omitempty"`
 }
 
-// NeedsSomebody tells whether there is something that a person can do about it.
+// NeedsSomebody reports whether the finding recommends that the user do something.
 func (a *Answer) NeedsSomebody() bool { return !strings.HasPrefix(a.Do, "Nothing") }
 
-// Explanation is what there is to say about one item.
+// Explanation holds the findings for one item.
 type Explanation struct {
-	// Namespace and Name name the item.
+	// Namespace and Name identify the item.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Answers are that for the item, and one for each notification.
+	// Answers holds the finding for the item, followed by one for each notification.
 	Answers []Answer `json:"answers"`
-	// Unread is what could not be read, so that an answer may lack something.
+	// Unread lists the kinds that could not be read. The findings may be incomplete if it is not empty.
 	Unread []snapshot.Unread `json:"unread,omitempty"`
 }
 
-// explainer answers from a dossier.
+// explainer derives findings from a snapshot.
 type explainer struct{ *snapshot.Dossier }
 
-// Of explains an item.
+// Of returns the explanation for the item in a snapshot.
 func Of(d *snapshot.Dossier) Explanation {
 	e := explainer{d}
 	findings := []Answer{e.explainItem()}
@@ -113,7 +108,7 @@ func Of(d *snapshot.Dossier) Explanation {
 		findings = append(findings, e.explainIntent(in))
 	}
 	for i := range d.Outboxes {
-		// Of a former occurrence, or made by hand.
+		// An outbox without an intent belongs to an earlier occurrence or was created manually.
 		if ob := &d.Outboxes[i]; !hasIntent[ob.Name] && ob.Spec.WorkItemRef.UID == d.Item.UID && isPendingOrHeld(ob) {
 			findings = append(findings, e.explainOutbox(ob))
 		}
@@ -121,8 +116,8 @@ func Of(d *snapshot.Dossier) Explanation {
 	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Answers: findings, Unread: d.Unread}
 }
 
-// NeedsOthers tells whether an explanation would say more if the dossier had the outboxes
-// of other items, too.
+// NeedsOthers reports whether the explanation could be more specific if the snapshot included the outboxes of other
+// items.
 func (x *Explanation) NeedsOthers() bool {
 	for _, a := range x.Answers {
 		if a.Notification != "" && (a.State == Expected || a.State == NotWatched || a.State == State(v1alpha1.OutboxDeadLettered)) {
@@ -132,7 +127,7 @@ func (x *Explanation) NeedsOthers() bool {
 	return false
 }
 
-// formatTime is a time in words: when, and how far from now.
+// formatTime formats t as a timestamp followed by its distance from now.
 func (e explainer) formatTime(t time.Time) string {
 	text := t.UTC().Format(time.RFC3339)
 	switch d := t.Sub(e.Now); {
@@ -149,12 +144,12 @@ func (a Answer) withTime(t time.Time) Answer {
 	return a
 }
 
-// reconcileGracePeriod is how long an operator may take to look at something before it is said that
-// none does. It normally takes less than a second.
+// reconcileGracePeriod is how long a reconciliation may be outstanding before the state becomes NotWatched. The
+// operator normally takes less than a second.
 const reconcileGracePeriod = 15 * time.Second
 
-// explainAwaitingOperator is the answer for what an operator has to do: in a moment, or, since it has had
-// its time, because there is none.
+// explainAwaitingOperator returns the finding for work that has been waiting for the operator since the given time:
+// Expected within reconcileGracePeriod, and NotWatched after it.
 func (e explainer) explainAwaitingOperator(what string, since time.Time) Answer {
 	if e.Now.Sub(since) < reconcileGracePeriod {
 		return Answer{

@@ -36,14 +36,14 @@ func makeItem() *wrappers.WorkItem {
 	return wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook")
 }
 
-// newOverdueStage is a stage on which the item has just become overdue.
+// newOverdueStage returns a stage whose item has just become overdue.
 func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
 	return stage.New(noon.Add(-time.Hour), makeItem().Obj(), providers...).Pass().Wait(time.Hour).Pass()
 }
 
 func unavailableResult(after time.Duration) outcome.Result { return httpcall.FromAnswer(503, after) }
 
-// addOtherOutbox is the outbox of another item, with its claim if there is one.
+// addOtherOutbox adds the outbox of another item to the stage, with its claim if it has one.
 func addOtherOutbox(s *stage.Stage, name string, call func(*stage.Stage)) {
 	other := stage.New(s.Now.Add(-time.Minute), wrappers.MakeWorkItem(name, "ops").Due(s.Now.Add(-time.Minute)).Notify("hook").Obj(), makeWebhookProvider().Obj())
 	other.Pass()
@@ -52,7 +52,7 @@ func addOtherOutbox(s *stage.Stage, name string, call func(*stage.Stage)) {
 	s.Leases = append(s.Leases, other.Leases...)
 }
 
-// snoozeItem puts an item off until one o'clock.
+// snoozeItem snoozes an item until 13:00.
 func snoozeItem(item *v1alpha1.WorkItem) {
 	item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)}
 }
@@ -63,9 +63,9 @@ func TestEachStateIsExplained(t *testing.T) {
 		stage *stage.Stage
 		about string
 		want  explain.State
-		// at is when something happens next, from noon; -1 is never, or not known.
+		// at is the time of the next event relative to noon, or -1 if there is none or it is unknown.
 		at time.Duration
-		// says are words of the answer.
+		// says is text that the finding must contain.
 		says string
 	}{
 		"no due time": {
@@ -595,7 +595,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
 		do    string
-		// with is what the command has.
+		// with is text that the command must contain.
 		with string
 	}{
 		"the text is too long": {

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// explainIntent is the answer for one notification of the item.
+// explainIntent returns the finding for one of the item's intents.
 func (e explainer) explainIntent(in *v1alpha1.Intent) Answer {
 	if intent.IsDeferredByAcknowledgement(&e.Item.Status, in) && intent.IsAcknowledged(e.Item) {
 		return Answer{
@@ -33,8 +33,8 @@ func (e explainer) explainIntent(in *v1alpha1.Intent) Answer {
 	return finding
 }
 
-// explainMissingOutbox is the answer for an intent that has no outbox; taken is the object that
-// has its name, if there is one.
+// explainMissingOutbox returns the finding for an intent without an outbox. conflicting is the unrelated object that
+// has the outbox's name, if any.
 func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alpha1.NotificationOutbox) Answer {
 	why := e.WhyUnread(v1alpha1.KindNotificationOutbox)
 	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
@@ -89,7 +89,8 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	return e.explainAwaitingOperator("The notification has waited for its outbox", since)
 }
 
-// listPendingPredecessors are the notifications that have to end before one that is about them.
+// listPendingPredecessors returns the labels of the notifications that must finish before the follow-up notification in
+// is sent.
 func (e explainer) listPendingPredecessors(in *v1alpha1.Intent) []string {
 	if !intent.IsFollowUp(in.Transition) {
 		return nil
@@ -103,7 +104,7 @@ func (e explainer) listPendingPredecessors(in *v1alpha1.Intent) []string {
 	return names
 }
 
-// findExpressionError says what is wrong with the expression of a provider; it is empty if that can be used.
+// findExpressionError returns the error that a provider's status reports for its expression, or "" if there is none.
 func (e explainer) findExpressionError(provider string) string {
 	p := e.Provider(provider)
 	if p == nil {
@@ -116,7 +117,7 @@ func (e explainer) findExpressionError(provider string) string {
 	return ready.Message
 }
 
-// explainSuppressed is the answer for an intent that is to get no outbox, as the item is now.
+// explainSuppressed returns the finding for an intent that gets no outbox in the item's current state.
 func (e explainer) explainSuppressed(in *v1alpha1.Intent) Answer {
 	finding := Answer{
 		State: State(v1alpha1.NotificationSuperseded), Why: "The item ended before the notification had an outbox.",
@@ -131,8 +132,8 @@ func (e explainer) explainSuppressed(in *v1alpha1.Intent) Answer {
 	return finding
 }
 
-// explainFinishedIntent is the answer for a notification that has ended, when its outbox was collected
-// since or could not be read, which why says.
+// explainFinishedIntent returns the finding for a finished notification whose outbox was garbage-collected or could not
+// be read. why is the cause of the read failure, if any.
 func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Answer {
 	how := string(in.Phase)
 	if in.Reason != "" {

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// explainItem is the answer for the item itself.
+// explainItem returns the finding for the item itself.
 func (e explainer) explainItem() Answer {
 	item := e.Item
 	if item.DeletionTimestamp != nil {
@@ -55,8 +55,8 @@ func (e explainer) explainItem() Answer {
 	}
 }
 
-// explainUnreconciled is the answer for an item that the operator has still to look at. A misspelt name is no less wrong
-// until then.
+// explainUnreconciled returns the finding for an item that is waiting to be reconciled. It already reports misspelled
+// provider names.
 func (e explainer) explainUnreconciled() Answer {
 	finding := e.explainAwaitingOperator("The item has waited for the operator", e.unreconciledSince())
 	if !lifecycle.IsActive(e.Item) {
@@ -64,13 +64,13 @@ func (e explainer) explainUnreconciled() Answer {
 	}
 	hinted := e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
 	if finding.State == NotWatched {
-		hinted.Do, hinted.Command = finding.Do, finding.Command // That comes first.
+		hinted.Do, hinted.Command = finding.Do, finding.Command // The missing operator is the more urgent problem.
 	}
 	return hinted
 }
 
-// unreconciledSince is since when the operator should have done something about the item: since
-// its spec was written, or since the time came at which that says something else.
+// unreconciledSince returns when the item began to need reconciliation: at the last spec change, or at the first
+// time-based transition after it.
 func (e explainer) unreconciledSince() time.Time {
 	written := snapshot.SpecWritten(e.Item)
 	then := lifecycle.Evaluate(e.Item, nil, written)
@@ -80,7 +80,7 @@ func (e explainer) unreconciledSince() time.Time {
 	return written
 }
 
-// explainOpen is the answer for an item whose due time has not passed.
+// explainOpen returns the finding for an item that is not yet due.
 func (e explainer) explainOpen(isAcknowledged bool) Answer {
 	due := e.Item.Spec.DueAt()
 	if due == nil {
@@ -118,7 +118,7 @@ func (e explainer) explainOpen(isAcknowledged bool) Answer {
 	return e.addMissingProviderHints(finding, targets, e.Item.Spec.Escalations).withTime(at)
 }
 
-// describeAcknowledgement says who has the item.
+// describeAcknowledgement describes who acknowledged the item, until when and with which note.
 func (e explainer) describeAcknowledgement() string {
 	ack := e.Item.Spec.Acknowledgement
 	text := cmp.Or(ack.By, "Somebody") + " has it"
@@ -131,7 +131,7 @@ func (e explainer) describeAcknowledgement() string {
 	return text
 }
 
-// describeEscalations says who is notified later, the longer the item stays undone.
+// describeEscalations lists the delay and the providers of each escalation step.
 func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 	var text strings.Builder
 	for _, step := range escalations {
@@ -148,8 +148,8 @@ func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 	return text.String()
 }
 
-// addMissingProviderHints adds to an answer which providers do not exist of those that are told later, while there is
-// time to correct the names.
+// addMissingProviderHints adds the missing providers among notify and steps to a finding, so that the user can fix the
+// names before the notifications are due.
 func (e explainer) addMissingProviderHints(finding Answer, notify []v1alpha1.NotifyTarget, steps []v1alpha1.EscalationStep) Answer {
 	all := slices.Clone(notify)
 	for _, step := range steps {
@@ -165,7 +165,8 @@ func (e explainer) addMissingProviderHints(finding Answer, notify []v1alpha1.Not
 	return finding
 }
 
-// listMissingProviders are the providers, each once, that do not exist. There are none while they cannot be read.
+// listMissingProviders returns the distinct names of the targets' providers that are known to be missing. Providers
+// that could not be read are not reported.
 func (e explainer) listMissingProviders(targets []v1alpha1.NotifyTarget) []string {
 	var names []string
 	for _, target := range targets {
@@ -176,8 +177,9 @@ func (e explainer) listMissingProviders(targets []v1alpha1.NotifyTarget) []strin
 	return names
 }
 
-// isSnoozedByDueTime tells whether the due time was moved to a later one, which is how the plugin of earlier versions
-// snoozed items: the item was overdue before, or that plugin wrote the due time.
+// isSnoozedByDueTime reports whether the item was snoozed by postponing spec.dueTime, as earlier versions of the plugin
+// did. That is assumed if the due time is later than the one the item last missed or, for an item that was never
+// overdue, if the plugin wrote the due time.
 func (e explainer) isSnoozedByDueTime() bool {
 	if missed := e.Item.Status.OverdueTime; missed != nil {
 		return e.Item.Spec.DueTime.After(missed.Time)
@@ -186,7 +188,7 @@ func (e explainer) isSnoozedByDueTime() bool {
 	return ok && moved.By == "kubectl-workitem"
 }
 
-// explainOverdue is the answer for an item that is overdue; who was told is another one's.
+// explainOverdue returns the finding for an overdue item. Its notifications have their own findings.
 func (e explainer) explainOverdue(d lifecycle.Decision) Answer {
 	st := &e.Item.Status
 	missed := "it was due at "
@@ -265,8 +267,8 @@ func (e explainer) capabilities() lifecycle.Providers {
 	return known
 }
 
-// describeTargets says who is notified of something at a time, who only after quiet hours, and who of them does not
-// exist.
+// describeTargets describes which providers are notified at the given time, which are delayed by quiet hours and which
+// are missing.
 func (e explainer) describeTargets(targets []v1alpha1.NotifyTarget, at time.Time) string {
 	if len(targets) == 0 {
 		return "it names nobody to notify of that"
@@ -289,14 +291,15 @@ func (e explainer) describeTargets(targets []v1alpha1.NotifyTarget, at time.Time
 	return strings.Join(clauses, "; ")
 }
 
-// describeQuietHoursDelay says when a provider is notified that is quiet at a time; empty if it is not. That may be later than
-// the end of its quiet hours: escalations keep their distance.
+// describeQuietHoursDelay describes the delay for a provider that is in quiet hours at the given time, or returns "" if
+// it is not. The notification may be sent later than the end of the quiet hours, because escalation steps keep their
+// spacing.
 func (e explainer) describeQuietHoursDelay(name string, at time.Time) string {
 	p := e.Provider(name)
 	if p == nil {
 		return ""
 	}
-	hours, _ := quiethours.Read(p.Spec.Quiet) // What is wrong with them stands in the status of the provider.
+	hours, _ := quiethours.Read(p.Spec.Quiet) // The provider's status reports invalid quiet hours.
 	switch until, isQuiet := hours.At(at); {
 	case !isQuiet:
 		return ""

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// kubectl get shows the condition Notified, and the list of the plugin a word for the same.
+// The Notified condition that "kubectl get" shows must agree with the summary in the plugin's list.
 func TestListAndConditionAgree(t *testing.T) {
 	t.Parallel()
 	status := map[diagnosis.Notice]metav1.ConditionStatus{diagnosis.NoticeSent: metav1.ConditionTrue, diagnosis.NoticeNobody: metav1.ConditionUnknown}

@@ -20,8 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// explainReady is the answer for what a replica may take up now: one calls already, or something
-// keeps all of them from it.
+// explainReady returns the finding for a notification that is due for an attempt: either the attempt is in flight, or
+// something prevents the replicas from starting it.
 func (e explainer) explainReady(f outbox.Facts) Answer {
 	if reason, message := readDeliveredCondition(f.Outbox); reason == v1alpha1.ReasonClaimRefused {
 		return Answer{
@@ -49,8 +49,8 @@ func (e explainer) explainReady(f outbox.Facts) Answer {
 	return e.explainAwaitingOperator("The notification has been ready to be sent", e.readySince(f))
 }
 
-// isAttemptInFlight tells whether the last known attempt has no outcome yet. The first one is known
-// from its claim alone.
+// isAttemptInFlight reports whether the latest attempt has no outcome yet. Only the claim records that a first attempt
+// has started.
 func isAttemptInFlight(ob *v1alpha1.NotificationOutbox) bool {
 	last := ob.Status.LastAttempt
 	if last == nil && ob.Status.NextAttemptTime != nil {
@@ -76,7 +76,8 @@ func (e explainer) explainRateLimit(f outbox.Facts) Answer {
 	return finding
 }
 
-// explainConcurrencyLimit is the answer when no replica makes another call to a provider for now.
+// explainConcurrencyLimit returns the finding for a provider whose request slots are full or whose circuit breaker is
+// open. It returns false if neither applies.
 func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Answer, bool) {
 	admission := providerhealth.State{Pause: p.Status.Pause}.Admission(p, e.Now)
 	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency {
@@ -100,7 +101,7 @@ func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (An
 	}.withTime(until), true
 }
 
-// readySince is since when nothing is known to keep a notification from being sent.
+// readySince returns the time since which nothing is known to have blocked the notification.
 func (e explainer) readySince(f outbox.Facts) time.Time {
 	since := f.Outbox.CreationTimestamp.Time
 	advanceTo := func(t time.Time) {
@@ -121,8 +122,8 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 	return since
 }
 
-// evaluateClaim is whether a claim still holds. That is for the replicas to say, which watch
-// it; here the clock of its holder is believed.
+// evaluateClaim estimates whether a claim is still valid. Replicas determine that by watching the Lease; this function
+// has to trust the holder's clock.
 func (e explainer) evaluateClaim(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox) claim.Decision {
 	return claim.Decide(claim.Facts{Lease: lease, OutboxUID: ob.UID, Duration: time.Minute, ObservedAt: lastRenewTime(lease), Now: e.Now})
 }
@@ -134,8 +135,7 @@ func lastRenewTime(lease *coordinationv1.Lease) time.Time {
 	return lease.CreationTimestamp.Time
 }
 
-// explainInFlight is the answer while a replica calls the provider, or has stopped in the middle
-// of that.
+// explainInFlight returns the finding for an attempt that is in flight, or whose replica stopped during the request.
 func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) Answer {
 	replica, name, d := snapshot.Replica(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.evaluateClaim(lease, f.Outbox)
 	if d.Action == claim.Wait {
@@ -161,7 +161,7 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 	}
 }
 
-// explainIdleClaim is the answer between two attempts of one replica.
+// explainIdleClaim returns the finding for a claim that a replica holds between two attempts.
 func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Answer {
 	replica := snapshot.Replica(claim.Holder(lease))
 	return Answer{
@@ -171,7 +171,7 @@ func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coor
 	}.withTime(end)
 }
 
-// listProviderOutboxes are the known outboxes of a provider.
+// listProviderOutboxes returns the provider's outboxes in the snapshot, including those of other items.
 func (e explainer) listProviderOutboxes(p *v1alpha1.NotificationProvider) []*v1alpha1.NotificationOutbox {
 	var out []*v1alpha1.NotificationOutbox
 	for _, all := range [][]v1alpha1.NotificationOutbox{e.Outboxes, e.Others} {
@@ -184,7 +184,7 @@ func (e explainer) listProviderOutboxes(p *v1alpha1.NotificationProvider) []*v1a
 	return out
 }
 
-// findBusiestReplica is the replica with the most calls to a provider under way.
+// findBusiestReplica returns the replica with the most in-flight requests to a provider, and their number.
 func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica string, inFlight int) {
 	count := map[string]int{}
 	for _, ob := range e.listProviderOutboxes(p) {
@@ -201,14 +201,14 @@ func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica
 	return snapshot.Replica(replica), inFlight
 }
 
-// findFailingReplica finds the replica that has failed most often in a row to get an answer from a
-// provider, and until when it calls nobody there.
+// findFailingReplica returns the replica with the most consecutive failed requests to a provider, the time at which its
+// circuit breaker allows the next request, and the number of failures.
 func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica string, until time.Time, failures int) {
 	var all []v1alpha1.Attempt
 	for _, ob := range e.listProviderOutboxes(p) {
 		all = append(all, ob.Status.History...)
 	}
-	since := snapshot.SpecWritten(p) // A change of spec closes the breaker.
+	since := snapshot.SpecWritten(p) // A spec change closes the circuit breaker.
 	all = slices.DeleteFunc(all, func(a v1alpha1.Attempt) bool { return a.FinishTime == nil || a.FinishTime.Time.Before(since) })
 	slices.SortStableFunc(all, func(a, b v1alpha1.Attempt) int { return a.FinishTime.Compare(b.FinishTime.Time) })
 	consecutive, last := map[string]int{}, map[string]time.Time{}
@@ -225,7 +225,7 @@ func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica
 	_, responseTimeout := p.Spec.AnswerTimeout()
 	for holder, n := range consecutive {
 		if e.Now.Sub(last[holder]) > providerhealth.Break(p.Spec.Retry)+responseTimeout+reconcileGracePeriod {
-			continue // It has not tried again since, so it is gone.
+			continue // The replica has not retried in time, so assume that it is gone.
 		}
 		if n > failures || (n == failures && holder < replica) {
 			replica, failures = holder, n

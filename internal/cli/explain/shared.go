@@ -14,13 +14,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// isCrossNamespace tells whether a provider belongs to another namespace. It is not read, even by those who may: only the
-// operator knows whether it is shared, and what it recorded is what everybody sees.
+// isCrossNamespace reports whether a provider is in another namespace. Such a provider is never read, even if the user
+// has permission: only the operator knows whether it is shared, so all users see what the operator recorded.
 func (e explainer) isCrossNamespace(name string) bool {
 	return apiutil.IsCrossNamespace(e.Item.Namespace, name)
 }
 
-// isProviderMissing tells whether the item's namespace has no provider of a name that it may use, as far as that is known.
+// isProviderMissing reports whether a provider is known not to exist, or not to be shared with the item's namespace.
 func (e explainer) isProviderMissing(name string) bool {
 	if !e.isCrossNamespace(name) {
 		return e.Provider(name) == nil && e.WhyUnread(v1alpha1.KindNotificationProvider) == ""
@@ -31,8 +31,8 @@ func (e explainer) isProviderMissing(name string) bool {
 	})
 }
 
-// explainNotShared is the answer for a provider of another namespace that this one may not use. Whether it exists makes no
-// difference.
+// explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The
+// finding is the same whether or not the provider exists.
 func (e explainer) explainNotShared(name string) Answer {
 	owner := apiutil.ProviderKey(e.Item.Namespace, name).Namespace
 	return Answer{
@@ -44,7 +44,8 @@ func (e explainer) explainNotShared(name string) Answer {
 	}
 }
 
-// explainCrossNamespace is the answer for a notification through a provider of another namespace: what the operator recorded.
+// explainCrossNamespace returns the finding for a notification whose provider is in another namespace. It relies on the
+// outbox status.
 func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Answer {
 	name := ob.Spec.ProviderName
 	finding := e.explainFromStatus(ob, ", which another namespace shares")

@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// What the operator recorded is all that is said about a provider of another namespace, also to people who may read
-// that one.
+// The finding for a provider in another namespace uses only what the operator recorded, even if the user can read the
+// provider.
 func TestSharedProviderIsExplained(t *testing.T) {
 	t.Parallel()
 	const name, about = "platform/pager", "platform/pager/overdue-1"
@@ -38,8 +38,8 @@ func TestSharedProviderIsExplained(t *testing.T) {
 	}
 }
 
-// PagerDuty rings by itself, and gets no repetitions unless somebody has answered. Of a provider of another namespace,
-// only what was made for it says that it is one.
+// Repeats to PagerDuty are skipped while its incident is unacknowledged. For a provider in another namespace, only its
+// outboxes reveal that it is PagerDuty.
 func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 	t.Parallel()
 	pager := wrappers.MakeProvider("pager", "platform").With(func(p *v1alpha1.NotificationProvider) {
@@ -53,7 +53,7 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		obj := item.Obj()
 		obj.Spec.RepeatEvery = "1h"
 		s := stage.New(noon.Add(-time.Hour), obj, pager).Pass().Wait(time.Hour).Pass()
-		s.Providers = []v1alpha1.NotificationProvider{*makeWebhookProvider().Obj()} // The other one belongs to another namespace.
+		s.Providers = []v1alpha1.NotificationProvider{*makeWebhookProvider().Obj()} // The pager is in another namespace.
 		return s
 	}
 	acknowledged := overdue().Change(func(item *v1alpha1.WorkItem) {

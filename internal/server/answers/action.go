@@ -16,18 +16,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// The answers, as the form sends them.
+// Values of the form field "answer". The snooze values are in snoozeOptions.
 const (
 	actionAcknowledge = "have"
 	actionComplete    = "done"
 )
 
-// snoozeOption is an answer that puts an item off.
+// snoozeOption is a snooze duration that the form offers.
 type snoozeOption struct {
 	value, label string
-	// hasTimeOfDay tells that the label has a time of day.
+	// hasTimeOfDay is true if the label contains a time of day and therefore needs a time zone.
 	hasTimeOfDay bool
-	// until is when the snooze ends that somebody begins now, in their time zone.
+	// until returns the end of a snooze that starts at now, which is in the user's time zone.
 	until func(now time.Time) time.Time
 }
 
@@ -39,29 +39,29 @@ var snoozeOptions = []snoozeOption{
 	{"week", "A week", false, func(now time.Time) time.Time { return now.AddDate(0, 0, 7) }},
 }
 
-// endTime is when the snooze ends, in whole minutes.
+// endTime returns the end of a snooze that starts at now, truncated to the minute.
 func (s snoozeOption) endTime(now time.Time, zone *time.Location) time.Time {
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }
 
-// action is what somebody says about an item.
+// action is an acknowledgement, completion or snooze that a user submitted through the form.
 type action struct {
 	grant signedlink.Grant
-	// kind is have, done or the value of a snooze.
+	// kind is actionAcknowledge, actionComplete or the value of a snoozeOption.
 	kind string
-	// note begins with the name that was typed, which nobody has checked.
+	// note starts with the name that the user entered, which is not verified.
 	note string
 	zone *time.Location
-	// pageState is what the page showed, and opened when that was.
+	// pageState is the state that the page showed when it was rendered at openedAt.
 	pageState itemState
 	openedAt  time.Time
-	// receivedAt is when the answer came.
+	// receivedAt is when the server received the form.
 	receivedAt time.Time
 }
 
 func (a action) actor() string { return linkActorPrefix + a.grant.Provider }
 
-// findSnoozeOption is the one that is meant; ok is false if it is another answer.
+// findSnoozeOption returns the selected snooze option. ok is false if the action is not a snooze.
 func (a action) findSnoozeOption() (s snoozeOption, ok bool) {
 	for _, s := range snoozeOptions {
 		if s.value == a.kind {
@@ -71,7 +71,8 @@ func (a action) findSnoozeOption() (s snoozeOption, ok bool) {
 	return snoozeOption{}, false
 }
 
-// checkPreconditions says what becomes of the answer without a write; 0 if it is to be written. item is nil if it does not exist.
+// checkPreconditions returns the result of an action that needs no write, because it is already applied or no longer
+// valid. It returns 0 if the action should be written. item is nil if it does not exist.
 func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 	if item != nil && string(item.UID) == a.grant.UID && a.isApplied(item) {
 		return resultWritten
@@ -103,7 +104,7 @@ func (a action) applyTo(item *v1alpha1.WorkItem) {
 	}
 }
 
-// isApplied tells whether an item has the answer, since the page was opened.
+// isApplied reports whether this action has been applied to the item since the page was opened.
 func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	isSinceOpened := func(t *metav1.Time) bool { return t != nil && !t.Time.Before(a.openedAt.Truncate(time.Second)) }
 	if a.kind == actionComplete {
@@ -120,14 +121,14 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	return t != nil && t.By == a.actor() && t.Note == a.note && t.Occurrence == a.grant.Occurrence && t.Phase == a.pageState.phase && isSinceOpened(t.Time)
 }
 
-// describeSuccess says what became of an answer that was written.
+// describeSuccess returns the confirmation for an action that was written.
 func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	if a.kind == actionComplete {
 		return ui.Sentence{Before: "Your answer was written: this is done. Nobody is told any more that it is late."}
 	}
 	_, isSnooze := a.findSnoozeOption()
 	if notice := obsoleteLinkNotice(item, a.grant, a.receivedAt); notice != nil && (!isSnooze || !lifecycle.IsActive(item)) {
-		return notice.Says // The browser has sent the answer again, and there is news.
+		return notice.Says // The form was resubmitted and the item has changed since.
 	}
 	if isSnooze {
 		return ui.Sentence{Before: "Your answer was written: this is put off until", At: item.Spec.SnoozedUntil.Time, After: ". There will be another message then, if it is not done."}
@@ -143,8 +144,8 @@ const (
 	maxNoteLength = 2000
 )
 
-// buildNote joins the name and the note that somebody typed, without what the API refuses; ok is false if they
-// are too long.
+// buildNote joins the name and the note from the form and removes characters that the API rejects. ok is false if
+// either is too long.
 func buildNote(name, note string) (joined string, ok bool) {
 	name = strings.Join(strings.Fields(sanitizeText(name)), " ")
 	note = strings.TrimSpace(sanitizeText(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(note)))
@@ -158,7 +159,7 @@ func buildNote(name, note string) (joined string, ok bool) {
 	return joined, len([]rune(name)) <= maxNameLength && len([]rune(note)) <= maxNoteLength
 }
 
-// sanitizeText removes control characters, except those that lay a text out.
+// sanitizeText replaces invalid UTF-8 and removes control characters other than newline and tab.
 func sanitizeText(text string) string {
 	return strings.Map(func(c rune) rune {
 		if unicode.IsControl(c) && c != '\n' && c != '\t' {

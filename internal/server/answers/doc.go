@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package answers serves the page to which the link in a message leads: it shows one work item, and takes
-// an answer.
+// Package answers serves the action page that the link in a notification opens. The page shows one WorkItem and lets
+// the user acknowledge, complete or snooze it.
 //
-// A request without a valid token never reaches the API server. Opening a page changes nothing: programs
-// open links too. Only its form does. An answer counts for what the page showed. It is written with the
-// resourceVersion that was read, on top of an item that says the same as the page, or not at all. So it is
-// written once, however often the form is sent and whatever gets lost on the way.
+// A request without a valid token never reaches the API server. Opening the page changes nothing, because programs open
+// links too; only submitting the form does. An action applies to the state that the page showed: it is written only if
+// the item still matches that state, with the resourceVersion that was read. It is therefore written at most once, even
+// if the form is resubmitted or a response is lost.
 //
-// These are all its rights. An admission policy limits what it can change to answers.
+// The marker below lists all permissions of the server. An admission policy restricts its patches to these actions.
 //
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;patch
 package answers

@@ -17,12 +17,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxFormBytes is how many bytes a form has at most: a note in any script, and a name.
+// maxFormBytes limits the request body. It fits a name and a note of maximum length in any script.
 const maxFormBytes = 64 << 10
 
-// isCrossSite tells whether a page of another site sent a form. Pages here have the policy no-referrer, with
-// which browsers send "null" as the origin. Browsers that do not say which site sent a form have to bring the
-// seal of a page.
+// isCrossSite reports whether a form was submitted from another site. The page sets the referrer policy no-referrer,
+// under which browsers send "null" as the origin. Requests that do not identify their site are accepted here; they
+// still need a valid seal.
 func isCrossSite(req *http.Request) bool {
 	if site := req.Header.Get("Sec-Fetch-Site"); site != "" {
 		return site != "same-origin" && site != "none"
@@ -35,13 +35,13 @@ func isCrossSite(req *http.Request) bool {
 	return err != nil || u.Host != req.Host
 }
 
-// sealState is what a form sends back: what the page showed, and when.
+// sealState returns the signed value of the form field "seal", which records the state that the page showed and when.
 func sealState(state itemState, now time.Time, g signedlink.Grant, keys signedlink.Keys) string {
 	payload := strconv.FormatInt(state.generation, 10) + "." + string(state.phase) + "." + strconv.FormatInt(now.Unix(), 10)
 	return payload + "." + g.Seal(payload, keys)
 }
 
-// unsealState reads a seal; ok is false if it is not one of this link.
+// unsealState verifies and parses a seal. ok is false if the seal was not issued for this link.
 func unsealState(text string, g signedlink.Grant, keys signedlink.Keys) (state itemState, openedAt time.Time, ok bool) {
 	dot := strings.LastIndexByte(text, '.')
 	if dot < 0 || !hmac.Equal([]byte(text[dot+1:]), []byte(g.Seal(text[:dot], keys))) {
@@ -56,7 +56,7 @@ func unsealState(text string, g signedlink.Grant, keys signedlink.Keys) (state i
 	return itemState{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: g.Occurrence}, time.Unix(seconds, 0), err == nil
 }
 
-// parseTimeZone is the time zone that a browser names, or else that of this process.
+// parseTimeZone returns the time zone that the browser sent, or the local time zone if the name is missing or invalid.
 func parseTimeZone(name string) *time.Location {
 	const maxLength = 64
 	if name == "" || len(name) > maxLength {
@@ -69,7 +69,7 @@ func parseTimeZone(name string) *time.Location {
 	return zone
 }
 
-// buildForm is the form of an item.
+// buildForm returns the form for an item, with the snooze options that currently apply.
 func buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
 	f := &ui.Form{Seal: sealState(observeState(item, now), now, g, keys)}
 	for _, s := range snoozeOptions {

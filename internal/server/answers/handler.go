@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// handler serves the pages.
+// handler serves the action page.
 type handler struct {
 	itemWriter
 
@@ -25,16 +25,16 @@ type handler struct {
 	limiter *limiter
 }
 
-// renderer is a page.
+// renderer is a page that can write itself as HTML.
 type renderer interface{ Write(w io.Writer) error }
 
-// response is a page with its status.
+// response is a page and its HTTP status code.
 type response struct {
 	status int
 	page   renderer
 }
 
-// noticeResponse is a page of one sentence.
+// noticeResponse returns a page with a single message and optional advice.
 func noticeResponse(status int, title, sentence, advice string) response {
 	return response{status, ui.Notice{Title: title, Says: ui.Sentence{Before: sentence}, Do: advice}}
 }
@@ -64,19 +64,19 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header.Set("Content-Length", strconv.Itoa(body.Len()))
 	w.WriteHeader(r.status)
 	if req.Method != http.MethodHead {
-		_, _ = w.Write(body.Bytes()) // Whoever went away needs no page.
+		_, _ = w.Write(body.Bytes()) // A write error means that the client is gone.
 	}
 }
 
-// The outcomes of requests, as the metrics name them.
+// Values of the outcome label in the request metric.
 const (
-	// outcomeShown means that somebody saw the item, or why there is nothing left to answer.
+	// outcomeShown means that the page showed the item, or why the link no longer applies.
 	outcomeShown = "shown"
-	// outcomeAnswered means that the item has the answer.
+	// outcomeAnswered means that the action is applied to the item.
 	outcomeAnswered = "answered"
-	// outcomeRefused means that the link or the answer cannot be used.
+	// outcomeRefused means that the link or the action was rejected.
 	outcomeRefused = "refused"
-	// outcomeUnavailable means that the page could not do its work.
+	// outcomeUnavailable means that the request failed with a server error.
 	outcomeUnavailable = "unavailable"
 )
 
@@ -118,7 +118,7 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 		return noticeResponse(http.StatusGone, "This link is too old", "A link can be used for "+formatDuration(signedlink.Lifetime)+".", "Open the link in the latest message.")
 	}
 	var parseErr error
-	if req.Method == http.MethodPost { // First of all: a slow connection must not take a place from others.
+	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
 		req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
 		parseErr = req.ParseForm()
 	}
@@ -133,7 +133,7 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	return h.handleGet(req.Context(), grant, keys)
 }
 
-// handleGet is the page of an item. It changes nothing.
+// handleGet returns the page for an item. It has no side effects.
 func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signedlink.Keys) response {
 	item, err := h.getItem(ctx, g)
 	if err != nil {
@@ -146,7 +146,7 @@ func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signed
 	return response{http.StatusOK, h.buildActionPage(item, g, keys)}
 }
 
-// buildActionPage is the page of an item that takes an answer.
+// buildActionPage returns the page for an item, including the form.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys) ui.Item {
 	now := h.clock.Now()
 	p := buildItemPage(item, now)
@@ -154,7 +154,7 @@ func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, k
 	return p
 }
 
-// handlePost takes what a form sends, and says what became of it. broken is why it cannot be read.
+// handlePost validates a submitted form and writes its action. parseErr is the error from parsing the form, if any.
 func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Grant, keys signedlink.Keys) response {
 	if isCrossSite(req) {
 		return noticeResponse(http.StatusForbidden, "This answer was not written", "It came from a page of another site.", "Open the link in the message, and answer there.")
@@ -178,7 +178,7 @@ func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Gra
 	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"), keys)
 }
 
-// buildResultResponse is the page that says what became of an answer.
+// buildResultResponse returns the page that reports the result of an action.
 func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string, keys signedlink.Keys) response {
 	switch res {
 	case resultWritten:

@@ -34,17 +34,17 @@ import (
 
 var keys = signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 
-// fixture is the page with an API server that has one item. It runs in a bubble, whose time stands still unless
-// everybody waits.
+// fixture is the handler with a fake API server that stores one item. It normally runs in a synctest bubble, where time
+// advances only when all goroutines are blocked.
 type fixture struct {
 	*testing.T
 
 	client  client.WithWatch
 	handler http.Handler
 	grant   signedlink.Grant
-	// fault is asked before and after each request to the API server.
+	// fault is called before and after each request to the API server to inject errors.
 	fault func(verb string, after bool) error
-	// writes counts those that the API server took.
+	// writes counts the patches that the API server accepted.
 	writes int
 }
 
@@ -91,7 +91,7 @@ func (s *fixture) start(item *v1alpha1.WorkItem) {
 	s.handler = server.Handler()
 }
 
-// getItem is what the API server has.
+// getItem returns the stored item.
 func (s *fixture) getItem() *v1alpha1.WorkItem {
 	s.Helper()
 	item := &v1alpha1.WorkItem{}
@@ -124,7 +124,7 @@ func (s *fixture) request(method, token string, form url.Values, headers ...stri
 	return w.Code, html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(w.Body.String(), "") + w.Body.String())
 }
 
-// openPage opens the link, and returns the seal of the form.
+// openPage opens the link and returns the seal of the form.
 func (s *fixture) openPage() (seal string) {
 	s.Helper()
 	status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
@@ -135,7 +135,7 @@ func (s *fixture) openPage() (seal string) {
 	return found[1]
 }
 
-// submitForm sends the form of an opened page.
+// submitForm submits the form of an opened page.
 func (s *fixture) submitForm(seal, kind string, more ...string) (status int, page string) {
 	s.Helper()
 	form := url.Values{"seal": {seal}, "answer": {kind}}
@@ -145,7 +145,7 @@ func (s *fixture) submitForm(seal, kind string, more ...string) (status int, pag
 	return s.request(http.MethodPost, s.grant.Token(keys), form)
 }
 
-// expectPage expects a page with a status and a text.
+// expectPage checks the status code and that the page contains want.
 func (s *fixture) expectPage(status int, page string, wantStatus int, want string) {
 	s.Helper()
 	if status != wantStatus || !strings.Contains(page, want) {
@@ -179,7 +179,8 @@ func TestAcknowledgeViaLink(t *testing.T) {
 	})
 }
 
-// Browsers without scripts show times as they come: in the zone that the Deployment has. Tests beside this one would see it, too.
+// Browsers without JavaScript show times as rendered, in the server's time zone. The test changes time.Local, so it
+// must not run in parallel.
 func TestPageUsesServerTimeZone(t *testing.T) {
 	before := time.Local
 	t.Cleanup(func() { time.Local = before })
@@ -195,7 +196,7 @@ func TestPageUsesServerTimeZone(t *testing.T) {
 	}
 }
 
-// Whoever reloads the page sends the answer again, perhaps on the next day.
+// Reloading the page resubmits the form, possibly much later.
 func TestResubmittedActionShowsCurrentState(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []string{"have", "hour"} {
@@ -252,7 +253,7 @@ func TestSnoozeViaLink(t *testing.T) {
 				if !spec.SnoozedUntil.Time.Equal(want) || s.writes != 1 || spec.State != v1alpha1.StateActive {
 					s.Errorf("%d writes, until %s", s.writes, spec.SnoozedUntil)
 				}
-				// The words have no other place. This holds in the snooze alone, which is before the next occurrence.
+				// The note is stored in an acknowledgement that covers only the snooze, before the next occurrence.
 				if ack := spec.Acknowledgement; ack.Note != "Ada" || !ack.Until.Time.Equal(want) || ack.Occurrence != 2 || ack.Phase != v1alpha1.PhaseOpen {
 					s.Errorf("got %+v", ack)
 				}
@@ -263,7 +264,7 @@ func TestSnoozeViaLink(t *testing.T) {
 	}
 }
 
-// A reminder has a link for the occurrence to come, which holds until that is over.
+// A reminder's link is for the next occurrence and stays valid until that occurrence ends.
 func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 	tomorrow := func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(48 * time.Hour)}
@@ -291,7 +292,7 @@ func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 	}, tomorrow)
 }
 
-// A reminder's link stands for the occurrence to come, and there is none without a due time.
+// A reminder's link is for the next occurrence, and an item without a due time has none.
 func TestReminderLinkIsObsoleteWithoutDueTime(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		seal := s.openPage()
@@ -310,7 +311,7 @@ func TestReminderLinkIsObsoleteWithoutDueTime(t *testing.T) {
 	})
 }
 
-// After a reminder of one date, its link does not answer for the next one.
+// The link in a reminder for one due time must not act on a later due time.
 func TestReminderLinkIsObsoleteAfterRescheduling(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
@@ -331,8 +332,8 @@ func TestReminderLinkIsObsoleteAfterRescheduling(t *testing.T) {
 	})
 }
 
-// The page names everybody who will be told: an occurrence to come fires each step, also those that fired in an
-// earlier one, those at the due time, and several at one time.
+// The page lists every provider that will be notified. A new occurrence fires all escalation steps, including those
+// that fired in an earlier occurrence, those without a delay and those with the same delay.
 func TestPageListsUpcomingNotifications(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -363,7 +364,7 @@ func TestPageListsUpcomingNotifications(t *testing.T) {
 	}
 }
 
-// Two people put an item off, and one of them says why: that is not lost behind a word of thanks.
+// If two users snooze an item and the second adds a note, the page must not report success and drop the note.
 func TestSecondSnoozeWithNoteReportsConflict(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		seal := s.openPage()
@@ -378,7 +379,8 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		change func(*v1alpha1.WorkItem)
-		// opened and answered are what the page says when it is opened, and when a form comes that was opened before.
+		// opened is the expected text when the link is opened after the change, and answered when a form from before
+		// the change is submitted.
 		opened, answered string
 	}{
 		"completed": {func(i *v1alpha1.WorkItem) {
@@ -470,7 +472,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 		if s.writes > 0 || s.getItem().Generation != 1 {
 			s.Errorf("%d writes", s.writes)
 		}
-		// Browsers that do not say where a form comes from send this, because the page has no referrer.
+		// Browsers without Sec-Fetch-Site send Origin: null, because the page sets no-referrer.
 		status, page := s.request("POST", token, form, "Sec-Fetch-Site", "", "Origin", "null")
 		s.expectPage(status, page, http.StatusOK, "this is done")
 		time.Sleep(signedlink.Lifetime)
@@ -479,7 +481,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 	})
 }
 
-// Whatever is lost on the way, the answer is written once, or the page says that it was not.
+// Whichever request or response is lost, the action is written at most once and the page reports the result correctly.
 func TestActionIsWrittenAtMostOnce(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []string{"have", "done", "hour"} {
@@ -502,7 +504,7 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 								s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							case verb == "get":
 								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer was not written")
-							case after: // It was, and was found.
+							case after: // The patch succeeded, and the retry detects that.
 								s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							default:
 								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer may not have been written")
@@ -524,7 +526,7 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 	}
 }
 
-// A link that is opened again and again holds up only few others, and asks the API server for nothing then.
+// An overused link throttles few other links, and throttled requests do not reach the API server.
 func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		reads := 0

@@ -11,18 +11,19 @@ import (
 )
 
 const (
-	// linkRate is how many requests a second a link takes for long, and linkBurst how many at once: a message
-	// to many people opens it as often.
+	// linkRate is the sustained number of requests per second for a link. linkBurst allows for a message with many
+	// recipients, who all open the same link.
 	linkRate  = 2
 	linkBurst = 60
-	// bucketCount is how many groups links fall into. A link that is asked for too often holds up those of its
-	// group alone, and the memory is the same for any number of links.
+	// bucketCount is the number of token buckets that links are hashed into. An overused link throttles only the links
+	// in its bucket, and memory use does not depend on the number of links.
 	bucketCount = 256
-	// maxInFlight is how many requests are handled at the same time.
+	// maxInFlight is the maximum number of concurrent requests.
 	maxInFlight = 64
 )
 
-// limiter protect the API server from whoever has a link. Requests without a valid one do not get there.
+// limiter protects the API server from clients that have a valid link. Other requests are rejected before they reach
+// it.
 type limiter struct {
 	clock    clock.PassiveClock
 	seed     maphash.Seed
@@ -38,7 +39,8 @@ func newLimiter(clk clock.PassiveClock) *limiter {
 	return l
 }
 
-// tryAcquire admits a request with a valid token; ok is false if there are too many. Call leave after an admitted one.
+// tryAcquire admits a request with a valid token. ok is false if a limit is exceeded; otherwise the caller must call
+// release when the request is done.
 func (l *limiter) tryAcquire(token string) (release func(), ok bool) {
 	if !l.buckets[maphash.String(l.seed, token)%bucketCount].AllowN(l.clock.Now(), 1) {
 		return nil, false

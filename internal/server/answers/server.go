@@ -20,45 +20,45 @@ import (
 )
 
 const (
-	// readTimeout is how long a request may take to arrive.
+	// readTimeout limits the time to read a request.
 	readTimeout    = 15 * time.Second
 	idleTimeout    = time.Minute
 	maxHeaderBytes = 16 << 10
 )
 
-// Options are what a Server needs.
+// Options configures a Server.
 type Options struct {
 	// Address is the address to listen on.
 	Address string
 	// Keys reads the keys that sign links.
 	Keys func() (signedlink.Keys, error)
-	// Reader reads items from the API server, and Writer writes answers.
+	// Reader reads items from the API server, and Writer patches them.
 	Reader client.Reader
 	Writer client.Writer
 	Clock  clock.WithTicker
 	Log    logr.Logger
 }
 
-// Server serves the page. Any number of replicas can run.
+// Server serves the action page. Any number of replicas can run.
 type Server struct{ Options }
 
-// NeedLeaderElection tells the manager that every replica serves.
+// NeedLeaderElection returns false, so that every replica serves the page.
 func (s *Server) NeedLeaderElection() bool { return false }
 
-// Handler serves the page without a server of its own.
+// Handler returns the HTTP handler for the page, for use without Start.
 func (s *Server) Handler() http.Handler {
 	return &handler{
 		itemWriter: itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limiter: newLimiter(s.Clock),
 	}
 }
 
-// Start serves until ctx ends, and then finishes what has begun.
+// Start serves until ctx is done and then shuts down gracefully.
 func (s *Server) Start(ctx context.Context) error {
 	if _, err := s.Keys(); err != nil {
 		s.Log.Error(err, "Links cannot be read until this is corrected")
 	}
 	for _, outcome := range []string{outcomeShown, outcomeAnswered, outcomeRefused, outcomeUnavailable} {
-		metrics.AnswerRequests(outcome) // A rate misses the first request of a series that begins with it.
+		metrics.AnswerRequests(outcome) // Initialize the series, or rate() would miss its first request.
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
 	if err != nil {

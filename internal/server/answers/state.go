@@ -13,19 +13,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// itemState is what somebody sees who looks at an item. An answer is about that.
+// itemState is the state of an item as the page shows it. An action applies to this state.
 type itemState struct {
 	generation int64
 	phase      v1alpha1.WorkItemPhase
-	// occurrence is the current one, or the one to come before the item is due.
-	occurrence int32
-	// isAcknowledged tells that somebody has the item.
+	// occurrence is the current occurrence, or the next one if the item is not overdue.
+	occurrence     int32
 	isAcknowledged bool
-	// dueTimeChangedAt is since when an item that is not due yet has its due time; zero if that is not known.
+	// dueTimeChangedAt is when the due time of an item that is not yet due last changed, or zero if that is unknown.
 	dueTimeChangedAt time.Time
 }
 
-// observeState goes by what the operator decides, which it may not have committed yet.
+// observeState evaluates the item with the controller's rules, because its status may not be up to date.
 func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	d := lifecycle.Evaluate(item, nil, now)
 	s := itemState{generation: item.Generation, phase: d.Phase, occurrence: d.Occurrence, isAcknowledged: d.IsAcknowledged}
@@ -38,7 +37,8 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	return s
 }
 
-// obsoleteLinkNotice says why there is nothing to answer any more; nil if there is. item is nil if it does not exist.
+// obsoleteLinkNotice returns a notice that explains why the link no longer applies, or nil if it still does. item is
+// nil if it does not exist.
 func obsoleteLinkNotice(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) *ui.Notice {
 	if item == nil || string(item.UID) != g.UID || item.DeletionTimestamp != nil {
 		return &ui.Notice{Title: "There is nothing left to do", Says: ui.Sentence{Before: "This work item was deleted."}, Calm: true}
@@ -56,9 +56,9 @@ func obsoleteLinkNotice(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Ti
 	}
 	due := item.Spec.DueAt()
 	switch {
-	case due == nil: // Also on the way to the first overdue message, to which a reminder belongs.
+	case due == nil: // Checked first: a reminder's link is for the next occurrence, which would still match.
 		n.Says.Before = "This has no due time any more."
-	case state.occurrence == g.Occurrence && !state.dueTimeChangedAt.After(g.Since): // A reminder belongs to its due time.
+	case state.occurrence == g.Occurrence && !state.dueTimeChangedAt.After(g.Since): // A reminder's link is tied to its due time.
 		return nil
 	case state.phase == v1alpha1.PhaseOverdue:
 		n.Says.Before, n.Do = "This link is of an earlier message, and the item is overdue again.", "Open the link in the latest message."
@@ -84,11 +84,11 @@ func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
 	return s
 }
 
-// linkActorPrefix begins the names of those who answer by a link: nobody knows more of them than which provider
-// they got it from.
+// linkActorPrefix starts the actor name of a user who acts through a link. Such a user is identified only by the
+// provider that delivered the link.
 const linkActorPrefix = "link:"
 
-// describeActor is a name for people.
+// describeActor returns the display name of an actor.
 func describeActor(by string) string {
 	if by == "" {
 		return "somebody"

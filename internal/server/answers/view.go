@@ -15,10 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxHistory is how many notifications a page lists.
+// maxHistory is the maximum number of past notifications on a page.
 const maxHistory = 20
 
-// buildItemPage is the page of an item, without a form.
+// buildItemPage returns the page for an item, without the form.
 func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	spec, state := &item.Spec, observeState(item, now)
 	p := ui.Item{
@@ -50,7 +50,7 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 		name := describeActor(ack.By)
 		p.Holder = &ui.Holder{Who: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
 		if name == ack.By {
-			p.Holder.Who = name // It is a name, and stays as it is.
+			p.Holder.Who = name // Do not capitalize a user name.
 		}
 		if ack.Time != nil {
 			p.Holder.Since = ack.Time.Local()
@@ -62,13 +62,13 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	return p
 }
 
-// transitionLabels is what people are told of an item.
+// transitionLabels describes the transitions that the page lists.
 var transitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder: "due soon", v1alpha1.TransitionOverdue: "overdue",
 	v1alpha1.TransitionEscalated: "still overdue", v1alpha1.TransitionRepeated: "still overdue",
 }
 
-// listHistory are the notifications that reached somebody or are to, the latest first.
+// listHistory returns the item's notifications, newest first. It omits superseded ones.
 func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	problems := map[v1alpha1.NotificationPhase]string{
 		v1alpha1.NotificationRecorded: "on its way", v1alpha1.NotificationPending: "on its way",
@@ -86,7 +86,8 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	return out[:min(len(out), maxHistory)]
 }
 
-// listUpcoming lists the notifications that follow if no user acts. Of the reminders and repeats it lists only the next one.
+// listUpcoming lists the notifications that follow if no user acts. Among reminders and repeats, it includes only the
+// next one.
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var out []ui.Event
 	// This server has no permission to read providers, so it cannot know which repeats are skipped.
@@ -117,7 +118,7 @@ func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1
 	return ui.Event{At: at.Local(), Who: strings.Join(names, ", "), What: "will be told that it is " + transitionLabels[transition]}
 }
 
-// formatDuration is a period in words: day, 2 days, 90 minutes.
+// formatDuration formats a duration as text, such as "day", "2 days" or "90 minutes".
 func formatDuration(d time.Duration) string {
 	unit, unitLength := "minute", time.Minute
 	switch {

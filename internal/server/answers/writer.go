@@ -19,40 +19,40 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// FieldManager is the field manager of answers. Flux takes over the fields of those whose name begins with
-// kubectl.
+// FieldManager is the field manager for actions. It must not start with "kubectl", because Flux takes over the fields
+// of such managers.
 const FieldManager = "workitem-answers"
 
 const (
-	// writeTimeout is how long somebody waits for what becomes of an answer.
+	// writeTimeout limits the total time to write an action, including retries.
 	writeTimeout = 10 * time.Second
-	// requestTimeout is how long one request to the API server may take.
+	// requestTimeout limits a single request to the API server.
 	requestTimeout = 3 * time.Second
-	// retryInterval is the pause after a request that failed.
+	// retryInterval is the delay after a failed request.
 	retryInterval = 200 * time.Millisecond
 )
 
-// result is what became of an answer.
+// result is the outcome of writing an action.
 type result int
 
 const (
-	// resultWritten means that the item has the answer.
+	// resultWritten means that the action is applied to the item.
 	resultWritten result = iota + 1
-	// resultLinkObsolete means that the link cannot be used any more.
+	// resultLinkObsolete means that the link no longer applies to the item.
 	resultLinkObsolete
-	// resultItemChanged means that the item is not as the page showed it. Nothing was written.
+	// resultItemChanged means that the item no longer matches what the page showed. Nothing was written.
 	resultItemChanged
-	// resultRejected means that the API server does not take the answer. Nothing was written.
+	// resultRejected means that the API server rejected the write. Nothing was written.
 	resultRejected
 	// resultOutdatedCRD means that the installed CRD lacks a field of the action. Nothing was written.
 	resultOutdatedCRD
-	// resultReadFailed means that the API server did not answer. Nothing was written.
+	// resultReadFailed means that the item could not be read from the API server. Nothing was written.
 	resultReadFailed
-	// resultUnknown means that nobody knows whether the answer was written.
+	// resultUnknown means that a patch was sent and may or may not have been applied.
 	resultUnknown
 )
 
-// itemWriter reads items and writes answers.
+// itemWriter reads items from the API server and writes actions to them.
 type itemWriter struct {
 	reader client.Reader
 	writer client.Writer
@@ -60,7 +60,7 @@ type itemWriter struct {
 	log    logr.Logger
 }
 
-// getItem is the item that a grant names; nil if it does not exist.
+// getItem returns the item that a grant refers to, or nil if it does not exist.
 func (w itemWriter) getItem(ctx context.Context, g signedlink.Grant) (*v1alpha1.WorkItem, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -72,9 +72,8 @@ func (w itemWriter) getItem(ctx context.Context, g signedlink.Grant) (*v1alpha1.
 	return item, nil
 }
 
-// writeAction writes an answer once. Each try begins with what the API server has: an earlier one may have been
-// written although its result was lost. The item that it returns is the last one that was read or written; nil
-// if there is none.
+// writeAction writes an action at most once. Each attempt first reads the item, because an earlier patch may have
+// succeeded although its response was lost. It returns the item as last read or written, or nil if there is none.
 func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkItem, result) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
@@ -113,8 +112,8 @@ func classifyRejection(err error) result {
 	return resultRejected
 }
 
-// patchItem writes an answer on top of the item that was read, and returns what it was to become. It leaves alone what
-// a newer API has.
+// patchItem applies an action to the item that was read and returns the updated copy, even if the request fails. It
+// uses a merge patch to preserve fields that only a newer API version defines.
 func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a action) (*v1alpha1.WorkItem, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -124,7 +123,7 @@ func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a ac
 	return updated, kube.DetectOutdatedCRD(err, "workitems")
 }
 
-// waitForRetry waits before the next try, and returns false if there is no time for one.
+// waitForRetry waits for retryInterval. It returns false if ctx is done by then.
 func (w itemWriter) waitForRetry(ctx context.Context) bool {
 	timer := w.clock.NewTimer(retryInterval)
 	defer timer.Stop()

@@ -510,7 +510,7 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 			if text := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(text, tc.says) {
 				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
 			}
-			if tc.at == -1 != (got.Time == nil) || got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at)) {
+			if tc.at == -1 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
 				t.Errorf("the time is %v, want %s after noon", got.Time, tc.at)
 			}
 			if next := rules.NextNotification(tc.stage.Item, nil, tc.stage.Now); next.Transition != tc.next {

@@ -83,7 +83,7 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		if got.Next != tc.next {
 			t.Errorf("%s: %q, want %q", name, got.Next, tc.next)
 		}
-		if tc.at == 0 != (got.Time == nil) || got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at)) {
+		if tc.at == 0 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
 			t.Errorf("%s: the time is %v, want %s after noon", name, got.Time, tc.at)
 		}
 	}

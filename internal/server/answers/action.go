@@ -81,7 +81,8 @@ func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 		return resultLinkObsolete
 	}
 	current := observeState(item, a.receivedAt)
-	if current.generation != a.pageState.generation || a.kind == actionAcknowledge && current.phase != a.pageState.phase {
+	isSpecChanged, isPhaseChanged := current.generation != a.pageState.generation, current.phase != a.pageState.phase
+	if isSpecChanged || (a.kind == actionAcknowledge && isPhaseChanged) {
 		return resultItemChanged
 	}
 	if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
@@ -113,7 +114,7 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	}
 	if s, ok := a.findSnoozeOption(); ok {
 		until, ack := item.Spec.SnoozedUntil, item.Spec.Acknowledgement
-		hasNote := a.note == "" || ack != nil && ack.By == a.actor() && ack.Note == a.note
+		hasNote := a.note == "" || (ack != nil && ack.By == a.actor() && ack.Note == a.note)
 		return item.Generation != a.pageState.generation && hasNote && until != nil &&
 			!until.Time.Before(s.endTime(a.openedAt, a.zone)) && !until.After(s.endTime(a.receivedAt, a.zone))
 	}

@@ -149,9 +149,7 @@ func adviseOnCachedFailure(ob *v1alpha1.NotificationOutbox) string {
 func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, command string) {
 	name, p, last := ob.Spec.ProviderName, e.Provider(ob.Spec.ProviderName), ob.Status.LastAttempt
 	reason, _ := readDeliveredCondition(ob)
-	if reason == outcome.ReasonIdempotencyKeyConflict && p != nil && p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
-		reason = outcome.ReasonRefused // Earlier versions recorded every 422 as a key conflict.
-	}
+	reason = normalizeLegacyReason(reason, p)
 	// A Cleared notification contains little of the item's text, and snoozing does not send it again.
 	isContentRejected := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
 	switch {

@@ -177,17 +177,6 @@ func (e explainer) listMissingProviders(targets []v1alpha1.NotifyTarget) []strin
 	return names
 }
 
-// isSnoozedByDueTime reports whether the item was snoozed by postponing spec.dueTime, as earlier versions of the plugin
-// did. That is assumed if the due time is later than the one the item last missed or, for an item that was never
-// overdue, if the plugin wrote the due time.
-func (e explainer) isSnoozedByDueTime() bool {
-	if missed := e.Item.Status.OverdueTime; missed != nil {
-		return e.Item.Spec.DueTime.After(missed.Time)
-	}
-	moved, ok := snapshot.LastWrite(e.Item, "spec", "dueTime")
-	return ok && moved.By == "kubectl-workitem"
-}
-
 // explainOverdue returns the finding for an overdue item. Its notifications have their own findings.
 func (e explainer) explainOverdue(d lifecycle.Decision) Answer {
 	st := &e.Item.Status

@@ -20,8 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// wait leaves an outbox alone until its time comes. Meanwhile the guarantee that the outbox
-// shows stays true (I11).
+// wait requeues an outbox that is not due, and keeps the guarantee in its status up to date (I11).
 func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	changed, counts := false, false
@@ -77,7 +76,7 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 	return f.Now.Sub(known.rateLimited)+backlog >= reportRateLimitAfter
 }
 
-// block records what keeps an outbox from being sent, once for each reason.
+// block records why an outbox cannot be sent. It writes only if the status changes.
 func (r *Reconciler) block(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now)
@@ -95,8 +94,8 @@ func (r *Reconciler) block(ctx context.Context, f outbox.Facts, d outbox.Decisio
 	return requeueAt(outbox.SoonerWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), f.Now)
 }
 
-// finish ends an outbox without a call. It claims the outbox first: a Lease that another process
-// could create afterwards would prove the wrong thing.
+// finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process
+// could create the Lease afterwards and take that as proof that the outbox is new.
 func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
@@ -115,7 +114,7 @@ func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decisi
 	return r.finishClaimed(ctx, f, held, d)
 }
 
-// finishClaimed ends an outbox whose claim this process holds.
+// finishClaimed moves an outbox that this process has claimed to a terminal phase.
 func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *heldClaim, d outbox.Decision) error {
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now)
@@ -127,10 +126,9 @@ func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *he
 	return nil
 }
 
-// revive opens a superseded outbox again, because the reason for its end is gone. The cached
-// item may be older than that reason, so it is read from the API server first. No claim is
-// needed: the outbox's resourceVersion lets one writer through, and whoever calls afterwards
-// claims the outbox and counts the attempt.
+// revive requeues a superseded outbox because the reason for superseding it no longer applies. The cached item may
+// predate that reason, so it is read from the API server first. No claim is needed: the outbox's resourceVersion
+// admits one writer, and the next attempt claims the outbox and is counted as usual.
 func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	item, err := r.getItem(ctx, r.API, f.Outbox)
 	if err != nil {
@@ -149,11 +147,10 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	return nil
 }
 
-// handleDecision carries out a person's decision and removes its annotations.
+// handleDecision applies a user's manual decision and removes its annotations.
 func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 	if strings.TrimSpace(f.Outbox.Annotations[v1alpha1.AnnotationDecisionBy]) == "" {
-		// The decision is then ascribed to the client that set the annotation. Cached outboxes
-		// do not tell who wrote what.
+		// The decision is attributed to the field manager of the annotation, which cached outboxes do not record.
 		live := &v1alpha1.NotificationOutbox{}
 		if err := r.API.Get(ctx, client.ObjectKeyFromObject(f.Outbox), live); err != nil {
 			return err
@@ -179,7 +176,7 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 	return r.removeDecision(ctx, f.Outbox)
 }
 
-// applyDecision writes what a person decided, under the claim where that is needed.
+// applyDecision writes a manual decision to the status, with a claim if the decision needs one.
 func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision outbox.ManualDecision) (*v1alpha1.NotificationOutbox, error) {
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
@@ -201,8 +198,7 @@ func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision
 	return updated, nil
 }
 
-// removeDecision removes the annotations of a decision. The resourceVersion is the
-// precondition: annotations that a person has set since are another decision.
+// removeDecision removes the annotations of a decision. The resourceVersion precondition protects a newer decision.
 func (r *Reconciler) removeDecision(ctx context.Context, ob *v1alpha1.NotificationOutbox) error {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
 		"resourceVersion": ob.ResourceVersion,

@@ -20,8 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// I9, I10: a pass that read the item before the end was reported, and its outbox from a
-// cache that does not have it, would make the outbox again if it were deleted at once.
+// I9, I10: if the outbox were deleted at once, a reconcile that read the item before the result was reported would
+// create it again.
 func TestI10_CollectionWaitsUntilAllReplicasSawTheReport(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)

@@ -29,21 +29,17 @@ import (
 )
 
 const (
-	// deniedClaimRetry is how soon a claim is tried again that the API server refused.
+	// deniedClaimRetry is the delay before retrying a claim that the API server denied.
 	deniedClaimRetry = 30 * time.Second
-	// problemRetry is how soon an outbox is looked at again if a Secret of its provider is
-	// missing and the provider's status does not say so yet.
+	// problemRetry is the requeue delay while a Secret is missing and the provider's status does not report it yet.
 	problemRetry = 2 * time.Second
-	// changedDecisionRetry is how soon an outbox is looked at again that needs something else than it
-	// was claimed for.
+	// changedDecisionRetry is the requeue delay if the decision for an outbox changed after it was claimed.
 	changedDecisionRetry = time.Second
-	// shutdownRequestGrace is how long the API server may take to answer the requests before a call once
-	// a stop has begun.
+	// shutdownRequestGrace is how long the API requests that precede an attempt may take after shutdown has begun.
 	shutdownRequestGrace = 3 * time.Second
 )
 
-// attempt prepares the call for an outbox that is due: steps 2 to 4 of the package comment.
-// deliver makes the call.
+// attempt prepares the request for an outbox that is due: steps 2 to 4 of the package comment. deliver sends it.
 func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	rank, wait := r.yieldToPeers(f)
 	if wait > 0 {
@@ -56,8 +52,8 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	defer stop()
 	_, err := r.Resolver.Resolve(ctx, f.Provider, requiredSecretFreshness(f))
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {
-		// The provider reconciler finds the same problem and writes it into the provider's
-		// status. Until then this outbox is looked at again by itself.
+		// The provider controller finds the same problem and writes it to the provider's status. Until then this
+		// outbox polls.
 		r.Pauses.Check(f.Provider)
 		return r.block(ctx, f, outbox.Decision{
 			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
@@ -88,7 +84,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	if st := &job.outbox.Status; outbox.HasPartialDelivery(st) {
 		job.message.Thread = st.Receipt // The remaining recipients get the same bytes.
 	}
-	// The value of a Secret may have become too old while the claim was made.
+	// The Secrets may have become too old while the claim was acquired.
 	if ep, err := r.Resolver.Resolve(ctx, f.Provider, endpoint.Recent); err != nil {
 		r.Pauses.Check(f.Provider)
 		logf.FromContext(ctx).V(1).Info("Provider cannot be called any more since the claim was made", "cause", err.Error())
@@ -102,8 +98,8 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	return nil
 }
 
-// requiredSecretFreshness says how old the Secrets may be that a call uses. After a correction of the
-// provider they must be read again.
+// requiredSecretFreshness returns how old the Secrets of a request may be. After a configuration change they must be
+// read again.
 func requiredSecretFreshness(f outbox.Facts) endpoint.Freshness {
 	if providerhealth.IsFixedSinceAttempt(&f.Outbox.Status, f.Provider) {
 		return endpoint.Now
@@ -111,8 +107,8 @@ func requiredSecretFreshness(f outbox.Facts) endpoint.Freshness {
 	return endpoint.Recent
 }
 
-// yieldToPeers tells how many replicas go before this one with an outbox, and for how long
-// it is still left to them. Once the outbox is claimed, only its Lease says who goes on.
+// yieldToPeers returns how many replicas rank before this one for an outbox, and how much longer to wait for them.
+// Once the outbox is claimed, only its Lease decides which replica continues.
 func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration) {
 	if known := r.tracker.get(f.Outbox); known.hasUncachedLease || !known.lease.at.IsZero() {
 		return 0, 0
@@ -122,9 +118,8 @@ func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration)
 	return rank, wait
 }
 
-// withShutdownGrace is a context for requests that have to be finished even if a stop begins: a
-// claim without a call would look like a call whose outcome was lost. The stop does not wait
-// for an API server that is silent for longer than shutdownRequestGrace.
+// withShutdownGrace returns a context for API requests that must finish even if shutdown begins: a claim without a
+// request looks like an attempt whose outcome was lost. Shutdown waits at most shutdownRequestGrace for them.
 func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
 	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.PassTimeout)
 	detach := context.AfterFunc(ctx, func() {
@@ -142,8 +137,8 @@ func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, co
 	}
 }
 
-// prepareAttempt claims an outbox and counts the attempt. It returns no job if the outbox turns out
-// to have ended, or ends now.
+// prepareAttempt claims an outbox and counts the attempt. It returns no job if the outbox turns out to be finished, or
+// finishes now.
 func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*job, error) {
 	held, err := r.acquireClaim(ctx, f, reserved)
 	if err != nil {
@@ -172,7 +167,7 @@ func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserve
 	return r.beginAttempt(ctx, f, held)
 }
 
-// acquireClaim acquires the claim on an outbox. There is an error if this process does not hold it.
+// acquireClaim claims an outbox. It returns an error unless this process holds the claim.
 func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*heldClaim, error) {
 	if refusal := r.tracker.get(f.Outbox).denial; refusal.Stands(f.Now) {
 		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
@@ -195,15 +190,14 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 	return held, nil
 }
 
-// blockOnDeniedClaim records that the API server refuses the claim, and waits until it may be
-// tried again.
+// blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
 func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, refusal kube.Refusal) error {
 	return r.block(ctx, f, outbox.Decision{
 		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Words), At: refusal.Until,
 	})
 }
 
-// leaseDuration is how long a claim holds; a minute if there is no provider.
+// leaseDuration returns the duration of a claim; a minute if there is no provider.
 func leaseDuration(provider *v1alpha1.NotificationProvider) time.Duration {
 	if provider == nil {
 		return time.Minute
@@ -211,9 +205,9 @@ func leaseDuration(provider *v1alpha1.NotificationProvider) time.Duration {
 	return provider.Spec.LeaseDuration.Duration
 }
 
-// isProvenFirstAttempt tells whether it is certain, without a read, that nobody has called for an
-// outbox or ended it: this process created its Lease, and the cache is recent enough to show
-// an outbox that was collected with an earlier Lease.
+// isProvenFirstAttempt reports whether it is certain, without a read, that no replica has attempted or finished an
+// outbox: this process created its Lease, and the cache is too recent to show an outbox that was deleted together with
+// an earlier Lease.
 func (r *Reconciler) isProvenFirstAttempt(f outbox.Facts, held *heldClaim) bool {
 	return held.created && isUntouched(f.Outbox) && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
 }
@@ -222,8 +216,8 @@ func isUntouched(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !apiutil.IsFinished(&ob.Status)
 }
 
-// decideAgain reads a claimed outbox from the API server and decides anew: no cache may cause
-// a call (I5). An attempt that a former holder left without an outcome counts.
+// decideAgain reads a claimed outbox from the API server and decides again, because a stale cache must never cause a
+// request (I5). An attempt that a former holder left without an outcome is counted.
 func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *heldClaim) (outbox.Facts, outbox.Decision, error) {
 	live := &v1alpha1.NotificationOutbox{}
 	if err := r.API.Get(ctx, client.ObjectKeyFromObject(f.Outbox), live); err != nil {
@@ -234,8 +228,8 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *held
 	}
 	r.trackVersion(live)
 	if live.Status.Decision != nil {
-		// A person may have replayed it after its end had been seen, and the item may have been
-		// completed since. Whoever heard that must not be called again.
+		// A user may have replayed the outbox after it had finished, and the item may have been completed since. A
+		// provider that was notified of the completion must not get this notification afterwards.
 		item, err := r.getItem(ctx, r.API, live)
 		if err != nil {
 			return f, outbox.Decision{}, err
@@ -254,12 +248,12 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *held
 	return f, outbox.Decide(facts), nil
 }
 
-// getOwnRequests is what this process knows of its own calls for an outbox.
+// ownRequests is what this process knows about its own requests for an outbox.
 type ownRequests struct {
-	// hasSent tells whether it ever made one.
+	// hasSent is true if it sent any.
 	hasSent bool
-	// areSettled tells that none of them may still have an effect: it made none, or the last one
-	// ended with a definite result, or the call of the attempt that is counted was not made.
+	// areSettled is true if none of them can still take effect: it sent none, the last one had a definite result, or
+	// the request of the counted attempt was not sent.
 	areSettled bool
 }
 
@@ -270,16 +264,16 @@ func (r *Reconciler) getOwnRequests(ob *v1alpha1.NotificationOutbox) ownRequests
 	return ownRequests{hasSent: made, areSettled: !made || definite || r.hasUnsentAttempt(ob)}
 }
 
-// hasUnsentAttempt tells whether this process counted the last attempt and did not call: the answer to
-// the write that counted it was lost, or the claim ran out.
+// hasUnsentAttempt reports whether this process counted the last attempt but sent no request, because the response to
+// the status write was lost or the claim expired.
 func (r *Reconciler) hasUnsentAttempt(ob *v1alpha1.NotificationOutbox) bool {
 	last := ob.Status.LastAttempt
 	return last != nil && last.Holder == r.Identity && last.Outcome == "" && last.Number > r.tracker.get(ob).lastSentAttempt
 }
 
-// findUnsentAttempt is the attempt that a successor would count as lost although this process made no call:
-// the last one in the outbox, or the first one, of which the Lease is the record. lost is the former
-// holder whose attempt was never recorded.
+// findUnsentAttempt returns the attempt that a successor would count as lost although this process sent no request:
+// the last one in the status, or the first one, which only the Lease records. lost is a former holder's attempt that
+// was never recorded.
 func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *outbox.LostAttempt) (_ outbox.RunningAttempt, ok bool) {
 	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity}
 	if !r.hasUnsentAttempt(ob) {
@@ -293,8 +287,8 @@ func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *ou
 	return start, true
 }
 
-// beginAttempt writes that an attempt is made, before it is (I6, I8). A former holder of the claim
-// cannot record anything after that.
+// beginAttempt records an attempt before its request is sent (I6, I8). After that, a former holder of the claim cannot
+// record anything.
 func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *heldClaim) (*job, error) {
 	updated := f.Outbox.DeepCopy()
 	var start outbox.RunningAttempt

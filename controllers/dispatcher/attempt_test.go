@@ -33,15 +33,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// fakeCluster is an API server with one notification that is due, in the time of a synctest bubble.
+// fakeCluster is an API server with one notification that is due. It is used in a synctest bubble.
 type fakeCluster struct {
 	client.Client
 	key client.ObjectKey
-	// fault befalls the next request of its kind; nil is none.
+	// fault is injected into the next request of its kind. It may be nil.
 	fault *fault
 }
 
-// fault is a request that ends with errUnavailable. If it is carriedOut, only its answer is lost.
+// fault is a request that fails with errUnavailable. If carriedOut is set, only its response is lost.
 type fault struct {
 	request    request
 	carriedOut bool
@@ -57,7 +57,7 @@ const (
 
 var errUnavailable = errors.New("the API server is away")
 
-// injectFault makes a request, unless a fault befalls it.
+// injectFault runs a request, or fails it if a fault matches.
 func (w *fakeCluster) injectFault(kind request, carryOut func() error) error {
 	f := w.fault
 	if f == nil || f.request != kind {
@@ -98,12 +98,11 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	return w
 }
 
-// Get reads from the API server. What is read from the cache goes to the Client, and never fails.
+// Get reads from the API server. Cached reads use the embedded Client and never fail.
 func (w *fakeCluster) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	return w.injectFault(readOutbox, func() error { return w.Client.Get(ctx, key, obj, opts...) })
 }
 
-// newReplica starts a process with this identity.
 func (w *fakeCluster) newReplica(identity string) *Reconciler {
 	return New(Options{
 		Client: w.Client, API: w, Clock: clock.RealClock{}, Identity: identity, Events: kube.NewRecorder(&events.FakeRecorder{}),
@@ -111,7 +110,7 @@ func (w *fakeCluster) newReplica(identity string) *Reconciler {
 	})
 }
 
-// facts are what a process decides with.
+// facts returns the input of a replica's next decision.
 func (w *fakeCluster) facts(t *testing.T, r *Reconciler) outbox.Facts {
 	t.Helper()
 	ob := &v1alpha1.NotificationOutbox{}
@@ -125,7 +124,7 @@ func (w *fakeCluster) facts(t *testing.T, r *Reconciler) outbox.Facts {
 	return f
 }
 
-// stop stops a process in an orderly way.
+// stop shuts a replica down gracefully.
 func stop(t *testing.T, r *Reconciler) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -135,15 +134,13 @@ func stop(t *testing.T, r *Reconciler) {
 	}
 }
 
-// I8: a process claims a notification, and nothing comes of the claim before it stops. Nobody was
-// called, so the successor must not count a lost attempt, which the policy Hold would leave to a
-// person.
+// I8: a replica claims an outbox and shuts down without sending a request. Its successor must not count a lost
+// attempt, which would need manual intervention under the policy Hold.
 func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		fault *fault
-		// counted tells that the attempt is counted by a write, and ends that the outbox was claimed
-		// to end it.
+		// counted is true if a status write counts the attempt, and ends if the outbox is claimed to finish it.
 		counted, ends bool
 	}{
 		"the answer to the claim is lost": {fault: &fault{createLease, true}},
@@ -196,8 +193,8 @@ func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 	}
 }
 
-// I5: a late cache shows an outbox only after its Lease was created and deleted. The holder may have
-// called. So this process waits the Lease out, and is not the first to claim the outbox.
+// I5: a stale cache shows an outbox only after its Lease was created and deleted. The holder may have sent a request,
+// so this replica waits for the Lease to expire and does not treat its claim as the first.
 func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -231,8 +228,8 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 	})
 }
 
-// I10: one notification at a time tries a parked provider. Another one that may try it, too, finds
-// no slot. It waits on without a write: its time does not count before the provider accepts a call.
+// I10: one notification at a time probes a paused provider. Another one that is eligible gets no slot and waits
+// without a write, because its deadline stays paused until the provider accepts a request.
 func TestI10_WaitingForAProbeWritesNothing(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

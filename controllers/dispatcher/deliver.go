@@ -30,16 +30,16 @@ import (
 const (
 	// requestTimeout bounds one request that records an outcome.
 	requestTimeout = 10 * time.Second
-	// firstRecordRetry and lastRecordRetry bound the time between two tries to record an
-	// outcome while the API server is away.
+	// firstRecordRetry and lastRecordRetry bound the backoff for recording an outcome while the API server is
+	// unavailable.
 	firstRecordRetry = 200 * time.Millisecond
 	lastRecordRetry  = 5 * time.Second
 )
 
-// errClaimLost is why a call is cancelled whose claim could not be renewed in time.
+// errClaimLost cancels a request whose claim could not be renewed in time.
 var errClaimLost = errors.New("the claim could not be renewed in time")
 
-// job is one attempt that is ready to be made.
+// job is an attempt whose request is ready to be sent.
 type job struct {
 	outbox   *v1alpha1.NotificationOutbox
 	item     *v1alpha1.WorkItem
@@ -47,23 +47,23 @@ type job struct {
 	held     *heldClaim
 	start    outbox.RunningAttempt
 	message  delivery.Message
-	// began is when the pass began that prepared the attempt, and claimed when it was ready.
+	// began is the start of the reconcile that prepared the attempt, and claimed is when the attempt was ready.
 	began, claimed time.Time
-	// attempt is what a trace tells of it.
+	// attempt is the trace of the attempt.
 	attempt tracing.Attempt
-	// sender makes the call; without one the call is kept back.
+	// sender sends the request. If it is nil, the attempt is aborted.
 	sender  delivery.Sender
 	secrets string
-	// timeout is how long the call may take.
+	// timeout bounds the request.
 	timeout time.Duration
 	slot    *flowcontrol.Slot
-	// admitted is when the provider's health was checked, and prior is the state of the outbox at that time.
+	// admitted is when the provider's health was checked, and prior classifies the previous attempt.
 	admitted time.Time
 	prior    providerhealth.PriorRejection
 }
 
-// deliver makes the call of a job and records its outcome: steps 5 and 6 of the package
-// comment. The claim is renewed all the while.
+// deliver sends the request of a job and records its outcome: steps 5 and 6 of the package comment. The claim is
+// renewed throughout.
 func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -89,9 +89,9 @@ func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	j.attempt.Recorded()
 }
 
-// keepClaimRenewed renews a claim until ctx ends. If it cannot, it cancels the call a margin before
-// the claim runs out (I6). It goes on while the outcome is recorded: nobody may send again as
-// long as the API server takes renewals and not the outcome.
+// keepClaimRenewed renews a claim until ctx ends. If it cannot, it cancels the request shortly before the claim
+// expires (I6). It continues while the outcome is recorded: no replica may send again while the API server accepts
+// renewals but not the outcome.
 func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel context.CancelCauseFunc) {
 	next := j.held.currentTerm().RenewEvery()
 	for {
@@ -124,8 +124,8 @@ func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel contex
 	}
 }
 
-// sendRequest makes the one call of a job. It makes none if the claim cannot be trusted any more, for
-// example because the API server took too long to answer: that is no attempt (I8).
+// sendRequest sends the one request of a job. It sends none if the claim can no longer be trusted, for example because
+// the API server responded too slowly. That does not count as an attempt (I8).
 func (r *Reconciler) sendRequest(ctx context.Context, j *job) (res outcome.Result, wasSent bool) {
 	if !j.held.isTrusted(r.Clock.Now()) {
 		return outcome.Result{}, false
@@ -146,8 +146,8 @@ func (r *Reconciler) sendRequest(ctx context.Context, j *job) (res outcome.Resul
 	return res, true
 }
 
-// send hands the message to the sender. A panic in there must not end the process, which
-// other providers need. Nobody knows how far the call got, so its outcome is Ambiguous.
+// send passes the message to the sender. A panic in the sender must not end the process, which other providers depend
+// on. It is unknown how far the request got, so its outcome is Ambiguous.
 func send(ctx context.Context, j *job) (res outcome.Result) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -158,7 +158,7 @@ func send(ctx context.Context, j *job) (res outcome.Result) {
 	return j.sender.Send(ctx, j.message)
 }
 
-// recordOutcome writes the outcome of a call.
+// recordOutcome writes the outcome of a request.
 func (r *Reconciler) recordOutcome(ctx context.Context, j *job, res outcome.Result, now time.Time) {
 	r.retryWrite(ctx, j, string(res.Class), func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 		return r.recordOnce(ctx, j, base, res, now)
@@ -180,9 +180,8 @@ func (r *Reconciler) recordOnce(ctx context.Context, j *job, base *v1alpha1.Noti
 	return nil, err
 }
 
-// rebase reads an outbox that has changed since the attempt was begun. It returns nil if the
-// outcome is recorded already, or if another holder has taken the outbox over: then the late
-// outcome is reported and changes nothing (I6).
+// rebase reads an outbox that has changed since the attempt began. It returns nil if the outcome is already recorded,
+// or if another holder has taken over. In that case the late outcome is reported and changes nothing (I6).
 func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v1alpha1.NotificationOutbox, error) {
 	live := &v1alpha1.NotificationOutbox{}
 	if err := r.API.Get(ctx, client.ObjectKeyFromObject(j.outbox), live); err != nil {
@@ -206,20 +205,19 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 	return nil, nil
 }
 
-// abortAttempt gives up a job without a call. The claim is kept until the outbox says so: whoever
-// takes it over before would count a call whose outcome was lost (I8).
+// abortAttempt ends a job without a request. The claim is kept until the status records that, because a replica that
+// took over earlier would count a lost attempt (I8).
 func (r *Reconciler) abortAttempt(ctx context.Context, j *job) {
 	j.slot.Cancel()
 	if errors.Is(context.Cause(ctx), errPreempted) {
-		return // The new holder may be calling, and this must not be read as the end of its call.
+		return // The new holder may be sending, and this write must not look like the end of its request.
 	}
 	r.retryWrite(context.WithoutCancel(ctx), j, "KeptBack", func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 		return r.recordAbortOnce(ctx, j, base)
 	})
 }
 
-// recordAbortOnce writes on top of base that the call of a job is not made. It returns what
-// recordOnce does.
+// recordAbortOnce records on top of base that the request of a job was not sent. Its results are those of recordOnce.
 func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 	kept := base.DeepCopy()
 	kept.Status = outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())
@@ -237,9 +235,8 @@ func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1
 	return live, nil
 }
 
-// retryWrite writes what came of a job, however long the API server is away: this process is the
-// only witness of it. once tries to write it on top of an outbox, and returns the one for the
-// next try.
+// retryWrite writes the result of a job, however long the API server is unavailable, because only this process knows
+// it. once tries to write on top of an outbox, and returns the base for the next try.
 func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once func(context.Context, *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error)) {
 	base := j.outbox
 	for retry := firstRecordRetry; ; retry = min(2*retry, lastRecordRetry) {
@@ -248,7 +245,7 @@ func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once f
 		stop()
 		switch {
 		case err == nil && next == nil, apierrors.IsNotFound(err):
-			return // Recorded, overtaken, or deleted: nobody needs it any more.
+			return // Recorded, fenced or deleted.
 		case err == nil:
 			base = next
 		case kube.Refused(err):

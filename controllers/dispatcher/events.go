@@ -17,14 +17,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// The actions that the Events of this package name.
+// The actions of this package's Events.
 const (
 	actionDispatch = "Dispatch"
 	actionDecide   = "Decide"
 )
 
-// reportOutcome reports an outcome once it is recorded: by a log line, by metrics, and by an Event if
-// the outbox has ended.
+// reportOutcome reports a recorded outcome in the log and the metrics, and with an Event if the outbox has finished.
 func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res outcome.Result) {
 	r.log(j).Info("Recorded outcome of attempt", "attempt", j.start.Number, "outcome", res.Class, "reason", res.Reason,
 		"httpStatus", res.HTTPStatus, "phase", ob.Status.Phase, "guarantee", ob.Status.Guarantee, "provider", j.provider.Name)
@@ -45,13 +44,13 @@ func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res 
 	r.reportFinished(ob, j.item)
 }
 
-// isRepeatedReason tells whether the last attempt ended for the same reason as the one before it.
+// isRepeatedReason reports whether the last two attempts ended for the same reason.
 func isRepeatedReason(history []v1alpha1.Attempt) bool {
 	last := len(history) - 1
 	return last > 0 && history[last-1].Reason == history[last].Reason
 }
 
-// reportFinished reports that an outbox has ended; it does nothing if it has not.
+// reportFinished reports that an outbox has finished. It does nothing if it has not.
 func (r *Reconciler) reportFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
 	if apiutil.IsFinished(&ob.Status) {
 		metrics.Finished(ob.Namespace, ob.Spec.ProviderName, string(ob.Status.Phase))
@@ -59,7 +58,7 @@ func (r *Reconciler) reportFinished(ob *v1alpha1.NotificationOutbox, item *v1alp
 	}
 }
 
-// relatedObject is the WorkItem that an Event on an outbox is also about.
+// relatedObject returns the related object of an Event on an outbox, avoiding a typed nil.
 func relatedObject(item *v1alpha1.WorkItem) runtime.Object {
 	if item == nil {
 		return nil
@@ -67,7 +66,7 @@ func relatedObject(item *v1alpha1.WorkItem) runtime.Object {
 	return item
 }
 
-// emitFinished reports the end of an outbox. It is a Warning if a person may have to act.
+// emitFinished emits the Event for a finished outbox. It is a Warning if a user may have to act.
 func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
 	kind := corev1.EventTypeNormal
 	if ob.Status.Phase == v1alpha1.OutboxDeadLettered || ob.Status.Phase == v1alpha1.OutboxHeld {
@@ -78,8 +77,8 @@ func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha
 		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
 
-// emitBlocked reports an outbox that is never sent because no WorkItem asked for it, on the
-// outbox and on the WorkItem that it refers to.
+// emitBlocked reports an outbox that is never sent because no WorkItem requested it, both on the outbox and on the
+// WorkItem that it refers to.
 func (r *Reconciler) emitBlocked(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, d outbox.Decision) {
 	if d.Reason != v1alpha1.ReasonNotRequested {
 		return
@@ -98,19 +97,19 @@ func (r *Reconciler) emitRateLimited(provider *v1alpha1.NotificationProvider) {
 		"Notifications are delayed by the rate limit of %d requests in %s; raise spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
 }
 
-// emitLateResult reports an outcome that came after another holder had taken over.
+// emitLateResult reports an outcome that arrived after another holder had taken over.
 func (r *Reconciler) emitLateResult(ob *v1alpha1.NotificationOutbox, j *job, res outcome.Result) {
 	r.Events.Eventf(ob, relatedObject(j.item), corev1.EventTypeNormal, "LateResult", actionDispatch,
 		"Attempt %d ended as %s (%s) after another replica had taken the outbox over; it changes nothing", j.start.Number, res.Class, res.Reason)
 }
 
-// emitDecision reports a person's decision that was carried out.
+// emitDecision reports a manual decision that was applied.
 func (r *Reconciler) emitDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, decision outbox.ManualDecision) {
 	r.Events.Eventf(ob, relatedObject(item), corev1.EventTypeNormal, string(decision.Action), actionDecide,
 		"%s by %s: %s", decision.Action, decision.By, decision.Reason)
 }
 
-// emitDecisionRejected reports a person's decision that does not apply.
+// emitDecisionRejected reports a manual decision that is invalid.
 func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decision outbox.ManualDecision, why string) {
 	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "%q by %s is refused: %s", decision.Action, decision.By, why)
 }

@@ -8,14 +8,13 @@ import (
 	"time"
 )
 
-// trustCacheFor is how long the cache of outboxes is trusted after its last event. That is
-// enough for an outbox that is sent as soon as it appears, because its appearance is an event.
-// It must not be longer: when a WorkItem is deleted, its outbox goes, and so does the Lease that
-// tells of a call. A cache that is later than that may show an outbox as new that was sent.
+// trustCacheFor is how long the outbox cache is trusted after its last event. That is enough for an outbox that is
+// sent as soon as it is created, because its creation is an event. It must not be longer: deleting a WorkItem deletes
+// its outbox and the Lease that records a request, so an older cache may show an outbox as new that was already sent.
 const trustCacheFor = 2 * time.Second
 
-// freshness remembers the last event of the cache of outboxes for each namespace: each may
-// have a watch of its own. Its zero value is ready to use.
+// freshness records the last event of the outbox cache per namespace, because each may have its own watch. The zero
+// value is ready to use.
 type freshness struct {
 	mu   sync.Mutex
 	seen map[string]time.Time
@@ -30,11 +29,11 @@ func (f *freshness) observeEvent(namespace string, now time.Time) {
 	f.seen[namespace] = now
 }
 
-// isTrusted tells whether the cache is recent enough to be believed.
+// isTrusted reports whether the cache of a namespace is recent enough.
 func (f *freshness) isTrusted(namespace string, now time.Time) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	at, ok := f.seen[namespace]
-	// The monotonic clock stands still while the machine sleeps; the wall clock may be set.
+	// The monotonic clock stops while the machine is suspended, and the wall clock can be set back.
 	return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
 }

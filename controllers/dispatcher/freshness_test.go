@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// I5: a cache of outboxes that has been silent is not trusted, nor after a sleep of the
-// machine, and one namespace's events say nothing of another's.
+// I5: the outbox cache is not trusted after a time without events or a suspend of the machine. Events in one namespace
+// do not count for another.
 func TestI5_StaleCacheIsNotTrusted(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)

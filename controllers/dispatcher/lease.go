@@ -29,14 +29,14 @@ import (
 )
 
 const (
-	// leaseRetry is how soon a Lease is looked at again that another process has just
-	// written. Once the cache shows it, the Lease says how long to wait.
+	// leaseRetry is the requeue delay after another process has written the Lease. Once the cache shows the Lease, its
+	// duration determines the wait.
 	leaseRetry = time.Second
-	// handOverGrace bounds how long an orderly stop hands claims over.
+	// handOverGrace bounds how long a graceful shutdown spends handing over claims.
 	handOverGrace = 2 * time.Second
 )
 
-// claims carries out the decisions of internal/rules/claim on the API server.
+// claims applies the decisions of internal/rules/claim to the API server.
 type claims struct {
 	client  client.Client
 	api     client.Reader
@@ -51,17 +51,15 @@ type heldClaim struct {
 	// then the one that renews it, may use it.
 	lease *coordinationv1.Lease
 	mu    sync.Mutex
-	// term says how long the claim may be trusted. ends is when the claim runs out if the
-	// last renewal reached the API server.
+	// term is how long the claim may be trusted. ends is when the claim expires if the last renewal reached the API
+	// server.
 	term claim.Term
 	ends time.Time
-	// created tells that this process created the Lease: nobody has called or ended
-	// the outbox before.
+	// created is true if this process created the Lease, so no replica has attempted or finished the outbox before.
 	created bool
 	// from is the holder that this process took the claim over from; empty if it did not.
 	from string
-	// lost is the former holder whose attempt was never recorded; nil if there is
-	// none.
+	// lost is a former holder's attempt that was never recorded; nil if there is none.
 	lost *outbox.LostAttempt
 }
 
@@ -79,8 +77,7 @@ func (h *heldClaim) endsAt() time.Time {
 	return h.ends
 }
 
-// beginRenewal notes that a renewal is under way: even without an answer it may reach the
-// API server.
+// beginRenewal records that a renewal is in flight. It may reach the API server even if no response arrives.
 func (h *heldClaim) beginRenewal(start time.Time) time.Duration {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -94,11 +91,11 @@ func (h *heldClaim) completeRenewal(start time.Time) {
 	h.term.Start = start
 }
 
-// deniedError wraps the API server's refusal of a claim.
+// deniedError wraps the API server's denial of a claim.
 type deniedError struct{ error }
 
-// acquire tries to claim an outbox. The error is later if another process may hold the claim. reserved
-// is nil unless the claim is for an attempt at a provider with a rate limit.
+// acquire tries to claim an outbox. It returns a requeueError if another process may hold the claim. reserved is nil
+// unless the claim is for an attempt at a provider with a rate limit.
 func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests, reserved *flowcontrol.Reservation) (*heldClaim, error) {
 	lease, err := c.read(ctx, ob)
 	if err != nil {
@@ -142,9 +139,9 @@ func (c *claims) read(ctx context.Context, ob *v1alpha1.NotificationOutbox) (*co
 	return lease, nil
 }
 
-// findLostAttempt is the process whose call was never recorded, as far as the Lease tells: its last
-// holder, unless that is this process and it made no call. A former takeover changes nothing
-// about that, because it may have failed before the outbox was written.
+// findLostAttempt returns the attempt that may never have been recorded according to the Lease: that of its last
+// holder, unless that is this process and it sent no request. An earlier takeover does not change this, because it may
+// have failed before the outbox was written.
 func (c *claims) findLostAttempt(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox, own ownRequests) *outbox.LostAttempt {
 	if !claim.Owns(lease, ob.UID) {
 		return nil
@@ -152,18 +149,16 @@ func (c *claims) findLostAttempt(lease *coordinationv1.Lease, ob *v1alpha1.Notif
 	who := claim.Holder(lease)
 	if claim.HeldBy(lease, c.self, ob.UID) && !own.hasSent {
 		if t := lease.Spec.LeaseTransitions; t == nil || *t == 0 {
-			return nil // This process created the Lease and has called nobody.
+			return nil // This process created the Lease and has sent no request.
 		}
 		who = "unknown"
 	}
-	// The first holder may have called as soon as the Lease existed. acquireTime is the
-	// last holder's.
+	// The first holder may have sent a request as soon as the Lease existed. acquireTime belongs to the last holder.
 	return &outbox.LostAttempt{Holder: who, Since: &metav1.Time{Time: lease.CreationTimestamp.Time}}
 }
 
-// create claims an outbox that has no Lease. If this process has seen a Lease of this very
-// outbox, somebody deleted it. Then the new one proves nothing, and the claim of the former
-// holder has to run out first.
+// create claims an outbox that has no Lease. If this process has seen a Lease for the same outbox, that Lease was
+// deleted. Then the new one proves nothing, and the former holder's claim has to expire first.
 func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *flowcontrol.Reservation) (*heldClaim, error) {
 	vanished := c.tracker.get(ob).lease
 	known := !vanished.at.IsZero() && vanished.outbox == ob.UID
@@ -176,7 +171,7 @@ func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d 
 	h := &heldClaim{lease: lease, term: term, ends: start.Add(term.Duration), created: !known}
 	if known {
 		h.lost = &outbox.LostAttempt{Holder: vanished.holder, Since: &metav1.Time{Time: vanished.created}}
-		// The Lease says that there was a holder before: this process may have to ask it again.
+		// Record the former holder in the Lease, because this process may have to derive the lost attempt again.
 		lease.Spec.LeaseTransitions = ptr.To[int32](1)
 	}
 	err := c.client.Create(ctx, lease)
@@ -214,14 +209,14 @@ func (c *claims) update(ctx context.Context, lease *coordinationv1.Lease, d time
 		metrics.Claim("lost")
 		return nil, requeueError{leaseRetry}
 	case apierrors.IsNotFound(err):
-		return nil, requeueError{leaseRetry} // Deleted; the event that says so is on its way.
+		return nil, requeueError{leaseRetry} // Deleted; the watch event will follow.
 	case kube.Refused(err):
 		return nil, deniedError{err}
 	}
 	return nil, fmt.Errorf("updating Lease %s: %w", lease.Name, err)
 }
 
-// errPreempted is why a call is cancelled whose claim another process has taken.
+// errPreempted cancels a request whose claim another process has taken over.
 var errPreempted = errors.New("the claim was taken over by another process")
 
 // renew extends a claim. The error is errPreempted if this process does not hold it any more.
@@ -239,7 +234,7 @@ func (c *claims) renew(ctx context.Context, h *heldClaim, ob *v1alpha1.Notificat
 			metrics.Claim("preempted")
 			return errPreempted
 		}
-		h.lease = live // Somebody else changed it, or an earlier renewal had succeeded.
+		h.lease = live // Another client changed it, or an earlier renewal had succeeded.
 		next = claim.Renewed(live, duration, start)
 		err = c.client.Update(ctx, next)
 	}
@@ -255,9 +250,9 @@ func (c *claims) renew(ctx context.Context, h *heldClaim, ob *v1alpha1.Notificat
 	return nil
 }
 
-// handOver is the last step of an orderly stop, when no pass and no job is left. It renews each
-// claim that this process could go on with once more, for the shortest time possible, so that
-// other replicas need not wait. A claim that is not handed over runs out as any other.
+// handOver is the last step of a graceful shutdown, when no reconcile and no job is left. It renews each claim that
+// this process could continue with for the shortest possible duration, so that other replicas need not wait. Other
+// claims expire as usual.
 func (r *Reconciler) handOver(ctx context.Context) {
 	ctx, stop := context.WithTimeout(ctx, handOverGrace)
 	defer stop()
@@ -278,8 +273,8 @@ func (r *Reconciler) handOver(ctx context.Context) {
 	}
 }
 
-// canHandOver tells whether an outbox is not finished, and no call that this process made for
-// it may still have an effect. If the cache does not show the last call yet, that is not known.
+// canHandOver reports whether an outbox is unfinished and no request of this process for it can still take effect.
+// That is unknown while the cache does not show the last request.
 func (r *Reconciler) canHandOver(ob *v1alpha1.NotificationOutbox) bool {
 	return !apiutil.IsFinished(&ob.Status) && r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts && r.getOwnRequests(ob).areSettled
 }
@@ -296,19 +291,19 @@ func (r *Reconciler) handOverOne(ctx context.Context, ob *v1alpha1.NotificationO
 	return r.Client.Update(ctx, claim.Renewed(lease, claim.Shortest, r.Clock.Now())) == nil
 }
 
-// recordUnsentAttempt writes that no call came of a claim before the claim is handed over. Otherwise the
-// next holder would count a call whose outcome was lost (I8).
+// recordUnsentAttempt records that a claim led to no request, before the claim is handed over. Otherwise the next
+// holder would count a lost attempt (I8).
 func (r *Reconciler) recordUnsentAttempt(ctx context.Context, ob *v1alpha1.NotificationOutbox, start outbox.RunningAttempt) error {
 	f, err := r.gatherFacts(ctx, ob)
 	if err != nil || f.Provider == nil {
-		return err // Nobody calls without a provider. If it comes back, one attempt too many is counted.
+		return err // No replica sends without a provider. If it is recreated, one attempt too many is counted.
 	}
 	kept := ob.DeepCopy()
 	kept.Status = outbox.RecordAbort(ob, f.Provider, start, f.Now)
 	return r.updateStatus(ctx, kept)
 }
 
-// ownerOf is the UID of the outbox that a Lease claims; empty if it claims none.
+// ownerOf returns the UID of the outbox that a Lease claims; empty if it claims none.
 func ownerOf(lease *coordinationv1.Lease) types.UID {
 	for _, ref := range lease.OwnerReferences {
 		if ref.Kind == v1alpha1.KindNotificationOutbox {

@@ -23,13 +23,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// claimsOf are the claims of one of several processes.
+// claimsOf returns the claims of one of several replicas.
 func claimsOf(api client.Client, clk clock.WithTicker, self string) *claims {
 	return &claims{client: api, api: api, clock: clk, self: self, tracker: newTracker(providerstate.NewStore())}
 }
 
-// I5, W3: two processes whose caches show no Lease both create it. The API server lets
-// one of them win, and the other does not hold the claim.
+// I5, W3: two replicas whose caches show no Lease both try to create it. Only one of them holds the claim.
 func TestI5_ExistingLeaseIsNotAcquired(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
@@ -50,10 +49,9 @@ func TestI5_ExistingLeaseIsNotAcquired(t *testing.T) {
 	}
 }
 
-// I8, I12: a first attempt whose holder died is known from its Lease alone until
-// somebody writes the outbox. A takeover that gets no further than the Lease, because
-// the next request fails, must not make the process forget it when it tries again: the
-// attempt would go uncounted, and the policy Hold would be passed over.
+// I8, I12: until the outbox is written, only the Lease records a first attempt whose holder crashed. If a takeover
+// fails after it has updated the Lease, the retry must still find that attempt. Otherwise it would not be counted, and
+// the policy Hold would be bypassed.
 func TestI8_InterruptedTakeoverKeepsTheLostAttempt(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
@@ -71,7 +69,7 @@ func TestI8_InterruptedTakeoverKeepsTheLostAttempt(t *testing.T) {
 	if err != nil || held == nil || held.lost == nil {
 		t.Fatalf("the takeover: %+v, %v", held, err)
 	}
-	// The read or the write that had to follow failed: the outbox is as it was.
+	// The following read or write failed, so the outbox is unchanged.
 	again, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || again == nil {
 		t.Fatalf("the next try: %+v, %v", again, err)
@@ -82,7 +80,7 @@ func TestI8_InterruptedTakeoverKeepsTheLostAttempt(t *testing.T) {
 	}
 }
 
-// I8, I12: the same if the Lease of the dead holder was deleted, and another one takes its place.
+// I8, I12: the same applies if the Lease of the crashed holder was deleted and is created again.
 func TestI8_RecreatedLeaseKeepsTheLostAttempt(t *testing.T) {
 	t.Parallel()
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// signBody is the frozen body of an outbox, with the signature of the link by which people answer. Every attempt gives
-// the same bytes. People have to be told, so a message without a key is sent all the same.
+// signBody returns the frozen body of an outbox with its answer link signed. Every attempt gets the same bytes.
+// Without a key the message is sent anyway, because the notification matters more than the link.
 func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
 	body := []byte(ob.Spec.Payload.Body)
 	g, ok := signedlink.OfOutbox(ob)
@@ -30,8 +30,8 @@ func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
 	return g.Sign(body, keys)
 }
 
-// redactSignature is a result without the signature, which a receiver may have sent back: whoever may read the outbox could
-// answer with it.
+// redactSignature removes the link's signature from a result, in case the receiver echoed it. Any user who can read
+// the outbox could otherwise use the link.
 func redactSignature(ob *v1alpha1.NotificationOutbox, res outcome.Result) outcome.Result {
 	if g, ok := signedlink.OfOutbox(ob); ok {
 		res.Message = g.Hide(res.Message)

@@ -13,26 +13,25 @@ import (
 )
 
 const (
-	// peerTTL is how long another replica is taken to be alive after its last claim. That it is
-	// gone shows sooner, when it does not claim what was left to it.
+	// peerTTL is how long another replica is assumed to be alive after its last claim. Its absence is noticed sooner
+	// if it does not claim the outboxes that it ranks first for.
 	peerTTL = 24 * time.Hour
-	// yieldPerRank is how long an outbox is left to each replica that goes before this one. It is
-	// longer than it takes to create a Lease and to see it.
+	// yieldPerRank is how long this replica waits for each replica that ranks before it. It is longer than it takes to
+	// create a Lease and observe it.
 	yieldPerRank = 250 * time.Millisecond
-	// peerBusyTimeout is how long after its last claim a replica that does not claim what was left to it
-	// is taken to be busy. After that it is taken to be gone.
+	// peerBusyTimeout is how long after its last claim a replica that misses an outbox is assumed to be busy, not
+	// gone.
 	peerBusyTimeout = 2 * time.Second
 )
 
-// peers shares new outboxes out among the replicas, so that they rarely race for one. Each
-// outbox has its own order of replicas, by rendezvous hashing. The other replicas are known by
-// their claims, so nothing is written for this. Nothing depends on it either: a replica that
-// does not go first tries a little later, and the claim decides.
+// peers distributes new outboxes among the replicas, so that they rarely race for one. Each outbox ranks the replicas
+// by rendezvous hashing. Replicas discover each other through their claims, so this needs no writes. Correctness does
+// not depend on it: a replica that does not rank first tries a little later, and the claim decides.
 type peers struct {
 	self string
 
 	mu sync.Mutex
-	// seen is when the last claim of each other replica was made.
+	// seen has the time of the last claim of each other replica.
 	seen map[string]time.Time
 }
 
@@ -40,7 +39,7 @@ func newPeers(self string) *peers {
 	return &peers{self: self, seen: map[string]time.Time{}}
 }
 
-// observeClaim notes a claim that was made just now.
+// observeClaim records a new claim.
 func (p *peers) observeClaim(holder string, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -57,14 +56,14 @@ func (p *peers) observeClaim(holder string, now time.Time) {
 	p.seen[holder] = now
 }
 
-// rank is how many replicas go before this one with an outbox.
+// rank returns how many replicas rank before this one for an outbox.
 func (p *peers) rank(outbox types.UID, now time.Time) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return len(p.listAhead(outbox, now))
 }
 
-// remainingYield is how long an outbox is still left to the replicas that go before this one.
+// remainingYield returns how much longer to wait for the replicas that rank before this one.
 func (known *record) remainingYield(rank int, now time.Time) time.Duration {
 	if rank == 0 {
 		return 0
@@ -75,7 +74,7 @@ func (known *record) remainingYield(rank int, now time.Time) time.Duration {
 	return time.Duration(rank)*yieldPerRank - now.Sub(known.yieldingSince)
 }
 
-// listAhead are the replicas that go before this one with an outbox.
+// listAhead returns the replicas that rank before this one for an outbox.
 func (p *peers) listAhead(outbox types.UID, now time.Time) []string {
 	var out []string
 	own := rendezvousWeight(p.self, outbox)
@@ -87,14 +86,14 @@ func (p *peers) listAhead(outbox types.UID, now time.Time) []string {
 	return out
 }
 
-// rendezvousWeight is the same number in every replica.
+// rendezvousWeight returns the same value in every replica.
 func rendezvousWeight(replica string, outbox types.UID) uint64 {
 	sum := sha256.Sum256([]byte(replica + "/" + string(outbox)))
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-// dropUnresponsive notes that this replica claimed an outbox that was left to others. Those that have
-// claimed nothing lately are taken to be gone, until they claim something.
+// dropUnresponsive is called when this replica has claimed an outbox for which others rank first. Those without a
+// recent claim are assumed to be gone until their next one.
 func (p *peers) dropUnresponsive(outbox types.UID, now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -19,21 +19,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// probeTimeout is how long an outbox has to try a parked provider before another one is chosen.
-// The claim on it may have to run out first.
+// probeTimeout is how long the chosen outbox has to probe a paused provider before another one is chosen. Its claim
+// may have to expire first.
 const probeTimeout = 5 * time.Second
 
-// probes remembers which outbox tries a parked provider. Its zero value is ready to use.
+// probes tracks which outbox probes each paused provider. The zero value is ready to use.
 type probes struct {
 	mu         sync.Mutex
 	byProvider map[types.UID]*probe
 }
 
 type probe struct {
-	// since is when the pause began after which the provider is tried.
+	// since is the start of the pause that the probe follows.
 	since *metav1.Time
-	// chosen is the outbox that tries it, and at is when it was chosen. tried are those that were
-	// chosen before, after the same pause.
+	// chosen is the outbox that probes, and at is when it was chosen. tried has all outboxes that were chosen after
+	// the same pause.
 	chosen types.UID
 	at     time.Time
 	tried  map[types.UID]bool
@@ -41,8 +41,8 @@ type probe struct {
 	waiting int
 }
 
-// yieldToProbe is how long an outbox has to wait while another one tries a parked provider. It
-// is 0 if the provider is not parked, if this outbox is the one, or if a person replayed it.
+// yieldToProbe returns how long an outbox has to wait while another one probes a paused provider. It returns 0 if the
+// provider needs no fix, if this outbox is the chosen one, or if a user replayed it.
 func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Duration {
 	health := r.Pauses.Health(f.Provider)
 	r.probes.mu.Lock()
@@ -77,8 +77,8 @@ func (p *probes) getOrReset(provider types.UID, since *metav1.Time) *probe {
 	return known
 }
 
-// chooseProbe chooses the outbox that tries the provider next. If the cache shows none, any outbox
-// may try: a parked provider has only one slot.
+// chooseProbe chooses the outbox that probes the provider next. If the cache shows none, any outbox may probe: the
+// provider has only one slot.
 func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) {
 	p.chosen, p.at = "", f.Now
 	var waiting []v1alpha1.NotificationOutbox
@@ -103,6 +103,6 @@ func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) 
 	p.chosen = next.UID
 	p.tried[next.UID] = true
 	if next.UID != f.Outbox.UID {
-		go r.workers.enqueue(client.ObjectKeyFromObject(next)) // Its pass may be over already. Waking may take a moment.
+		go r.workers.enqueue(client.ObjectKeyFromObject(next)) // Its reconcile may be over already, and enqueue can block.
 	}
 }

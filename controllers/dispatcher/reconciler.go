@@ -35,38 +35,37 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 const (
-	// staleRetry is how soon a pass is repeated that had read an old version of the outbox.
+	// staleRetry is the requeue delay after a reconcile has read a stale outbox.
 	staleRetry = kube.ConflictFor
-	// confirmAfter is how long the cache may take to show the WorkItem of an outbox before
-	// the API server is asked.
+	// confirmAfter is how long the cache may take to show the WorkItem of an outbox before it is read from the API
+	// server.
 	confirmAfter = 2 * time.Second
-	// collectAfter is the least time between the report of an outbox's end and the deletion
-	// of the outbox. A pass that read the WorkItem before the report would create the outbox
-	// again; by then it has ended.
+	// collectAfter is the minimum time between the WorkItem's report of a finished outbox and the deletion of the
+	// outbox. A reconcile that read the WorkItem before the report would create the outbox again; after this time it
+	// has ended.
 	collectAfter = 2 * kube.PassTimeout
-	// maxRequeueAfter is the longest time between two passes. A timer does not notice that the
-	// machine's clock is set, after which the time it waits for may be much nearer.
+	// maxRequeueAfter is the longest time between two reconciles. A timer does not notice a change of the system
+	// clock, which may bring its target time much closer.
 	maxRequeueAfter = time.Hour
 )
 
-// Options are what a Reconciler is made of.
+// Options configures a Reconciler.
 type Options struct {
 	// Client reads through the cache and writes; API reads from the API server.
 	Client client.Client
 	API    client.Reader
-	// Clock must give times with a monotonic reading.
+	// Clock must return times with a monotonic reading.
 	Clock clock.WithTicker
-	// Events takes the Events on outboxes.
+	// Events records the Events on outboxes.
 	Events kube.Recorder
 	// Identity names this process, unique per start.
 	Identity string
-	// Resolver makes senders of providers. Pauses knows which providers must not be called
-	// for now.
+	// Resolver creates the senders of providers. Pauses holds the health of providers.
 	Resolver *endpoint.Resolver
 	Pauses   *providerstate.Store
-	// Providers finds those that outboxes name.
+	// Providers finds the providers that outboxes refer to.
 	Providers *sharing.Providers
-	// Grace is how long calls in flight may go on after an orderly stop has begun.
+	// Grace is how long requests in flight may continue after a graceful shutdown has begun.
 	Grace time.Duration
 	// LinkKeys reads the keys that sign links in messages; nil if these have none.
 	LinkKeys func() (signedlink.Keys, error)
@@ -99,15 +98,14 @@ func New(o Options) *Reconciler {
 	return r
 }
 
-// requeueError is the error of a step that has to wait: Reconcile makes the next pass after this
-// time. It is not a failure.
+// requeueError is returned by a step that has to wait. Reconcile requeues the outbox and reports no failure.
 type requeueError struct{ after time.Duration }
 
-// Error makes later an error.
+// Error implements error.
 func (l requeueError) Error() string { return fmt.Sprintf("nothing to do for %s", l.after) }
 
-// requeueAt waits for a time, for maxRequeueAfter at most. It is nil for the zero time: then only
-// an event leads to the next pass.
+// requeueAt requeues the outbox for a time, but no later than after maxRequeueAfter. It returns nil for the zero time,
+// so that only an event triggers the next reconcile.
 func requeueAt(at, now time.Time) error {
 	if at.IsZero() {
 		return nil
@@ -115,10 +113,10 @@ func requeueAt(at, now time.Time) error {
 	return requeueError{min(max(at.Sub(now), time.Millisecond), maxRequeueAfter)}
 }
 
-// Reconcile makes one pass over one outbox; see the package comment for its steps.
+// Reconcile reconciles one outbox; see the package comment for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if !r.workers.beginReconcile() {
-		return ctrl.Result{}, nil // An orderly stop has begun: no new claims.
+		return ctrl.Result{}, nil // No new claims during shutdown.
 	}
 	defer r.workers.endReconcile()
 	defer r.limiter.EndReconcile(req.NamespacedName)
@@ -131,7 +129,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	r.tracker.observeOutbox(ob)
 	if r.workers.isRunning(ob.UID) {
-		return ctrl.Result{}, nil // The end of the call leads to the next pass.
+		return ctrl.Result{}, nil // The job enqueues the outbox when it ends.
 	}
 	if r.isStale(ob) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
@@ -162,7 +160,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
 }
 
-// withPriority gives the next pass the urgency of the outbox's WorkItem, whatever led to this one.
+// withPriority gives the next reconcile the urgency of the outbox's WorkItem, whatever triggered this one.
 func withPriority(result ctrl.Result, item *v1alpha1.WorkItem) ctrl.Result {
 	urgency := urgencyOf(item)
 	result.Priority = &urgency
@@ -196,7 +194,8 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 	return f, nil
 }
 
-// newProviderLookup finds the providers that a namespace names in the cache. What cannot be found has no quiet hours.
+// newProviderLookup returns a function that finds a namespace's providers in the cache. A provider that cannot be
+// found has no quiet hours.
 func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) func(name string) *v1alpha1.NotificationProvider {
 	return func(name string) *v1alpha1.NotificationProvider {
 		provider, err := r.Providers.Find(ctx, namespace, name)
@@ -207,7 +206,7 @@ func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) fu
 	}
 }
 
-// getItem is the WorkItem of an outbox; nil if there is none of that name and UID.
+// getItem returns the WorkItem of an outbox; nil if there is none with that name and UID.
 func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
 	item := &v1alpha1.WorkItem{}
 	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item)
@@ -220,8 +219,8 @@ func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1al
 	return item, nil
 }
 
-// trackRetry remembers whether the outbox waits for its next attempt. While it does, the
-// provider reconciler looks for a corrected Secret.
+// trackRetry records whether the outbox waits for its next attempt. While it does, the provider controller polls for a
+// fixed Secret.
 func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	if d.Action == outbox.Wait && d.CountsTowardsDeadline && f.Outbox.Status.LastAttempt != nil {
 		r.tracker.setRetrying(f.Outbox, f.Provider)
@@ -230,7 +229,7 @@ func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	}
 }
 
-// act carries out a decision.
+// act executes a decision.
 func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	switch d.Action {
 	case outbox.Ignore:
@@ -255,8 +254,7 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 	return fmt.Errorf("unknown action %d", d.Action)
 }
 
-// confirmItem decides with the WorkItem that the API server has, once the cache had its time to
-// show it.
+// confirmItem decides again with the WorkItem from the API server, once the cache has had time to catch up.
 func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
 	if left := r.confirmationDelay(f); left > 0 {
 		return requeueError{left}
@@ -269,8 +267,8 @@ func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
 	return r.act(ctx, f, outbox.Decide(f))
 }
 
-// confirmationDelay is how long to wait before the API server is asked about the WorkItem. For an
-// outbox that has ended it is longer: every process must have seen the report of its end.
+// confirmationDelay returns how long to wait before reading the WorkItem from the API server. It is longer for a
+// finished outbox, because every replica must have seen the WorkItem's report of it.
 func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
 	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
 	if ends != nil {
@@ -285,14 +283,13 @@ func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
 	return wait - f.Now.Sub(now.since)
 }
 
-// isStale tells whether the cache shows an older version of an outbox than this process knows of.
+// isStale reports whether the cache shows an older version of an outbox than this process has seen.
 func (r *Reconciler) isStale(ob *v1alpha1.NotificationOutbox) (older bool) {
 	r.tracker.update(ob, func(known *record) { older = known.version.Behind(ob, r.Clock.Now()) })
 	return older
 }
 
-// trackVersion remembers the version of an outbox that a write returned, or that the API server
-// showed. No pass uses an older one.
+// trackVersion records the version of an outbox that the API server returned. No reconcile uses an older one.
 func (r *Reconciler) trackVersion(ob *v1alpha1.NotificationOutbox) {
 	r.tracker.update(ob, func(known *record) { known.version.Wrote(ob, r.Clock.Now()) })
 }
@@ -307,7 +304,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.Notification
 	return nil
 }
 
-// urgencyOf is how urgent the notifications of a WorkItem are; Normal if there is none.
+// urgencyOf returns the urgency of a WorkItem's notifications; Normal if there is no item.
 func urgencyOf(item *v1alpha1.WorkItem) int {
 	if item == nil {
 		return kube.Urgency(v1alpha1.PriorityNormal)

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// A clock that was far behind when the timer was set has been put right since.
+// The system clock may be set forward after the timer was started.
 func TestRequeueDelayIsCapped(t *testing.T) {
 	t.Parallel()
 	now := time.Now()

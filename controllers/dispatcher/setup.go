@@ -31,14 +31,13 @@ import (
 const (
 	// indexItem finds the outboxes of a WorkItem.
 	indexItem = "spec.workItemRef.name"
-	// indexProvider finds the outboxes that are still to be sent to a provider.
+	// indexProvider finds the unfinished outboxes of a provider.
 	indexProvider = "spec.providerName"
-	// maxConcurrentReconciles is how many passes are made at once. None of them waits for a provider.
+	// maxConcurrentReconciles can be small, because no reconcile waits for a provider.
 	maxConcurrentReconciles = 16
 )
 
-// SetupWithManager adds the reconciler, its indexes, its watches and the courier to
-// a manager.
+// SetupWithManager adds the reconciler, its indexes, its watches and its worker pool to a manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
 	fields := mgr.GetFieldIndexer()
 	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexItem, indexByItem); err != nil {
@@ -82,8 +81,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// trackCacheEvents notes each event of the cache of outboxes, but for resyncs: they do not come from the
-// API server. It lets everything through.
+// trackCacheEvents records each event of the outbox cache, except resyncs, which do not come from the API server. It
+// filters nothing.
 func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 	note := func(obj client.Object) bool {
 		r.freshness.observeEvent(obj.GetNamespace(), r.Clock.Now())
@@ -96,9 +95,9 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 	return all
 }
 
-// enqueueByUrgency gives the first pass over an outbox the urgency of its WorkItem. After a start that
-// concerns everything that waits: it does not come after new outboxes, and the most urgent get
-// the slots of their provider first.
+// enqueueByUrgency gives the first reconcile of an outbox the urgency of its WorkItem. After a restart this applies to
+// the whole backlog, so it does not queue behind new outboxes, and the most urgent ones get their provider's slots
+// first.
 func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
 		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
@@ -107,7 +106,7 @@ func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	}}
 }
 
-// getUrgency is that of the outbox's WorkItem, if the cache shows it.
+// getUrgency returns the urgency of the outbox's WorkItem, if the cache shows it.
 func (r *Reconciler) getUrgency(ctx context.Context, ob *v1alpha1.NotificationOutbox) int {
 	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {
@@ -116,7 +115,7 @@ func (r *Reconciler) getUrgency(ctx context.Context, ob *v1alpha1.NotificationOu
 	return urgencyOf(item)
 }
 
-// observeLease notes a Lease, and its holder if it is new. A renewal leads to no pass: an outbox that
+// observeLease records a Lease, and its holder if the Lease is new. A renewal triggers no reconcile: an outbox that
 // waits for the claim has a timer.
 func (r *Reconciler) observeLease(obj client.Object, isNew bool) {
 	lease, ok := obj.(*coordinationv1.Lease)
@@ -130,15 +129,14 @@ func (r *Reconciler) observeLease(obj client.Object, isNew bool) {
 	}
 }
 
-// isLeaseShortened tells whether a claim runs out sooner than it said before: its holder has handed it
-// over.
+// isLeaseShortened reports whether the duration of a Lease has decreased, which means that its holder handed it over.
 func isLeaseShortened(before, after client.Object) bool {
 	old, ok := before.(*coordinationv1.Lease)
 	lease, also := after.(*coordinationv1.Lease)
 	return ok && also && claim.DurationOf(lease, 0) < claim.DurationOf(old, 0)
 }
 
-// affectsOutboxes lets those changes of a WorkItem through on which its outboxes depend.
+// affectsOutboxes selects the changes of a WorkItem that its outboxes depend on.
 var affectsOutboxes = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.WorkItem)

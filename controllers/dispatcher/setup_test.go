@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// A step that fires may tell nobody anew, and yet bring a superseded notification back.
+// An escalation step may create no new notification and still requeue a superseded one.
 func TestEscalationEnqueuesTheOutboxes(t *testing.T) {
 	t.Parallel()
 	before := wrappers.MakeWorkItem("renew", "ops").Occurrence(1).Level(1).Obj()

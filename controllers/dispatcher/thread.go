@@ -13,10 +13,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// findThread is what the provider called its first message about the same occurrence of the same
-// item, for this one to go beside it. It is empty if there was none, or if the cache does not show
-// it yet: then the message stands alone. The first message to the same recipient counts before that
-// to another one, whose thread may be elsewhere.
+// findThread returns the receipt of the provider's first message about the same occurrence of the item, so that this
+// message joins its thread. It is empty if there was none or the cache does not show it yet; then the message is sent
+// on its own. The first message to the same recipient is preferred, because another recipient's thread may be
+// elsewhere.
 func (r *Reconciler) findThread(ctx context.Context, f outbox.Facts, to v1alpha1.Recipient) string {
 	if replyTo := f.Outbox.Spec.Payload.ReplyTo; replyTo != "" || f.Item == nil {
 		return replyTo

@@ -14,8 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// What follows about an overdue item goes beside the first message about it, as its receipt says. An
-// occurrence of its own is a matter of its own.
+// Later messages about an overdue item join the thread of the first one. Each occurrence has its own thread.
 func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -54,7 +53,7 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 	}
 }
 
-// Messages about one item may have gone to several places, each with a thread of its own.
+// Messages about one item may have gone to several recipients, each with its own thread.
 func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
 	t.Parallel()
 	w := newFakeCluster(t)

@@ -19,11 +19,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// tracker is what this process remembers of outboxes: one record for each, all behind one
-// lock, which is never held during a request. A process that starts with an empty memory
-// still does the right thing: it only waits longer and asks the API server more often.
+// tracker holds this process's in-memory state: one record per outbox, behind one lock that is never held during a
+// request. A process that starts with an empty tracker is still correct. It only waits longer and reads from the API
+// server more often.
 //
-// What is remembered of a provider is kept elsewhere: by gates, probes and providerstate.Store.
+// State per provider is in flowcontrol.Limiter, probes and providerstate.Store.
 type tracker struct {
 	providers *providerstate.Store
 
@@ -31,46 +31,43 @@ type tracker struct {
 	records map[types.NamespacedName]*record
 }
 
-// record is what this process remembers of one outbox.
+// record is the in-memory state of one outbox.
 type record struct {
-	// uid is the outbox's; empty if only its Lease was seen yet.
+	// uid is the UID of the outbox; empty if only its Lease was seen so far.
 	uid types.UID
-	// version is what the cache may not show yet.
-	version kube.Version
-	// confirmation is since when the cached WorkItem has called for a look at the API server.
+	// version is the newest known version, which the cache may not show yet.
+	version      kube.Version
 	confirmation pendingConfirmation
-	// yieldingSince is since when the outbox has been left to other replicas; zero if it was not.
+	// yieldingSince is when this replica began to wait for replicas that rank before it; zero if it did not.
 	yieldingSince time.Time
-	// lastWaitWrite is when this process last wrote what holds the outbox up; zero if it did not.
+	// lastWaitWrite is when this process last wrote why the outbox waits or is blocked; zero if it did not.
 	lastWaitWrite time.Time
 	// rateLimited is since when the rate limit has delayed the next attempt; zero if it has not.
 	rateLimited time.Time
-	// denial is why the API server does not let this process claim for now.
+	// denial is the API server's last denial of a claim.
 	denial kube.Refusal
 	// lease is the outbox's Lease as it was last seen.
 	lease observedLease
-	// hasUncachedLease tells that a Lease exists that the cache does not show: the cache is late, or the
-	// Lease lacks our label.
+	// hasUncachedLease is true if a Lease exists that the cache does not show, because the cache is stale or the Lease
+	// lacks our label.
 	hasUncachedLease bool
-	// lastSentAttempt is the number of the last attempt whose call this process made; 0 if it made
-	// none.
+	// lastSentAttempt is the number of the last attempt whose request this process sent; 0 if it sent none.
 	lastSentAttempt int32
-	// retryProvider is the UID of the provider for which Pauses counts the outbox as one that waits for
-	// its next attempt; empty if it does not wait.
+	// retryProvider is the UID of the provider whose retry count includes this outbox; empty if there is none.
 	retryProvider types.UID
 }
 
-// pendingConfirmation is since when the cached WorkItem of an outbox has called for a look at the API
-// server. finished is when the outbox had ended; zero if it had not. Another end is another doubt.
+// pendingConfirmation records since when the cached WorkItem of an outbox has needed confirmation by the API server.
+// finished is the outbox's finishedTime, or zero. If that changes, the wait starts again.
 type pendingConfirmation struct{ since, finished time.Time }
 
-// observedLease is since when a Lease has been seen as it is, on this process's own
-// monotonic clock (I7). It is zero if none was seen.
+// observedLease records since when a Lease has been unchanged, on this process's monotonic clock (I7). It is zero if
+// no Lease was seen.
 type observedLease struct {
 	uid     types.UID
 	version string
 	at      time.Time
-	// outbox, holder, created and duration are what the Lease said.
+	// outbox, holder, created and duration are copied from the Lease.
 	outbox   types.UID
 	holder   string
 	created  time.Time
@@ -81,8 +78,7 @@ func newTracker(pauses *providerstate.Store) *tracker {
 	return &tracker{providers: pauses, records: map[types.NamespacedName]*record{}}
 }
 
-// observeOutbox notes an outbox that the cache shows. What was remembered of another one of the same
-// name is forgotten.
+// observeOutbox records an outbox that the cache shows. It drops the record of an earlier outbox with the same name.
 func (m *tracker) observeOutbox(ob *v1alpha1.NotificationOutbox) {
 	key := client.ObjectKeyFromObject(ob)
 	m.mu.Lock()
@@ -93,9 +89,9 @@ func (m *tracker) observeOutbox(ob *v1alpha1.NotificationOutbox) {
 	m.getOrCreate(key).uid = ob.UID
 }
 
-// forget forgets an outbox that the cache does not show. If only its Lease was seen, the outbox
-// may be yet to come, and the Lease tells of a call even if it was deleted. So it is remembered
-// until it was seen outbox.MinTTL ago. left is how long that still is.
+// forget drops the record of an outbox that the cache does not show. If only its Lease was seen, the outbox may still
+// appear, and the Lease is evidence of a request even if it was deleted. Such a record is kept for outbox.MinTTL after
+// the Lease was seen; left is the remaining time.
 func (m *tracker) forget(key types.NamespacedName, now time.Time) (left time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -108,7 +104,7 @@ func (m *tracker) forget(key types.NamespacedName, now time.Time) (left time.Dur
 	return left
 }
 
-// drop drops the record of a name. The caller holds the mutex.
+// drop removes a record. The caller holds the mutex.
 func (m *tracker) drop(key types.NamespacedName) {
 	if known := m.records[key]; known != nil && known.retryProvider != "" {
 		m.providers.EndRetry(known.retryProvider)
@@ -116,7 +112,7 @@ func (m *tracker) drop(key types.NamespacedName) {
 	delete(m.records, key)
 }
 
-// get is what is remembered of an outbox.
+// get returns a copy of the record of an outbox.
 func (m *tracker) get(ob *v1alpha1.NotificationOutbox) record {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -126,8 +122,7 @@ func (m *tracker) get(ob *v1alpha1.NotificationOutbox) record {
 	return record{}
 }
 
-// update changes what is remembered of an outbox. It does nothing if another outbox has
-// taken the name since.
+// update changes the record of an outbox. It does nothing if another outbox now has the name.
 func (m *tracker) update(ob *v1alpha1.NotificationOutbox, change func(*record)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -140,7 +135,7 @@ func (m *tracker) update(ob *v1alpha1.NotificationOutbox, change func(*record)) 
 	}
 }
 
-// getOrCreate is the record of a name. The caller holds the mutex.
+// getOrCreate returns the record for a name. The caller holds the mutex.
 func (m *tracker) getOrCreate(key types.NamespacedName) *record {
 	known := m.records[key]
 	if known == nil {
@@ -150,7 +145,7 @@ func (m *tracker) getOrCreate(key types.NamespacedName) *record {
 	return known
 }
 
-// observeLease notes a Lease and returns since when it has been seen as it is.
+// observeLease records a Lease and returns since when it has been unchanged.
 func (m *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.Time {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -164,8 +159,7 @@ func (m *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.
 	return s.at
 }
 
-// setRetrying tells Pauses at which provider an outbox waits for its next attempt; nil if it does
-// not wait.
+// setRetrying records for which provider an outbox waits for its next attempt; nil if it does not wait.
 func (m *tracker) setRetrying(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) {
 	at, before := types.UID(""), types.UID("")
 	if provider != nil && endpoint.HasSecrets(provider) {

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// calledOnce notes the call of a first attempt.
+// calledOnce records the request of a first attempt.
 func calledOnce(known *record) { known.lastSentAttempt = 1 }
 
 func TestTrackerKeepsOneRecordPerOutbox(t *testing.T) {
@@ -63,7 +63,7 @@ func TestTrackerKeepsOneRecordPerOutbox(t *testing.T) {
 	}
 }
 
-// Pauses counts each outbox at one provider at most, and none that is gone.
+// Each outbox is counted for at most one provider, and a deleted outbox for none.
 func TestTrackerCountsRetries(t *testing.T) {
 	t.Parallel()
 	ob, again := wrappers.MakeOutbox("report", "ops").Obj(), wrappers.MakeOutbox("report", "ops").Obj()

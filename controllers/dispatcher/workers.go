@@ -17,17 +17,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// RecordGrace is how long an orderly stop waits for the outcomes of calls that it
-// cancelled to be recorded.
+// RecordGrace is how long a graceful shutdown waits for the outcomes of cancelled requests to be recorded.
 const RecordGrace = 8 * time.Second
 
-// errStopping is why a call is cancelled by an orderly stop.
+// errStopping cancels the requests that are still in flight at the end of the grace period.
 var errStopping = errors.New("the process is stopping")
 
-// workerPool owns the goroutines in which calls are made. It is a Runnable. An orderly stop
-// takes no new jobs and lets calls in flight go on for a grace period. Then it cancels them
-// and waits until their outcome is recorded. When no job is left, it hands over the claims
-// that this process still holds.
+// workerPool owns the goroutines that send requests. It is a Runnable. On graceful shutdown it accepts no new jobs and
+// lets requests in flight continue for a grace period. Then it cancels them and waits until their outcomes are
+// recorded. When no job is left, it hands over the claims that this process still holds.
 type workerPool struct {
 	clock    clock.WithTicker
 	grace    time.Duration
@@ -35,16 +33,16 @@ type workerPool struct {
 
 	mu      sync.Mutex
 	stopped bool
-	// cancelled tells that the grace period of a stop is over.
+	// cancelled is true once the grace period is over.
 	cancelled bool
-	// cancel cancels each job that runs, by the outbox's UID.
+	// cancel has the cancel function of each running job, by the outbox's UID.
 	cancel map[types.UID]context.CancelCauseFunc
 	jobs   sync.WaitGroup
-	// stopping is closed when an orderly stop begins.
+	// stopping is closed when shutdown begins.
 	stopping chan struct{}
-	// halt is closed when outcomes are no longer waited for.
+	// halt is closed when shutdown stops waiting for outcomes.
 	halt chan struct{}
-	// handOver is called at the end of an orderly stop, when no job is left.
+	// handOver is called at the end of a graceful shutdown, when no job is left.
 	handOver func(context.Context)
 }
 
@@ -58,9 +56,8 @@ func newWorkerPool(clk clock.WithTicker, grace time.Duration) *workerPool {
 	}
 }
 
-// enqueue asks for a pass over an outbox. It waits while there are too many requests, because an
-// outbox whose call has ended may have no other reason to be looked at. Once a stop has begun
-// there are no more passes.
+// enqueue requests a reconcile of an outbox. It blocks while the channel is full, because nothing else may trigger a
+// reconcile after a request has ended. It does nothing once shutdown has begun.
 func (c *workerPool) enqueue(key types.NamespacedName) {
 	ob := &v1alpha1.NotificationOutbox{}
 	ob.Namespace, ob.Name = key.Namespace, key.Name
@@ -70,8 +67,8 @@ func (c *workerPool) enqueue(key types.NamespacedName) {
 	}
 }
 
-// beginReconcile begins work that leads to a job, and that a stop waits for. It returns false once an
-// orderly stop has begun. leave ends that work.
+// beginReconcile registers a reconcile, which may launch a job and which shutdown waits for. It returns false once
+// shutdown has begun. Otherwise the caller must call endReconcile.
 func (c *workerPool) beginReconcile() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,15 +81,15 @@ func (c *workerPool) beginReconcile() bool {
 
 func (c *workerPool) endReconcile() { c.jobs.Done() }
 
-// isRunning tells whether a job of an outbox runs in this process.
+// isRunning reports whether this process runs a job for an outbox.
 func (c *workerPool) isRunning(uid types.UID) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.cancel[uid] != nil
 }
 
-// launch runs the job of an outbox in a goroutine of its own, between enter and leave. It
-// returns false if another one runs. The end of the job leads to the next pass.
+// launch runs the job of an outbox in a new goroutine and enqueues the outbox when the job ends. It must be called
+// between beginReconcile and endReconcile. It returns false if the outbox already has a job.
 func (c *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -119,7 +116,7 @@ func (c *workerPool) finishJob(ob *v1alpha1.NotificationOutbox) {
 	c.enqueue(client.ObjectKeyFromObject(ob))
 }
 
-// Start waits for the stop and carries it out. It makes courier a Runnable.
+// Start implements manager.Runnable. It waits until ctx ends and then shuts down gracefully.
 func (c *workerPool) Start(ctx context.Context) error {
 	<-ctx.Done()
 	c.mu.Lock()
@@ -142,7 +139,7 @@ func (c *workerPool) Start(ctx context.Context) error {
 	return nil
 }
 
-// cancelAll cancels the calls in flight: the grace period of a stop is over.
+// cancelAll cancels the requests in flight at the end of the grace period.
 func (c *workerPool) cancelAll() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -152,7 +149,7 @@ func (c *workerPool) cancelAll() {
 	}
 }
 
-// waitForClose waits for a channel to be closed, for d at most, and tells whether it was.
+// waitForClose reports whether a channel is closed within d.
 func (c *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool {
 	timer := c.clock.NewTimer(d)
 	defer timer.Stop()
@@ -164,5 +161,5 @@ func (c *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool 
 	}
 }
 
-// NeedLeaderElection tells the manager that jobs run in every replica.
+// NeedLeaderElection returns false, because jobs run in every replica.
 func (c *workerPool) NeedLeaderElection() bool { return false }

@@ -14,37 +14,35 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
-// Where calls are spaced, each is prepared before its turn, because it takes some requests to the
-// API server to claim an outbox. How long before depends on how long that took lately; these are
-// the bounds.
+// Under a rate limit, a request is prepared ahead of its scheduled time, because claiming an outbox takes several API
+// requests. The lead follows recent preparation times, within these bounds.
 const (
 	minLead = 250 * time.Millisecond
 	maxLead = 5 * time.Second
 )
 
-// adaptiveState is what a gate knows of the limit of its provider. The mutex of the gates guards it.
+// adaptiveState is the state of a provider's adaptive rate limit. The Limiter's mutex guards it.
 type adaptiveState struct {
 	pace *ratelimit.Adaptive
-	// concurrency is how many calls may be under way at once.
+	// concurrency is the number of requests that may be in flight.
 	concurrency int
-	// preparing is how many slots are taken by outboxes whose call is not begun.
+	// preparing is the number of slots whose request has not started.
 	preparing int
-	// lead is how long before its turn a call is prepared; 0 is minLead.
+	// lead is how long before its scheduled time a request is prepared; 0 means minLead.
 	lead time.Duration
-	// probe is the one call that shows whether the provider takes calls again.
+	// probe is the one request that tests whether the provider accepts requests again after a 429.
 	probe *Slot
-	// timer wakes the next outbox when its time to prepare comes.
+	// timer enqueues the next outbox when it is time to prepare its request.
 	timer *time.Timer
 }
 
-// slotTiming is the part of a slot that has to do with the pace of its provider.
+// slotTiming is the part of a Slot that belongs to the adaptive rate limit.
 type slotTiming struct {
 	pace *ratelimit.Adaptive
-	// holds is how many there were when the slot was given.
-	holds int
-	// granted is when that was.
+	// holds is the value of pace.Refusals when the slot was granted.
+	holds   int
 	granted time.Time
-	// hasStarted tells that the call has had its turn, and start when.
+	// hasStarted is true once the request is scheduled for start.
 	hasStarted bool
 	start      time.Time
 }
@@ -78,20 +76,20 @@ func (pl *providerLimiter) findPacedTime(now time.Time) (at time.Time, ok bool) 
 	return pl.pace.Next().Add(ahead - max(pl.lead, minLead)), true
 }
 
-// updateLead notes how long it took to prepare a call. A call that is late loses its turn, and one that
-// is early only waits. So the lead grows at once and shrinks slowly.
+// updateLead records how long it took to prepare a request. A late request wastes capacity, while an early one only
+// waits, so the lead grows at once and shrinks slowly.
 func (pl *providerLimiter) updateLead(d time.Duration) {
 	d = min(d, maxLead)
 	pl.lead = max(d, pl.lead-(pl.lead-d)/16)
 }
 
-// canPrepare tells whether the pace of the provider lets one more call be prepared now.
+// canPrepare reports whether the rate limits allow another request to be prepared now.
 func (pl *providerLimiter) canPrepare(now time.Time) bool {
 	at, ok := pl.findPrepareTime(now)
 	return ok && !now.Before(at)
 }
 
-// startPreparing notes that a slot is taken.
+// startPreparing records that a slot was granted.
 func (pl *providerLimiter) startPreparing(s *Slot, now time.Time) {
 	s.slotTiming = slotTiming{pace: pl.pace, holds: pl.pace.Refusals, granted: now}
 	pl.preparing++
@@ -100,7 +98,7 @@ func (pl *providerLimiter) startPreparing(s *Slot, now time.Time) {
 	}
 }
 
-// stopPreparing notes that a call has begun, or is not made.
+// stopPreparing records that a slot was released.
 func (pl *providerLimiter) stopPreparing(s *Slot) {
 	if s.pace != pl.pace {
 		return // The spec has changed since.
@@ -113,8 +111,8 @@ func (pl *providerLimiter) stopPreparing(s *Slot) {
 	}
 }
 
-// limitOffers is how many of up to n outboxes may prepare their call now, at a provider with a limit.
-// If it is too early, it sets an alarm that wakes the next outbox in time.
+// limitOffers returns how many of up to n outboxes may prepare their request now under a rate limit. If it is too
+// early, it starts a timer that enqueues the next outbox in time.
 func (g *Limiter) limitOffers(pl *providerLimiter, n int) int {
 	if len(pl.offered) > 0 || pl.inFlight >= pl.concurrency || pl.queue.len() == 0 {
 		return 0
@@ -139,9 +137,8 @@ func (g *Limiter) limitOffers(pl *providerLimiter, n int) int {
 	return 0
 }
 
-// Wait waits until the call may be made. It returns false if the call must not be made: the
-// provider has refused another one for a limit meanwhile, other replicas have used up the rate limit, or
-// ctx has ended.
+// Wait blocks until the request may be sent. It returns false if the request must not be sent: the provider has
+// responded with 429 to another request meanwhile, other replicas have used up the rate limit, or ctx has ended.
 func (s *Slot) Wait(ctx context.Context) bool {
 	if !s.awaitReservation(ctx) {
 		return false
@@ -171,7 +168,7 @@ func (g *Limiter) sleep(ctx context.Context, d time.Duration, interrupt <-chan s
 	return true
 }
 
-// scheduleRequest takes the next turn, and wakes the next outbox to prepare its call.
+// scheduleRequest takes the next start time, and enqueues the next outbox to prepare its request.
 func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
 	s.limiter.mu.Lock()
 	if s.isRevoked() {
@@ -198,10 +195,10 @@ func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
 	return at, true
 }
 
-// isRevoked tells whether the provider has refused a call for a limit since the slot was given.
+// isRevoked reports whether the provider has responded with 429 since the slot was granted.
 func (s *Slot) isRevoked() bool { return s.pace.Refusals != s.holds }
 
-// adaptPace adapts the pace to the answer to a call.
+// adaptPace updates the adaptive rate limit with the result of a request.
 func (s *Slot) adaptPace(res outcome.Result) {
 	now := s.limiter.clock.Now()
 	if hold := ratelimit.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
@@ -211,9 +208,9 @@ func (s *Slot) adaptPace(res outcome.Result) {
 	}
 }
 
-// ObservePause returns the pause of a provider as the gates see it. A pause for a limit that another
-// replica was told of changes the pace here, too. One that this process was told of ends exactly
-// when the provider said, and not with the whole second to which the status rounds it up.
+// ObservePause takes the pause that is in force and returns the one to obey. A 429 that another replica received also
+// starts the adaptive limit here. A pause for a 429 that this process received ends exactly at its Retry-After,
+// although the status rounds that up to a whole second.
 func (g *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	if pause == nil || pause.Reason != outcome.ReasonRateLimited || pause.Until == nil {
 		return pause

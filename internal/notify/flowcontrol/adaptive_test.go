@@ -20,14 +20,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// rejectWithRetryAfter is an answer that asks to be called again after a time.
+// rejectWithRetryAfter returns a rejection with a Retry-After.
 func rejectWithRetryAfter(status int, after time.Duration) outcome.Result {
 	res := httpcall.FromStatus(status)
 	res.Class, res.RetryAfter = outcome.Rejected, after
 	return res
 }
 
-// listEnqueued are those that were woken so far.
+// listEnqueued returns the names of the outboxes that were enqueued so far.
 func (b *fixture) listEnqueued() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -41,7 +41,7 @@ func (b *fixture) mustStart(p *Slot) {
 	}
 }
 
-// The most urgent goes first, then what the provider was not asked about yet, then the oldest.
+// The order is by urgency, then notifications that were not rejected before, then by age.
 func TestQueueOrder(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
@@ -60,7 +60,7 @@ func TestQueueOrder(t *testing.T) {
 		}
 	}
 	slot.Release(accepted)
-	// Who comes now and is not as urgent as those that wait makes way for them.
+	// A new arrival does not overtake queued outboxes that sort before it.
 	if p, _ := b.Acquire(provider, Candidate{Key: newKey("latest"), Since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
 		t.Error("the latest went first")
 	}
@@ -72,8 +72,8 @@ func TestQueueOrder(t *testing.T) {
 	}
 }
 
-// After a refusal for a limit (429) one call probes when the provider's time is over; then calls
-// are spaced. Who was about to call when it came does not.
+// After a 429, one request probes when Retry-After has passed, and later requests are spaced. A request that was being
+// prepared when the 429 arrived is not sent.
 func TestRequestsAreProbedAndSpacedAfter429(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -132,7 +132,7 @@ func TestRequestsAreProbedAndSpacedAfter429(t *testing.T) {
 	})
 }
 
-// A call that is prepared in time waits for its turn, unless its process stops.
+// A request that is prepared early waits for its scheduled time, unless the process shuts down.
 func TestWaitBlocksUntilTheScheduledTime(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -167,7 +167,7 @@ func TestWaitBlocksUntilTheScheduledTime(t *testing.T) {
 	})
 }
 
-// A correction ends the time for which a provider is left alone, and another spec its limit.
+// A configuration change ends the wait for Retry-After, and a new spec also drops the adaptive limit.
 func TestConfigurationChangeLiftsTheAdaptiveLimit(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -188,8 +188,8 @@ func TestConfigurationChangeLiftsTheAdaptiveLimit(t *testing.T) {
 	})
 }
 
-// The status keeps pauses in whole seconds. A replica that was told of one itself ends it to the
-// moment; one that reads of it learns that there is a limit.
+// The status stores pauses in whole seconds. The replica that received the 429 ends the pause exactly, and a replica
+// that reads it from the status starts its adaptive limit.
 func TestObservePause(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -20,49 +20,49 @@ import (
 )
 
 const (
-	// minPollInterval is the least time that an outbox waits for a slot if it is not woken.
+	// minPollInterval is the shortest time after which a queued outbox tries again without being enqueued.
 	minPollInterval = 5 * time.Second
-	// PollsPerSecond is how many passes a second the outboxes that wait for one provider make
-	// all together if they are not woken.
+	// PollsPerSecond bounds the total rate at which the outboxes that wait for one provider poll.
 	PollsPerSecond = 100
 )
 
-// Limiter hands out the slots of all providers. A provider has as many as it may get calls at
-// once, and fewer once it has said that it gets too
-// many calls. take never blocks; without a slot it returns how long to wait.
+// Limiter grants the slots of all providers. A provider has one slot for each request that may be in flight, and its
+// rate limits delay them. When a slot becomes free, the Limiter offers it to a queued outbox by enqueuing that outbox
+// for a reconcile. It is safe for concurrent use.
 type Limiter struct {
 	clock   clock.WithTicker
 	enqueue func(types.NamespacedName)
 
 	mu        sync.Mutex
 	providers map[types.UID]*providerLimiter
-	// offers are the outboxes that were told of a free slot and have not asked for it yet.
+	// offers has the outboxes that were offered a slot and have not called Acquire yet.
 	offers map[types.NamespacedName]*providerLimiter
-	// rateLimits are kept apart from the gates, because they must outlive an idle gate.
+	// rateLimits is separate from providers, because a rate limit must outlive an idle providerLimiter.
 	rateLimits map[types.UID]*rateLimit
 }
 
-// providerLimiter hands out the slots of one provider.
+// providerLimiter holds the slots and the queue of one provider.
 type providerLimiter struct {
 	generation int64
-	// corrected is when somebody last corrected the provider.
+	// corrected is the time of the provider's last configuration change.
 	corrected *metav1.Time
 	inFlight  int
 	queue     fairQueue
-	// offered are the outboxes that were woken for a slot of this gate, in their order.
+	// offered has the outboxes that were offered a slot of this provider, in order.
 	offered []Candidate
 	// rateLimit is nil if the provider has no rate limit.
 	rateLimit *rateLimit
 	adaptiveState
 }
 
+// NewLimiter returns a Limiter that calls enqueue to request a reconcile of an outbox. enqueue may block.
 func NewLimiter(clk clock.WithTicker, enqueue func(types.NamespacedName)) *Limiter {
 	return &Limiter{
 		clock: clk, enqueue: enqueue, providers: map[types.UID]*providerLimiter{}, offers: map[types.NamespacedName]*providerLimiter{}, rateLimits: map[types.UID]*rateLimit{},
 	}
 }
 
-// Slot is the permission to make one call to a provider.
+// Slot is the permission to send one request to a provider.
 type Slot struct {
 	limiter  *Limiter
 	owner    *providerLimiter
@@ -73,16 +73,16 @@ type Slot struct {
 	slotTiming
 }
 
-// Acquire takes a slot for an outbox. Without one it returns how long to wait; the outbox is
-// woken earlier if a slot comes free. limit is how many calls may be in flight at once. Before
-// notBefore the outbox neither joins the line nor wakes another one.
+// Acquire tries to get a slot for an outbox and never blocks. Without a slot it returns how long to wait; the outbox
+// is enqueued earlier if a slot becomes free. concurrency is the number of requests that may be in flight. Before
+// notBefore, the outbox neither joins the queue nor causes offers to others.
 func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, concurrency int, notBefore time.Time) (s *Slot, wait time.Duration) {
 	g.mu.Lock()
 	pl := g.getProvider(provider)
 	pl.concurrency = concurrency
 	ahead := pl.countOffersAhead(c)
 	offer, wasOffered := g.takeOffer(c.Key)
-	c.sequence = offer.sequence // Without a slot it goes back to its place.
+	c.sequence = offer.sequence // Without a slot it returns to its position in the queue.
 	var next []types.NamespacedName
 	now := g.clock.Now()
 	isPaused := now.Before(notBefore)
@@ -96,7 +96,7 @@ func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 		if len(pl.offered) == 0 {
 			next = g.offerSlots(pl, 1)
 		}
-	case pl.inFlight+ahead >= concurrency: // What is free is for others that were woken.
+	case pl.inFlight+ahead >= concurrency: // The free slots were offered to other outboxes.
 		wait = pl.addToQueue(c)
 	default:
 		s = g.grantSlot(pl, provider, c)
@@ -115,7 +115,7 @@ func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 	return s, wait
 }
 
-// grantSlot gives away a free slot. The caller holds the mutex.
+// grantSlot takes a free slot. The caller holds the mutex.
 func (g *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
 	pl.queue.remove(c.Key)
 	pl.inFlight++
@@ -128,14 +128,13 @@ func (g *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.Notification
 	return s
 }
 
-// addToQueue puts an outbox in line for a slot. It returns how long to wait if nobody wakes it.
+// addToQueue queues an outbox and returns its poll interval.
 func (pl *providerLimiter) addToQueue(c Candidate) time.Duration {
 	pl.queue.add(c)
 	return pl.pollInterval()
 }
 
-// takeOffer notes that an outbox asks for a slot, or has no use for one. It tells whether the
-// outbox was woken for a slot, and as which candidate.
+// takeOffer removes and returns the offer that was made to an outbox, if there is one.
 func (g *Limiter) takeOffer(key types.NamespacedName) (offer Candidate, wasOffered bool) {
 	pl, wasOffered := g.offers[key]
 	if wasOffered {
@@ -147,15 +146,15 @@ func (g *Limiter) takeOffer(key types.NamespacedName) (offer Candidate, wasOffer
 	return offer, wasOffered
 }
 
-// countOffersAhead is how many of the outboxes that were woken for a slot, and have not asked for it yet,
-// go before a candidate. The workers do not look at them in the order in which they were woken.
+// countOffersAhead returns how many outboxes with an open offer go before a candidate. Outboxes are not reconciled in
+// the order in which they were enqueued.
 func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 	n := 0
 	for i, other := range pl.offered {
 		if other.Key == c.Key {
 			return i
 		}
-		// Another namespace was woken because it was its turn.
+		// An outbox of another namespace has its offer because it was that namespace's turn.
 		if other.Rank <= c.Rank && (other.Key.Namespace != c.Key.Namespace || other.compare(c) < 0) {
 			n++
 		}
@@ -163,8 +162,8 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 	return n
 }
 
-// getProvider returns the gate of a provider. A correction of the provider ends the wait after a 429. After a change of the spec the
-// limit is forgotten, too: it may lead to another receiver.
+// getProvider returns the state of a provider. A configuration change ends the wait after a 429. A change of the spec
+// also drops the adaptive limit, because the receiver may be a different one.
 func (g *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
 	pl, ok := g.providers[provider.UID]
 	if !ok {
@@ -190,8 +189,7 @@ func (g *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *provider
 	return pl
 }
 
-// pruneThreshold is how many gates are kept before those of providers that nobody calls are
-// forgotten.
+// pruneThreshold is the number of providers from which on the state of idle ones is dropped.
 const pruneThreshold = 1024
 
 func (g *Limiter) pruneIdle() {
@@ -205,14 +203,14 @@ func (g *Limiter) pruneIdle() {
 	}
 }
 
-// pollInterval is how long an outbox waits for a slot if nobody wakes it. The more outboxes wait,
-// the longer it is: together they make PollsPerSecond passes a second.
+// pollInterval returns how long a queued outbox waits if it gets no offer. It grows with the queue; see
+// PollsPerSecond.
 func (pl *providerLimiter) pollInterval() time.Duration {
 	return max(minPollInterval, time.Duration(pl.queue.len())*time.Second/PollsPerSecond)
 }
 
-// offerSlots takes up to n outboxes out of the line that may prepare their call now. The caller
-// holds the mutex, and wakes them after it has released it.
+// offerSlots removes up to n outboxes from the queue that may prepare their request now. The caller holds the mutex,
+// and enqueues them after releasing it.
 func (g *Limiter) offerSlots(pl *providerLimiter, n int) []types.NamespacedName {
 	if pl.isLimited() {
 		n = g.limitOffers(pl, n)
@@ -222,7 +220,7 @@ func (g *Limiter) offerSlots(pl *providerLimiter, n int) []types.NamespacedName 
 	}
 	var out []types.NamespacedName
 	for _, c := range pl.queue.pop(n) {
-		g.takeOffer(c.Key) // It may have been woken for a slot at an earlier provider of the same name.
+		g.takeOffer(c.Key) // It may have an offer from an earlier provider with the same name.
 		g.offers[c.Key] = pl
 		pl.offered = append(pl.offered, c)
 		out = append(out, c.Key)
@@ -236,8 +234,8 @@ func (g *Limiter) enqueueAll(keys []types.NamespacedName) {
 	}
 }
 
-// EndReconcile notes the end of a pass over an outbox. If the outbox was woken for a slot and did
-// not ask for it, because another replica has sent it, the next one is woken.
+// EndReconcile must be called after each reconcile of an outbox. If the outbox did not use its offer, for example
+// because another replica has sent it, the slot is offered to the next one.
 func (g *Limiter) EndReconcile(key types.NamespacedName) {
 	g.mu.Lock()
 	pl := g.offers[key]
@@ -250,13 +248,13 @@ func (g *Limiter) EndReconcile(key types.NamespacedName) {
 	g.enqueueAll(next)
 }
 
-// Release gives a slot back after a call, and wakes those that go next.
+// Release frees the slot after its request, and offers it to the next outboxes.
 func (s *Slot) Release(res outcome.Result) { s.releaseOnce(func() { s.adaptPace(res) }) }
 
-// Cancel gives a slot back without a call having been made.
+// Cancel frees the slot without a request.
 func (s *Slot) Cancel() { s.releaseOnce(func() {}) }
 
-// releaseOnce gives a slot back, once. note takes in what the call has shown.
+// releaseOnce frees the slot on its first call. observe runs with the mutex held.
 func (s *Slot) releaseOnce(observe func()) {
 	s.once.Do(func() {
 		s.limiter.mu.Lock()
@@ -264,7 +262,7 @@ func (s *Slot) releaseOnce(observe func()) {
 		s.owner.stopPreparing(s)
 		s.Reservation.release()
 		observe()
-		// One more than there are slots: the first may have no use for its slot any more.
+		// Make one offer more than there are slots, because the first outbox may no longer need one.
 		next := s.limiter.offerSlots(s.owner, 2)
 		s.limiter.mu.Unlock()
 		metrics.InFlight(s.provider.Namespace, s.provider.Name, -1)

@@ -25,7 +25,7 @@ var (
 	serverError = httpcall.FromStatus(500)
 )
 
-// fixture is gates with what they wake.
+// fixture is a Limiter that records which outboxes it enqueues.
 type fixture struct {
 	*Limiter
 	t        *testing.T
@@ -79,12 +79,12 @@ func TestLimiterEnforcesConcurrency(t *testing.T) {
 			t.Errorf("%s is to wait %s, want %s", name, wait, minPollInterval)
 		}
 	}
-	b.mustAcquire(other, "x", 1) // One provider's calls do not hold up another's.
+	b.mustAcquire(other, "x", 1) // One provider's requests do not block another's.
 	first.Release(accepted)
 	if want := []string{"c", "d"}; !slices.Equal(b.enqueued, want) {
 		t.Errorf("woken %v, want %v: those that have waited longest, each once", b.enqueued, want)
 	}
-	first.Release(accepted) // A slot is given back once.
+	first.Release(accepted) // A slot is released only once.
 	first.Cancel()
 	b.mustAcquire(one, "c", 2)
 	b.mustWait(one, "d", 2)
@@ -94,11 +94,10 @@ func TestLimiterEnforcesConcurrency(t *testing.T) {
 	}
 	b.mustAcquire(one, "d", 2)
 	b.mustWait(one, "e", 2)
-	b.mustWait(one, "e", 1) // A parked provider gets one probe, however many calls are under way.
+	b.mustWait(one, "e", 1) // A lower concurrency counts the requests that are already in flight.
 }
 
-// Other replicas send some of the outboxes that wait here. They are woken, have no use for
-// the slot, and must not keep it from the next.
+// Other replicas send some of the queued outboxes. These do not use their offer, and must not block the next ones.
 func TestUnusedOfferGoesToTheNextOutbox(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
@@ -107,7 +106,7 @@ func TestUnusedOfferGoesToTheNextOutbox(t *testing.T) {
 	for _, name := range []string{"sent", "sent too", "c", "d"} {
 		b.mustWait(provider, name, 1)
 	}
-	b.EndReconcile(newKey("sent")) // It was not woken yet.
+	b.EndReconcile(newKey("sent")) // It has no offer yet.
 	slot.Release(accepted)
 	b.EndReconcile(newKey("sent"))
 	b.EndReconcile(newKey("sent too"))
@@ -119,8 +118,8 @@ func TestUnusedOfferGoesToTheNextOutbox(t *testing.T) {
 	b.EndReconcile(newKey("c"))
 }
 
-// One more is woken than there are slots, and workers look at them in any order: the slot is kept
-// for the one that goes first, until that has taken it or has no use for it.
+// There is one more offer than there are slots, and outboxes are reconciled in any order. The slot is reserved for the
+// first until it acquires the slot or no longer needs it.
 func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 	t.Parallel()
 	noon := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
@@ -152,7 +151,7 @@ func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 				}
 			}
 			slot.Release(accepted)
-			for _, c := range []Candidate{second, third} { // One was woken too, one comes by itself.
+			for _, c := range []Candidate{second, third} { // One has an offer too, and the other is new.
 				if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
 					t.Fatalf("%s takes the slot of the first", c.Key.Name)
 				}
@@ -168,7 +167,7 @@ func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 	}
 }
 
-// A provider that is made anew is another one: an outbox may wait for both, and comes once.
+// A recreated provider is a different provider. An outbox may be queued for both but is reconciled once.
 func TestOfferFromARecreatedProviderIsDropped(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
@@ -203,7 +202,7 @@ func TestLowerRankGoesFirst(t *testing.T) {
 	}
 }
 
-// Who is to try an outbox first may be gone, or not reach the provider.
+// The replica that ranks first for an outbox may be gone, or unable to reach the provider.
 func TestHigherRankDoesNotStarve(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
@@ -260,7 +259,7 @@ func TestLimiterIsSafeForConcurrentUse(t *testing.T) {
 	}
 }
 
-// The namespaces that share a provider take turns, whatever one of them calls urgent. Within one, the most urgent
+// The namespaces that share a provider take turns, regardless of urgency. Within a namespace, the most urgent outbox
 // goes first.
 func TestNamespacesTakeTurns(t *testing.T) {
 	t.Parallel()
@@ -291,7 +290,7 @@ func TestNamespacesTakeTurns(t *testing.T) {
 		t.Errorf("the order is %v, want %v", order, want)
 	}
 	busy.Cancel()
-	// Who came with much does not take a slot that was kept for another namespace.
+	// A namespace with a backlog does not take a slot that was offered to another namespace.
 	last, _ := b.Acquire(provider, from("loud", "loud-4", 9), 1, time.Time{})
 	for _, c := range []Candidate{from("loud", "loud-5", 9), from("calm", "calm-3", 0)} {
 		_, _ = b.Acquire(provider, c, 1, time.Time{})
@@ -305,7 +304,7 @@ func TestNamespacesTakeTurns(t *testing.T) {
 	}
 }
 
-// One slot after the other goes round all namespaces, although more are woken for it than get it.
+// Slots rotate through all namespaces, although there are more offers than slots.
 func TestNoNamespaceStarves(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)

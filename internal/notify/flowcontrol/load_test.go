@@ -21,22 +21,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// loadTest has many notifications wait for one provider, in the time of a synctest bubble, and
-// calls a scripted receiver for each as the reconciler and the courier do.
+// loadTest queues many notifications for one provider in a synctest bubble, and sends them to a scripted receiver as
+// the dispatcher does.
 type loadTest struct {
 	*Limiter
 	provider *v1alpha1.NotificationProvider
-	// receive answers a call.
+	// receive responds to a request.
 	receive func(name string, now time.Time) outcome.Result
-	// claim is how long it takes to claim an outbox, at the least; it may take four times as long.
+	// claim is the minimum time to claim an outbox; it may take up to four times as long.
 	claim time.Duration
 
 	workers chan struct{}
 	mu      sync.Mutex
 	random  *rand.Rand
 	wakes   map[types.NamespacedName]chan struct{}
-	// calls are the names in the order in which they were called, and accepted in that in which
-	// they were accepted.
+	// calls has the names in the order of their requests, and delivered in the order of acceptance.
 	calls, delivered []string
 }
 
@@ -54,7 +53,7 @@ func newLoadTest(claim time.Duration, receive func(string, time.Time) outcome.Re
 	return r
 }
 
-// sleepRandomly is a time between d and four times d.
+// sleepRandomly sleeps for between d and four times d.
 func (r *loadTest) sleepRandomly(d time.Duration) {
 	r.mu.Lock()
 	d += time.Duration(r.random.Int64N(int64(3 * d)))
@@ -62,7 +61,7 @@ func (r *loadTest) sleepRandomly(d time.Duration) {
 	time.Sleep(d)
 }
 
-// send sends some notifications and says how long that took.
+// send delivers all candidates and returns how long that took.
 func (r *loadTest) send(t *testing.T, candidates []Candidate) time.Duration {
 	t.Helper()
 	for _, c := range candidates {
@@ -85,7 +84,7 @@ func (r *loadTest) send(t *testing.T, candidates []Candidate) time.Duration {
 	return time.Since(start)
 }
 
-// reconcile is one pass over an outbox, and the call that it leads to.
+// reconcile simulates one reconcile of an outbox and its request.
 func (r *loadTest) reconcile(t *testing.T, c Candidate) (again time.Duration, done bool) {
 	t.Helper()
 	r.workers <- struct{}{}
@@ -114,7 +113,7 @@ func (r *loadTest) reconcile(t *testing.T, c Candidate) (again time.Duration, do
 	return max(res.RetryAfter, time.Second), res.Class == outcome.Accepted
 }
 
-// perSecond takes n calls in any second, and refuses what is more.
+// perSecond returns a receiver that accepts n requests in any second and responds with 429 to the rest.
 func perSecond(n int) func(string, time.Time) outcome.Result {
 	var taken []time.Time
 	return func(_ string, now time.Time) outcome.Result {
@@ -126,7 +125,7 @@ func perSecond(n int) func(string, time.Time) outcome.Result {
 	}
 }
 
-// backlog is a number of outboxes that wait, of which every twentieth is of a Critical item.
+// backlog returns n candidates, of which every twentieth is Critical.
 func backlog(n int) []Candidate {
 	out := make([]Candidate, n)
 	for i := range out {
@@ -138,9 +137,8 @@ func backlog(n int) []Candidate {
 	return out
 }
 
-// A receiver takes five calls a second: it gets nearly as many, few too many, and the Critical
-// ones first. An API server that is so busy that a claim takes longer than the calls are apart
-// costs little of that.
+// A receiver that accepts five requests a second gets nearly that rate, few excess requests, and the Critical ones
+// first. Claims that take longer than the interval between requests reduce the rate only a little.
 func TestThroughputApproachesTheReceiversLimit(t *testing.T) {
 	t.Parallel()
 	for claim, least := range map[time.Duration]float64{5 * time.Millisecond: 0.9, 50 * time.Millisecond: 0.9, 200 * time.Millisecond: 0.8} {
@@ -166,8 +164,7 @@ func TestThroughputApproachesTheReceiversLimit(t *testing.T) {
 	}
 }
 
-// A provider refuses each notification once, and asks to be called again a second later: its
-// circuit breaker does not add minutes to that.
+// The provider rejects each notification once with a Retry-After of one second. That must not add minutes.
 func TestOneRetryAfterPerNotificationAddsLittleDelay(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

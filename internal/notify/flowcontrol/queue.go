@@ -15,23 +15,21 @@ import (
 // Candidate is an outbox that needs a slot.
 type Candidate struct {
 	Key types.NamespacedName
-	// Rank is how many other replicas go before this one with the outbox. Those of a lower rank
-	// get a free slot first.
+	// Rank is the number of replicas that rank before this one for the outbox. A lower rank gets a free slot first.
 	Rank int
-	// Urgency is that of its WorkItem: the highest goes first.
+	// Urgency is the urgency of the WorkItem. The highest goes first.
 	Urgency int
-	// WasRejected tells that the provider refused this very notification the last time. The others
-	// go first.
+	// WasRejected is true if the provider rejected the last attempt. Other outboxes go first.
 	WasRejected bool
-	// Since is when its transition was committed: the oldest goes first.
+	// Since is when the transition was committed. The oldest goes first.
 	Since time.Time
-	// sequence is its number in the line; 0 before it joins one. It decides between equals.
+	// sequence is the order of arrival, which breaks ties. It is 0 until the candidate is queued.
 	sequence int
-	// turn is the last turn that its namespace had before this candidate was taken out of the line.
+	// turn is the last turn of its namespace before this candidate was removed from the queue.
 	turn int
 }
 
-// compare orders the outboxes that wait for one provider: below zero if c goes first.
+// compare returns a negative number if c goes before other.
 func (c Candidate) compare(other Candidate) int {
 	return cmp.Or(cmp.Compare(other.Urgency, c.Urgency), compareBool(c.WasRejected, other.WasRejected), c.Since.Compare(other.Since))
 }
@@ -46,13 +44,13 @@ func compareBool(a, b bool) int {
 	return 1
 }
 
-// queueItem is that of a candidate in a line.
+// queueItem is a candidate with its index in the heap.
 type queueItem struct {
 	Candidate
 	index int
 }
 
-// candidateHeap is a heap of candidates. The one that goes first is on top.
+// candidateHeap has the candidate that goes first on top.
 type candidateHeap []*queueItem
 
 var _ heap.Interface = (*candidateHeap)(nil)
@@ -88,15 +86,15 @@ func (l *candidateHeap) Pop() any {
 	return p
 }
 
-// fairQueue are the outboxes that wait for a slot at one provider, by their rank and their namespace. The
-// namespaces that share a provider take turns, however much one of them has to say.
+// fairQueue holds the outboxes that wait for a slot of one provider, by rank and namespace. The namespaces that share
+// a provider take turns, regardless of their backlog.
 type fairQueue struct {
 	heaps    [ranks]map[string]*candidateHeap
 	items    map[types.NamespacedName]*queueItem
 	sequence int
-	// rounds is how often somebody was taken out.
+	// rounds counts the calls of pop.
 	rounds int
-	// turns is when each namespace had its last turn; the count goes on with each.
+	// turns has the last turn of each namespace, and turn is the latest of all.
 	turns map[string]int
 	turn  int
 }
@@ -109,12 +107,12 @@ func newFairQueue() fairQueue {
 	return l
 }
 
-// ranks is how many ranks are told apart.
+// ranks is the number of distinct ranks. Higher ranks are treated as the last one.
 const ranks = 4
 
 func (l *fairQueue) len() int { return len(l.items) }
 
-// add adds a candidate, unless it waits already.
+// add queues a candidate, unless it is queued already.
 func (l *fairQueue) add(c Candidate) {
 	if l.items[c.Key] != nil {
 		return
@@ -134,7 +132,7 @@ func (l *fairQueue) add(c Candidate) {
 	heap.Push(waiting, p)
 }
 
-// remove takes a candidate out that need not wait any more.
+// remove removes a candidate if it is queued.
 func (l *fairQueue) remove(key types.NamespacedName) {
 	if p := l.items[key]; p != nil {
 		delete(l.items, key)
@@ -146,10 +144,10 @@ func (l *fairQueue) remove(key types.NamespacedName) {
 	}
 }
 
-// minTrackedNamespaces is how many namespaces are remembered at least.
+// minTrackedNamespaces is the number of recent turns whose namespaces are always kept.
 const minTrackedNamespaces = 1024
 
-// recordTurn notes that a namespace had its turn.
+// recordTurn records that a namespace had its turn.
 func (l *fairQueue) recordTurn(namespace string) {
 	l.turn++
 	l.turns[namespace] = l.turn
@@ -158,13 +156,13 @@ func (l *fairQueue) recordTurn(namespace string) {
 	}
 }
 
-// restoreTurn notes that a candidate was taken out of the line for nothing: its namespace is where it was.
+// restoreTurn undoes the turn of a candidate that was offered a slot and did not get it.
 func (l *fairQueue) restoreTurn(c Candidate) {
 	l.turns[c.Key.Namespace] = min(l.turns[c.Key.Namespace], c.turn)
 }
 
-// compare orders candidates of any namespaces: below zero if a goes first. Urgency counts within one namespace, and
-// between those that had no turn yet.
+// compare returns a negative number if a goes before b. Urgency counts within one namespace, and between namespaces
+// that have had no turn yet.
 func (l *fairQueue) compare(a, b Candidate) int {
 	if a.Key.Namespace == b.Key.Namespace {
 		return a.compare(b)
@@ -172,7 +170,7 @@ func (l *fairQueue) compare(a, b Candidate) int {
 	return cmp.Or(cmp.Compare(l.turns[a.Key.Namespace], l.turns[b.Key.Namespace]), a.compare(b))
 }
 
-// peek is who goes first in a rank; nil if nobody waits.
+// peek returns the first candidate of a rank; nil if there is none.
 func (l *fairQueue) peek(rank int) *queueItem {
 	var first *queueItem
 	for _, waiting := range l.heaps[rank] {
@@ -183,7 +181,7 @@ func (l *fairQueue) peek(rank int) *queueItem {
 	return first
 }
 
-// hasBefore tells whether an outbox waits that goes before a candidate.
+// hasBefore reports whether a queued outbox goes before a candidate.
 func (l *fairQueue) hasBefore(c Candidate) bool {
 	for rank := range min(c.Rank+1, ranks) {
 		if first := l.peek(rank); first != nil && first.Key != c.Key && l.compare(first.Candidate, c) < 0 {
@@ -193,8 +191,8 @@ func (l *fairQueue) hasBefore(c Candidate) bool {
 	return false
 }
 
-// pop takes up to n candidates out, those of the lowest rank first. Every fourth time it begins
-// with another rank: the replica that goes first with those may be gone, or not reach the provider.
+// pop removes up to n candidates, those of the lowest rank first. Every fourth call rotates the starting rank, because
+// the replica that ranks first for the others may be gone or unable to reach the provider.
 func (l *fairQueue) pop(n int) []Candidate {
 	var out []Candidate
 	l.rounds++

@@ -21,9 +21,9 @@ import (
 // goes by what it has seen: a broken watch must not stop notifications.
 const watchTimeout = 15 * time.Second
 
-// rateLimit enforces the rate limit of one provider across replicas, without additional writes. The claim
-// before each attempt carries a reservation, and a replica sends only once the watch has delivered its own
-// reservation, and with it all earlier ones. The mutex of the gates guards it.
+// rateLimit enforces the rate limit of one provider across replicas, without additional writes. The claim before each
+// attempt carries a reservation, and a replica sends only once the watch has delivered its own reservation, and with
+// it all earlier ones. The Limiter's mutex guards it.
 type rateLimit struct {
 	limit  v1alpha1.RateLimit
 	ledger ratelimit.Ledger
@@ -33,7 +33,7 @@ type rateLimit struct {
 	jitter float64
 }
 
-// Reservation is this process's place in the schedule of a limiter.
+// Reservation is the position of one request in the schedule of a rate limit.
 type Reservation struct {
 	rateLimit *rateLimit
 	// ID is the value of the annotation: provider UID, time and a random part, separated by spaces.
@@ -44,7 +44,7 @@ type Reservation struct {
 	isGranted bool
 }
 
-// getRateLimit returns the limiter of a provider. The caller holds the mutex.
+// getRateLimit returns the rate limit state of a provider. The caller holds the mutex.
 func (g *Limiter) getRateLimit(provider types.UID) *rateLimit {
 	if g.rateLimits[provider] == nil {
 		now := g.clock.Now()

@@ -13,19 +13,18 @@ import (
 type ExpressionFailure struct {
 	// Key is the event's idempotency key.
 	Key string
-	// Error says why it failed.
+	// Error is the cause of the failure.
 	Error string
-	// generation is the provider's metadata.generation that had the expression.
+	// generation is the generation of the provider that had the expression.
 	generation int64
 }
 
-// NoteFailure takes in that an outbox was rendered although the provider's expression had failed.
-// One event is enough for people to correct the expression, so only the first after a change of
-// the spec leads to anything.
+// NoteFailure records that the provider's expression failed when an outbox was rendered. One example is enough for a
+// user to fix the expression, so only the first failure of each generation is kept.
 func (s *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
 	payload := &ob.Spec.Payload
 	if payload.ExpressionError == "" || payload.ProviderGeneration < provider.Generation ||
-		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // Of an earlier provider of this name.
+		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // It belongs to an earlier provider with this name.
 		return
 	}
 	if condition := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionExpressionFailed); condition != nil &&

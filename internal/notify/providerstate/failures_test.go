@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 )
 
-// newFailedOutbox is an outbox that was rendered although the expression of a generation had failed.
+// newFailedOutbox returns an outbox for which the expression of the given generation failed.
 func newFailedOutbox(key string, generation int64) *v1alpha1.NotificationOutbox {
 	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.Time{Time: noon}}}
 	ob.Spec.IdempotencyKey = key

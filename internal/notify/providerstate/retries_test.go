@@ -9,8 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 )
 
-// A provider's Secrets are looked at while a notification waits for its next attempt, and no
-// longer.
+// A provider's Secrets are polled only while a notification waits for its next attempt.
 func TestRetrying(t *testing.T) {
 	t.Parallel()
 	p, provider := providerstate.NewStore(), hook().Signed("s", "whsec").Obj()

@@ -32,7 +32,6 @@ func pauseOf(reason string, generation int64, until time.Duration) *v1alpha1.Pro
 	return p
 }
 
-// What this replica learned holds until the status says it, and no longer.
 func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 	t.Parallel()
 	learned, said := pauseOf(outcome.ReasonRateLimited, 1, time.Hour), pauseOf(outcome.ReasonUnavailable, 1, time.Minute)
@@ -107,8 +106,7 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 	}
 }
 
-// A call that was begun before the spec changed ends after one that found the new
-// spec parked. It says nothing about the new spec.
+// A request from before a spec change finishes after another request has paused the new spec.
 func TestResultOfAnOldSpecKeepsTheNewPause(t *testing.T) {
 	t.Parallel()
 	old, current := hook().ResourceVersion("5").Obj(), hook().Generation(2).ResourceVersion("6").Obj()
@@ -128,7 +126,6 @@ func TestResultOfAnOldSpecKeepsTheNewPause(t *testing.T) {
 	}
 }
 
-// Telling the provider reconciler never blocks a dispatcher.
 func TestChangesNeverBlock(t *testing.T) {
 	t.Parallel()
 	p := providerstate.NewStore()

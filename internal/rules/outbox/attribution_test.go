@@ -33,8 +33,8 @@ func failInARow(provider *v1alpha1.NotificationProvider, res outcome.Result, n i
 	return recorded, health.Pause
 }
 
-// If a shared provider refuses all that the only team sends, the provider may be at fault. Nothing is given up
-// before the retry deadline, also after a restart, which forgets what was refused in a row.
+// If a shared provider rejects everything from its only tenant, the provider may be at fault. Nothing is dead-lettered
+// before the retry deadline, even after a restart, which loses the streak.
 func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 	t.Parallel()
 	provider := hook().Retry(time.Hour, time.Second, time.Minute).Obj()
@@ -64,7 +64,7 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 	}
 }
 
-// What waits for a correction is not given up, and its deadline does not count.
+// A notification that waits for a fix of the provider stays pending, and its deadline is paused.
 func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -80,8 +80,8 @@ func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 	}
 }
 
-// What is refused for good is given up a little later, and not if the provider turns out to be at
-// fault meanwhile: then it is sent once that is corrected, like all that came after it.
+// A permanently rejected notification is dead-lettered after a short delay. If the provider turns out to be at fault
+// meanwhile, the notification is sent after the fix, like the later ones.
 func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 	t.Parallel()
 	provider := corrected(noon.Add(-time.Hour), time.Time{})
@@ -112,12 +112,12 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 		if d := decide(ob, corrected(noon.Add(-time.Hour), noon.Add(time.Minute)), nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: after the correction %+v, want to send", status, d)
 		}
-		// Another notification was accepted: this one is tried once more, and not given up unheard.
+		// Another notification was accepted, so this one gets one more attempt.
 		ob.Status, _ = outbox.ResumeDeadline(ob, noon.Add(time.Minute))
 		if d := decide(ob, provider, nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: once another one is accepted %+v, want to send", status, d)
 		}
-		// Refused again, it is at fault: it neither waits nor parks the provider anew.
+		// If it is rejected again, it is at fault. It is dead-lettered and does not pause the provider.
 		healthy, paused := providerhealth.State{}, providerhealth.State{Pause: pause}
 		if healthy.PriorRejection(ob, provider) != providerhealth.PriorIsolated || paused.PriorRejection(ob, provider) != providerhealth.PriorNone {
 			t.Errorf("%d: whose fault it is depends on what the provider accepted", status)
@@ -129,7 +129,7 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 	}
 }
 
-// A key that the provider may know from an earlier attempt is the notification's own matter.
+// A conflict for a key that the provider may know from an earlier attempt is not the provider's fault.
 func TestKeyConflictOnARetryIsDeadLettered(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -139,7 +139,7 @@ func TestKeyConflictOnARetryIsDeadLettered(t *testing.T) {
 	}
 }
 
-// A receiver that does its work and answers too late is not made to do it again and again.
+// A receiver that processes requests but responds too late gets few duplicates.
 func TestRetriesAfterTimeoutsBackOff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// corrected is a provider that was made and corrected at these times; zero is never.
+// corrected returns a provider that was created and last changed at these times; zero means never.
 func corrected(made, at time.Time) *v1alpha1.NotificationProvider {
 	p := hook().Obj()
 	p.CreationTimestamp = metav1.Time{Time: made}
@@ -24,8 +24,8 @@ func corrected(made, at time.Time) *v1alpha1.NotificationProvider {
 	return p
 }
 
-// What was tried before the last correction is due at once, whatever it waits for, and only
-// once: then it knows of that correction.
+// An outbox that was attempted before the last configuration change is due at once, regardless of its backoff. This
+// applies only once, because the next attempt records the change.
 func TestOutboxIsDueAfterAConfigurationChange(t *testing.T) {
 	t.Parallel()
 	before := corrected(noon.Add(-time.Hour), time.Time{})

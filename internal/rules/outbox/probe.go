@@ -10,9 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// Probe returns the outbox with which a parked provider is tried next; nil if none is due. An
-// outbox that was never tried comes first, then the one whose last attempt is longest ago. So a
-// notification that is itself at fault does not block the others.
+// Probe returns the outbox that probes a paused provider next; nil if none is due. An outbox without attempts comes
+// first, then the least recently attempted one, so that a faulty notification does not block the others.
 func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, shouldSkip func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
 	var next *v1alpha1.NotificationOutbox
 	for i := range outboxes {
@@ -28,8 +27,8 @@ func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 	return next
 }
 
-// wasAttemptedBefore tells whether the last attempt of a was earlier than that of b. If neither was
-// tried, the older outbox comes first, so that all replicas choose the same one.
+// wasAttemptedBefore reports whether the last attempt of a was earlier than that of b. Ties go to the older outbox, so
+// that all replicas choose the same one.
 func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
 	at := func(ob *v1alpha1.NotificationOutbox) time.Time {
 		if last := ob.Status.LastAttempt; last != nil && last.StartTime != nil {

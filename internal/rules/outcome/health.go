@@ -3,21 +3,19 @@
 
 package outcome
 
-// Health is what one call says about the provider, whatever became of the
-// notification.
+// Health is what one request shows about the provider's availability, regardless of the notification's result.
 type Health int
 
 const (
-	// Well means that the provider gave a definite answer, whatever it was.
+	// Well means that the provider gave a definite response of any kind.
 	Well Health = iota + 1
-	// Unwell means that it gave none, or said that it is not available.
+	// Unwell means that the provider gave no response, or an ambiguous one.
 	Unwell
-	// Unjudged means that the call says nothing about the provider, or that the provider
-	// itself says when it is to be called again.
+	// Unjudged means that the request shows nothing about the provider, or that the provider specified when to retry.
 	Unjudged
 )
 
-// HealthOf says what the outcome of a call says about its provider.
+// HealthOf classifies a result for the circuit breaker.
 func HealthOf(res Result) Health {
 	switch res.Reason {
 	case ReasonCancelled, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage:

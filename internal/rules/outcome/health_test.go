@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// later is an answer that asks to come back in a minute.
+// later returns a response with a Retry-After of one minute.
 func later(status int) outcome.Result {
 	res := httpcall.FromStatus(status)
 	res.Class, res.RetryAfter = outcome.Rejected, time.Minute
@@ -52,7 +52,7 @@ func TestHealthOf(t *testing.T) {
 	}
 }
 
-// What every status of HTTP, and every failure to get one, says about a provider.
+// Covers every HTTP status and every failure to get one.
 func TestHealthOfEveryWebhookCall(t *testing.T) {
 	t.Parallel()
 	for status := -1; status < 1100; status++ {
@@ -82,7 +82,7 @@ func TestHealthOfEveryWebhookCall(t *testing.T) {
 		}
 	}
 	refused := outcome.NotSent(outcome.ReasonConnectionFailed, "")
-	refused.HTTPStatus = 407 // A proxy's answer.
+	refused.HTTPStatus = 407 // A proxy's response.
 	if got := outcome.HealthOf(refused); got != outcome.Well {
 		t.Errorf("refused by a proxy: %d, want %d", got, outcome.Well)
 	}

@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package outcome decides what the answer to one provider call means.
+// Package outcome defines the result of one request to a provider.
 //
-// It is a rule package and knows no protocol. A type of provider says with a Result
-// what its receiver answered; the rules read the Result alone. What is unclear is
-// Ambiguous, and never taken for a definite yes or no. When the next attempt is made,
-// and how often, is not decided here.
+// It is a rule package and knows no protocol. Each provider type translates its receiver's response into a Result, and
+// the rules read only that. An unclear response is Ambiguous and is never treated as a definite success or failure.
+// Retry timing is decided elsewhere.
 package outcome
 
 import (
@@ -14,21 +13,19 @@ import (
 	"time"
 )
 
-// Class is what is known about the effect of one call.
+// Class is what is known about the effect of one request.
 type Class string
 
 const (
-	// Accepted means that the provider has taken the notification over, for at least one
-	// recipient; see Result.IsComplete.
+	// Accepted means that the provider accepted the notification for at least one recipient; see Result.IsComplete.
 	Accepted Class = "Accepted"
-	// Rejected means that the call had no effect: the provider said no, or the
-	// request never began to leave this process.
+	// Rejected means that the request had no effect: the provider rejected it, or no part of it was sent.
 	Rejected Class = "Rejected"
-	// Ambiguous means that the call may or may not have had its effect.
+	// Ambiguous means that the request may or may not have taken effect.
 	Ambiguous Class = "Ambiguous"
 )
 
-// Follow is what the delivery protocol does after a call.
+// Follow is the next step of the delivery protocol after a request.
 type Follow string
 
 const (
@@ -41,79 +38,68 @@ const (
 	// FollowRetryRejection means another attempt after the backoff, although the rejection was permanent: a shared
 	// provider may be at fault. With FollowRetry, such a notification would be dead-lettered after a short wait.
 	FollowRetryRejection Follow = "RetryRejection"
-	// FollowPark means that the provider is not Ready. It is tried again when
-	// its spec or one of its Secrets changes, or else at the longest backoff.
+	// FollowPark pauses the provider, which is then not Ready. It is retried when its spec or one of its Secrets
+	// changes, or else after the longest backoff.
 	FollowPark Follow = "Park"
-	// FollowClose means that the provider is not Ready and nothing more is
-	// sent to it until its spec changes.
+	// FollowClose pauses the provider, which is then not Ready, until its configuration changes.
 	FollowClose Follow = "Close"
-	// FollowDeadLetter means that the provider refused this notification for
-	// good: the same request would be refused again.
+	// FollowDeadLetter means that the provider rejected this notification permanently: it would reject the same
+	// request again.
 	FollowDeadLetter Follow = "DeadLetter"
-	// FollowHold means that only a person can put right what keeps this notification, and
-	// nothing else, from being sent.
+	// FollowHold means that this notification, and no other, needs manual intervention.
 	FollowHold Follow = "Hold"
 )
 
-// Result is the outcome of one call to a provider. It holds nothing that must
-// be kept secret: whoever makes one sees to that.
+// Result is the outcome of one request to a provider. The code that creates it must keep secrets out of it.
 type Result struct {
-	// Class says what is known about the effect.
-	Class Class
-	// Follow says what the protocol does next.
+	Class  Class
 	Follow Follow
 	// Reason is one of the Reason constants of this package, in CamelCase and
 	// fit for a condition.
 	Reason string
-	// HTTPStatus is the status of an answer by HTTP exactly as it was received,
-	// which may lie outside 100 to 599 when the server is broken; 0 when there was
-	// no answer, or none by HTTP.
+	// HTTPStatus is the HTTP status exactly as it was received, which may be outside 100 to 599 if the server is
+	// broken. It is 0 if there was no HTTP response.
 	HTTPStatus int
-	// Message explains the outcome to a person. It is redacted, bounded and
-	// free of control characters.
+	// Message explains the outcome to a user. It is redacted, bounded and free of control characters.
 	Message string
-	// Advised tells that Message also says what a person has to correct. Otherwise the rules add
-	// what the reason stands for.
+	// Advised is true if Message includes the remedy. Otherwise the rules add the general remedy for the reason.
 	Advised bool
-	// RetryAfter is how long the provider asked to be left alone; 0 when it
-	// did not ask, or asked for something senseless. The caller clamps it to
-	// its own longest backoff.
+	// RetryAfter is the delay that the provider asked for; 0 if it asked for none or for an invalid one. The caller
+	// caps it at its longest backoff.
 	RetryAfter time.Duration
-	// Apart tells that the answer is about a recipient that the message has of its own, and says
-	// nothing about the provider's usual one.
+	// Apart is true if the response concerns a recipient specific to this message, and shows nothing about the
+	// provider's default recipient.
 	Apart bool
-	// Receipt is what the provider calls the message that it accepted, for later ones to refer
-	// to; empty if it did not say. It is printed and stored, and has at most 1,024 bytes.
+	// Receipt is the provider's identifier of the accepted message, which later messages refer to; empty if it
+	// returned none. It is printed and stored, and has at most 1,024 bytes.
 	Receipt string
 	// Recipients has the state of every recipient, including the results of earlier attempts. It is
 	// set only if the delivery is or was partial and this attempt has a result for each recipient.
 	Recipients []Recipient
 }
 
-// NotSent is the result of a call that ended before its request began to be
-// written: certainly without an effect, and worth another attempt.
+// NotSent returns the result of a request of which nothing was written. It had no effect and can be retried.
 func NotSent(reason, message string) Result {
 	return Result{Class: Rejected, Follow: FollowRetry, Reason: reason, Message: message}
 }
 
-// Unanswered is the result of a call whose request was begun to be written, in
-// whole or in part, and for which no answer came.
+// Unanswered returns the result of a request that was written in whole or in part and got no response.
 func Unanswered(reason, message string) Result {
 	return Result{Class: Ambiguous, Follow: FollowRetry, Reason: reason, Message: message}
 }
 
-// Unsendable is the result of a message that cannot be put into a request at
-// all. No attempt with the same message can fare better, so it is given up.
+// Unsendable returns the result of a message that cannot be encoded as a request. A retry cannot succeed, so it is
+// dead-lettered.
 func Unsendable(message string) Result {
 	return Result{Class: Rejected, Follow: FollowDeadLetter, Reason: ReasonInvalidMessage, Message: message}
 }
 
-// Answered tells whether the provider, or something in its place, gave an answer. A
-// result has no status where the provider does not speak HTTP, so the reason counts too.
+// Answered reports whether the provider or an intermediary responded. Results of other protocols than HTTP have no
+// status, so the reason is checked too.
 func (r Result) Answered() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
 
-// StatusTooLarge is the HTTP status of an answer that finds the request too large.
+// StatusTooLarge is the HTTP status for a request that is too large.
 const StatusTooLarge = 413
 
-// StatusWords begin the message of an answer that has a status.
+// StatusWords returns the start of the message for a response with a status.
 func StatusWords(status int) string { return "the provider answered " + strconv.Itoa(status) }

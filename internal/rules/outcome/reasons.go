@@ -3,48 +3,40 @@
 
 package outcome
 
-// Reasons of an answer, with the HTTP status that has them. Other protocols have answers
-// that mean the same.
+// Reasons for a response, with their HTTP statuses. Other protocols map their responses to the same reasons.
 const (
-	// ReasonAccepted goes with any 2xx.
+	// ReasonAccepted is any 2xx.
 	ReasonAccepted = "Accepted"
-	// ReasonRedirected goes with any 3xx: redirects are not followed, and the
-	// provider's URL is to be corrected.
+	// ReasonRedirected is any 3xx. Redirects are not followed, so the provider's URL has to be fixed.
 	ReasonRedirected = "Redirected"
-	// ReasonRefused goes with 400, 405, 413 and every other 4xx that has no
-	// reason of its own: the provider does not want this request.
+	// ReasonRefused is 400, 405, 413 and every other 4xx without a reason of its own: the provider rejects this
+	// request.
 	ReasonRefused = "Refused"
-	// ReasonUnauthorized goes with 401: the credentials are missing or wrong.
+	// ReasonUnauthorized is 401: the credentials are missing or wrong.
 	ReasonUnauthorized = "Unauthorized"
-	// ReasonForbidden goes with 403: the credentials do not suffice.
+	// ReasonForbidden is 403: the credentials lack permission.
 	ReasonForbidden = "Forbidden"
-	// ReasonEndpointNotFound goes with 404: nothing answers at this URL.
+	// ReasonEndpointNotFound is 404: there is no endpoint at this URL.
 	ReasonEndpointNotFound = "EndpointNotFound"
-	// ReasonRequestTimeout goes with 408: the provider, or a gateway before it,
-	// gave up waiting. Only with a Retry-After it is certain that the request was
-	// not processed.
+	// ReasonRequestTimeout is 408: the provider or a gateway timed out. Only a Retry-After makes it certain that the
+	// request was not processed.
 	ReasonRequestTimeout = "RequestTimeout"
-	// ReasonRequestInProgress goes with 409: an earlier call with the same
-	// idempotency key has not ended yet.
+	// ReasonRequestInProgress is 409: an earlier request with the same idempotency key has not finished.
 	ReasonRequestInProgress = "RequestInProgress"
-	// ReasonEndpointGone goes with 410: the receiver wants no more calls.
+	// ReasonEndpointGone is 410: the receiver accepts no more requests.
 	ReasonEndpointGone = "EndpointGone"
-	// ReasonIdempotencyKeyConflict goes with 422 from a webhook that stores keys: it knows
-	// the key with another payload.
+	// ReasonIdempotencyKeyConflict is 422 from a webhook that stores keys: it has the key with a different payload.
 	ReasonIdempotencyKeyConflict = "IdempotencyKeyConflict"
-	// ReasonTooEarly goes with 425: the provider does not process a request
-	// that might be a replay of early data.
+	// ReasonTooEarly is 425: the provider does not process a request that might be a replay of early data.
 	ReasonTooEarly = "TooEarly"
-	// ReasonRateLimited goes with 429.
+	// ReasonRateLimited is 429.
 	ReasonRateLimited = "RateLimited"
-	// ReasonUnavailable goes with 503. As with 408, a Retry-After makes it certain
-	// that the request was not processed.
+	// ReasonUnavailable is 503. As with 408, a Retry-After makes it certain that the request was not processed.
 	ReasonUnavailable = "Unavailable"
-	// ReasonServerError goes with 500, 502, 504 and every other 5xx but 503:
-	// the effect may have happened before the failure.
+	// ReasonServerError is 500, 502, 504 and every other 5xx except 503. The request may have taken effect before the
+	// failure.
 	ReasonServerError = "ServerError"
-	// ReasonUnclearAnswer goes with a status that is no final answer to a
-	// request, such as 101, 0 or 999.
+	// ReasonUnclearAnswer is a status that is not a final response, such as 101, 0 or 999.
 	ReasonUnclearAnswer = "UnclearAnswer"
 	// ReasonRecipientsDeferred means that some recipients have the message, and that the server
 	// reported a temporary failure for others.
@@ -55,54 +47,48 @@ const (
 	// ReasonTokenExpired means that the receiver rejected a cached OAuth2 token. The next attempt
 	// uses a new one.
 	ReasonTokenExpired = "TokenExpired"
-	// ReasonRecipientRefused means that the provider refused the recipient that the
-	// notification has because of the item's assignee, for good.
+	// ReasonRecipientRefused means that the provider permanently rejected the recipient that was chosen for the item's
+	// assignee.
 	ReasonRecipientRefused = "RecipientRefused"
 )
 
-// Reasons of a call that got no answer.
+// Reasons for a request that got no response.
 const (
-	// ReasonTimeout means that the time for the call was up. Before the
-	// request was begun to be written the call is Rejected, afterwards
-	// Ambiguous.
+	// ReasonTimeout means that the request timed out. It is Rejected if nothing was written yet, and Ambiguous
+	// otherwise.
 	ReasonTimeout = "Timeout"
-	// ReasonCancelled means that the call was given up for any other cause
-	// than its own deadline: the process stops, or the claim is running out.
-	// Rejected or Ambiguous as for ReasonTimeout.
+	// ReasonCancelled means that the request was cancelled for another cause than its timeout: the process shuts down,
+	// or the claim is about to expire. It is Rejected or Ambiguous as for ReasonTimeout.
 	ReasonCancelled = "Cancelled"
-	// ReasonConnectionLost means that the connection ended, or carried
-	// something that is no answer, after the request was begun to be written.
+	// ReasonConnectionLost means that the connection closed, or carried an invalid response, after writing had begun.
 	ReasonConnectionLost = "ConnectionLost"
 	// ReasonConnectionRefused means that nothing listens at the address.
 	ReasonConnectionRefused = "ConnectionRefused"
-	// ReasonConnectionFailed means that no connection came about for another
-	// cause: no route, a reset while connecting, or a kept connection that
-	// turned out to be closed before anything was written.
+	// ReasonConnectionFailed means that connecting failed for another cause: no route, a reset, or an idle connection
+	// that turned out to be closed before anything was written.
 	ReasonConnectionFailed = "ConnectionFailed"
-	// ReasonNameNotResolved means that the host's name has no address, or that
-	// it could not be found out.
+	// ReasonNameNotResolved means that the host name has no address, or that the lookup failed.
 	ReasonNameNotResolved = "NameNotResolved"
-	// ReasonTLSFailed means that the TLS handshake failed: no TLS at the other
-	// end, or a certificate that one of the two ends does not trust or misses.
+	// ReasonTLSFailed means that the TLS handshake failed: the server does not speak TLS, or a certificate is missing
+	// or not trusted by either side.
 	ReasonTLSFailed = "TLSFailed"
-	// ReasonNotProcessed means that the other end took the request's bytes and
-	// said that it has not processed them: a refused HTTP/2 stream.
+	// ReasonNotProcessed means that the server received the request and reported that it did not process it: a refused
+	// HTTP/2 stream.
 	ReasonNotProcessed = "NotProcessed"
 	// ReasonAddressForbidden means that the host's address is one that
 	// providers may not reach.
 	ReasonAddressForbidden = "AddressForbidden"
 	// ReasonTokenUnavailable means that the OAuth2 token endpoint failed temporarily.
 	ReasonTokenUnavailable = "TokenUnavailable"
-	// ReasonKeyGone means that the credential is gone with which the provider was told of what the
-	// message refers to.
+	// ReasonKeyGone means that the credential no longer exists that was used for the earlier message to which this one
+	// refers.
 	ReasonKeyGone = "KeyGone"
-	// ReasonInvalidMessage means that the message cannot be put into a
-	// request, for instance because its key has characters that no header can
-	// carry.
+	// ReasonInvalidMessage means that the message cannot be encoded as a request, for example because its key has
+	// characters that are invalid in a header.
 	ReasonInvalidMessage = "InvalidMessage"
 )
 
-// isNoResponseReason tells whether a reason is one of a call that got no answer.
+// isNoResponseReason reports whether a reason belongs to a request that got no response.
 func isNoResponseReason(reason string) bool {
 	switch reason {
 	case ReasonTimeout, ReasonCancelled, ReasonConnectionLost, ReasonConnectionRefused, ReasonConnectionFailed,

@@ -28,7 +28,7 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 	return res.Message
 }
 
-// adviceByReason says what to do about an answer that parks a provider, by its reason.
+// adviceByReason has the remedy for each response that pauses a provider.
 var adviceByReason = map[string]string{
 	outcome.ReasonRedirected:       "give the provider the new address",
 	outcome.ReasonUnauthorized:     "correct the credentials of the provider",
@@ -37,8 +37,7 @@ var adviceByReason = map[string]string{
 	outcome.ReasonEndpointGone:     "the receiver takes no more calls: give the provider another address",
 }
 
-// adviceFor says what to correct after an answer that parks a provider; nothing if the answer's
-// message does.
+// adviceFor returns the remedy for a response that pauses a provider; empty if its message already has one.
 func adviceFor(res outcome.Result) string {
 	if res.Advised {
 		return ""
@@ -46,14 +45,13 @@ func adviceFor(res outcome.Result) string {
 	return cmp.Or(adviceByReason[res.Reason], "correct the provider or its receiver")
 }
 
-// maxCauseBytes is how many bytes of an answer are kept before the advice. Both must fit into the
-// message of a pause.
+// maxCauseBytes limits the cause, so that the advice also fits into the message of a pause.
 const maxCauseBytes = 1024
 
 // nextSteps begins the general advice at the end of a pause's message.
 const nextSteps = ". Waiting notifications are sent when "
 
-// appendAdvice returns a provider's answer, what to correct, and what to do after the correction.
+// appendAdvice joins the cause, the remedy, and what to do after the fix.
 func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider) string {
 	if advice != "" {
 		advice = "; " + advice
@@ -68,14 +66,12 @@ func MessageWithoutAdvice(pause *v1alpha1.ProviderPause) string {
 	return cause
 }
 
-// retryNowCommand returns the command that makes the operator send everything that waits for a
-// provider.
+// retryNowCommand returns the command that makes the operator send all notifications that wait for a provider.
 func retryNowCommand(provider *v1alpha1.NotificationProvider) string {
 	return "kubectl -n " + provider.Namespace + " annotate notificationproviders.workitem.dev " + provider.Name + " --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
 }
 
-// faultAdvice says what to do about a provider that fails different notifications in the same
-// way.
+// faultAdvice returns the remedy for a provider that fails different notifications in the same way.
 func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string {
 	if reason == v1alpha1.ReasonTimesOut {
 		field, _ := provider.Spec.AnswerTimeout()

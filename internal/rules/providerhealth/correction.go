@@ -12,12 +12,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// LastCorrection is when somebody last corrected a provider. Its creation counts as a
-// correction, because somebody may have deleted it and created it again. It is nil for an
-// object that was never stored.
+// LastCorrection returns the time of a provider's last configuration change. Its creation counts as one, because a
+// user may have deleted and recreated it. It returns nil for an object that was never stored.
 //
-// Attempts and pauses store the correction that they knew of. A later correction shows by
-// comparing the two. So the clock of one replica is never compared with that of another.
+// Attempts and pauses store the change that they observed, and a later change is detected by comparing the two. This
+// avoids comparing the clocks of different replicas.
 func LastCorrection(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	made := &provider.CreationTimestamp
 	if c := provider.Status.Correction; c != nil && made.Before(c.Time) {
@@ -29,8 +28,8 @@ func LastCorrection(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	return made
 }
 
-// NextCorrection is the time to store for a correction that is noticed now. It is always later
-// than the last one, even if this replica's clock is behind.
+// NextCorrection returns the time to store for a configuration change that is detected now. It is always later than
+// the last one, even if this replica's clock is behind.
 func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
 	at := apiutil.TimestampRoundedUp(now)
 	if last := LastCorrection(provider); last != nil && !last.Before(at) {
@@ -39,9 +38,9 @@ func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *met
 	return at
 }
 
-// isChangedSince tells whether a provider was corrected since something happened. observed is
-// the correction that was known then. An older version did not store it; then began, the time
-// at which it happened, decides.
+// isChangedSince reports whether a provider's configuration changed after an attempt or a pause. observed is the
+// change that was known then. It is missing for a first attempt without a recorded result, and in everything that
+// fcd4b56 or an earlier version wrote. Then the start time, began, decides.
 func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *metav1.Time) bool {
 	last := LastCorrection(provider)
 	switch {
@@ -53,13 +52,13 @@ func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *me
 	return began == nil || began.Before(last)
 }
 
-// IsFixedSinceAttempt tells whether a provider was corrected after the last attempt of an outbox. Then
-// the outbox is due at once.
+// IsFixedSinceAttempt reports whether a provider's configuration changed after the last attempt of an outbox. Then the
+// outbox is due at once.
 func IsFixedSinceAttempt(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	return st.LastAttempt != nil && isChangedSince(provider, st.ObservedCorrectionTime, st.LastAttempt.StartTime)
 }
 
-// IsPauseOutdated tells whether a provider was corrected after the call that caused a pause.
+// IsPauseOutdated reports whether a provider's configuration changed after the request that caused a pause.
 func IsPauseOutdated(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider) bool {
 	return pause.Generation != provider.Generation || isChangedSince(provider, pause.ObservedCorrectionTime, pause.Since)
 }

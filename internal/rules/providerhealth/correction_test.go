@@ -25,7 +25,7 @@ func corrected(created, changed time.Time) *v1alpha1.NotificationProvider {
 	return p
 }
 
-// A correction is later than the last one even if this replica's clock is behind.
+// A configuration change is later than the last one even if this replica's clock is behind.
 func TestNextCorrectionIsLater(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -46,7 +46,7 @@ func TestNextCorrectionIsLater(t *testing.T) {
 	}
 }
 
-// A correction ends every pause of before, and none of a call that knew of it.
+// A configuration change ends earlier pauses, but not one whose request had observed the change.
 func TestConfigurationChangeEndsAPause(t *testing.T) {
 	t.Parallel()
 	before := corrected(noon.Add(-time.Hour), time.Time{})

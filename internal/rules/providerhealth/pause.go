@@ -12,8 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// NeedsFixReason tells whether a reason means that the provider or its receiver has to be
-// corrected. Nothing is sent until then.
+// NeedsFixReason reports whether a reason means that a user has to fix the provider or its receiver.
 func NeedsFixReason(reason string) bool {
 	switch reason {
 	case outcome.ReasonRedirected, outcome.ReasonUnauthorized, outcome.ReasonForbidden, outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone,
@@ -23,11 +22,10 @@ func NeedsFixReason(reason string) bool {
 	return false
 }
 
-// NeedsFix tells whether a pause is for something that has to be corrected. Otherwise the
-// provider asked for the pause.
+// NeedsFix reports whether a pause is for a fault that a user has to fix. Otherwise the provider asked for the pause.
 func NeedsFix(pause *v1alpha1.ProviderPause) bool { return NeedsFixReason(pause.Reason) }
 
-// IsPauseInForce tells whether a pause keeps the operator from calling the provider now.
+// IsPauseInForce reports whether a pause blocks requests to the provider now.
 func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider, now time.Time) bool {
 	return pause != nil && !IsPauseOutdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
 }
@@ -58,11 +56,9 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 	return pause
 }
 
-// StrongerPause returns the pause that counts if two are known. Answers can overtake each other
-// on their way, so the order in which they arrive does not matter. A pause from after the
-// latest correction counts before one from before it. Then the reason counts: an endpoint that
-// is gone, then anything else that has to be corrected, then a pause that the provider asked
-// for. Of two equal ones the longer one counts.
+// StrongerPause returns the one of two pauses that takes precedence, regardless of their order, because responses can
+// arrive out of order. A pause for a newer configuration wins. Then the reason decides: EndpointGone, then any other
+// fault that needs a fix, then a pause that the provider asked for. Of two otherwise equal pauses, the later end wins.
 func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	switch {
 	case a == nil:
@@ -99,10 +95,9 @@ func severity(pause *v1alpha1.ProviderPause) int {
 	return 0
 }
 
-// ClearsPause tells whether an accepted call ends a pause. It can only end one for something
-// that has to be corrected, and not EndpointGone. For RefusesAll and TimesOut any accepted call
-// is proof enough. For the others, the call must have begun after the pause, which is stored in
-// whole seconds.
+// ClearsPause reports whether an accepted request ends a pause. Only a pause that needs a fix can end this way, and
+// never EndpointGone. For RefusesAll and TimesOut any accepted request is enough. For the others, the request must
+// have started after the pause, which is stored in whole seconds.
 func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
 	switch {
 	case pause == nil || !NeedsFix(pause) || pause.Reason == outcome.ReasonEndpointGone:

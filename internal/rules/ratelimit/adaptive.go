@@ -13,69 +13,61 @@ import (
 )
 
 const (
-	// initialRampUp is how long the pace takes to double while it is only a guess from a burst.
-	// The guess may be far too low. The time between two calls is never longer than this
-	// either, however long the pause was that the provider asked for.
+	// initialRampUp is how long the rate takes to double while it is only an estimate from a burst, which may be far
+	// too low. It is also the longest interval between two requests, however long Retry-After was.
 	initialRampUp = 12 * time.Second
-	// steadyRampUp is how long the pace takes to return to the one at which the provider has
-	// refused a call. It begins at the part startFraction of it. Near the old pace it hardly rises.
-	// Later it rises faster, because the limit may have changed.
+	// steadyRampUp is how long the rate takes to return to the one that caused a 429, starting from startFraction of
+	// it. Near the old rate it hardly rises. Later it rises faster, because the limit may have changed.
 	steadyRampUp  = time.Minute
 	startFraction = 0.92
-	// limitTTL is how long a limit is remembered if the provider does not refuse a call for it
-	// again.
+	// limitTTL is how long a limit is kept without another 429.
 	limitTTL = 10 * time.Minute
-	// reactionTime is how long a provider may take to notice too many calls. Most receivers count
-	// calls by the second.
+	// reactionTime is how long a provider may take to notice too many requests. Most receivers count per second.
 	reactionTime = time.Second
-	// minHold is the pause after a provider has refused a call for a limit without asking
-	// for a time.
+	// minHold is the pause after a 429 without Retry-After.
 	minHold = time.Second
-	// maxAcceptedSamples is how many accepted calls are remembered for the first guess.
+	// maxAcceptedSamples is the number of accepted requests that are kept for the first estimate.
 	maxAcceptedSamples = 128
 )
 
-// Adaptive is how fast one process may call a provider. It adapts to limits that are not configured;
-// package ratelimit enforces those that are. There is no limit until the provider answers 429:
-// too many calls. After such an answer, no call is made until the pause that the provider asked
-// for is over. Then one call probes. After that the calls are spaced, at first a little more
-// slowly than the provider has accepted them. The pace then rises until the next refusal, like the
-// window of TCP CUBIC. Several processes that share a limit need not know each other: the faster
-// one is refused more often.
+// Adaptive limits the request rate of one process to a provider whose limit is not configured; Ledger enforces
+// configured limits. There is no limit until the provider responds with 429. Then no request is sent until Retry-After
+// has passed, and one request probes. After that, requests are spaced, at first slightly below the rate that the
+// provider accepted. The rate then rises until the next 429, like the window of TCP CUBIC. Processes that share a
+// limit need no coordination: the faster one is throttled more often.
 //
-// The zero value has no limit. Pace reads no clock: every time is an argument, and must not be
-// before that of the previous call.
+// The zero value has no limit. Adaptive reads no clock: every time is an argument, and must not be before that of the
+// previous call.
 type Adaptive struct {
-	// ceiling is the pace, in calls per second, at which the provider last refused a call. If
-	// guessed is true, it is a guess. It is 0 while no limit is known.
+	// ceiling is the rate, in requests per second, at the last 429, or an estimate if isEstimate is set. It is 0 while
+	// no limit is known.
 	ceiling    float64
 	isEstimate bool
-	// since is when the pace began to rise.
+	// since is when the rate began to rise.
 	since time.Time
-	// next is when the next call may be made.
+	// next is the earliest time for the next request.
 	next time.Time
-	// throttle is the last refusal, until the probe after it is accepted. Other accepted calls
-	// do not end it: they may have begun before the refusal.
+	// throttle is the last 429, until the probe after it succeeds. Other accepted requests do not clear it, because
+	// they may have started earlier.
 	throttle *throttle
 	// heldUntil is the end of the last pause that the provider asked for.
 	heldUntil time.Time
-	// accepted has the times at which the last accepted calls began.
+	// accepted has the start times of the last accepted requests.
 	accepted []time.Time
-	// Refusals counts the refusals that caused a pause. A call that was prepared before the
-	// last one must not be made.
+	// Refusals counts the 429 responses that caused a pause. A request that was prepared before the last one must not
+	// be sent.
 	Refusals int
 }
 
-// throttle has what was known when a provider refused a call for a limit.
+// throttle is the state at the time of a 429.
 type throttle struct {
 	at, until time.Time
-	// rate is the pace at that time; 0 if there was none.
+	// rate is the rate at that time; 0 if there was no limit.
 	rate       float64
 	retryAfter time.Duration
 }
 
-// HoldAfter is the pause after an answer that says that the provider gets too many calls; 0 for
-// any other answer.
+// HoldAfter returns the pause after a 429, and 0 for any other result.
 func HoldAfter(policy v1alpha1.RetryPolicy, res outcome.Result) time.Duration {
 	if res.Reason != outcome.ReasonRateLimited {
 		return 0
@@ -83,20 +75,19 @@ func HoldAfter(policy v1alpha1.RetryPolicy, res outcome.Result) time.Duration {
 	return RetryAfter(policy, max(res.RetryAfter, minHold))
 }
 
-// Limited tells whether calls have to be spaced or have to wait.
+// Limited reports whether requests have to be spaced or have to wait.
 func (p *Adaptive) Limited() bool { return p.ceiling > 0 || p.throttle != nil }
 
-// Probing tells whether only one call at a time may be made, to find out whether the provider
-// accepts calls again.
+// Probing reports whether only one request at a time may be sent, to test whether the provider accepts requests again.
 func (p *Adaptive) Probing() bool { return p.throttle != nil }
 
-// Next is when the next call may be made. If that time has passed, it may be made at once.
+// Next returns the earliest time for the next request. It may be in the past.
 func (p *Adaptive) Next() time.Time { return p.next }
 
-// HeldUntil is the end of the last pause that the provider asked for; zero if there was none.
+// HeldUntil returns the end of the last pause that the provider asked for; zero if there was none.
 func (p *Adaptive) HeldUntil() time.Time { return p.heldUntil }
 
-// Spacing is the time between two calls; 0 if there is no limit.
+// Spacing returns the interval between two requests; 0 if there is no limit.
 func (p *Adaptive) Spacing(now time.Time) time.Duration {
 	rate := p.rate(now)
 	if rate == 0 {
@@ -105,7 +96,7 @@ func (p *Adaptive) Spacing(now time.Time) time.Duration {
 	return time.Duration(float64(time.Second) / rate)
 }
 
-// rate is the pace at a time, in calls per second; 0 if there is no limit.
+// rate returns the requests per second at a time; 0 if there is no limit.
 func (p *Adaptive) rate(at time.Time) float64 {
 	if p.ceiling == 0 {
 		return 0
@@ -118,7 +109,7 @@ func (p *Adaptive) rate(at time.Time) float64 {
 	return p.ceiling * (1 + (1-startFraction)*x*x*x)
 }
 
-// Call notes that a call begins. at must not be before Next.
+// Call records the start of a request. at must not be before Next.
 func (p *Adaptive) Call(at time.Time) {
 	if p.throttle == nil && p.ceiling > 0 && at.Sub(p.since) > limitTTL {
 		*p = Adaptive{accepted: p.accepted, Refusals: p.Refusals}
@@ -127,15 +118,15 @@ func (p *Adaptive) Call(at time.Time) {
 		return
 	}
 	spacing := p.Spacing(at)
-	// A call that is a little late does not delay the next one.
+	// A request that is slightly late does not delay the next one.
 	if late := at.Add(-spacing / 4); p.next.Before(late) {
 		p.next = late
 	}
 	p.next = p.next.Add(spacing)
 }
 
-// Answered notes the end of a call that began at start and was not refused for a limit. Only
-// accepted calls show how many calls the provider takes.
+// Answered records the end of a request that did not get a 429. Only accepted requests count towards the estimate of
+// the provider's rate.
 func (p *Adaptive) Answered(start, now time.Time, accepted bool) {
 	if accepted {
 		if len(p.accepted) == maxAcceptedSamples {
@@ -151,14 +142,14 @@ func (p *Adaptive) Answered(start, now time.Time, accepted bool) {
 	p.next = start.Add(p.Spacing(now))
 }
 
-// updateCeiling sets the new limit after a refusal.
+// updateCeiling sets the new limit after a 429.
 func (p *Adaptive) updateCeiling() {
 	r := p.throttle
 	if r.rate == 0 {
 		p.ceiling, p.isEstimate = p.estimateRate(r), true
 		return
 	}
-	// The provider may have reacted late, and the pace may have risen since.
+	// The provider may have reacted late, and the rate may have risen since.
 	at := r.at.Add(-reactionTime)
 	if at.Before(p.since) {
 		at = p.since
@@ -166,10 +157,10 @@ func (p *Adaptive) updateCeiling() {
 	p.ceiling, p.isEstimate = p.rate(at), false
 }
 
-// estimateRate estimates how many calls per second a provider accepts that has refused one of a burst.
-// It accepts no more until the pause is over. So for each of the last accepted calls, the
-// number of calls since then is divided by the time from then until the end of the pause. The
-// highest result is the estimate. The pause was rounded up to whole seconds.
+// estimateRate estimates the requests per second that a provider accepts after it throttled a burst. It accepts no
+// more until the pause is over. So for each of the last accepted requests, the number of requests since then is
+// divided by the time from then until the end of the pause. The highest result is the estimate. The pause was rounded
+// up to whole seconds.
 func (p *Adaptive) estimateRate(r *throttle) float64 {
 	rest := max(r.retryAfter-time.Second, 0)
 	best, n := 1/max(rest, time.Second).Seconds(), 0
@@ -182,12 +173,11 @@ func (p *Adaptive) estimateRate(r *throttle) float64 {
 	return best
 }
 
-// Refused notes that a call which began at start was refused for a limit, and how long the
-// pause is that follows.
+// Refused records a 429 for a request that began at start. hold is the length of the pause that follows.
 func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
 	switch r := p.throttle; {
 	case r == nil && start.Before(p.since):
-		return // It began before the last refusal, and its answer came after the probe.
+		return // It began before the last 429, and its response arrived after the probe.
 	case r == nil:
 		p.startHold(now, hold)
 	case !start.Before(r.until): // It was the probe.
@@ -197,8 +187,7 @@ func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
 	}
 }
 
-// Told notes that another process was refused a call for a limit. If this process knows of no
-// limit yet, it begins to pause, too.
+// Told records that another process got a 429. If this process has no limit yet, it pauses too.
 func (p *Adaptive) Told(now, until time.Time) {
 	if !p.Limited() && now.Before(until) {
 		p.startHold(now, until.Sub(now))
@@ -211,15 +200,14 @@ func (p *Adaptive) startHold(now time.Time, hold time.Duration) {
 	p.Refusals++
 }
 
-// Lift ends a pause early, because somebody says that the provider accepts calls again. One
-// call probes that.
+// Lift ends a pause early after a configuration change. One request then probes the provider.
 func (p *Adaptive) Lift(now time.Time) {
 	if p.throttle != nil && now.Before(p.throttle.until) {
 		p.throttle.until, p.next, p.heldUntil = now, now, now
 	}
 }
 
-// RetryAfter is the pause that a provider asks for, limited by the policy.
+// RetryAfter returns the pause that a provider asked for, capped by the retry policy.
 func RetryAfter(policy v1alpha1.RetryPolicy, requested time.Duration) time.Duration {
 	return min(max(requested, 0), policy.MaxBackoff.Duration)
 }

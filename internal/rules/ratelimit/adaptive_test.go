@@ -15,13 +15,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// limiter is a receiver that takes only so many calls.
+// limiter is a receiver with a limit.
 type limiter interface {
 	take(now time.Time) bool
 	done()
 }
 
-// fixedWindow takes n calls in each second of its clock.
+// fixedWindow accepts n requests in each second of its clock.
 type fixedWindow struct {
 	n, taken int
 	second   int64
@@ -37,7 +37,7 @@ func (f *fixedWindow) take(now time.Time) bool {
 
 func (f *fixedWindow) done() {}
 
-// slidingWindow takes n calls in any second.
+// slidingWindow accepts n requests in any second.
 type slidingWindow struct {
 	n     int
 	taken []time.Time
@@ -56,7 +56,7 @@ func (s *slidingWindow) take(now time.Time) bool {
 
 func (s *slidingWindow) done() {}
 
-// tokenBucket takes a call for a token, of which it gets rate a second and holds burst.
+// tokenBucket accepts one request per token. It gains rate tokens a second and holds up to burst.
 type tokenBucket struct {
 	rate, burst, tokens float64
 	last                time.Time
@@ -74,7 +74,7 @@ func (b *tokenBucket) take(now time.Time) bool {
 
 func (b *tokenBucket) done() {}
 
-// atOnce works on n calls at the same time.
+// atOnce handles n requests concurrently.
 type atOnce struct{ n, busy int }
 
 func (a *atOnce) take(time.Time) bool {
@@ -87,14 +87,14 @@ func (a *atOnce) take(time.Time) bool {
 
 func (a *atOnce) done() { a.busy-- }
 
-// flight is one call of a simulation.
+// flight is one simulated request.
 type flight struct {
 	by                       *sender
 	start, arrives, answered time.Time
 	arrived, taken           bool
 }
 
-// sender is a replica that obeys a Pace.
+// sender is a replica that obeys an Adaptive.
 type sender struct {
 	ratelimit.Adaptive
 	inFlight int
@@ -105,7 +105,7 @@ func (s *sender) may(now time.Time) bool {
 	return s.inFlight < 16 && !now.Before(s.Next()) && (!s.Probing() || s.probe == nil)
 }
 
-// world is a simulated receiver with the replicas that call it.
+// world is a simulated receiver with the replicas that send to it.
 type world struct {
 	limiter
 	senders        []*sender
@@ -113,11 +113,11 @@ type world struct {
 	flights        []*flight
 	waiting, taken int
 	refused        int
-	// busiest is how many calls were under way at once at the most.
+	// busiest is the highest number of concurrent requests.
 	busiest int
 }
 
-// run sends n notifications and says how long that took. They become due at 100 a second.
+// run sends n notifications and returns how long that took. They become due at 100 a second.
 func (w *world) run(n int, seed uint64) time.Duration {
 	random := rand.New(rand.NewPCG(seed, 1))
 	start := time.Unix(1000, random.Int64N(int64(time.Second)))
@@ -151,7 +151,7 @@ func (w *world) call(s *sender, now time.Time, late time.Duration) {
 	s.Call(now)
 }
 
-// tick has calls arrive and answers come back.
+// tick delivers the requests and responses that are due.
 func (w *world) tick(now time.Time) {
 	var left []*flight
 	for _, f := range w.flights {
@@ -190,7 +190,7 @@ func (w *world) end(f *flight, now time.Time) {
 	}
 }
 
-// What a receiver takes is used, and few calls are refused, whatever way it counts.
+// With any limiting algorithm, the receiver's capacity is used and few requests are throttled.
 func TestAdaptiveFollowsTheReceiversRate(t *testing.T) {
 	t.Parallel()
 	window := func(n int) limiter { return &fixedWindow{n: n} }
@@ -237,8 +237,7 @@ func TestAdaptiveFollowsTheReceiversRate(t *testing.T) {
 	}
 }
 
-// A receiver that works on so many calls at once is another thing than one that counts them
-// by time. The pace finds it, too, though only by trying.
+// A concurrency limit is not a rate limit, but Adaptive also finds it by trial.
 func TestAdaptiveFindsAConcurrencyLimit(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
@@ -259,12 +258,11 @@ func TestAdaptiveFindsAConcurrencyLimit(t *testing.T) {
 	}
 }
 
-// As long as nothing is refused nothing is held back.
 func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 	t.Parallel()
 	w := &world{limiter: &atOnce{n: 1000}, latency: 200 * time.Millisecond, senders: []*sender{{}}}
 	took := w.run(1000, 1)
-	// They become due at 100 a second, of which 16 at once with 200 ms each leave 80.
+	// They become due at 100 a second, but 16 concurrent requests of 200 ms each allow only 80.
 	if w.refused > 0 || w.busiest != 16 || took > 15*time.Second {
 		t.Errorf("%d refused, %d at once, %s", w.refused, w.busiest, took)
 	}
@@ -278,7 +276,7 @@ func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 	}
 }
 
-// limited is a Pace after five accepted calls and a refusal at noon.
+// limited returns an Adaptive after five accepted requests and a 429 at noon.
 func limited() *ratelimit.Adaptive {
 	p := &ratelimit.Adaptive{}
 	for range 5 {
@@ -292,7 +290,7 @@ func limited() *ratelimit.Adaptive {
 func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 	t.Parallel()
 	p := limited()
-	p.Refused(noon, noon.Add(time.Millisecond), time.Second) // Calls of the same burst say nothing new.
+	p.Refused(noon, noon.Add(time.Millisecond), time.Second) // Requests of the same burst change nothing.
 	p.Answered(noon, noon.Add(time.Millisecond), true)
 	if end := noon.Add(time.Second); !p.Probing() || !p.Next().Equal(end) || p.Refusals != 1 {
 		t.Fatalf("after a refusal: probing %t, next %s, %d refusals", p.Probing(), p.Next(), p.Refusals)
@@ -313,8 +311,8 @@ func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 	}
 }
 
-// A provider that wants to be left alone for long, and has taken few calls before, is not left
-// alone for as long again after the call that probes.
+// After a long Retry-After and few accepted requests, the interval that follows the probe is much shorter than the
+// pause.
 func TestAdaptiveResumesSoonAfterALongHold(t *testing.T) {
 	t.Parallel()
 	for taken := range 3 {
@@ -363,12 +361,12 @@ func TestAdaptiveHoldIsLiftedAndShared(t *testing.T) {
 		t.Errorf("a lifted hold: probing %t, next %s", p.Probing(), p.Next())
 	}
 	var other ratelimit.Adaptive
-	other.Told(noon, noon) // It is over already.
+	other.Told(noon, noon) // It has already expired.
 	if other.Limited() {
 		t.Error("limited by a pause that is over")
 	}
 	other.Told(noon, noon.Add(time.Minute))
-	other.Told(noon, noon.Add(time.Hour)) // It finds out for itself.
+	other.Told(noon, noon.Add(time.Hour)) // It already has its own limit.
 	if !other.Probing() || !other.Next().Equal(noon.Add(time.Minute)) {
 		t.Errorf("what another process was told: probing %t, next %s", other.Probing(), other.Next())
 	}

@@ -79,54 +79,54 @@ func newTracker(pauses *providerstate.Store) *tracker {
 }
 
 // observeOutbox records an outbox that the cache shows. It drops the record of an earlier outbox with the same name.
-func (m *tracker) observeOutbox(ob *v1alpha1.NotificationOutbox) {
+func (t *tracker) observeOutbox(ob *v1alpha1.NotificationOutbox) {
 	key := client.ObjectKeyFromObject(ob)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if known := m.records[key]; known != nil && known.uid != "" && known.uid != ob.UID {
-		m.drop(key)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if known := t.records[key]; known != nil && known.uid != "" && known.uid != ob.UID {
+		t.drop(key)
 	}
-	m.getOrCreate(key).uid = ob.UID
+	t.getOrCreate(key).uid = ob.UID
 }
 
 // forget drops the record of an outbox that the cache does not show. If only its Lease was seen, the outbox may still
 // appear, and the Lease is evidence of a request even if it was deleted. Such a record is kept for outbox.MinTTL after
 // the Lease was seen; left is the remaining time.
-func (m *tracker) forget(key types.NamespacedName, now time.Time) (left time.Duration) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if known := m.records[key]; known != nil && known.uid == "" {
+func (t *tracker) forget(key types.NamespacedName, now time.Time) (left time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if known := t.records[key]; known != nil && known.uid == "" {
 		left = max(outbox.MinTTL-now.Sub(known.lease.at), 0)
 	}
 	if left == 0 {
-		m.drop(key)
+		t.drop(key)
 	}
 	return left
 }
 
 // drop removes a record. The caller holds the mutex.
-func (m *tracker) drop(key types.NamespacedName) {
-	if known := m.records[key]; known != nil && known.retryProvider != "" {
-		m.providers.EndRetry(known.retryProvider)
+func (t *tracker) drop(key types.NamespacedName) {
+	if known := t.records[key]; known != nil && known.retryProvider != "" {
+		t.providers.EndRetry(known.retryProvider)
 	}
-	delete(m.records, key)
+	delete(t.records, key)
 }
 
 // get returns a copy of the record of an outbox.
-func (m *tracker) get(ob *v1alpha1.NotificationOutbox) record {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if known := m.records[client.ObjectKeyFromObject(ob)]; known != nil && (known.uid == ob.UID || known.uid == "") {
+func (t *tracker) get(ob *v1alpha1.NotificationOutbox) record {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if known := t.records[client.ObjectKeyFromObject(ob)]; known != nil && (known.uid == ob.UID || known.uid == "") {
 		return *known
 	}
 	return record{}
 }
 
 // update changes the record of an outbox. It does nothing if another outbox now has the name.
-func (m *tracker) update(ob *v1alpha1.NotificationOutbox, change func(*record)) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	known := m.getOrCreate(client.ObjectKeyFromObject(ob))
+func (t *tracker) update(ob *v1alpha1.NotificationOutbox, change func(*record)) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	known := t.getOrCreate(client.ObjectKeyFromObject(ob))
 	if known.uid == "" {
 		known.uid = ob.UID
 	}
@@ -136,20 +136,20 @@ func (m *tracker) update(ob *v1alpha1.NotificationOutbox, change func(*record)) 
 }
 
 // getOrCreate returns the record for a name. The caller holds the mutex.
-func (m *tracker) getOrCreate(key types.NamespacedName) *record {
-	known := m.records[key]
+func (t *tracker) getOrCreate(key types.NamespacedName) *record {
+	known := t.records[key]
 	if known == nil {
 		known = &record{}
-		m.records[key] = known
+		t.records[key] = known
 	}
 	return known
 }
 
 // observeLease records a Lease and returns since when it has been unchanged.
-func (m *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.Time {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	s := &m.getOrCreate(client.ObjectKeyFromObject(lease)).lease
+func (t *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.Time {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	s := &t.getOrCreate(client.ObjectKeyFromObject(lease)).lease
 	if s.at.IsZero() || s.uid != lease.UID || s.version != lease.ResourceVersion {
 		*s = observedLease{
 			uid: lease.UID, version: lease.ResourceVersion, at: now, outbox: ownerOf(lease),
@@ -160,19 +160,19 @@ func (m *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.
 }
 
 // setRetrying records for which provider an outbox waits for its next attempt; nil if it does not wait.
-func (m *tracker) setRetrying(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) {
+func (t *tracker) setRetrying(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) {
 	at, before := types.UID(""), types.UID("")
 	if provider != nil && endpoint.HasSecrets(provider) {
 		at = provider.UID
 	}
-	m.update(ob, func(known *record) { before, known.retryProvider = known.retryProvider, at })
+	t.update(ob, func(known *record) { before, known.retryProvider = known.retryProvider, at })
 	if before == at {
 		return
 	}
 	if before != "" {
-		m.providers.EndRetry(before)
+		t.providers.EndRetry(before)
 	}
 	if at != "" {
-		m.providers.AddRetry(provider)
+		t.providers.AddRetry(provider)
 	}
 }

@@ -58,100 +58,100 @@ func newWorkerPool(clk clock.WithTicker, grace time.Duration) *workerPool {
 
 // enqueue requests a reconcile of an outbox. It blocks while the channel is full, because nothing else may trigger a
 // reconcile after a request has ended. It does nothing once shutdown has begun.
-func (c *workerPool) enqueue(key types.NamespacedName) {
+func (p *workerPool) enqueue(key types.NamespacedName) {
 	ob := &v1alpha1.NotificationOutbox{}
 	ob.Namespace, ob.Name = key.Namespace, key.Name
 	select {
-	case c.requeues <- event.TypedGenericEvent[*v1alpha1.NotificationOutbox]{Object: ob}:
-	case <-c.stopping:
+	case p.requeues <- event.TypedGenericEvent[*v1alpha1.NotificationOutbox]{Object: ob}:
+	case <-p.stopping:
 	}
 }
 
 // beginReconcile registers a reconcile, which may launch a job and which shutdown waits for. It returns false once
 // shutdown has begun. Otherwise the caller must call endReconcile.
-func (c *workerPool) beginReconcile() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.stopped {
+func (p *workerPool) beginReconcile() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.stopped {
 		return false
 	}
-	c.jobs.Add(1)
+	p.jobs.Add(1)
 	return true
 }
 
-func (c *workerPool) endReconcile() { c.jobs.Done() }
+func (p *workerPool) endReconcile() { p.jobs.Done() }
 
 // isRunning reports whether this process runs a job for an outbox.
-func (c *workerPool) isRunning(uid types.UID) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.cancel[uid] != nil
+func (p *workerPool) isRunning(uid types.UID) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.cancel[uid] != nil
 }
 
 // launch runs the job of an outbox in a new goroutine and enqueues the outbox when the job ends. It must be called
 // between beginReconcile and endReconcile. It returns false if the outbox already has a job.
-func (c *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.cancel[ob.UID] != nil {
+func (p *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.cancel[ob.UID] != nil {
 		return false
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
-	c.cancel[ob.UID] = cancel
-	if c.cancelled {
+	p.cancel[ob.UID] = cancel
+	if p.cancelled {
 		cancel(errStopping)
 	}
-	c.jobs.Go(func() {
+	p.jobs.Go(func() {
 		defer cancel(nil)
 		run(ctx)
-		c.finishJob(ob)
+		p.finishJob(ob)
 	})
 	return true
 }
 
-func (c *workerPool) finishJob(ob *v1alpha1.NotificationOutbox) {
-	c.mu.Lock()
-	delete(c.cancel, ob.UID)
-	c.mu.Unlock()
-	c.enqueue(client.ObjectKeyFromObject(ob))
+func (p *workerPool) finishJob(ob *v1alpha1.NotificationOutbox) {
+	p.mu.Lock()
+	delete(p.cancel, ob.UID)
+	p.mu.Unlock()
+	p.enqueue(client.ObjectKeyFromObject(ob))
 }
 
 // Start implements manager.Runnable. It waits until ctx ends and then shuts down gracefully.
-func (c *workerPool) Start(ctx context.Context) error {
+func (p *workerPool) Start(ctx context.Context) error {
 	<-ctx.Done()
-	c.mu.Lock()
-	c.stopped = true
-	c.mu.Unlock()
-	close(c.stopping)
+	p.mu.Lock()
+	p.stopped = true
+	p.mu.Unlock()
+	close(p.stopping)
 	finished := make(chan struct{})
 	go func() {
-		c.jobs.Wait()
+		p.jobs.Wait()
 		close(finished)
 	}()
-	if !c.waitForClose(finished, c.grace) {
-		c.cancelAll()
-		if !c.waitForClose(finished, RecordGrace) {
-			close(c.halt)
+	if !p.waitForClose(finished, p.grace) {
+		p.cancelAll()
+		if !p.waitForClose(finished, RecordGrace) {
+			close(p.halt)
 			return nil
 		}
 	}
-	c.handOver(context.WithoutCancel(ctx))
+	p.handOver(context.WithoutCancel(ctx))
 	return nil
 }
 
 // cancelAll cancels the requests in flight at the end of the grace period.
-func (c *workerPool) cancelAll() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.cancelled = true
-	for _, cancel := range c.cancel {
+func (p *workerPool) cancelAll() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.cancelled = true
+	for _, cancel := range p.cancel {
 		cancel(errStopping)
 	}
 }
 
 // waitForClose reports whether a channel is closed within d.
-func (c *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool {
-	timer := c.clock.NewTimer(d)
+func (p *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool {
+	timer := p.clock.NewTimer(d)
 	defer timer.Stop()
 	select {
 	case <-closed:
@@ -162,4 +162,4 @@ func (c *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool 
 }
 
 // NeedLeaderElection returns false, because jobs run in every replica.
-func (c *workerPool) NeedLeaderElection() bool { return false }
+func (p *workerPool) NeedLeaderElection() bool { return false }

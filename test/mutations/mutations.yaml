@@ -929,8 +929,8 @@ mutations:
     mechanism: a replica sends only after the watch has delivered its rate limit reservation
     change: it ignores reservations that it has not seen yet
     file: internal/notify/flowcontrol/reservation.go
-    old: g.sleep(ctx, watchTimeout, r.confirmed)
-    new: g.sleep(ctx, 0, r.confirmed)
+    old: l.sleep(ctx, watchTimeout, r.confirmed)
+    new: l.sleep(ctx, 0, r.confirmed)
     package: ./internal/notify/flowcontrol
     tests: ^TestOnlyTheFirstOfTwoRacingReservationsIsGranted$
 

@@ -113,11 +113,11 @@ func (pl *providerLimiter) stopPreparing(s *Slot) {
 
 // limitOffers returns how many of up to n outboxes may prepare their request now under a rate limit. If it is too
 // early, it starts a timer that enqueues the next outbox in time.
-func (g *Limiter) limitOffers(pl *providerLimiter, n int) int {
+func (l *Limiter) limitOffers(pl *providerLimiter, n int) int {
 	if len(pl.offered) > 0 || pl.inFlight >= pl.concurrency || pl.queue.len() == 0 {
 		return 0
 	}
-	now := g.clock.Now()
+	now := l.clock.Now()
 	at, ok := pl.findPrepareTime(now)
 	switch {
 	case !ok:
@@ -129,10 +129,10 @@ func (g *Limiter) limitOffers(pl *providerLimiter, n int) int {
 		pl.timer.Stop()
 	}
 	pl.timer = time.AfterFunc(at.Sub(now), func() {
-		g.mu.Lock()
-		next := g.offerSlots(pl, 1)
-		g.mu.Unlock()
-		g.enqueueAll(next)
+		l.mu.Lock()
+		next := l.offerSlots(pl, 1)
+		l.mu.Unlock()
+		l.enqueueAll(next)
 	})
 	return 0
 }
@@ -156,8 +156,8 @@ func (s *Slot) Wait(ctx context.Context) bool {
 }
 
 // sleep waits for a duration, or until interrupt is closed. It returns false if ctx ends first.
-func (g *Limiter) sleep(ctx context.Context, d time.Duration, interrupt <-chan struct{}) bool {
-	timer := g.clock.NewTimer(d)
+func (l *Limiter) sleep(ctx context.Context, d time.Duration, interrupt <-chan struct{}) bool {
+	timer := l.clock.NewTimer(d)
 	defer timer.Stop()
 	select {
 	case <-timer.C():
@@ -211,13 +211,13 @@ func (s *Slot) adaptPace(res outcome.Result) {
 // ObservePause takes the pause that is in force and returns the one to obey. A 429 that another replica received also
 // starts the adaptive limit here. A pause for a 429 that this process received ends exactly at its Retry-After,
 // although the status rounds that up to a whole second.
-func (g *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
+func (l *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	if pause == nil || pause.Reason != outcome.ReasonRateLimited || pause.Until == nil {
 		return pause
 	}
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	pl, now := g.getProvider(provider), g.clock.Now()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	pl, now := l.getProvider(provider), l.clock.Now()
 	pl.pace.Told(now, pause.Until.Time)
 	if end := pl.pace.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
 		return nil

@@ -76,15 +76,15 @@ type Slot struct {
 // Acquire tries to get a slot for an outbox and never blocks. Without a slot it returns how long to wait; the outbox
 // is enqueued earlier if a slot becomes free. concurrency is the number of requests that may be in flight. Before
 // notBefore, the outbox neither joins the queue nor causes offers to others.
-func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, concurrency int, notBefore time.Time) (s *Slot, wait time.Duration) {
-	g.mu.Lock()
-	pl := g.getProvider(provider)
+func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, concurrency int, notBefore time.Time) (s *Slot, wait time.Duration) {
+	l.mu.Lock()
+	pl := l.getProvider(provider)
 	pl.concurrency = concurrency
 	ahead := pl.countOffersAhead(c)
-	offer, wasOffered := g.takeOffer(c.Key)
+	offer, wasOffered := l.takeOffer(c.Key)
 	c.sequence = offer.sequence // Without a slot it returns to its position in the queue.
 	var next []types.NamespacedName
-	now := g.clock.Now()
+	now := l.clock.Now()
 	isPaused := now.Before(notBefore)
 	switch {
 	case isPaused:
@@ -94,12 +94,12 @@ func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 	case !wasOffered && pl.queue.hasBefore(c):
 		wait = pl.addToQueue(c)
 		if len(pl.offered) == 0 {
-			next = g.offerSlots(pl, 1)
+			next = l.offerSlots(pl, 1)
 		}
 	case pl.inFlight+ahead >= concurrency: // The free slots were offered to other outboxes.
 		wait = pl.addToQueue(c)
 	default:
-		s = g.grantSlot(pl, provider, c)
+		s = l.grantSlot(pl, provider, c)
 		if !wasOffered {
 			pl.queue.recordTurn(c.Key.Namespace)
 		}
@@ -108,22 +108,22 @@ func (g *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 		pl.queue.restoreTurn(offer)
 	}
 	if pl.isLimited() && !isPaused {
-		next = append(next, g.offerSlots(pl, 1)...)
+		next = append(next, l.offerSlots(pl, 1)...)
 	}
-	g.mu.Unlock()
-	g.enqueueAll(next)
+	l.mu.Unlock()
+	l.enqueueAll(next)
 	return s, wait
 }
 
 // grantSlot takes a free slot. The caller holds the mutex.
-func (g *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
+func (l *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
 	pl.queue.remove(c.Key)
 	pl.inFlight++
 	metrics.InFlight(provider.Namespace, provider.Name, 1)
-	s := &Slot{limiter: g, owner: pl, provider: provider}
-	pl.startPreparing(s, g.clock.Now())
+	s := &Slot{limiter: l, owner: pl, provider: provider}
+	pl.startPreparing(s, l.clock.Now())
 	if pl.rateLimit != nil {
-		s.Reservation = pl.rateLimit.newReservation(provider.UID, g.clock.Now())
+		s.Reservation = pl.rateLimit.newReservation(provider.UID, l.clock.Now())
 	}
 	return s
 }
@@ -135,10 +135,10 @@ func (pl *providerLimiter) addToQueue(c Candidate) time.Duration {
 }
 
 // takeOffer removes and returns the offer that was made to an outbox, if there is one.
-func (g *Limiter) takeOffer(key types.NamespacedName) (offer Candidate, wasOffered bool) {
-	pl, wasOffered := g.offers[key]
+func (l *Limiter) takeOffer(key types.NamespacedName) (offer Candidate, wasOffered bool) {
+	pl, wasOffered := l.offers[key]
 	if wasOffered {
-		delete(g.offers, key)
+		delete(l.offers, key)
 		i := slices.IndexFunc(pl.offered, func(c Candidate) bool { return c.Key == key })
 		offer = pl.offered[i]
 		pl.offered = slices.Delete(pl.offered, i, i+1)
@@ -164,16 +164,16 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 
 // getProvider returns the state of a provider. A configuration change ends the wait after a 429. A change of the spec
 // also drops the adaptive limit, because the receiver may be a different one.
-func (g *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
-	pl, ok := g.providers[provider.UID]
+func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
+	pl, ok := l.providers[provider.UID]
 	if !ok {
-		g.pruneIdle()
+		l.pruneIdle()
 		pl = &providerLimiter{queue: newFairQueue()}
-		g.providers[provider.UID] = pl
+		l.providers[provider.UID] = pl
 	}
 	pl.rateLimit = nil
 	if limit := provider.Spec.RateLimit; limit != nil {
-		pl.rateLimit = g.getRateLimit(provider.UID)
+		pl.rateLimit = l.getRateLimit(provider.UID)
 		pl.rateLimit.limit = *limit
 	}
 	corrected := providerhealth.LastCorrection(provider)
@@ -181,7 +181,7 @@ func (g *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *provider
 		return pl
 	}
 	if ok && pl.generation == provider.Generation {
-		pl.pace.Lift(g.clock.Now())
+		pl.pace.Lift(l.clock.Now())
 	} else {
 		pl.adaptiveState = adaptiveState{pace: &ratelimit.Adaptive{}, timer: pl.timer, concurrency: pl.concurrency}
 	}
@@ -192,13 +192,13 @@ func (g *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *provider
 // pruneThreshold is the number of providers from which on the state of idle ones is dropped.
 const pruneThreshold = 1024
 
-func (g *Limiter) pruneIdle() {
-	if len(g.providers) < pruneThreshold {
+func (l *Limiter) pruneIdle() {
+	if len(l.providers) < pruneThreshold {
 		return
 	}
-	for uid, pl := range g.providers {
+	for uid, pl := range l.providers {
 		if pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0 {
-			delete(g.providers, uid)
+			delete(l.providers, uid)
 		}
 	}
 }
@@ -211,41 +211,41 @@ func (pl *providerLimiter) pollInterval() time.Duration {
 
 // offerSlots removes up to n outboxes from the queue that may prepare their request now. The caller holds the mutex,
 // and enqueues them after releasing it.
-func (g *Limiter) offerSlots(pl *providerLimiter, n int) []types.NamespacedName {
+func (l *Limiter) offerSlots(pl *providerLimiter, n int) []types.NamespacedName {
 	if pl.isLimited() {
-		n = g.limitOffers(pl, n)
+		n = l.limitOffers(pl, n)
 	}
 	if n == 0 {
 		return nil
 	}
 	var out []types.NamespacedName
 	for _, c := range pl.queue.pop(n) {
-		g.takeOffer(c.Key) // It may have an offer from an earlier provider with the same name.
-		g.offers[c.Key] = pl
+		l.takeOffer(c.Key) // It may have an offer from an earlier provider with the same name.
+		l.offers[c.Key] = pl
 		pl.offered = append(pl.offered, c)
 		out = append(out, c.Key)
 	}
 	return out
 }
 
-func (g *Limiter) enqueueAll(keys []types.NamespacedName) {
+func (l *Limiter) enqueueAll(keys []types.NamespacedName) {
 	for _, key := range keys {
-		g.enqueue(key)
+		l.enqueue(key)
 	}
 }
 
 // EndReconcile must be called after each reconcile of an outbox. If the outbox did not use its offer, for example
 // because another replica has sent it, the slot is offered to the next one.
-func (g *Limiter) EndReconcile(key types.NamespacedName) {
-	g.mu.Lock()
-	pl := g.offers[key]
+func (l *Limiter) EndReconcile(key types.NamespacedName) {
+	l.mu.Lock()
+	pl := l.offers[key]
 	var next []types.NamespacedName
-	if offer, wasOffered := g.takeOffer(key); wasOffered {
+	if offer, wasOffered := l.takeOffer(key); wasOffered {
 		pl.queue.restoreTurn(offer)
-		next = g.offerSlots(pl, 1)
+		next = l.offerSlots(pl, 1)
 	}
-	g.mu.Unlock()
-	g.enqueueAll(next)
+	l.mu.Unlock()
+	l.enqueueAll(next)
 }
 
 // Release frees the slot after its request, and offers it to the next outboxes.

@@ -100,46 +100,46 @@ type fairQueue struct {
 }
 
 func newFairQueue() fairQueue {
-	l := fairQueue{items: map[types.NamespacedName]*queueItem{}, turns: map[string]int{}}
-	for rank := range l.heaps {
-		l.heaps[rank] = map[string]*candidateHeap{}
+	q := fairQueue{items: map[types.NamespacedName]*queueItem{}, turns: map[string]int{}}
+	for rank := range q.heaps {
+		q.heaps[rank] = map[string]*candidateHeap{}
 	}
-	return l
+	return q
 }
 
 // ranks is the number of distinct ranks. Higher ranks are treated as the last one.
 const ranks = 4
 
-func (l *fairQueue) len() int { return len(l.items) }
+func (q *fairQueue) len() int { return len(q.items) }
 
 // add queues a candidate, unless it is queued already.
-func (l *fairQueue) add(c Candidate) {
-	if l.items[c.Key] != nil {
+func (q *fairQueue) add(c Candidate) {
+	if q.items[c.Key] != nil {
 		return
 	}
 	if c.sequence == 0 {
-		l.sequence++
-		c.sequence = l.sequence
+		q.sequence++
+		c.sequence = q.sequence
 	}
 	c.Rank = min(c.Rank, ranks-1)
 	p := &queueItem{Candidate: c}
-	l.items[c.Key] = p
-	waiting := l.heaps[c.Rank][c.Key.Namespace]
+	q.items[c.Key] = p
+	waiting := q.heaps[c.Rank][c.Key.Namespace]
 	if waiting == nil {
 		waiting = &candidateHeap{}
-		l.heaps[c.Rank][c.Key.Namespace] = waiting
+		q.heaps[c.Rank][c.Key.Namespace] = waiting
 	}
 	heap.Push(waiting, p)
 }
 
 // remove removes a candidate if it is queued.
-func (l *fairQueue) remove(key types.NamespacedName) {
-	if p := l.items[key]; p != nil {
-		delete(l.items, key)
-		waiting := l.heaps[p.Rank][key.Namespace]
+func (q *fairQueue) remove(key types.NamespacedName) {
+	if p := q.items[key]; p != nil {
+		delete(q.items, key)
+		waiting := q.heaps[p.Rank][key.Namespace]
 		heap.Remove(waiting, p.index)
 		if waiting.Len() == 0 {
-			delete(l.heaps[p.Rank], key.Namespace)
+			delete(q.heaps[p.Rank], key.Namespace)
 		}
 	}
 }
@@ -148,33 +148,33 @@ func (l *fairQueue) remove(key types.NamespacedName) {
 const minTrackedNamespaces = 1024
 
 // recordTurn records that a namespace had its turn.
-func (l *fairQueue) recordTurn(namespace string) {
-	l.turn++
-	l.turns[namespace] = l.turn
-	if len(l.turns) > 2*minTrackedNamespaces {
-		maps.DeleteFunc(l.turns, func(_ string, turn int) bool { return turn <= l.turn-minTrackedNamespaces })
+func (q *fairQueue) recordTurn(namespace string) {
+	q.turn++
+	q.turns[namespace] = q.turn
+	if len(q.turns) > 2*minTrackedNamespaces {
+		maps.DeleteFunc(q.turns, func(_ string, turn int) bool { return turn <= q.turn-minTrackedNamespaces })
 	}
 }
 
 // restoreTurn undoes the turn of a candidate that was offered a slot and did not get it.
-func (l *fairQueue) restoreTurn(c Candidate) {
-	l.turns[c.Key.Namespace] = min(l.turns[c.Key.Namespace], c.turn)
+func (q *fairQueue) restoreTurn(c Candidate) {
+	q.turns[c.Key.Namespace] = min(q.turns[c.Key.Namespace], c.turn)
 }
 
 // compare returns a negative number if a goes before b. Urgency counts within one namespace, and between namespaces
 // that have had no turn yet.
-func (l *fairQueue) compare(a, b Candidate) int {
+func (q *fairQueue) compare(a, b Candidate) int {
 	if a.Key.Namespace == b.Key.Namespace {
 		return a.compare(b)
 	}
-	return cmp.Or(cmp.Compare(l.turns[a.Key.Namespace], l.turns[b.Key.Namespace]), a.compare(b))
+	return cmp.Or(cmp.Compare(q.turns[a.Key.Namespace], q.turns[b.Key.Namespace]), a.compare(b))
 }
 
 // peek returns the first candidate of a rank; nil if there is none.
-func (l *fairQueue) peek(rank int) *queueItem {
+func (q *fairQueue) peek(rank int) *queueItem {
 	var first *queueItem
-	for _, waiting := range l.heaps[rank] {
-		if p := (*waiting)[0]; first == nil || cmp.Or(l.compare(p.Candidate, first.Candidate), cmp.Compare(p.sequence, first.sequence)) < 0 {
+	for _, waiting := range q.heaps[rank] {
+		if p := (*waiting)[0]; first == nil || cmp.Or(q.compare(p.Candidate, first.Candidate), cmp.Compare(p.sequence, first.sequence)) < 0 {
 			first = p
 		}
 	}
@@ -182,9 +182,9 @@ func (l *fairQueue) peek(rank int) *queueItem {
 }
 
 // hasBefore reports whether a queued outbox goes before a candidate.
-func (l *fairQueue) hasBefore(c Candidate) bool {
+func (q *fairQueue) hasBefore(c Candidate) bool {
 	for rank := range min(c.Rank+1, ranks) {
-		if first := l.peek(rank); first != nil && first.Key != c.Key && l.compare(first.Candidate, c) < 0 {
+		if first := q.peek(rank); first != nil && first.Key != c.Key && q.compare(first.Candidate, c) < 0 {
 			return true
 		}
 	}
@@ -193,22 +193,22 @@ func (l *fairQueue) hasBefore(c Candidate) bool {
 
 // pop removes up to n candidates, those of the lowest rank first. Every fourth call rotates the starting rank, because
 // the replica that ranks first for the others may be gone or unable to reach the provider.
-func (l *fairQueue) pop(n int) []Candidate {
+func (q *fairQueue) pop(n int) []Candidate {
 	var out []Candidate
-	l.rounds++
+	q.rounds++
 	first := 0
-	if l.rounds%ranks == 0 {
-		first = l.rounds / ranks % ranks
+	if q.rounds%ranks == 0 {
+		first = q.rounds / ranks % ranks
 	}
 	for i := range ranks {
 		for rank := (first + i) % ranks; len(out) < n; {
-			next := l.peek(rank)
+			next := q.peek(rank)
 			if next == nil {
 				break
 			}
-			l.remove(next.Key)
-			next.turn = l.turns[next.Key.Namespace]
-			l.recordTurn(next.Key.Namespace)
+			q.remove(next.Key)
+			next.turn = q.turns[next.Key.Namespace]
+			q.recordTurn(next.Key.Namespace)
 			out = append(out, next.Candidate)
 		}
 	}

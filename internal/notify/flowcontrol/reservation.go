@@ -45,56 +45,56 @@ type Reservation struct {
 }
 
 // getRateLimit returns the rate limit state of a provider. The caller holds the mutex.
-func (g *Limiter) getRateLimit(provider types.UID) *rateLimit {
-	if g.rateLimits[provider] == nil {
-		now := g.clock.Now()
-		maps.DeleteFunc(g.rateLimits, func(uid types.UID, l *rateLimit) bool { return g.providers[uid] == nil && l.ledger.IsExpired(now) })
-		g.rateLimits[provider] = &rateLimit{unconfirmed: map[string]*Reservation{}}
+func (l *Limiter) getRateLimit(provider types.UID) *rateLimit {
+	if l.rateLimits[provider] == nil {
+		now := l.clock.Now()
+		maps.DeleteFunc(l.rateLimits, func(uid types.UID, rl *rateLimit) bool { return l.providers[uid] == nil && rl.ledger.IsExpired(now) })
+		l.rateLimits[provider] = &rateLimit{unconfirmed: map[string]*Reservation{}}
 	}
-	return g.rateLimits[provider]
+	return l.rateLimits[provider]
 }
 
-func (l *rateLimit) newReservation(provider types.UID, now time.Time) *Reservation {
+func (rl *rateLimit) newReservation(provider types.UID, now time.Time) *Reservation {
 	id := string(provider) + " " + now.UTC().Format(time.RFC3339Nano) + " " + uuid.NewString()
-	l.unconfirmed[id] = &Reservation{rateLimit: l, ID: id, confirmed: make(chan struct{})}
-	return l.unconfirmed[id]
+	rl.unconfirmed[id] = &Reservation{rateLimit: rl, ID: id, confirmed: make(chan struct{})}
+	return rl.unconfirmed[id]
 }
 
 // findClaimTime returns when to claim the next outbox, if a claim takes up to lead. ok is false while
 // enough claims are unconfirmed to sustain the rate: more of them would only collide with other replicas.
-func (l *rateLimit) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
-	interval := ratelimit.Interval(l.limit)
-	inProgress := time.Duration(len(l.unconfirmed)) * interval
-	jitter := time.Duration(l.jitter * float64(min(interval/4, time.Second)))
-	return l.ledger.Next(l.limit).Add(inProgress - lead - jitter), inProgress <= lead
+func (rl *rateLimit) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
+	interval := ratelimit.Interval(rl.limit)
+	inProgress := time.Duration(len(rl.unconfirmed)) * interval
+	jitter := time.Duration(rl.jitter * float64(min(interval/4, time.Second)))
+	return rl.ledger.Next(rl.limit).Add(inProgress - lead - jitter), inProgress <= lead
 }
 
 // ObserveReservation counts a reservation from the Lease watch. Only for those that predate this process
 // does it rely on the clock of their holder.
-func (g *Limiter) ObserveReservation(id string, predatesStart bool) {
+func (l *Limiter) ObserveReservation(id string, predatesStart bool) {
 	parts := strings.Fields(id)
 	if len(parts) < 2 {
 		return
 	}
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	l, at := g.getRateLimit(types.UID(parts[0])), g.clock.Now()
-	l.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
-	if own := l.unconfirmed[id]; own != nil {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	rl, at := l.getRateLimit(types.UID(parts[0])), l.clock.Now()
+	rl.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
+	if own := rl.unconfirmed[id]; own != nil {
 		own.confirm(at)
 		return
 	}
 	if written, err := time.Parse(time.RFC3339Nano, parts[1]); err == nil && predatesStart {
 		at = at.Add(-max(at.Sub(written), 0)) // Keeps the monotonic reading.
 	}
-	l.ledger.Observe(at)
+	rl.ledger.Observe(at)
 }
 
 // confirm schedules the request, unless that has happened. The caller holds the mutex.
 func (r *Reservation) confirm(now time.Time) {
-	if l := r.rateLimit; l.unconfirmed[r.ID] != nil {
+	if rl := r.rateLimit; rl.unconfirmed[r.ID] != nil {
 		r.release()
-		r.sendAt, r.isGranted = l.ledger.Reserve(l.limit, now)
+		r.sendAt, r.isGranted = rl.ledger.Reserve(rl.limit, now)
 		close(r.confirmed)
 	}
 }
@@ -109,33 +109,33 @@ func (r *Reservation) release() {
 // awaitReservation waits until the rate limit allows the request. It returns false if the request must not
 // be made.
 func (s *Slot) awaitReservation(ctx context.Context) bool {
-	r, g := s.Reservation, s.limiter
+	r, l := s.Reservation, s.limiter
 	if r == nil {
 		return true
 	}
-	if !g.sleep(ctx, watchTimeout, r.confirmed) {
+	if !l.sleep(ctx, watchTimeout, r.confirmed) {
 		return false
 	}
-	g.mu.Lock()
-	r.confirm(g.clock.Now())
-	wait := max(r.sendAt.Sub(g.clock.Now()), 0)
+	l.mu.Lock()
+	r.confirm(l.clock.Now())
+	wait := max(r.sendAt.Sub(l.clock.Now()), 0)
 	s.granted = s.granted.Add(wait) // The wait is not part of the time that preparing a request takes.
-	next := g.offerSlots(s.owner, 1)
-	g.mu.Unlock()
-	g.enqueueAll(next)
-	return r.isGranted && (wait == 0 || g.sleep(ctx, wait, nil))
+	next := l.offerSlots(s.owner, 1)
+	l.mu.Unlock()
+	l.enqueueAll(next)
+	return r.isGranted && (wait == 0 || l.sleep(ctx, wait, nil))
 }
 
 // EstimateBacklog returns about how long the rate limit of a provider delays its queue; 0 if the limit
 // allows a request now.
-func (g *Limiter) EstimateBacklog(provider *v1alpha1.NotificationProvider) time.Duration {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	pl := g.getProvider(provider)
+func (l *Limiter) EstimateBacklog(provider *v1alpha1.NotificationProvider) time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	pl := l.getProvider(provider)
 	if pl.rateLimit == nil {
 		return 0
 	}
-	wait := pl.rateLimit.ledger.Next(pl.rateLimit.limit).Sub(g.clock.Now())
+	wait := pl.rateLimit.ledger.Next(pl.rateLimit.limit).Sub(l.clock.Now())
 	if wait <= 0 {
 		return 0
 	}

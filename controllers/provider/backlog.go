@@ -23,10 +23,10 @@ import (
 )
 
 const (
-	// countEvery is how often the notifications that wait are counted. That reads the cache alone.
-	countEvery = 15 * time.Second
-	// waitsAfter is how long a notification waits before it counts.
-	waitsAfter = 15 * time.Second
+	// backlogInterval is how often the notifications that wait are counted. That reads the cache alone.
+	backlogInterval = 15 * time.Second
+	// backlogMinAge is how long a notification waits before it counts.
+	backlogMinAge = 15 * time.Second
 )
 
 // backlog counts the notifications that wait for each provider.
@@ -36,20 +36,20 @@ type backlog struct {
 	clock     clock.WithTicker
 	changes   chan event.TypedGenericEvent[*v1alpha1.NotificationProvider]
 
-	mu sync.Mutex
-	of map[types.NamespacedName]*v1alpha1.ProviderWaiting
-	// asked has the providers whose status is to be written. Every other pass leaves the count alone: each
+	mu     sync.Mutex
+	counts map[types.NamespacedName]*v1alpha1.ProviderWaiting
+	// needsUpdate has the providers whose status is to be written. Every other pass leaves the count alone: each
 	// replica counts at another moment, and would undo what the other one has just written.
-	asked map[types.NamespacedName]bool
+	needsUpdate map[types.NamespacedName]bool
 }
 
-func newBacklog(reader client.Reader, known *sharing.Providers, clk clock.WithTicker) *backlog {
-	return &backlog{reader: reader, providers: known, clock: clk, changes: make(chan event.TypedGenericEvent[*v1alpha1.NotificationProvider]), asked: map[types.NamespacedName]bool{}}
+func newBacklog(reader client.Reader, providers *sharing.Providers, clk clock.WithTicker) *backlog {
+	return &backlog{reader: reader, providers: providers, clock: clk, changes: make(chan event.TypedGenericEvent[*v1alpha1.NotificationProvider]), needsUpdate: map[types.NamespacedName]bool{}}
 }
 
 // Start implements manager.Runnable.
 func (b *backlog) Start(ctx context.Context) error {
-	ticker := b.clock.NewTicker(countEvery)
+	ticker := b.clock.NewTicker(backlogInterval)
 	defer ticker.Stop()
 	for {
 		select {
@@ -57,7 +57,7 @@ func (b *backlog) Start(ctx context.Context) error {
 			return nil
 		case <-ticker.C():
 		}
-		if err := b.look(ctx); err != nil && ctx.Err() == nil {
+		if err := b.refresh(ctx); err != nil && ctx.Err() == nil {
 			logf.FromContext(ctx).Error(err, "Could not count the notifications that wait")
 		}
 	}
@@ -66,8 +66,8 @@ func (b *backlog) Start(ctx context.Context) error {
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
 func (*backlog) NeedLeaderElection() bool { return false }
 
-// look counts, and has those providers looked at whose status says something else.
-func (b *backlog) look(ctx context.Context) error {
+// refresh counts, and has those providers looked at whose status says something else.
+func (b *backlog) refresh(ctx context.Context) error {
 	var outboxes v1alpha1.NotificationOutboxList
 	if err := b.reader.List(ctx, &outboxes, client.UnsafeDisableDeepCopy); err != nil {
 		return err
@@ -75,11 +75,11 @@ func (b *backlog) look(ctx context.Context) error {
 	counts, now := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}, b.clock.Now()
 	for i := range outboxes.Items {
 		ob := &outboxes.Items[i]
-		if apiutil.IsFinished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < waitsAfter {
+		if apiutil.IsFinished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < backlogMinAge {
 			continue
 		}
-		key, uses := b.used(ctx, ob)
-		if !uses {
+		key, ok := b.providerKeyOf(ctx, ob)
+		if !ok {
 			continue
 		}
 		if counts[key] == nil {
@@ -91,7 +91,7 @@ func (b *backlog) look(ctx context.Context) error {
 		}
 	}
 	b.mu.Lock()
-	b.of = counts
+	b.counts = counts
 	b.mu.Unlock()
 	var list v1alpha1.NotificationProviderList
 	if err := b.reader.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
@@ -99,11 +99,11 @@ func (b *backlog) look(ctx context.Context) error {
 	}
 	for i := range list.Items {
 		p := &list.Items[i]
-		if waitingNow(p, counts[client.ObjectKeyFromObject(p)], now) == p.Status.Waiting {
+		if computeWaitingStatus(p, counts[client.ObjectKeyFromObject(p)], now) == p.Status.Waiting {
 			continue
 		}
 		b.mu.Lock()
-		b.asked[client.ObjectKeyFromObject(p)] = true
+		b.needsUpdate[client.ObjectKeyFromObject(p)] = true
 		b.mu.Unlock()
 		select {
 		case b.changes <- event.TypedGenericEvent[*v1alpha1.NotificationProvider]{Object: p}:
@@ -114,39 +114,39 @@ func (b *backlog) look(ctx context.Context) error {
 	return nil
 }
 
-// used is the provider of an outbox. An outbox of another namespace does not wait for one that is not shared
+// providerKeyOf is the provider of an outbox. An outbox of another namespace does not wait for one that is not shared
 // with it.
-func (b *backlog) used(ctx context.Context, ob *v1alpha1.NotificationOutbox) (key types.NamespacedName, uses bool) {
+func (b *backlog) providerKeyOf(ctx context.Context, ob *v1alpha1.NotificationOutbox) (key types.NamespacedName, ok bool) {
 	if apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
 		p, err := b.providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
-		uses = err == nil && p != nil
+		ok = err == nil && p != nil
 	} else {
-		uses = true
+		ok = true
 	}
-	return apiutil.ProviderKey(ob.Namespace, ob.Spec.ProviderName), uses
+	return apiutil.ProviderKey(ob.Namespace, ob.Spec.ProviderName), ok
 }
 
-// waiting is what the status of a provider has to say.
-func (b *backlog) waiting(p *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderWaiting {
+// takeWaitingStatus is what the status of a provider has to say.
+func (b *backlog) takeWaitingStatus(p *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderWaiting {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	key := client.ObjectKeyFromObject(p)
-	if !b.asked[key] {
+	if !b.needsUpdate[key] {
 		return p.Status.Waiting
 	}
-	delete(b.asked, key)
-	return waitingNow(p, b.of[key], now)
+	delete(b.needsUpdate, key)
+	return computeWaitingStatus(p, b.counts[key], now)
 }
 
-// waitingNow is what the status of a provider says about a count. It stays as it is until it is wrong by more
+// computeWaitingStatus is what the status of a provider says about a count. It stays as it is until it is wrong by more
 // than a quarter, or its time is over.
-func waitingNow(p *v1alpha1.NotificationProvider, count *v1alpha1.ProviderWaiting, now time.Time) *v1alpha1.ProviderWaiting {
-	said := p.Status.Waiting
+func computeWaitingStatus(p *v1alpha1.NotificationProvider, count *v1alpha1.ProviderWaiting, now time.Time) *v1alpha1.ProviderWaiting {
+	reported := p.Status.Waiting
 	if count == nil {
 		return nil
 	}
-	if said != nil && (said.Until == nil || now.Before(said.Until.Time)) && 4*math.Abs(float64(said.Notifications-count.Notifications)) <= float64(said.Notifications) {
-		return said
+	if reported != nil && (reported.Until == nil || now.Before(reported.Until.Time)) && 4*math.Abs(float64(reported.Notifications-count.Notifications)) <= float64(reported.Notifications) {
+		return reported
 	}
 	out := count.DeepCopy()
 	if limit := p.Spec.RateLimit; limit != nil {

@@ -21,7 +21,7 @@ import (
 
 // The status of a provider says about how many notifications wait, and how long that takes at the pace of
 // its service. A replica that counts a little later changes nothing.
-func TestTheStatusSaysHowManyWait(t *testing.T) {
+func TestStatusReportsTheBacklog(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	scheme := runtime.NewScheme()
@@ -43,26 +43,26 @@ func TestTheStatusSaysHowManyWait(t *testing.T) {
 	fresh := wrappers.MakeOutbox("fresh", "ops").Spec(v1alpha1.NotificationOutboxSpec{ProviderName: "hook"}).Obj()
 	fresh.CreationTimestamp = metav1.Time{Time: now.Add(-time.Second)}
 	b := newBacklog(objects.WithObjects(fresh).Build(), nil, clocktesting.NewFakeClock(now))
-	ended := make(chan error, 1)
-	go func() { ended <- b.look(t.Context()) }()
+	done := make(chan error, 1)
+	go func() { done <- b.refresh(t.Context()) }()
 	if got := (<-b.changes).Object.Name; got != "chat" {
 		t.Errorf("%s is looked at", got)
 	}
-	if err := <-ended; err != nil {
+	if err := <-done; err != nil {
 		t.Fatal(err)
 	}
-	slack.Status = Next(Facts{Provider: slack, Now: now, Waiting: b.waiting(slack, now)})
+	slack.Status = Next(Facts{Provider: slack, Now: now, Waiting: b.takeWaitingStatus(slack, now)})
 	want := &v1alpha1.ProviderWaiting{Notifications: 100, Since: &metav1.Time{Time: now.Add(-time.Minute)}, Until: &metav1.Time{Time: now.Add(100 * time.Second)}}
 	if diff := cmp.Diff(want, slack.Status.Waiting); diff != "" {
 		t.Errorf("what waits for Slack (-want +got):\n%s", diff)
 	}
-	for count, said := range map[int32]int32{80: 100, 125: 100, 74: 74, 126: 126} {
-		if got := waitingNow(slack, &v1alpha1.ProviderWaiting{Notifications: count}, now); got.Notifications != said {
-			t.Errorf("%d wait, and the status says %d, want %d", count, got.Notifications, said)
+	for count, reported := range map[int32]int32{80: 100, 125: 100, 74: 74, 126: 126} {
+		if got := computeWaitingStatus(slack, &v1alpha1.ProviderWaiting{Notifications: count}, now); got.Notifications != reported {
+			t.Errorf("%d wait, and the status says %d, want %d", count, got.Notifications, reported)
 		}
 	}
 	other := newBacklog(nil, nil, clocktesting.NewFakeClock(now)) // It has not counted since.
-	if got := other.waiting(slack, now); got != slack.Status.Waiting || waitingNow(slack, nil, now) != nil || b.waiting(hook, now) != nil {
+	if got := other.takeWaitingStatus(slack, now); got != slack.Status.Waiting || computeWaitingStatus(slack, nil, now) != nil || b.takeWaitingStatus(hook, now) != nil {
 		t.Errorf("another replica says %v", got)
 	}
 }

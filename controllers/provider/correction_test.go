@@ -17,11 +17,11 @@ import (
 )
 
 // What somebody changes is a correction. A start, an upgrade, and what nobody changed are none.
-func TestNextNoticesACorrection(t *testing.T) {
+func TestNextDetectsConfigurationChanges(t *testing.T) {
 	t.Parallel()
 	seen := v1alpha1.ProviderCorrection{Generation: 3, Secrets: "s@1", RetryNow: "monday"}
-	parked := pauseOf(outcome.ReasonUnauthorized, time.Minute)
-	parked.Secrets = "s@2"
+	unauthorized := pauseOf(outcome.ReasonUnauthorized, time.Minute)
+	unauthorized.Secrets = "s@2"
 	for name, tc := range map[string]struct {
 		change func(*provider.Facts)
 		want   bool
@@ -29,11 +29,11 @@ func TestNextNoticesACorrection(t *testing.T) {
 		"nothing changed":                 {func(*provider.Facts) {}, false},
 		"another spec":                    {func(f *provider.Facts) { f.Provider.Generation = 4 }, true},
 		"another version of a Secret":     {func(f *provider.Facts) { f.Secrets = "s@2" }, true},
-		"a Secret that was tried already": {func(f *provider.Facts) { f.Secrets, f.Pause = "s@2", parked }, false},
+		"a Secret that was tried already": {func(f *provider.Facts) { f.Secrets, f.Pause = "s@2", unauthorized }, false},
 		"a Secret that is gone": {func(f *provider.Facts) {
 			f.Secrets, f.Problem = "", &endpoint.Problem{Reason: "SecretNotFound", Message: "x"}
 		}, false},
-		"a person says now":                  {func(f *provider.Facts) { retryNow(f.Provider, "tuesday") }, true},
+		"a person says now":                  {func(f *provider.Facts) { setRetryNow(f.Provider, "tuesday") }, true},
 		"what a person said is taken back":   {func(f *provider.Facts) { f.Provider.Annotations = nil }, false},
 		"an older version's status":          {func(f *provider.Facts) { f.Provider.Status.Correction = nil }, false},
 		"changed under an older version":     {func(f *provider.Facts) { f.Provider.Status.Correction, f.Provider.Generation = nil, 4 }, true},
@@ -47,7 +47,7 @@ func TestNextNoticesACorrection(t *testing.T) {
 			t.Parallel()
 			f := provider.Facts{Provider: wrappers.MakeProvider("hook", "ops").Generation(3).Obj(), Secrets: "s@1", Now: noon}
 			f.Provider.Status.ObservedGeneration, f.Provider.Status.Correction = 3, seen.DeepCopy()
-			retryNow(f.Provider, "monday")
+			setRetryNow(f.Provider, "monday")
 			tc.change(&f)
 			got := provider.Next(f)
 			if noticed := got.Correction.Time != nil; noticed != tc.want {
@@ -61,12 +61,12 @@ func TestNextNoticesACorrection(t *testing.T) {
 	}
 }
 
-func retryNow(p *v1alpha1.NotificationProvider, value string) {
+func setRetryNow(p *v1alpha1.NotificationProvider, value string) {
 	p.Annotations = map[string]string{v1alpha1.AnnotationRetryNow: value}
 }
 
 // A correction ends whatever pause there was, in the same status.
-func TestNextEndsThePauseThatWasCorrected(t *testing.T) {
+func TestConfigurationChangeEndsThePause(t *testing.T) {
 	t.Parallel()
 	for _, reason := range []string{outcome.ReasonForbidden, outcome.ReasonEndpointGone, v1alpha1.ReasonRefusesAll, outcome.ReasonRateLimited} {
 		pause := pauseOf(reason, time.Hour)
@@ -77,7 +77,7 @@ func TestNextEndsThePauseThatWasCorrected(t *testing.T) {
 		if st := provider.Next(f); st.Pause == nil {
 			t.Errorf("%s ended by itself", reason)
 		}
-		retryNow(p, "now")
+		setRetryNow(p, "now")
 		if st := provider.Next(f); st.Pause != nil || st.Conditions[0].Status != metav1.ConditionTrue {
 			t.Errorf("%s goes on: %+v", reason, st)
 		}

@@ -11,53 +11,53 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// disputeFor is how long this replica leaves a status alone after another replica has undone
+// overwriteBackoff is how long this replica leaves a status alone after another replica has undone
 // its write, although the facts are the same.
-const disputeFor = 30 * time.Second
+const overwriteBackoff = 30 * time.Second
 
-// written is a status that this process wrote, and when.
-type written struct {
+// writtenStatus is a status that this process wrote, and when.
+type writtenStatus struct {
 	status v1alpha1.NotificationProviderStatus
 	at     time.Time
 }
 
-// disputed returns how long to leave a status alone because a replica of an older version
+// remainingOverwriteBackoff returns how long to leave a status alone because a replica of an older version
 // judges the same facts in another way. During a rolling update that can happen: the older
 // version knows fewer reasons. It is recognised by the missing correction, which it drops. Each
 // write wakes the other replica, so without this pause the two would overwrite each other
 // without end.
-func (r *Reconciler) disputed(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus, now time.Time) time.Duration {
+func (r *Reconciler) remainingOverwriteBackoff(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus, now time.Time) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	wrote, ok := r.wrote[provider.UID]
 	// Earlier versions also report SecretInvalid for e-mail addresses that they cannot parse.
 	isAddressDispute := provider.Spec.Type == v1alpha1.ProviderEmail &&
-		readyOf(provider.Status).Reason == v1alpha1.ReasonSecretInvalid && readyOf(next).Reason != v1alpha1.ReasonSecretInvalid
+		readyCondition(provider.Status).Reason == v1alpha1.ReasonSecretInvalid && readyCondition(next).Reason != v1alpha1.ReasonSecretInvalid
 	isFromOlderVersion := provider.Status.Correction == nil || isAddressDispute
-	if !ok || !isFromOlderVersion || !alike(&wrote.status, &next) {
+	if !ok || !isFromOlderVersion || !isEquivalentStatus(&wrote.status, &next) {
 		return 0
 	}
-	return disputeFor - now.Sub(wrote.at)
+	return overwriteBackoff - now.Sub(wrote.at)
 }
 
-// alike tells whether two statuses say the same, apart from times.
-func alike(a, b *v1alpha1.NotificationProviderStatus) bool {
-	one, other := readyOf(*a), readyOf(*b)
+// isEquivalentStatus tells whether two statuses say the same, apart from times.
+func isEquivalentStatus(a, b *v1alpha1.NotificationProviderStatus) bool {
+	one, other := readyCondition(*a), readyCondition(*b)
 	return one.Status == other.Status && one.Reason == other.Reason && one.Message == other.Message &&
 		a.ObservedGeneration == b.ObservedGeneration && a.Guarantee == b.Guarantee &&
 		equality.Semantic.DeepEqual(a.Pause, b.Pause) && equality.Semantic.DeepEqual(a.Correction, b.Correction)
 }
 
-func (r *Reconciler) noteWritten(provider *v1alpha1.NotificationProvider) {
+func (r *Reconciler) recordWrite(provider *v1alpha1.NotificationProvider) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.wrote[provider.UID] = written{status: *provider.Status.DeepCopy(), at: r.clock.Now()}
+	r.wrote[provider.UID] = writtenStatus{status: *provider.Status.DeepCopy(), at: r.clock.Now()}
 	r.corrections[provider.UID] = provider.Status.Correction.DeepCopy()
 }
 
-// remembered returns the last correction that was seen in the status of a provider; nil if
+// rememberCorrection returns the last correction that was seen in the status of a provider; nil if
 // there was none.
-func (r *Reconciler) remembered(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderCorrection {
+func (r *Reconciler) rememberCorrection(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderCorrection {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if provider.Status.Correction != nil {

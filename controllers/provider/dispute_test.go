@@ -17,11 +17,11 @@ import (
 
 // During a rolling update a replica of an older version finds a provider Ready that it knows
 // no reason against, and drops what it does not know. The two must not write as fast as they can.
-func TestTwoVersionsDoNotFightOverAStatus(t *testing.T) {
+func TestBacksOffWhenAnOlderVersionDropsTheCorrection(t *testing.T) {
 	t.Parallel()
 	hook := wrappers.MakeProvider("hook", "ops").Obj()
 	r, api, clk, pauses := newReconciler(t, hook)
-	pass := func() (ctrl.Result, *v1alpha1.NotificationProvider) {
+	reconcile := func() (ctrl.Result, *v1alpha1.NotificationProvider) {
 		t.Helper()
 		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(hook)})
 		if err != nil {
@@ -36,7 +36,7 @@ func TestTwoVersionsDoNotFightOverAStatus(t *testing.T) {
 	pause := pauseOf(v1alpha1.ReasonRefusesAll, time.Hour)
 	pause.Generation, pause.Secrets, pause.Since = 1, "", &metav1.Time{Time: noon}
 	setPause(pauses, hook, pause)
-	_, p := pass()
+	_, p := reconcile()
 	if p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll {
 		t.Fatalf("the status is %+v", p.Status)
 	}
@@ -46,17 +46,17 @@ func TestTwoVersionsDoNotFightOverAStatus(t *testing.T) {
 	if err := api.Status().Update(t.Context(), p); err != nil {
 		t.Fatal(err)
 	}
-	result, p := pass()
+	result, p := reconcile()
 	if p.Status.Conditions[0].Reason != v1alpha1.ReasonReconciled || result.RequeueAfter < 10*time.Second {
 		t.Errorf("the status is written again at once, and looked at again after %s: %+v", result.RequeueAfter, p.Status)
 	}
 	clk.Step(result.RequeueAfter)
-	if _, p = pass(); p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll || p.Status.Correction == nil {
+	if _, p = reconcile(); p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll || p.Status.Correction == nil {
 		t.Errorf("the status stays wrong: %+v", p.Status)
 	}
 }
 
-func TestTwoVersionsDoNotFightOverAnEmailAddress(t *testing.T) {
+func TestBacksOffWhenAnOlderVersionRejectsAnEmailAddress(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("mail", "ops").Type(v1alpha1.ProviderEmail).Obj()
 	p.Spec.Email = &v1alpha1.EmailProvider{Host: "mail.test", From: "Work [prod] <w@x.test>", To: []v1alpha1.EmailAddress{"a@x.test"}}

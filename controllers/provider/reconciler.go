@@ -40,12 +40,12 @@ import (
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get
 
 const (
-	// pollEvery is how often the operator reads a Secret that a provider waits for.
-	pollEvery = 2 * time.Second
-	// pollSlowly is how often it does so after pollPatience.
-	pollSlowly = 30 * time.Second
-	// pollPatience is how long it reads at pollEvery.
-	pollPatience = 10 * time.Minute
+	// secretPollInterval is how often the operator reads a Secret that a provider waits for.
+	secretPollInterval = 2 * time.Second
+	// slowSecretPollInterval is how often it does so after slowSecretPollAfter.
+	slowSecretPollInterval = 30 * time.Second
+	// slowSecretPollAfter is how long it reads at secretPollInterval.
+	slowSecretPollAfter = 10 * time.Minute
 	// staleRetry is the pause before a provider is processed whose newer version is not in the
 	// cache yet.
 	staleRetry = kube.ConflictFor
@@ -59,14 +59,14 @@ type Reconciler struct {
 	pauses   *providerstate.Store
 	clock    clock.WithTicker
 	backlog  *backlog
-	known    kube.Versions
+	versions kube.Versions
 	messages kube.MessageGuard
 
-	mu      sync.Mutex
-	seen    map[types.NamespacedName]types.UID
-	waiting map[types.UID]time.Time
+	mu           sync.Mutex
+	uids         map[types.NamespacedName]types.UID
+	pollingSince map[types.UID]time.Time
 	// wrote is the last status of each provider that this process wrote.
-	wrote map[types.UID]written
+	wrote map[types.UID]writtenStatus
 	// corrections are the last ones that were seen in the status of each provider.
 	corrections map[types.UID]*v1alpha1.ProviderCorrection
 }
@@ -75,8 +75,8 @@ type Reconciler struct {
 func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, pauses *providerstate.Store, clk clock.WithTicker) *Reconciler {
 	return &Reconciler{
 		client: c, resolver: resolver, pauses: pauses, clock: clk, backlog: newBacklog(c, known, clk),
-		seen: map[types.NamespacedName]types.UID{}, waiting: map[types.UID]time.Time{},
-		wrote: map[types.UID]written{}, corrections: map[types.UID]*v1alpha1.ProviderCorrection{},
+		uids: map[types.NamespacedName]types.UID{}, pollingSince: map[types.UID]time.Time{},
+		wrote: map[types.UID]writtenStatus{}, corrections: map[types.UID]*v1alpha1.ProviderCorrection{},
 	}
 }
 
@@ -99,17 +99,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	provider := &v1alpha1.NotificationProvider{}
 	if err := r.client.Get(ctx, req.NamespacedName, provider); err != nil {
 		if apierrors.IsNotFound(err) {
-			r.forget(req.NamespacedName)
+			r.forgetProvider(req.NamespacedName)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if provider.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.known.Behind(provider, r.clock.Now()) {
+	if r.versions.Behind(provider, r.clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
-	r.note(req.NamespacedName, provider.UID)
+	r.trackUID(req.NamespacedName, provider.UID)
 	now := r.clock.Now()
 	ep, err := r.resolver.Resolve(ctx, provider, endpoint.Now)
 	var problem *endpoint.Problem
@@ -122,21 +122,21 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	learned := r.pauses.Known(provider)
 	facts := Facts{
-		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.remembered(provider),
-		Failed: r.pauses.Failure(provider), Waiting: r.backlog.waiting(provider, now),
+		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.rememberCorrection(provider),
+		Failed: r.pauses.Failure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
-	if wait := r.disputed(provider, status, now); wait > 0 {
+	if wait := r.remainingOverwriteBackoff(provider, status, now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
-	if err := r.write(ctx, provider, status, learned); err != nil {
-		return r.lostRace(ctx, provider, err)
+	if err := r.writeStatus(ctx, provider, status, learned); err != nil {
+		return r.handleWriteError(ctx, provider, err)
 	}
-	return r.wake(provider, facts, status), nil
+	return r.requeueResult(provider, facts, status), nil
 }
 
-func (r *Reconciler) write(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, learned *v1alpha1.ProviderPause) error {
+func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, learned *v1alpha1.ProviderPause) error {
 	if equality.Semantic.DeepEqual(status, provider.Status) {
 		r.pauses.Written(provider, learned)
 		return nil
@@ -146,43 +146,43 @@ func (r *Reconciler) write(ctx context.Context, provider *v1alpha1.NotificationP
 	if err := r.client.Status().Update(ctx, updated); err != nil {
 		return err
 	}
-	r.known.Wrote(updated, r.clock.Now())
-	r.noteWritten(updated)
+	r.versions.Wrote(updated, r.clock.Now())
+	r.recordWrite(updated)
 	r.messages.Wrote(provider.UID, status.Conditions)
 	r.pauses.Written(updated, learned)
-	ready := readyOf(status)
+	ready := readyCondition(status)
 	logf.FromContext(ctx).Info("Committed status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
 	return nil
 }
 
-func (r *Reconciler) lostRace(ctx context.Context, provider *v1alpha1.NotificationProvider, err error) (ctrl.Result, error) {
+func (r *Reconciler) handleWriteError(ctx context.Context, provider *v1alpha1.NotificationProvider, err error) (ctrl.Result, error) {
 	switch {
 	case apierrors.IsNotFound(err):
 		return ctrl.Result{}, nil
 	case apierrors.IsConflict(err):
 		metrics.Conflict(v1alpha1.KindNotificationProvider)
-		r.known.Outdated(provider, r.clock.Now())
+		r.versions.Outdated(provider, r.clock.Now())
 		logf.FromContext(ctx).V(1).Info("NotificationProvider changed meanwhile, deciding again")
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
 	return ctrl.Result{}, fmt.Errorf("reconciling NotificationProvider: %w", err)
 }
 
-// wake returns when the provider has to be processed again. That is soon while a corrected
+// requeueResult returns when the provider has to be processed again. That is soon while a corrected
 // Secret would make a difference, at the end of a pause that the provider asked for, and
 // otherwise never.
-func (r *Reconciler) wake(provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus) ctrl.Result {
+func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus) ctrl.Result {
 	pause, result := status.Pause, ctrl.Result{}
-	parked := pause != nil && providerhealth.NeedsFix(pause)
-	lacking := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
-	if lacking || (endpoint.HasSecrets(provider) && (parked || r.pauses.Retrying(provider.UID))) {
-		result.RequeueAfter = r.poll(provider.UID, facts.Now)
+	needsFix := pause != nil && providerhealth.NeedsFix(pause)
+	hasSecretProblem := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
+	if hasSecretProblem || (endpoint.HasSecrets(provider) && (needsFix || r.pauses.Retrying(provider.UID))) {
+		result.RequeueAfter = r.nextSecretPoll(provider.UID, facts.Now)
 	} else {
 		r.mu.Lock()
-		delete(r.waiting, provider.UID)
+		delete(r.pollingSince, provider.UID)
 		r.mu.Unlock()
 	}
-	if pause != nil && !parked && pause.Until != nil {
+	if pause != nil && !needsFix && pause.Until != nil {
 		if left := max(pause.Until.Sub(facts.Now), time.Millisecond); result.RequeueAfter == 0 || left < result.RequeueAfter {
 			result.RequeueAfter = left
 		}
@@ -190,46 +190,46 @@ func (r *Reconciler) wake(provider *v1alpha1.NotificationProvider, facts Facts, 
 	return result
 }
 
-// poll returns when to read a Secret again that a provider waits for.
-func (r *Reconciler) poll(uid types.UID, now time.Time) time.Duration {
+// nextSecretPoll returns when to read a Secret again that a provider waits for.
+func (r *Reconciler) nextSecretPoll(uid types.UID, now time.Time) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	since, ok := r.waiting[uid]
+	since, ok := r.pollingSince[uid]
 	if !ok {
-		r.waiting[uid] = now
-		return pollEvery
+		r.pollingSince[uid] = now
+		return secretPollInterval
 	}
-	if now.Sub(since) >= pollPatience {
-		return pollSlowly
+	if now.Sub(since) >= slowSecretPollAfter {
+		return slowSecretPollInterval
 	}
-	return pollEvery
+	return secretPollInterval
 }
 
-// note remembers the UID of a provider, and forgets a deleted one that had the same name.
-func (r *Reconciler) note(key types.NamespacedName, uid types.UID) {
+// trackUID remembers the UID of a provider, and forgets a deleted one that had the same name.
+func (r *Reconciler) trackUID(key types.NamespacedName, uid types.UID) {
 	r.mu.Lock()
-	old, ok := r.seen[key]
-	r.seen[key] = uid
+	old, ok := r.uids[key]
+	r.uids[key] = uid
 	r.mu.Unlock()
 	if ok && old != uid {
-		r.drop(old)
+		r.forgetUID(old)
 	}
 }
 
-func (r *Reconciler) forget(key types.NamespacedName) {
+func (r *Reconciler) forgetProvider(key types.NamespacedName) {
 	r.mu.Lock()
-	uid, ok := r.seen[key]
-	delete(r.seen, key)
+	uid, ok := r.uids[key]
+	delete(r.uids, key)
 	r.mu.Unlock()
 	if ok {
-		r.drop(uid)
+		r.forgetUID(uid)
 		metrics.ForgetProvider(key.Namespace, key.Name)
 	}
 }
 
-func (r *Reconciler) drop(uid types.UID) {
+func (r *Reconciler) forgetUID(uid types.UID) {
 	r.mu.Lock()
-	delete(r.waiting, uid)
+	delete(r.pollingSince, uid)
 	delete(r.wrote, uid)
 	delete(r.corrections, uid)
 	r.mu.Unlock()

@@ -39,17 +39,17 @@ func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider
 
 // Nothing is kept of a provider that is gone, even if another one had its name before anybody
 // looked: neither what its answers said nor a sender with its secrets.
-func TestAReplacedProviderIsForgotten(t *testing.T) {
+func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 	t.Parallel()
 	old := wrappers.MakeProvider("hook", "ops").Obj()
 	r, api, _, pauses := newReconciler(t, old)
-	pass := func() {
+	reconcile := func() {
 		t.Helper()
 		if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(old)}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	pass()
+	reconcile()
 	pause := pauseOf(outcome.ReasonForbidden, time.Minute)
 	pause.Generation = old.Generation
 	setPause(pauses, old, pause)
@@ -61,7 +61,7 @@ func TestAReplacedProviderIsForgotten(t *testing.T) {
 	if err := api.Create(t.Context(), replacement); err != nil {
 		t.Fatal(err)
 	}
-	pass()
+	reconcile()
 	if known := pauses.Known(old); known != nil {
 		t.Errorf("it still knows %+v", known)
 	}
@@ -69,7 +69,7 @@ func TestAReplacedProviderIsForgotten(t *testing.T) {
 
 // Only a change of the spec helps a provider with a broken expression, and that is an event: nobody
 // has to look again and again.
-func TestABrokenExpressionIsNotLookedAtAgain(t *testing.T) {
+func TestInvalidExpressionIsNotRequeued(t *testing.T) {
 	t.Parallel()
 	hook := wrappers.MakeProvider("hook", "ops").Obj()
 	hook.Spec.Webhook.Format, hook.Spec.Webhook.Body = v1alpha1.FormatExpression, "event.titel"

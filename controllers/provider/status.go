@@ -43,20 +43,20 @@ func Next(f Facts) v1alpha1.NotificationProviderStatus {
 	st := *f.Provider.Status.DeepCopy()
 	st.ObservedGeneration = f.Provider.Generation
 	st.Guarantee = outbox.ProviderGuarantee(f.Provider)
-	st.Correction = observe(f)
+	st.Correction = observeCorrection(f)
 	st.Pause = nil
-	if lasts(f, st.Correction) {
+	if shouldKeepPause(f, st.Correction) {
 		st.Pause = f.Pause.DeepCopy()
 	}
 	st.Waiting = f.Waiting
-	ready, kind := readiness(f, st.Pause)
-	setConditions(&st, f, ready, kind)
+	ready, abnormalType := computeReadiness(f, st.Pause)
+	setConditions(&st, f, ready, abnormalType)
 	return st
 }
 
-// lasts tells whether a pause goes on. A pause that the provider asked for ends at its time.
+// shouldKeepPause tells whether a pause goes on. A pause that the provider asked for ends at its time.
 // Any other pause ends with a correction, or with a call that the provider accepts.
-func lasts(f Facts, correction *v1alpha1.ProviderCorrection) bool {
+func shouldKeepPause(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 	if f.Pause == nil {
 		return false
 	}
@@ -68,9 +68,9 @@ func lasts(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 	return providerhealth.IsPauseInForce(f.Pause, corrected, f.Now)
 }
 
-// readiness returns the condition Ready. If it is False, kind is the condition that comes with
+// computeReadiness returns the condition Ready. If it is False, kind is the condition that comes with
 // it: Reconciling or Stalled.
-func readiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, kind string) {
+func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, abnormalType string) {
 	ready = metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse}
 	switch {
 	case f.Provider.Spec.Suspend:
@@ -90,14 +90,14 @@ func readiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, 
 		return ready, v1alpha1.ConditionStalled
 	}
 	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider can be called"
-	if c, invalid := quietCondition(f); invalid {
+	if c, invalid := quietHoursCondition(f); invalid {
 		// It is Ready, since people are told; kubectl get shows the reason.
 		ready.Reason, ready.Message = v1alpha1.ReasonQuietHoursInvalid, "the provider can be called, but "+c.Message
 	}
 	return ready, ""
 }
 
-func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav1.Condition, kind string) {
+func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav1.Condition, abnormalType string) {
 	set := func(c metav1.Condition) {
 		c.ObservedGeneration = f.Provider.Generation
 		c.LastTransitionTime = metav1.Time{Time: f.Now.UTC().Truncate(time.Second)}
@@ -105,7 +105,7 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 	}
 	set(ready)
 	for _, k := range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
-		if k != kind {
+		if k != abnormalType {
 			meta.RemoveStatusCondition(&st.Conditions, k)
 			continue
 		}
@@ -122,15 +122,15 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 	default:
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionExpressionFailed)
 	}
-	if c, invalid := quietCondition(f); invalid {
+	if c, invalid := quietHoursCondition(f); invalid {
 		set(c)
 	} else {
 		meta.RemoveStatusCondition(&st.Conditions, c.Type)
 	}
 }
 
-// quietCondition returns the condition QuietHoursInvalid; invalid tells whether the provider has it.
-func quietCondition(f Facts) (c metav1.Condition, invalid bool) {
+// quietHoursCondition returns the condition QuietHoursInvalid; invalid tells whether the provider has it.
+func quietHoursCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
 	hours, err := quiethours.Read(f.Provider.Spec.Quiet)
 	if until, isQuiet := hours.At(f.Now); isQuiet && until.IsZero() {
@@ -143,7 +143,7 @@ func quietCondition(f Facts) (c metav1.Condition, invalid bool) {
 	return c, err != nil
 }
 
-func readyOf(st v1alpha1.NotificationProviderStatus) metav1.Condition {
+func readyCondition(st v1alpha1.NotificationProviderStatus) metav1.Condition {
 	if c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReady); c != nil {
 		return *c
 	}

@@ -102,14 +102,14 @@ func TestNext(t *testing.T) {
 			st := provider.Next(tc.facts)
 			got := want{Paused: st.Pause != nil, Guarantee: st.Guarantee}
 			for _, c := range st.Conditions {
-				words := string(c.Status) + " " + c.Reason
+				text := string(c.Status) + " " + c.Reason
 				switch c.Type {
 				case "Ready":
-					got.Ready = words
+					got.Ready = text
 				case "Reconciling":
-					got.Reconciling = words
+					got.Reconciling = text
 				case "Stalled":
-					got.Stalled = words
+					got.Stalled = text
 				}
 				if c.ObservedGeneration != tc.facts.Provider.Generation || c.Message == "" {
 					t.Errorf("condition %+v", c)
@@ -135,16 +135,16 @@ func TestNext(t *testing.T) {
 
 // The condition appears with the first event that fails, and stays until the spec changes. The
 // provider is Ready all the while.
-func TestAnExpressionThatFailedIsShown(t *testing.T) {
+func TestExpressionFailureIsReported(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("hook", "ops").Generation(3).Obj()
-	look := func(failed *providerstate.ExpressionFailure) string {
+	nextConditions := func(failed *providerstate.ExpressionFailure) string {
 		p.Status = provider.Next(provider.Facts{Provider: p, Now: noon, Failed: failed})
-		words := ""
+		text := ""
 		for _, c := range p.Status.Conditions {
-			words += c.Type + " " + string(c.Status) + " " + c.Reason + ": " + c.Message + "\n"
+			text += c.Type + " " + string(c.Status) + " " + c.Reason + ": " + c.Message + "\n"
 		}
-		return words
+		return text
 	}
 	const ready = "Ready True Reconciled: the provider can be called\n"
 	const failed = ready + "ExpressionFailed True ExpressionFailed: spec.text failed: no such key; the event a was sent in the type's own form\n"
@@ -155,13 +155,13 @@ func TestAnExpressionThatFailedIsShown(t *testing.T) {
 		want       string
 	}{{3, nil, ready}, {3, first, failed}, {3, second, failed}, {3, nil, failed}, {4, nil, ready}} {
 		p.Generation = step.generation
-		if got := look(step.failed); got != step.want {
+		if got := nextConditions(step.failed); got != step.want {
 			t.Errorf("step %d: got\n%swant\n%s", i, got, step.want)
 		}
 	}
 }
 
-func TestQuietHoursThatCannotBeMeantAreShown(t *testing.T) {
+func TestInvalidQuietHoursAreReported(t *testing.T) {
 	t.Parallel()
 	nights := []v1alpha1.QuietTime{{From: "20:00", To: "07:00"}}
 	for name, tc := range map[string]struct {

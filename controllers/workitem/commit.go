@@ -30,28 +30,28 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
 
-// commit writes a status and announces what it committed. The write carries the resourceVersion
+// commitStatus writes a status and announces what it committed. The write carries the resourceVersion
 // that was read (I1).
-func (p *pass) commit(ctx context.Context, plan lifecycle.Plan) error {
+func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) error {
 	before := p.item
 	item := before.DeepCopy()
 	item.Status = plan.Status
-	asked, known := p.clock.Now(), len(p.fired)
+	requestedAt, firedBefore := p.clock.Now(), len(p.fired)
 	if err := p.client.Status().Update(ctx, item); err != nil {
 		return err
 	}
-	p.known.Wrote(item, p.clock.Now())
+	p.versions.Wrote(item, p.clock.Now())
 	p.item, p.committed = item, true
-	p.noteFired(before)
-	tracing.Committed(ctx, before, p.fired[known:], p.now, asked)
-	p.announce(ctx, before, p.decision)
+	p.recordFiredIntents(before)
+	tracing.Committed(ctx, before, p.fired[firedBefore:], p.now, requestedAt)
+	p.reportCommit(ctx, before, p.decision)
 	p.facts.Item = item
 	p.decision = lifecycle.Evaluate(item, p.facts.Providers, p.now)
 	return nil
 }
 
-// noteFired notes the intents that this pass has added to the item.
-func (p *pass) noteFired(before *v1alpha1.WorkItem) {
+// recordFiredIntents notes the intents that this pass has added to the item.
+func (p *reconciliation) recordFiredIntents(before *v1alpha1.WorkItem) {
 	p.transitioned = p.transitioned || len(p.decision.Fired) > 0
 	for _, in := range p.item.Status.Notifications {
 		if before.Status.Notification(in.OutboxName) == nil {
@@ -60,97 +60,97 @@ func (p *pass) noteFired(before *v1alpha1.WorkItem) {
 	}
 }
 
-// lostRace tells whether an error means that somebody else changed or deleted the item first.
+// isLostRace tells whether an error means that somebody else changed or deleted the item first.
 // The caller then has to decide again.
-func lostRace(err error) bool { return apierrors.IsConflict(err) || apierrors.IsNotFound(err) }
+func isLostRace(err error) bool { return apierrors.IsConflict(err) || apierrors.IsNotFound(err) }
 
-// lost notes a lost race, which is not an error.
-func (r *Reconciler) lost(ctx context.Context, item *v1alpha1.WorkItem, err error) {
+// recordLostRace notes a lost race, which is not an error.
+func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem, err error) {
 	logf.FromContext(ctx).V(1).Info("WorkItem changed meanwhile, deciding again", "cause", err.Error())
 	if apierrors.IsConflict(err) {
 		metrics.Conflict(v1alpha1.KindWorkItem)
-		r.known.Outdated(item, r.clock.Now())
+		r.versions.Outdated(item, r.clock.Now())
 	}
 }
 
-// materialise creates the outboxes that are missing for the committed intents.
-func (p *pass) materialise(ctx context.Context) error {
+// createMissingOutboxes creates the outboxes that are missing for the committed intents.
+func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
 		if !lifecycle.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
 			p.facts.MissingProviders[in.ProviderName] || lifecycle.IsBlockedByTrigger(p.facts, in) || intent.IsSuppressed(p.item, in) {
 			continue
 		}
-		if err := p.create(ctx, *in); err != nil {
+		if err := p.createOutbox(ctx, *in); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// create makes the outbox of an intent, unless it exists.
-func (p *pass) create(ctx context.Context, in v1alpha1.Intent) error {
+// createOutbox makes the outbox of an intent, unless it exists.
+func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) error {
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: in.OutboxName}
-	if p.created.recently(key, p.now) {
-		p.sooner(p.now.Add(createdFor))
+	if p.created.isRecent(key, p.now) {
+		p.requeueBy(p.now.Add(createdTTL))
 		return nil // This process has created it, but the cache does not have it yet.
 	}
-	if words, until, stands := p.refusals.Standing(key, p.now); stands {
-		p.facts.CreateErrors[in.OutboxName] = words
-		p.sooner(until)
+	if rejection, until, isRejected := p.rejections.Standing(key, p.now); isRejected {
+		p.facts.CreateErrors[in.OutboxName] = rejection
+		p.requeueBy(until)
 		return nil
 	}
-	to, err := p.providers.Find(ctx, key.Namespace, in.ProviderName)
+	target, err := p.providers.Find(ctx, key.Namespace, in.ProviderName)
 	if errors.Is(err, sharing.ErrNotYet) {
-		p.sooner(p.now.Add(unknownRetry))
+		p.requeueBy(p.now.Add(sharingRetry))
 		return nil
 	}
-	if err != nil || to == nil {
+	if err != nil || target == nil {
 		return err
 	}
-	if provider.Check(to) != nil {
+	if provider.Check(target) != nil {
 		// A replica of the version that knows the type makes the outbox, or this one does once the
-		// expression is corrected: see comesOrGoes. Until then nothing is read for it.
-		p.sooner(p.now.Add(refusedRetry))
+		// expression is corrected: see providerAvailabilityChanged. Until then nothing is read for it.
+		p.requeueBy(p.now.Add(rejectedRetry))
 		return nil //nolint:nilerr // The provider's status has the error.
 	}
-	source, err := p.source(ctx, in)
+	source, err := p.getCurrentItem(ctx, in)
 	if err != nil || source == nil {
 		return err
 	}
-	event, replyTo, told := p.tell(source, &in)
-	payload, err := provider.Payload(to, event)
+	event, replyTo, recipient := p.buildEvent(source, &in)
+	payload, err := provider.Payload(target, event)
 	if err != nil {
 		return fmt.Errorf("rendering outbox %s: %w", key.Name, err)
 	}
-	payload.ReplyTo, payload.Recipient = replyTo, told
+	payload.ReplyTo, payload.Recipient = replyTo, recipient
 	ob := outbox.New(source, &in, payload)
-	here := slices.ContainsFunc(p.fired, func(fired v1alpha1.Intent) bool { return fired.OutboxName == in.OutboxName })
-	created := tracing.Outbox(ctx, ob, here)
+	isCommittedHere := slices.ContainsFunc(p.fired, func(fired v1alpha1.Intent) bool { return fired.OutboxName == in.OutboxName })
+	recordSpan := tracing.Outbox(ctx, ob, isCommittedHere)
 	err = p.client.Create(ctx, ob)
 	switch {
 	case err == nil:
-		created()
-		p.created.note(key, p.now)
+		recordSpan()
+		p.created.add(key, p.now)
 		p.facts.Outboxes[in.OutboxName] = ob
 		logf.FromContext(ctx).Info("Recorded NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", in.ProviderName)
 		return nil
 	case apierrors.IsAlreadyExists(err):
-		return p.observe(ctx, p.api, &in)
+		return p.observeOutbox(ctx, p.api, &in)
 	case apierrors.IsNotFound(err):
 		return nil // The namespace is gone.
 	case kube.Refused(err):
-		until := p.now.Add(refusedRetry)
-		p.facts.CreateErrors[in.OutboxName] = p.refusals.Note(key, err, until)
-		p.sooner(until)
+		until := p.now.Add(rejectedRetry)
+		p.facts.CreateErrors[in.OutboxName] = p.rejections.Note(key, err, until)
+		p.requeueBy(until)
 		return nil
 	}
 	return fmt.Errorf("creating outbox %s: %w", key.Name, err)
 }
 
-// tell is the event of an intent. If that refers to earlier messages, told is who got the last of them, and
+// buildEvent is the event of an intent. If that refers to earlier messages, told is who got the last of them, and
 // replyTo is what the provider calls the first of those that went there.
-func (p *pass) tell(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, told v1alpha1.Recipient) {
+func (p *reconciliation) buildEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, recipient v1alpha1.Recipient) {
 	event = message.Of(item, in)
 	if !intent.IsFollowUp(in.Transition) {
 		if grant, ok := signedlink.OfIntent(item, in); ok && p.answerURL != "" {
@@ -169,20 +169,20 @@ func (p *pass) tell(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message
 			event.Data.Clears = append(event.Data.Clears, earlier.IdempotencyKey)
 		}
 		if ob != nil {
-			if latest := outbox.DeliveredTo(ob); latest != told {
-				replyTo, told = "", latest
+			if latest := outbox.DeliveredTo(ob); latest != recipient {
+				replyTo, recipient = "", latest
 			}
 			replyTo = cmp.Or(replyTo, ob.Status.Receipt)
 		}
 	}
-	return event, replyTo, told
+	return event, replyTo, recipient
 }
 
-// source is the item that an outbox is rendered from; nil if the intent is no longer open. It
+// getCurrentItem is the item that an outbox is rendered from; nil if the intent is no longer open. It
 // is the item that this pass has committed, or else the one that the API server has. An item
 // from the cache may be too old: its notification may have ended, and the outbox may be
 // deleted. Creating that outbox again would send it again (I9, I10).
-func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkItem, error) {
+func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkItem, error) {
 	if p.committed {
 		return p.item, nil
 	}
@@ -193,15 +193,15 @@ func (p *pass) source(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkIt
 	if live.UID != p.item.UID {
 		return nil, nil
 	}
-	if now := live.Status.Notification(in.OutboxName); now == nil || !lifecycle.IsPending(now.Phase) || intent.IsSuppressed(live, now) {
+	if current := live.Status.Notification(in.OutboxName); current == nil || !lifecycle.IsPending(current.Phase) || intent.IsSuppressed(live, current) {
 		return nil, nil
 	}
 	return live, nil
 }
 
-// announce tells of a committed write. There is one log line for a transition, and an Event for
+// reportCommit tells of a committed write. There is one log line for a transition, and an Event for
 // each thing that people want to know.
-func (p *pass) announce(ctx context.Context, before *v1alpha1.WorkItem, d lifecycle.Decision) {
+func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.WorkItem, d lifecycle.Decision) {
 	log := logf.FromContext(ctx)
 	after := p.item
 	if before.Status.Phase != after.Status.Phase && before.Status.Phase != "" || len(d.Fired) > 0 {
@@ -211,21 +211,21 @@ func (p *pass) announce(ctx context.Context, before *v1alpha1.WorkItem, d lifecy
 	}
 	if before.Status.Phase != after.Status.Phase && after.Status.Phase != v1alpha1.PhaseOverdue && before.Status.Phase != "" {
 		metrics.Transition(string(after.Status.Phase))
-		p.eventPhase(after)
+		p.recordPhaseEvent(after)
 	}
 	for _, fired := range d.Fired {
 		metrics.Transition(string(fired.Transition))
 	}
-	p.eventsFired(after, d.Fired)
-	p.eventTaken(before, after)
-	p.eventProblem(before, after)
-	p.eventMissing(ctx, before, after)
-	p.eventAdded(after, d.Added)
-	p.eventDueMoved(before, after)
+	p.recordTransitionEvents(after, d.Fired)
+	p.recordAcknowledgementEvent(before, after)
+	p.recordStalledEvent(before, after)
+	p.recordMissingProviderEvent(ctx, before, after)
+	p.recordProviderAddedEvent(after, d.Added)
+	p.recordDueTimeMovedEvent(before, after)
 }
 
-// lateness is how long after the missed due time a transition was committed.
-func lateness(item *v1alpha1.WorkItem) time.Duration {
+// transitionDelay is how long after the missed due time a transition was committed.
+func transitionDelay(item *v1alpha1.WorkItem) time.Duration {
 	if item.Status.OverdueTime == nil || item.Status.TransitionTime == nil {
 		return 0
 	}

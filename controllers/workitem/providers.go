@@ -16,7 +16,7 @@ import (
 )
 
 // observeProviders records the capabilities of the item's providers, and which of the needed ones are missing.
-func (p *pass) observeProviders(ctx context.Context) error {
+func (p *reconciliation) observeProviders(ctx context.Context) error {
 	isNeeded := map[string]bool{}
 	for _, name := range lifecycle.ProviderNames(p.item) {
 		isNeeded[name] = true
@@ -30,7 +30,7 @@ func (p *pass) observeProviders(ctx context.Context) error {
 		found, err := p.providers.Find(ctx, p.item.Namespace, name)
 		switch {
 		case errors.Is(err, sharing.ErrNotYet):
-			p.sooner(p.now.Add(unknownRetry)) // The other providers are notified in the meantime.
+			p.requeueBy(p.now.Add(sharingRetry)) // The other providers are notified in the meantime.
 			found, err = p.findFormerlyShared(ctx, name)
 		case err == nil && found == nil && isNeeded[name]:
 			p.facts.MissingProviders[name] = true
@@ -48,7 +48,7 @@ func (p *pass) observeProviders(ctx context.Context) error {
 
 // capabilitiesOf falls back to the type that an outbox was rendered for if found is nil: the incidents of a deleted
 // provider are still open, and the provider may be recreated.
-func (p *pass) capabilitiesOf(name string, found *v1alpha1.NotificationProvider) intent.Capabilities {
+func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.NotificationProvider) intent.Capabilities {
 	if found != nil {
 		return provider.CapabilitiesOf(found)
 	}
@@ -62,7 +62,7 @@ func (p *pass) capabilitiesOf(name string, found *v1alpha1.NotificationProvider)
 
 // findFormerlyShared returns a provider whose sharing cannot be checked yet, if it was shared when it was notified, so
 // that its follow-ups are not lost. An intent that never got an outbox proves nothing.
-func (p *pass) findFormerlyShared(ctx context.Context, name string) (*v1alpha1.NotificationProvider, error) {
+func (p *reconciliation) findFormerlyShared(ctx context.Context, name string) (*v1alpha1.NotificationProvider, error) {
 	for _, in := range p.item.Status.Notifications {
 		if in.ProviderName == name && (in.Phase != v1alpha1.NotificationRecorded || p.facts.Outboxes[in.OutboxName] != nil) {
 			return p.providers.Lent(ctx, p.item.Namespace, name)

@@ -26,13 +26,13 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
-	// recheck is how long an item that waits for its time is left alone at most. So the
+	// maxRequeueDelay is how long an item that waits for its time is left alone at most. So the
 	// operator recovers when the clock jumps.
-	recheck = time.Hour
-	// refusedRetry is the pause after the API server has refused to create an outbox.
-	refusedRetry = time.Minute
-	// unknownRetry is when to ask again whether a provider is shared.
-	unknownRetry = 5 * time.Second
+	maxRequeueDelay = time.Hour
+	// rejectedRetry is the pause after the API server has refused to create an outbox.
+	rejectedRetry = time.Minute
+	// sharingRetry is when to ask again whether a provider is shared.
+	sharingRetry = 5 * time.Second
 	// staleRetry is the pause before an item is processed whose newer version is not in the
 	// cache yet. The watch event for that version normally comes first.
 	staleRetry = kube.ConflictFor
@@ -45,13 +45,13 @@ type Reconciler struct {
 	clock  clock.WithTicker
 	events kube.Recorder
 	// providers finds those that items name.
-	providers *sharing.Providers
-	known     kube.Versions
-	created   created
-	refusals  kube.Refusals
-	absences  absences
-	turns     turns
-	reports   reports
+	providers  *sharing.Providers
+	versions   kube.Versions
+	created    createdOutboxes
+	rejections kube.Refusals
+	missing    missingProviders
+	locks      itemLocks
+	reports    reportLimiter
 	// answerURL is the address of the page for answers; empty if messages have no link to it.
 	answerURL string
 }
@@ -67,28 +67,28 @@ func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
 
 // Reconcile makes one pass over one item. The package comment has its steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	done, err := r.turns.take(ctx, req.NamespacedName)
+	unlock, err := r.locks.lock(ctx, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	defer done()
+	defer unlock()
 	item := &v1alpha1.WorkItem{}
 	if err := r.client.Get(ctx, req.NamespacedName, item); err != nil {
 		if apierrors.IsNotFound(err) {
-			r.absences.forget(req.NamespacedName)
+			r.missing.forget(req.NamespacedName)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if item.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.known.Behind(item, r.clock.Now()) {
+	if r.versions.Behind(item, r.clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
-	p := &pass{Reconciler: r, item: item, now: r.clock.Now()}
+	p := &reconciliation{Reconciler: r, item: item, now: r.clock.Now()}
 	result, err := p.run(ctx)
-	if lostRace(err) {
-		r.lost(ctx, item, err)
+	if isLostRace(err) {
+		r.recordLostRace(ctx, item, err)
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
 	if err != nil {
@@ -97,8 +97,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, nil
 }
 
-// pass is one pass over one item.
-type pass struct {
+// reconciliation is one pass over one item.
+type reconciliation struct {
 	*Reconciler
 	item *v1alpha1.WorkItem
 	now  time.Time
@@ -111,69 +111,69 @@ type pass struct {
 	transitioned bool
 	facts        lifecycle.Facts
 	decision     lifecycle.Decision
-	// at is when the item has to be processed again; zero means never.
-	at time.Time
+	// requeueAt is when the item has to be processed again; zero means never.
+	requeueAt time.Time
 }
 
-// sooner makes sure that the item is processed again at t, or before that. A zero t changes
+// requeueBy makes sure that the item is processed again at t, or before that. A zero t changes
 // nothing.
-func (p *pass) sooner(t time.Time) {
-	if !t.IsZero() && (p.at.IsZero() || t.Before(p.at)) {
-		p.at = t
+func (p *reconciliation) requeueBy(t time.Time) {
+	if !t.IsZero() && (p.requeueAt.IsZero() || t.Before(p.requeueAt)) {
+		p.requeueAt = t
 	}
 }
 
-func (p *pass) run(ctx context.Context) (ctrl.Result, error) {
-	if err := p.gather(ctx); err != nil {
+func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
+	if err := p.gatherFacts(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
 	if p.decision.IsUrgent(p.item) {
 		if plan := lifecycle.NextStatus(p.facts, p.decision); plan.Write {
-			if err := p.commit(ctx, plan); err != nil {
+			if err := p.commitStatus(ctx, plan); err != nil {
 				return ctrl.Result{}, err
 			}
 		}
 	}
-	if err := p.materialise(ctx); err != nil {
+	if err := p.createMissingOutboxes(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
 	plan := lifecycle.NextStatus(p.facts, p.decision)
 	if plan.Write {
-		if err := p.write(ctx, plan); err != nil {
+		if err := p.commitOrDefer(ctx, plan); err != nil {
 			return ctrl.Result{}, err
 		}
 	}
-	return p.wake(plan), nil
+	return p.requeueResult(plan), nil
 }
 
-// write commits a plan. If that only reports ends, it may have to wait for its turn.
-func (p *pass) write(ctx context.Context, plan lifecycle.Plan) error {
+// commitOrDefer commits a plan. If that only reports ends, it may have to wait for its turn.
+func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan) error {
 	if plan.Report {
-		if wait := p.reports.begin(p.now); wait > 0 {
-			p.sooner(p.now.Add(wait))
+		if wait := p.reports.tryAcquire(p.now); wait > 0 {
+			p.requeueBy(p.now.Add(wait))
 			return nil
 		}
-		defer p.reports.end()
+		defer p.reports.release()
 	}
-	return p.commit(ctx, plan)
+	return p.commitStatus(ctx, plan)
 }
 
-// wake returns when the item has to be processed again: never, if it waits for nothing.
-func (p *pass) wake(plan lifecycle.Plan) ctrl.Result {
+// requeueResult returns when the item has to be processed again: never, if it waits for nothing.
+func (p *reconciliation) requeueResult(plan lifecycle.Plan) ctrl.Result {
 	var result ctrl.Result
 	if next := p.decision.NextCheck; !next.IsZero() {
-		p.sooner(next)
-		p.sooner(p.now.Add(recheck))
+		p.requeueBy(next)
+		p.requeueBy(p.now.Add(maxRequeueDelay))
 		// The next pass may have a transition to commit, so the item's priority counts.
 		urgency := kube.Urgency(p.facts.Item.Spec.Priority)
 		result.Priority = &urgency
 	}
-	p.sooner(p.decision.NextAdded)
-	p.sooner(plan.ReportAt)
-	if p.at.IsZero() {
+	p.requeueBy(p.decision.NextAdded)
+	p.requeueBy(plan.ReportAt)
+	if p.requeueAt.IsZero() {
 		return ctrl.Result{}
 	}
 	// A time that has passed means soon. Zero would mean never.
-	result.RequeueAfter = max(p.at.Sub(p.now), time.Millisecond)
+	result.RequeueAfter = max(p.requeueAt.Sub(p.now), time.Millisecond)
 	return result
 }

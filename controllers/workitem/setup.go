@@ -31,8 +31,8 @@ const (
 	// indexOutboxName finds the items that have an intent for an outbox name, whoever created
 	// the object of that name.
 	indexOutboxName = "status.notifications.outboxName"
-	// indexWaitsFor finds the items that name a provider, or have an open intent for it.
-	indexWaitsFor = "status.notifications.providerName"
+	// indexProviderName finds the items that name a provider, or have an open intent for it.
+	indexProviderName = "status.notifications.providerName"
 	// workers is how many items are reconciled at once.
 	workers = 16
 )
@@ -45,29 +45,29 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexOutboxName, outboxNames); err != nil {
 		return fmt.Errorf("indexing WorkItems by outbox: %w", err)
 	}
-	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexWaitsFor, waitsFor); err != nil {
+	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexProviderName, providerNames); err != nil {
 		return fmt.Errorf("indexing WorkItems by provider: %w", err)
 	}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).
 		// The end of a notification is less urgent than an item that is due.
-		Watches(&v1alpha1.NotificationOutbox{}, kube.Later(handler.EnqueueRequestsFromMapFunc(r.itemsByName(indexOutboxName))),
-			builder.WithPredicates(tells)).
-		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.Users(newItems, indexWaitsFor)),
-			builder.WithPredicates(comesOrGoes)).
-		WatchesRawSource(r.providers.Borrowers(newItems, indexWaitsFor)).
+		Watches(&v1alpha1.NotificationOutbox{}, kube.Later(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
+			builder.WithPredicates(outboxPhaseChanged)).
+		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.Users(newItemList, indexProviderName)),
+			builder.WithPredicates(providerAvailabilityChanged)).
+		WatchesRawSource(r.providers.Borrowers(newItemList, indexProviderName)).
 		WithOptions(kube.ControllerOptions(workers))
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.EachTerm(r.everyItem)).Complete(election.Only(r))
+	return controller.WatchesRawSource(election.EachTerm(r.listAllRequests)).Complete(election.Only(r))
 }
 
-// everyItem lists all items of the cache. Those that became due while nobody led come first.
-func (r *Reconciler) everyItem(ctx context.Context) []ctrl.Request {
+// listAllRequests lists all items of the cache. Those that became due while nobody led come first.
+func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 	var list v1alpha1.WorkItemList
-	due, err := r.due(ctx, metav1.NamespaceAll)
+	due, err := r.listDueItems(ctx, metav1.NamespaceAll)
 	if err == nil {
 		err = r.client.List(ctx, &list, client.UnsafeDisableDeepCopy)
 	}
@@ -85,10 +85,10 @@ func (r *Reconciler) everyItem(ctx context.Context) []ctrl.Request {
 	return out
 }
 
-// comesOrGoes passes the creation and the deletion of a provider, and a change of its spec by which it is
+// providerAvailabilityChanged passes the creation and the deletion of a provider, and a change of its spec by which it is
 // shared with others, or by which notifications can be rendered for it that could not be before. No other
 // change of a provider matters to an item.
-var comesOrGoes = predicate.Funcs{
+var providerAvailabilityChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationProvider)
 		now, also := e.ObjectNew.(*v1alpha1.NotificationProvider)
@@ -98,10 +98,10 @@ var comesOrGoes = predicate.Funcs{
 	},
 }
 
-// tells passes the changes of an outbox that an item reports: its creation, its deletion, and a
+// outboxPhaseChanged passes the changes of an outbox that an item reports: its creation, its deletion, and a
 // change of its phase. Attempts do not matter, except to a finished outbox: it may have been
 // replayed and finished again, and the event in between lost.
-var tells = predicate.Funcs{
+var outboxPhaseChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
 		ob, also := e.ObjectNew.(*v1alpha1.NotificationOutbox)
@@ -122,7 +122,7 @@ func outboxNames(obj client.Object) []string {
 	return names
 }
 
-func waitsFor(obj client.Object) []string {
+func providerNames(obj client.Object) []string {
 	item, ok := obj.(*v1alpha1.WorkItem)
 	if !ok {
 		return nil
@@ -136,9 +136,9 @@ func waitsFor(obj client.Object) []string {
 	return sharing.Indexed(names)
 }
 
-func newItems() client.ObjectList { return &v1alpha1.WorkItemList{} }
+func newItemList() client.ObjectList { return &v1alpha1.WorkItemList{} }
 
-// itemsByName maps an object to the items that an index has under its name.
-func (r *Reconciler) itemsByName(index string) handler.MapFunc {
-	return kube.ByIndex(r.client, newItems, index)
+// mapToItems maps an object to the items that an index has under its name.
+func (r *Reconciler) mapToItems(index string) handler.MapFunc {
+	return kube.ByIndex(r.client, newItemList, index)
 }

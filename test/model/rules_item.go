@@ -179,7 +179,7 @@ func (r *rules) plan(q planKey) plan {
 	return p
 }
 
-// admit mirrors admit (controllers/workitem/gather.go).
+// admit mirrors admit (controllers/workitem/facts.go).
 func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	if box == 0 {
 		return

@@ -40,14 +40,14 @@ mutations:
     change: the phase is written first, and the intents by a second write
     file: controllers/workitem/reconciler.go
     old: |-
-      if err := p.commit(ctx, plan); err != nil {
+      if err := p.commitStatus(ctx, plan); err != nil {
     new: |-
       half := plan
       			half.Status.Notifications = p.item.Status.Notifications
-      			if err := p.commit(ctx, half); err != nil {
+      			if err := p.commitStatus(ctx, half); err != nil {
       				return ctrl.Result{}, err
       			}
-      			if err := p.commit(ctx, plan); err != nil {
+      			if err := p.commitStatus(ctx, plan); err != nil {
     package: ./test/integration/delivery
     tests: ^TestI2_TheTransitionCommitsWithItsIntents$
 
@@ -65,7 +65,7 @@ mutations:
     protects: [I9, I10]
     mechanism: an end that was reported is not taken back because of a cached outbox
     change: what the cache shows of an outbox opens an intent again whose end was reported
-    file: controllers/workitem/gather.go
+    file: controllers/workitem/facts.go
     old: if !lifecycle.IsReopened(in, p.facts.Outboxes[in.OutboxName]) {
     new: if !lifecycle.IsReopened(in, nil) {
     package: ./test/integration/delivery
@@ -77,7 +77,7 @@ mutations:
     change: every pass over an item writes its status
     file: controllers/workitem/reconciler.go
     old: if plan.Write {
-    new: if plan.Write || p.at.IsZero() {
+    new: if plan.Write || p.requeueAt.IsZero() {
     package: ./test/integration/delivery
     tests: ^TestI10_SecondReconcileSendsAndWritesNothing$
 
@@ -173,7 +173,7 @@ mutations:
     protects: [I3]
     mechanism: an object that has the name of an outbox is told from the outbox
     change: whatever has the name is taken for the outbox of the intent
-    file: controllers/workitem/gather.go
+    file: controllers/workitem/facts.go
     old: if outbox.MatchesIntent(ob, p.item, in) {
     new: if outbox.MatchesIntent(ob, p.item, in) || ob.Name == in.OutboxName {
     package: ./test/integration/delivery

@@ -8,27 +8,27 @@ import (
 	"time"
 )
 
-func TestReportsLeaveTheAPIServerToWhatIsMoreUrgent(t *testing.T) {
+func TestReportLimiterLimitsConcurrencyAndSpacesRetries(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	r := &reports{}
-	for range reportsAtOnce {
-		if wait := r.begin(now); wait != 0 {
+	r := &reportLimiter{}
+	for range maxConcurrentReports {
+		if wait := r.tryAcquire(now); wait != 0 {
 			t.Fatalf("a free place has to be waited for: %s", wait)
 		}
 	}
 	// Who finds no place comes back a little later than the one before it.
 	for i := 1; i <= 3; i++ {
-		if got, want := r.begin(now), time.Duration(i)*reportEvery; got != want {
+		if got, want := r.tryAcquire(now), time.Duration(i)*reportRetrySpacing; got != want {
 			t.Errorf("number %d waits for %s, want %s", i, got, want)
 		}
 	}
 	later := now.Add(time.Minute)
-	if got := r.begin(later); got != reportEvery {
-		t.Errorf("after a pause the next one waits for %s, want %s", got, reportEvery)
+	if got := r.tryAcquire(later); got != reportRetrySpacing {
+		t.Errorf("after a pause the next one waits for %s, want %s", got, reportRetrySpacing)
 	}
-	r.end()
-	if wait := r.begin(later); wait != 0 {
+	r.release()
+	if wait := r.tryAcquire(later); wait != 0 {
 		t.Errorf("a place that was given back is not free: %s", wait)
 	}
 }

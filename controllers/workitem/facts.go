@@ -15,10 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// gather reads everything that the decision depends on. Nearly all of it comes from the cache.
+// gatherFacts reads everything that the decision depends on. Nearly all of it comes from the cache.
 // It asks the API server only about outboxes that are no longer needed, and about outboxes that
 // contradict an end that was reported.
-func (p *pass) gather(ctx context.Context) error {
+func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	p.facts = lifecycle.Facts{
 		Item: p.item, Now: p.now,
 		Outboxes:       map[string]*v1alpha1.NotificationOutbox{},
@@ -35,12 +35,12 @@ func (p *pass) gather(ctx context.Context) error {
 		return err
 	}
 	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
-	p.complain()
+	p.reportMissingProviders()
 	for _, in := range lifecycle.FindUnverified(p.item, p.decision) {
 		if p.facts.Outboxes[in.OutboxName] != nil {
 			continue
 		}
-		if err := p.observe(ctx, p.api, in); err != nil {
+		if err := p.observeOutbox(ctx, p.api, in); err != nil {
 			return err
 		}
 		// An object that is not the outbox of the intent also proves that there is no such
@@ -53,19 +53,19 @@ func (p *pass) gather(ctx context.Context) error {
 // observeIntent looks for the outbox of an intent in the cache. An outbox in the cache may be
 // older than the report of its end. It must not open the intent again: once the outbox is
 // deleted, it would be created, and sent, again (I9, I10).
-func (p *pass) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {
-	if err := p.observe(ctx, p.client, in); err != nil {
+func (p *reconciliation) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {
+	if err := p.observeOutbox(ctx, p.client, in); err != nil {
 		return err
 	}
 	if !lifecycle.IsReopened(in, p.facts.Outboxes[in.OutboxName]) {
 		return nil
 	}
 	delete(p.facts.Outboxes, in.OutboxName)
-	return p.observe(ctx, p.api, in)
+	return p.observeOutbox(ctx, p.api, in)
 }
 
-// observe looks for the object that has the name of an intent's outbox.
-func (p *pass) observe(ctx context.Context, reader client.Reader, in *v1alpha1.Intent) error {
+// observeOutbox looks for the object that has the name of an intent's outbox.
+func (p *reconciliation) observeOutbox(ctx context.Context, reader client.Reader, in *v1alpha1.Intent) error {
 	ob := &v1alpha1.NotificationOutbox{}
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: in.OutboxName}
 	err := reader.Get(ctx, key, ob)
@@ -76,13 +76,13 @@ func (p *pass) observe(ctx context.Context, reader client.Reader, in *v1alpha1.I
 		return fmt.Errorf("looking for outbox %s: %w", key.Name, err)
 	}
 	p.created.forget(key)
-	p.admit(ob, in)
+	p.classifyOutbox(ob, in)
 	return nil
 }
 
-// admit decides whether an object is the outbox of an intent, or another object that has taken
+// classifyOutbox decides whether an object is the outbox of an intent, or another object that has taken
 // its name (I3).
-func (p *pass) admit(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
+func (p *reconciliation) classifyOutbox(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
 	if outbox.MatchesIntent(ob, p.item, in) {
 		p.facts.Outboxes[in.OutboxName] = ob
 		return

@@ -20,9 +20,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// triesToCommit is how often a triggered pass tries to commit the transition of one item. It
+// maxCommitAttempts is how often a triggered pass tries to commit the transition of one item. It
 // loses a race whenever somebody else writes the item, even if a person only changes the title.
-const triesToCommit = 4
+const maxCommitAttempts = 4
 
 // Committed is an item whose transition a triggered pass has committed.
 type Committed struct {
@@ -50,7 +50,7 @@ type Pass struct {
 // the two writes, and only the winner counts the item. When ctx ends, the pass stops before its
 // next request. What it has committed stays, and the schedule does the rest.
 func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, error) {
-	due, err := r.due(ctx, namespace)
+	due, err := r.listDueItems(ctx, namespace)
 	if err != nil {
 		return Pass{}, err
 	}
@@ -63,7 +63,7 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 	for range min(workers, len(due)) {
 		group.Go(func() {
 			for key := range next {
-				committed, err := r.processDue(ctx, key)
+				committed, err := r.processDueItem(ctx, key)
 				mu.Lock()
 				switch {
 				case err != nil:
@@ -76,7 +76,7 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 			}
 		})
 	}
-	err = feed(ctx, next, due)
+	err = sendKeys(ctx, next, due)
 	group.Wait()
 	if err == nil && len(out.Failed) > 0 {
 		err = context.Cause(ctx) // Items may have failed because the caller has gone.
@@ -86,8 +86,8 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 	return out, err
 }
 
-// feed sends all keys to next, until ctx ends.
-func feed(ctx context.Context, next chan<- types.NamespacedName, keys []types.NamespacedName) error {
+// sendKeys sends all keys to next, until ctx ends.
+func sendKeys(ctx context.Context, next chan<- types.NamespacedName, keys []types.NamespacedName) error {
 	defer close(next)
 	for _, key := range keys {
 		select {
@@ -99,8 +99,8 @@ func feed(ctx context.Context, next chan<- types.NamespacedName, keys []types.Na
 	return ctx.Err()
 }
 
-// due returns the items that have a transition to commit, the longest overdue first.
-func (r *Reconciler) due(ctx context.Context, namespace string) ([]types.NamespacedName, error) {
+// listDueItems returns the items that have a transition to commit, the longest overdue first.
+func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]types.NamespacedName, error) {
 	var list v1alpha1.WorkItemList
 	if err := r.client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing WorkItems: %w", err)
@@ -121,14 +121,14 @@ func (r *Reconciler) due(ctx context.Context, namespace string) ([]types.Namespa
 	return keys, nil
 }
 
-// processDue makes a pass over one item. It returns nil if somebody else has committed the
+// processDueItem makes a pass over one item. It returns nil if somebody else has committed the
 // transition, or if the item is no longer due.
-func (r *Reconciler) processDue(ctx context.Context, key types.NamespacedName) (*Committed, error) {
-	done, err := r.turns.take(ctx, key)
+func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedName) (*Committed, error) {
+	unlock, err := r.locks.lock(ctx, key)
 	if err != nil {
 		return nil, err
 	}
-	defer done()
+	defer unlock()
 	// The timeout begins after the wait for the turn. Otherwise items would fail only because
 	// many callers wait.
 	ctx, stop := context.WithTimeout(ctx, kube.PassTimeout)
@@ -137,24 +137,24 @@ func (r *Reconciler) processDue(ctx context.Context, key types.NamespacedName) (
 	if err := r.client.Get(ctx, key, item); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if r.known.Behind(item, r.clock.Now()) {
+	if r.versions.Behind(item, r.clock.Now()) {
 		return nil, nil // This process has just written it, or lost a race for it.
 	}
-	for try := 1; ; try++ {
+	for attempt := 1; ; attempt++ {
 		now := r.clock.Now()
 		if item.DeletionTimestamp != nil || len(lifecycle.Evaluate(item, nil, now).Fired) == 0 {
 			return nil, nil
 		}
-		p := &pass{Reconciler: r, item: item, now: now}
+		p := &reconciliation{Reconciler: r, item: item, now: now}
 		_, err := p.run(ctx)
 		switch {
 		case p.transitioned:
-			return p.outcome(ctx, err), nil
-		case !lostRace(err):
+			return p.committedResult(ctx, err), nil
+		case !isLostRace(err):
 			return nil, err
 		}
-		r.lost(ctx, item, err)
-		if try == triesToCommit {
+		r.recordLostRace(ctx, item, err)
+		if attempt == maxCommitAttempts {
 			return nil, err
 		}
 		if err := r.api.Get(ctx, key, item); err != nil {
@@ -163,10 +163,10 @@ func (r *Reconciler) processDue(ctx context.Context, key types.NamespacedName) (
 	}
 }
 
-// outcome is the result of a pass that has committed a transition. An error after that does not
+// committedResult is the result of a pass that has committed a transition. An error after that does not
 // undo the transition: the schedule goes on from there.
-func (p *pass) outcome(ctx context.Context, err error) *Committed {
-	if err != nil && !lostRace(err) {
+func (p *reconciliation) committedResult(ctx context.Context, err error) *Committed {
+	if err != nil && !isLostRace(err) {
 		logf.FromContext(ctx).V(1).Info("Triggered pass committed a transition but could not finish", "workItem", p.item.Name, "cause", err.Error())
 	}
 	out := &Committed{Key: client.ObjectKeyFromObject(p.item), UID: p.item.UID}
@@ -177,30 +177,30 @@ func (p *pass) outcome(ctx context.Context, err error) *Committed {
 	return out
 }
 
-// watchEvery is how often the cache is checked for notifications that have ended.
-const watchEvery = 50 * time.Millisecond
+// awaitPollInterval is how often the cache is checked for notifications that have ended.
+const awaitPollInterval = 50 * time.Millisecond
 
 // AwaitEnds waits until every notification of these transitions has ended, or until ctx ends.
 // It returns the items that have a notification that was not sent.
 func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []types.NamespacedName {
-	open := slices.Clone(committed)
+	pending := slices.Clone(committed)
 	var failed []types.NamespacedName
 	for {
-		var still []Committed
-		for _, c := range open {
-			switch ended, sent := r.ended(ctx, c); {
-			case !ended:
-				still = append(still, c)
+		var stillPending []Committed
+		for _, c := range pending {
+			switch finished, sent := r.checkFinished(ctx, c); {
+			case !finished:
+				stillPending = append(stillPending, c)
 			case !sent:
 				failed = append(failed, c.Key)
 			}
 		}
-		open = still
-		if len(open) == 0 || !r.sleep(ctx, watchEvery) {
+		pending = stillPending
+		if len(pending) == 0 || !r.sleep(ctx, awaitPollInterval) {
 			break
 		}
 	}
-	for _, c := range open {
+	for _, c := range pending {
 		failed = append(failed, c.Key)
 	}
 	slices.SortFunc(failed, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
@@ -219,16 +219,16 @@ func (r *Reconciler) sleep(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// ended tells whether all notifications of a transition have ended, and whether all of them
+// checkFinished tells whether all notifications of a transition have ended, and whether all of them
 // were sent. It looks at the cache.
-func (r *Reconciler) ended(ctx context.Context, c Committed) (ended, sent bool) {
+func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, sent bool) {
 	item := &v1alpha1.WorkItem{}
 	if err := r.client.Get(ctx, c.Key, item); err != nil || item.UID != c.UID {
 		return client.IgnoreNotFound(err) == nil, false
 	}
 	sent = true
 	for _, name := range c.Outboxes {
-		phase := r.phase(ctx, item, name)
+		phase := r.notificationPhase(ctx, item, name)
 		if lifecycle.IsPending(phase) {
 			return false, false
 		}
@@ -237,9 +237,9 @@ func (r *Reconciler) ended(ctx context.Context, c Committed) (ended, sent bool) 
 	return true, sent
 }
 
-// phase is the phase of a notification: that of its outbox, or that of the item if the outbox
+// notificationPhase is the phase of a notification: that of its outbox, or that of the item if the outbox
 // is deleted.
-func (r *Reconciler) phase(ctx context.Context, item *v1alpha1.WorkItem, name string) v1alpha1.NotificationPhase {
+func (r *Reconciler) notificationPhase(ctx context.Context, item *v1alpha1.WorkItem, name string) v1alpha1.NotificationPhase {
 	in := item.Status.Notification(name)
 	if in == nil {
 		return v1alpha1.NotificationRecorded // The cache does not have the transition yet.

@@ -30,7 +30,7 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			return metrics.Silence{}
 		}
 		out := metrics.Silence{MissingProvider: map[string]int{}, Items: map[metrics.Unheard]int{}, Oldest: map[metrics.Waiting]time.Duration{}}
-		around := surroundings{reader: reader}
+		related := relatedObjects{reader: reader}
 		now := clk.Now()
 		for i := range items.Items {
 			item := &items.Items[i]
@@ -38,40 +38,40 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			if c != nil && c.Reason == v1alpha1.ReasonNotTold {
 				out.MissingProvider[item.Namespace]++
 			}
-			silence := diagnosis.Diagnose(item, around.of(ctx, item), now)
-			if silence.Undelivered != "" {
-				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(silence.Undelivered)}]++
+			diagnosed := diagnosis.Diagnose(item, related.lookupFor(ctx, item), now)
+			if diagnosed.Undelivered != "" {
+				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(diagnosed.Undelivered)}]++
 			}
-			for _, wait := range silence.Waits {
+			for _, wait := range diagnosed.Waits {
 				key := metrics.Waiting{Namespace: item.Namespace, Provider: wait.Provider, Reason: string(wait.Obstacle)}
 				out.Oldest[key] = max(out.Oldest[key], now.Sub(wait.Since))
 			}
 		}
-		if around.err != nil {
+		if related.err != nil {
 			return metrics.Silence{} // Without providers, all of them would seem to be missing.
 		}
 		return out
 	}}
 }
 
-// surroundings are the outboxes and providers of all namespaces. They are listed when the first one is asked for:
+// relatedObjects are the outboxes and providers of all namespaces. They are listed when the first one is asked for:
 // mostly nobody waits.
-type surroundings struct {
+type relatedObjects struct {
 	reader    client.Reader
 	err       error
 	outboxes  map[types.NamespacedName]*v1alpha1.NotificationOutbox
 	providers map[types.NamespacedName]*v1alpha1.NotificationProvider
 }
 
-// of returns what is around an item. Whether a provider of another namespace is shared with its own, the item says.
-func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Lookup {
+// lookupFor returns what is around an item. Whether a provider of another namespace is shared with its own, the item says.
+func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Lookup {
 	return diagnosis.Lookup{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {
-			s.list(ctx)
+			s.load(ctx)
 			return s.outboxes[types.NamespacedName{Namespace: item.Namespace, Name: name}]
 		},
 		Provider: func(name string) *v1alpha1.NotificationProvider {
-			s.list(ctx)
+			s.load(ctx)
 			provider := s.providers[apiutil.ProviderKey(item.Namespace, name)]
 			if provider == nil || !apiutil.IsCrossNamespace(item.Namespace, name) {
 				return provider
@@ -85,7 +85,7 @@ func (s *surroundings) of(ctx context.Context, item *v1alpha1.WorkItem) diagnosi
 	}
 }
 
-func (s *surroundings) list(ctx context.Context) {
+func (s *relatedObjects) load(ctx context.Context) {
 	if s.outboxes != nil {
 		return
 	}

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// missingGracePeriod is how long a provider may be missing before the operator complains. An item and
+// its provider are often applied together, in either order.
+const missingGracePeriod = 5 * time.Second
+
+// missingProviders remembers since when the providers that an item names are missing. Its zero value is
+// ready to use.
+type missingProviders struct {
+	mu    sync.Mutex
+	since map[types.NamespacedName]map[string]time.Time
+}
+
+// update notes which providers of an item are missing. It returns those that have been missing
+// for missingGracePeriod, sorted, and the time at which the next one will have been; zero if there is
+// none. known tells that the item's status is already about this version of the spec. Then a
+// provider that this process looks for the first time counts as missing at once.
+func (a *missingProviders) update(item types.NamespacedName, missing []string, isReported bool, now time.Time) (expired []string, next time.Time) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if len(missing) == 0 {
+		delete(a.since, item)
+		return nil, time.Time{}
+	}
+	since := map[string]time.Time{}
+	for _, name := range missing {
+		at, isTracked := a.since[item][name]
+		if !isTracked {
+			at = now
+			if isReported {
+				at = now.Add(-missingGracePeriod)
+			}
+		}
+		since[name] = at
+		if deadline := at.Add(missingGracePeriod); !now.Before(deadline) {
+			expired = append(expired, name)
+		} else if next.IsZero() || deadline.Before(next) {
+			next = deadline
+		}
+	}
+	if a.since == nil {
+		a.since = map[types.NamespacedName]map[string]time.Time{}
+	}
+	a.since[item] = since
+	slices.Sort(expired)
+	return expired, next
+}
+
+func (a *missingProviders) forget(item types.NamespacedName) { a.update(item, nil, false, time.Time{}) }
+
+// reportMissingProviders decides which of the missing providers the status mentions.
+func (p *reconciliation) reportMissingProviders() {
+	var missing []string
+	for name := range p.facts.MissingProviders {
+		missing = append(missing, name)
+	}
+	c := meta.FindStatusCondition(p.item.Status.Conditions, v1alpha1.ConditionProviderMissing)
+	isReported := c != nil && c.ObservedGeneration == p.item.Generation
+	var next time.Time
+	p.facts.ReportedMissing, next = p.missing.update(client.ObjectKeyFromObject(p.item), missing, isReported, p.now)
+	p.requeueBy(next)
+}

@@ -23,13 +23,13 @@ import (
 )
 
 const (
-	// backlogInterval is how often the notifications that wait are counted. That reads the cache alone.
+	// backlogInterval is how often waiting notifications are counted. Counting only reads the cache.
 	backlogInterval = 15 * time.Second
-	// backlogMinAge is how long a notification waits before it counts.
+	// backlogMinAge is the age at which an unfinished outbox counts as waiting.
 	backlogMinAge = 15 * time.Second
 )
 
-// backlog counts the notifications that wait for each provider.
+// backlog counts the waiting notifications of each provider.
 type backlog struct {
 	reader    client.Reader
 	providers *sharing.Providers
@@ -38,8 +38,8 @@ type backlog struct {
 
 	mu     sync.Mutex
 	counts map[types.NamespacedName]*v1alpha1.ProviderWaiting
-	// needsUpdate has the providers whose status is to be written. Every other pass leaves the count alone: each
-	// replica counts at another moment, and would undo what the other one has just written.
+	// needsUpdate holds the providers whose status.waiting should be updated. All other reconciliations keep the stored
+	// value: replicas count at different times and would otherwise overwrite each other.
 	needsUpdate map[types.NamespacedName]bool
 }
 
@@ -66,7 +66,7 @@ func (b *backlog) Start(ctx context.Context) error {
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
 func (*backlog) NeedLeaderElection() bool { return false }
 
-// refresh counts, and has those providers looked at whose status says something else.
+// refresh recounts the waiting notifications and enqueues the providers whose status is out of date.
 func (b *backlog) refresh(ctx context.Context) error {
 	var outboxes v1alpha1.NotificationOutboxList
 	if err := b.reader.List(ctx, &outboxes, client.UnsafeDisableDeepCopy); err != nil {
@@ -114,8 +114,8 @@ func (b *backlog) refresh(ctx context.Context) error {
 	return nil
 }
 
-// providerKeyOf is the provider of an outbox. An outbox of another namespace does not wait for one that is not shared
-// with it.
+// providerKeyOf returns the key of an outbox's provider. ok is false if the provider is in another namespace and is not
+// known to be shared with the outbox's namespace.
 func (b *backlog) providerKeyOf(ctx context.Context, ob *v1alpha1.NotificationOutbox) (key types.NamespacedName, ok bool) {
 	if apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
 		p, err := b.providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
@@ -126,7 +126,7 @@ func (b *backlog) providerKeyOf(ctx context.Context, ob *v1alpha1.NotificationOu
 	return apiutil.ProviderKey(ob.Namespace, ob.Spec.ProviderName), ok
 }
 
-// takeWaitingStatus is what the status of a provider has to say.
+// takeWaitingStatus returns the value for status.waiting and clears the provider's needsUpdate flag.
 func (b *backlog) takeWaitingStatus(p *v1alpha1.NotificationProvider, now time.Time) *v1alpha1.ProviderWaiting {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -138,8 +138,8 @@ func (b *backlog) takeWaitingStatus(p *v1alpha1.NotificationProvider, now time.T
 	return computeWaitingStatus(p, b.counts[key], now)
 }
 
-// computeWaitingStatus is what the status of a provider says about a count. It stays as it is until it is wrong by more
-// than a quarter, or its time is over.
+// computeWaitingStatus returns status.waiting for a count. It keeps the stored value until that is off by more than 25%
+// or its estimated end has passed.
 func computeWaitingStatus(p *v1alpha1.NotificationProvider, count *v1alpha1.ProviderWaiting, now time.Time) *v1alpha1.ProviderWaiting {
 	reported := p.Status.Waiting
 	if count == nil {

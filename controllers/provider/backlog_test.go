@@ -19,8 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The status of a provider says about how many notifications wait, and how long that takes at the pace of
-// its service. A replica that counts a little later changes nothing.
+// The status reports the approximate number of waiting notifications and when the rate limit will have let them
+// through. A replica that counts slightly later leaves the status unchanged.
 func TestStatusReportsTheBacklog(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
@@ -61,7 +61,7 @@ func TestStatusReportsTheBacklog(t *testing.T) {
 			t.Errorf("%d wait, and the status says %d, want %d", count, got.Notifications, reported)
 		}
 	}
-	other := newBacklog(nil, nil, clocktesting.NewFakeClock(now)) // It has not counted since.
+	other := newBacklog(nil, nil, clocktesting.NewFakeClock(now)) // This replica has not counted yet.
 	if got := other.takeWaitingStatus(slack, now); got != slack.Status.Waiting || computeWaitingStatus(slack, nil, now) != nil || b.takeWaitingStatus(hook, now) != nil {
 		t.Errorf("another replica says %v", got)
 	}

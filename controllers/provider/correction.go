@@ -10,11 +10,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// maxRetryNowBytes is how many bytes of the annotation workitem.dev/retry-now are stored.
+// maxRetryNowBytes limits how much of the workitem.dev/retry-now annotation is stored in the status.
 const maxRetryNowBytes = 1024
 
-// observeCorrection returns what calls to the provider depend on at this time, and when it was last
-// corrected.
+// observeCorrection returns status.correction: the configuration that requests to the provider currently depend on, and
+// the time of its last change.
 func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 	last := f.lastCorrection()
 	observed := &v1alpha1.ProviderCorrection{
@@ -24,9 +24,9 @@ func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 		observed.Secrets = last.Secrets // The versions are known only when all Secrets can be read.
 	}
 	if observed.RetryNow == "" {
-		observed.RetryNow = last.RetryNow // Removing the annotation asks for nothing.
+		observed.RetryNow = last.RetryNow // Removing the annotation does not request a retry.
 	}
-	// A call has already used these Secrets and was refused, so they do not correct anything.
+	// Secrets that the receiver has already rejected do not count as a fix.
 	isAlreadyRejected := f.Pause != nil && f.Pause.Generation == observed.Generation && f.Pause.Secrets == observed.Secrets
 	if observed.Generation != last.Generation || observed.RetryNow != last.RetryNow || (observed.Secrets != last.Secrets && !isAlreadyRejected) {
 		observed.Time = providerhealth.NextCorrection(f.Provider, f.Now)
@@ -34,9 +34,9 @@ func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 	return observed
 }
 
-// lastCorrection returns what the status says was seen last. A status from an older version has no
-// correction. Then it is derived from the other fields, and what they do not say counts as
-// unchanged. So neither a start nor an upgrade counts as a correction.
+// lastCorrection returns the previously observed configuration. If the status has none, it is derived from the other
+// fields, and anything that they do not record counts as unchanged. So neither a restart nor an upgrade counts as a
+// configuration change.
 func (f Facts) lastCorrection() v1alpha1.ProviderCorrection {
 	switch st := &f.Provider.Status; {
 	case st.Correction != nil:

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// What somebody changes is a correction. A start, an upgrade, and what nobody changed are none.
+// Only a user's change counts as a configuration change. A restart or an upgrade does not.
 func TestNextDetectsConfigurationChanges(t *testing.T) {
 	t.Parallel()
 	seen := v1alpha1.ProviderCorrection{Generation: 3, Secrets: "s@1", RetryNow: "monday"}
@@ -65,7 +65,7 @@ func setRetryNow(p *v1alpha1.NotificationProvider, value string) {
 	p.Annotations = map[string]string{v1alpha1.AnnotationRetryNow: value}
 }
 
-// A correction ends whatever pause there was, in the same status.
+// A configuration change ends any kind of pause in the same status update.
 func TestConfigurationChangeEndsThePause(t *testing.T) {
 	t.Parallel()
 	for _, reason := range []string{outcome.ReasonForbidden, outcome.ReasonEndpointGone, v1alpha1.ReasonRefusesAll, outcome.ReasonRateLimited} {

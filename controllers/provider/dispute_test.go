@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// During a rolling update a replica of an older version finds a provider Ready that it knows
-// no reason against, and drops what it does not know. The two must not write as fast as they can.
+// During a rolling update, an older replica drops status.correction and marks the provider Ready because it does not
+// know the pause reason. The two replicas must not enter a write loop.
 func TestBacksOffWhenAnOlderVersionDropsTheCorrection(t *testing.T) {
 	t.Parallel()
 	hook := wrappers.MakeProvider("hook", "ops").Obj()

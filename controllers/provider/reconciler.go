@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package provider reconciles NotificationProviders. Their status says whether they can be
-// called, why not, and which guarantee they give.
+// Package provider reconciles NotificationProviders. Their status reports whether they are ready to send, the reason if
+// they are not, and their delivery guarantee.
 //
-// Only this package writes NotificationProvider.status. The dispatcher tells it about the
-// answers of providers through providerstate.Store.
+// Only this package writes NotificationProvider.status. The dispatcher passes on what it learns from receivers'
+// responses through providerstate.Store.
 package provider
 
 import (
@@ -40,14 +40,13 @@ import (
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get
 
 const (
-	// secretPollInterval is how often the operator reads a Secret that a provider waits for.
+	// secretPollInterval is how often the controller rereads Secrets while a provider is waiting for them to change.
 	secretPollInterval = 2 * time.Second
-	// slowSecretPollInterval is how often it does so after slowSecretPollAfter.
+	// slowSecretPollInterval replaces secretPollInterval after slowSecretPollAfter.
 	slowSecretPollInterval = 30 * time.Second
-	// slowSecretPollAfter is how long it reads at secretPollInterval.
+	// slowSecretPollAfter is how long the controller polls at secretPollInterval.
 	slowSecretPollAfter = 10 * time.Minute
-	// staleRetry is the pause before a provider is processed whose newer version is not in the
-	// cache yet.
+	// staleRetry is the requeue delay when the cached provider is stale.
 	staleRetry = kube.ConflictFor
 	workers    = 4
 )
@@ -80,7 +79,7 @@ func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver,
 	}
 }
 
-// SetupWithManager adds the reconciler and its watches to a manager.
+// SetupWithManager registers the reconciler and its watches with a manager.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	if err := mgr.Add(r.backlog); err != nil {
 		return fmt.Errorf("adding the count of what waits: %w", err)
@@ -94,7 +93,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Complete(r)
 }
 
-// Reconcile brings the status of one provider up to date.
+// Reconcile updates the status of one provider.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	provider := &v1alpha1.NotificationProvider{}
 	if err := r.client.Get(ctx, req.NamespacedName, provider); err != nil {
@@ -117,7 +116,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, fmt.Errorf("reconciling NotificationProvider: %w", err)
 	}
 	if err := providers.Check(provider); err != nil && problem == nil {
-		// What was rendered before goes on: it needs no expression.
+		// Outboxes that are already rendered do not need the expression and are still sent.
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
 	learned := r.pauses.Known(provider)
@@ -168,9 +167,8 @@ func (r *Reconciler) handleWriteError(ctx context.Context, provider *v1alpha1.No
 	return ctrl.Result{}, fmt.Errorf("reconciling NotificationProvider: %w", err)
 }
 
-// requeueResult returns when the provider has to be processed again. That is soon while a corrected
-// Secret would make a difference, at the end of a pause that the provider asked for, and
-// otherwise never.
+// requeueResult returns when to requeue the provider: at the next poll while a changed Secret could help, at the end of
+// a pause that the receiver requested, and otherwise never.
 func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus) ctrl.Result {
 	pause, result := status.Pause, ctrl.Result{}
 	needsFix := pause != nil && providerhealth.NeedsFix(pause)
@@ -190,7 +188,7 @@ func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, fact
 	return result
 }
 
-// nextSecretPoll returns when to read a Secret again that a provider waits for.
+// nextSecretPoll returns the delay until the provider's Secrets are read again.
 func (r *Reconciler) nextSecretPoll(uid types.UID, now time.Time) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -205,7 +203,7 @@ func (r *Reconciler) nextSecretPoll(uid types.UID, now time.Time) time.Duration 
 	return secretPollInterval
 }
 
-// trackUID remembers the UID of a provider, and forgets a deleted one that had the same name.
+// trackUID records a provider's UID and discards the state of a deleted provider with the same name.
 func (r *Reconciler) trackUID(key types.NamespacedName, uid types.UID) {
 	r.mu.Lock()
 	old, ok := r.uids[key]

@@ -25,7 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// newReconciler returns a Reconciler for an API server that has a provider, with what it works on.
+// newReconciler returns a Reconciler and its dependencies, with a fake client that holds the given provider.
 func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider.Reconciler, client.Client, *clocktesting.FakeClock, *providerstate.Store) {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -37,8 +37,8 @@ func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider
 	return provider.New(api, sharing.New(api, nil, nil), endpoint.NewResolver(api, clk, nil, "test"), pauses, clk), api, clk, pauses
 }
 
-// Nothing is kept of a provider that is gone, even if another one had its name before anybody
-// looked: neither what its answers said nor a sender with its secrets.
+// A deleted provider's state, including its pause and its sender's credentials, is discarded even if the provider is
+// recreated before the next reconciliation.
 func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 	t.Parallel()
 	old := wrappers.MakeProvider("hook", "ops").Obj()
@@ -67,8 +67,7 @@ func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 	}
 }
 
-// Only a change of the spec helps a provider with a broken expression, and that is an event: nobody
-// has to look again and again.
+// Only a spec change can fix an invalid expression, and that causes a watch event, so polling is unnecessary.
 func TestInvalidExpressionIsNotRequeued(t *testing.T) {
 	t.Parallel()
 	hook := wrappers.MakeProvider("hook", "ops").Obj()

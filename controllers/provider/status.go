@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// Facts is everything that the status of a provider depends on.
+// Facts holds the inputs from which a provider's status is computed.
 type Facts struct {
 	// Provider is the provider as it was read.
 	Provider *v1alpha1.NotificationProvider
@@ -29,12 +29,12 @@ type Facts struct {
 	Secrets string
 	// Failed is an event for which the provider's expression failed; nil if none is known.
 	Failed *providerstate.ExpressionFailure
-	// Problem is why it cannot be called; nil if it can.
+	// Problem is the reason why the provider cannot send; nil if it can.
 	Problem *endpoint.Problem
-	// Waiting is what its status says about notifications that wait; nil if none does.
+	// Waiting is the value for status.waiting; nil if no notification is waiting.
 	Waiting *v1alpha1.ProviderWaiting
-	// Remembered is the correction that this replica last saw in the status; nil if it never
-	// saw one. A replica of an older version may have dropped it.
+	// Remembered is the last status.correction that this replica saw; nil if it saw none. A replica of an older version
+	// may have dropped the field from the status.
 	Remembered *v1alpha1.ProviderCorrection
 }
 
@@ -54,8 +54,8 @@ func Next(f Facts) v1alpha1.NotificationProviderStatus {
 	return st
 }
 
-// shouldKeepPause tells whether a pause goes on. A pause that the provider asked for ends at its time.
-// Any other pause ends with a correction, or with a call that the provider accepts.
+// shouldKeepPause reports whether a pause remains in effect. A pause that the receiver requested expires. Any other
+// pause ends with a configuration change or an accepted request.
 func shouldKeepPause(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 	if f.Pause == nil {
 		return false
@@ -68,14 +68,13 @@ func shouldKeepPause(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 	return providerhealth.IsPauseInForce(f.Pause, corrected, f.Now)
 }
 
-// computeReadiness returns the condition Ready. If it is False, kind is the condition that comes with
-// it: Reconciling or Stalled.
+// computeReadiness returns the Ready condition. If it is False, abnormalType is the accompanying condition type:
+// Reconciling or Stalled.
 func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, abnormalType string) {
 	ready = metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse}
 	switch {
 	case f.Provider.Spec.Suspend:
-		// The provider is suspended as requested. Tools that wait for Ready must not wait for
-		// ever.
+		// Suspension is the desired state, so tools that wait for Ready must not block on it.
 		ready.Status, ready.Reason = metav1.ConditionTrue, v1alpha1.ReasonSuspended
 		ready.Message = "spec.suspend is set: nothing is sent, and nothing is lost"
 		return ready, ""
@@ -91,7 +90,7 @@ func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Cond
 	}
 	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider can be called"
 	if c, invalid := quietHoursCondition(f); invalid {
-		// It is Ready, since people are told; kubectl get shows the reason.
+		// The provider stays Ready because notifications are still sent. kubectl get shows the reason.
 		ready.Reason, ready.Message = v1alpha1.ReasonQuietHoursInvalid, "the provider can be called, but "+c.Message
 	}
 	return ready, ""
@@ -129,7 +128,7 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 	}
 }
 
-// quietHoursCondition returns the condition QuietHoursInvalid; invalid tells whether the provider has it.
+// quietHoursCondition returns the QuietHoursInvalid condition and whether it applies to the provider.
 func quietHoursCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
 	hours, err := quiethours.Read(f.Provider.Spec.Quiet)

@@ -94,7 +94,7 @@ func TestNext(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			tc.facts.Now = noon.Add(300 * time.Millisecond)
-			// What an earlier look left behind must not survive.
+			// Stale conditions from an earlier reconciliation must be removed.
 			for _, kind := range []string{"Reconciling", "Stalled"} {
 				tc.facts.Provider.Status.Conditions = append(tc.facts.Provider.Status.Conditions, metav1.Condition{Type: kind, Status: metav1.ConditionTrue, Reason: "Old"})
 			}
@@ -121,7 +121,7 @@ func TestNext(t *testing.T) {
 			if diff := cmp.Diff(before, tc.facts.Provider); diff != "" {
 				t.Errorf("Next changed the provider:\n%s", diff)
 			}
-			// I10: the same facts once more are nothing to write.
+			// I10: the same facts must not cause another write.
 			again := tc.facts
 			again.Provider = tc.facts.Provider.DeepCopy()
 			again.Provider.Status = st
@@ -133,8 +133,7 @@ func TestNext(t *testing.T) {
 	}
 }
 
-// The condition appears with the first event that fails, and stays until the spec changes. The
-// provider is Ready all the while.
+// The condition is set by the first failed event and remains until the spec changes. The provider stays Ready.
 func TestExpressionFailureIsReported(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("hook", "ops").Generation(3).Obj()
@@ -186,7 +185,7 @@ func TestInvalidQuietHoursAreReported(t *testing.T) {
 		if got != tc.want || !meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionReady) {
 			t.Errorf("%s: got %q, want %q; conditions %+v", name, got, tc.want, p.Status.Conditions)
 		}
-		// It is what kubectl get shows.
+		// kubectl get shows the reason of the Ready condition.
 		reason := v1alpha1.ReasonReconciled
 		if tc.want != "" {
 			reason = v1alpha1.ReasonQuietHoursInvalid

@@ -30,8 +30,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
 
-// commitStatus writes a status and announces what it committed. The write carries the resourceVersion
-// that was read (I1).
+// commitStatus writes the planned status and reports it in logs, metrics and Events. The update carries the
+// resourceVersion that was read (I1).
 func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) error {
 	before := p.item
 	item := before.DeepCopy()
@@ -50,7 +50,7 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	return nil
 }
 
-// recordFiredIntents notes the intents that this pass has added to the item.
+// recordFiredIntents records the intents that the last status write added.
 func (p *reconciliation) recordFiredIntents(before *v1alpha1.WorkItem) {
 	p.transitioned = p.transitioned || len(p.decision.Fired) > 0
 	for _, in := range p.item.Status.Notifications {
@@ -60,11 +60,11 @@ func (p *reconciliation) recordFiredIntents(before *v1alpha1.WorkItem) {
 	}
 }
 
-// isLostRace tells whether an error means that somebody else changed or deleted the item first.
-// The caller then has to decide again.
+// isLostRace reports whether err means that another client updated or deleted the item first. The caller must then
+// evaluate the item again.
 func isLostRace(err error) bool { return apierrors.IsConflict(err) || apierrors.IsNotFound(err) }
 
-// recordLostRace notes a lost race, which is not an error.
+// recordLostRace logs a lost race, which is not an error. After a conflict it marks the cached item as stale.
 func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem, err error) {
 	logf.FromContext(ctx).V(1).Info("WorkItem changed meanwhile, deciding again", "cause", err.Error())
 	if apierrors.IsConflict(err) {
@@ -88,12 +88,12 @@ func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 	return nil
 }
 
-// createOutbox makes the outbox of an intent, unless it exists.
+// createOutbox creates the outbox for an intent unless it already exists.
 func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) error {
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: in.OutboxName}
 	if p.created.isRecent(key, p.now) {
 		p.requeueBy(p.now.Add(createdTTL))
-		return nil // This process has created it, but the cache does not have it yet.
+		return nil // This process created it, but it is not in the cache yet.
 	}
 	if rejection, until, isRejected := p.rejections.Standing(key, p.now); isRejected {
 		p.facts.CreateErrors[in.OutboxName] = rejection
@@ -109,8 +109,8 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		return err
 	}
 	if provider.Check(target) != nil {
-		// A replica of the version that knows the type makes the outbox, or this one does once the
-		// expression is corrected: see providerAvailabilityChanged. Until then nothing is read for it.
+		// A replica whose version supports the provider type creates the outbox, or this one does once the expression
+		// is fixed (see providerAvailabilityChanged). Until then, avoid reading from the API server.
 		p.requeueBy(p.now.Add(rejectedRetry))
 		return nil //nolint:nilerr // The provider's status has the error.
 	}
@@ -148,8 +148,8 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 	return fmt.Errorf("creating outbox %s: %w", key.Name, err)
 }
 
-// buildEvent is the event of an intent. If that refers to earlier messages, told is who got the last of them, and
-// replyTo is what the provider calls the first of those that went there.
+// buildEvent returns the event for an intent. For a follow-up, recipient is the recipient of the most recent message
+// that it refers to, and replyTo is the provider's ID for the first of those messages that went to that recipient.
 func (p *reconciliation) buildEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, recipient v1alpha1.Recipient) {
 	event = message.Of(item, in)
 	if !intent.IsFollowUp(in.Transition) {
@@ -178,10 +178,10 @@ func (p *reconciliation) buildEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent
 	return event, replyTo, recipient
 }
 
-// getCurrentItem is the item that an outbox is rendered from; nil if the intent is no longer open. It
-// is the item that this pass has committed, or else the one that the API server has. An item
-// from the cache may be too old: its notification may have ended, and the outbox may be
-// deleted. Creating that outbox again would send it again (I9, I10).
+// getCurrentItem returns the item to render an outbox from, or nil if the intent is no longer pending or is suppressed.
+// It uses the result of this reconciliation's status write, or else reads from the API server. A cached item may be
+// stale: the notification may have finished and its outbox may have been deleted, so recreating the outbox would send a
+// duplicate (I9, I10).
 func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent) (*v1alpha1.WorkItem, error) {
 	if p.committed {
 		return p.item, nil
@@ -199,8 +199,7 @@ func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent)
 	return live, nil
 }
 
-// reportCommit tells of a committed write. There is one log line for a transition, and an Event for
-// each thing that people want to know.
+// reportCommit emits the log line, metrics and Events for a successful status write.
 func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.WorkItem, d lifecycle.Decision) {
 	log := logf.FromContext(ctx)
 	after := p.item
@@ -224,7 +223,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordDueTimeMovedEvent(before, after)
 }
 
-// transitionDelay is how long after the missed due time a transition was committed.
+// transitionDelay returns the time between the missed due time and the commit of the transition.
 func transitionDelay(item *v1alpha1.WorkItem) time.Duration {
 	if item.Status.OverdueTime == nil || item.Status.TransitionTime == nil {
 		return 0

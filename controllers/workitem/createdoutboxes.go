@@ -10,16 +10,16 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// createdTTL is how long a created outbox may take to appear in the cache. After that, this
-// process looks for it as if it had not created it.
+// createdTTL is how long a new outbox may take to appear in the cache. After that, the controller no longer assumes
+// that it exists.
 const createdTTL = 30 * time.Second
 
-// createdOutboxes remembers the outboxes that this process has created and that may not be in its cache
-// yet. That saves a read, and a create that would fail.
+// createdOutboxes tracks the outboxes that this process created and that may not be in its cache yet. This saves a read
+// and a create request that would fail.
 type createdOutboxes struct {
 	mu        sync.Mutex
 	createdAt map[types.NamespacedName]time.Time
-	// sweepAt is the number of names at which old ones are removed next.
+	// sweepAt is the size above which expired entries are next removed.
 	sweepAt int
 }
 
@@ -36,11 +36,11 @@ func (c *createdOutboxes) add(key types.NamespacedName, now time.Time) {
 				delete(c.createdAt, other)
 			}
 		}
-		c.sweepAt = 2 * len(c.createdAt) // Otherwise each notification of a burst would sweep.
+		c.sweepAt = 2 * len(c.createdAt) // Avoid a sweep for every notification in a burst.
 	}
 }
 
-// minSweepSize is the number of names up to which old ones are never removed.
+// minSweepSize is the size up to which expired entries are not swept.
 const minSweepSize = 4096
 
 func (c *createdOutboxes) isRecent(key types.NamespacedName, now time.Time) bool {

@@ -20,22 +20,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// The actions that the Events of this package name.
+// Event actions.
 const (
 	actionTransition = "Transition"
 	actionRecord     = "RecordOutbox"
 )
 
-// The reasons of Events that no condition has.
+// Event reasons that do not correspond to a condition.
 const (
 	reasonAdded    = "ProviderAdded"
 	reasonDueMoved = "DueTimeMoved"
 	reasonReleased = "AcknowledgementEnded"
 )
 
-// recordTransitionEvents tells of the transitions that this pass has committed. All escalation steps are
-// in one Event: of several Events with the same reason about one version of an item, only the
-// first is kept.
+// recordTransitionEvents emits Events for the committed transitions. All escalation steps share one Event, because only
+// the first Event is kept for each reason and version of an item.
 func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired []lifecycle.Firing) {
 	var steps []string
 	toNotify := 0
@@ -59,7 +58,6 @@ func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired [
 	}
 }
 
-// recordReminderOrRepeatEvent tells of a reminder or a repetition.
 func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f lifecycle.Firing) {
 	prefix, due := "Is due at", item.Spec.DueTime
 	if f.Transition == v1alpha1.TransitionRepeated {
@@ -69,7 +67,8 @@ func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f 
 		"%s %s; providers to notify: %d", prefix, due.UTC().Format(time.RFC3339), len(f.Notify))
 }
 
-// recordAcknowledgementEvent tells that somebody has the item, or does not have it any more.
+// recordAcknowledgementEvent emits an Event when the item is acknowledged, or when an active item's acknowledgement
+// ends.
 func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.WorkItem) {
 	wasAcknowledged, isAcknowledged := intent.IsAcknowledged(before), intent.IsAcknowledged(after)
 	switch {
@@ -82,7 +81,7 @@ func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.Work
 	}
 }
 
-// formatSteps is "step 1", "steps 1 and 2" or "steps 1, 2 and 3".
+// formatSteps returns "step 1", "steps 1 and 2" or "steps 1, 2 and 3".
 func formatSteps(steps []string) string {
 	last := len(steps) - 1
 	if last == 0 {
@@ -91,8 +90,8 @@ func formatSteps(steps []string) string {
 	return "steps " + strings.Join(steps[:last], ", ") + " and " + steps[last]
 }
 
-// recordMissingProviderEvent tells once that the item names a provider that does not exist. It is a warning
-// if somebody was not notified because of that.
+// recordMissingProviderEvent emits an Event when the ProviderMissing condition appears or changes. It is a warning if a
+// notification could not be sent as a result.
 func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before, after *v1alpha1.WorkItem) {
 	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	previous := meta.FindStatusCondition(before.Status.Conditions, v1alpha1.ConditionProviderMissing)
@@ -107,7 +106,7 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
 
-// recordProviderAddedEvent tells which providers are notified because they were added to an overdue item.
+// recordProviderAddedEvent lists the providers that are notified because they were added to an overdue item.
 func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added []lifecycle.Firing) {
 	var names []string
 	for _, f := range added {
@@ -121,8 +120,8 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 	}
 }
 
-// recordDueTimeMovedEvent warns that a completed item has a later due time, and that nobody will be
-// notified. That is so if the item does not say for which due time it was completed.
+// recordDueTimeMovedEvent warns that the due time of a completed item moved later and that no notification will be
+// sent. This happens if the item does not specify which due time it was completed for.
 func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkItem) {
 	previous, current := before.Status.CompletedDueTime, after.Status.CompletedDueTime
 	if previous == nil || current == nil || !current.After(previous.Time) {
@@ -133,16 +132,16 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 		previous.UTC().Format(time.RFC3339), current.UTC().Format(time.RFC3339))
 }
 
-// recordPhaseEvent tells of a change of phase that a user caused.
+// recordPhaseEvent emits an Event for a phase change that a user caused.
 func (p *reconciliation) recordPhaseEvent(item *v1alpha1.WorkItem) {
 	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(item.Status.Phase), actionTransition,
 		"The item is now %s%s", item.Status.Phase, describeCompletion(item))
 }
 
-// maxNoteRunes is how many letters of a person's note an Event has; its whole text may have 1,024 bytes.
+// maxNoteRunes limits the completion note in an Event, whose whole message may be at most 1,024 bytes.
 const maxNoteRunes = 150
 
-// describeCompletion says who completed an item, and the note. The item forgets both when it is opened again.
+// describeCompletion returns who completed the item and their note. Reopening the item removes both from it.
 func describeCompletion(item *v1alpha1.WorkItem) string {
 	completion := item.Spec.Completion
 	if completion == nil || item.Status.Phase != v1alpha1.PhaseCompleted {
@@ -160,7 +159,7 @@ func describeCompletion(item *v1alpha1.WorkItem) string {
 	return text
 }
 
-// recordStalledEvent tells once of a problem that only a person can solve.
+// recordStalledEvent emits one warning for each new problem that needs manual intervention.
 func (p *reconciliation) recordStalledEvent(before, after *v1alpha1.WorkItem) {
 	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionStalled)
 	if current == nil || current.Status != metav1.ConditionTrue {

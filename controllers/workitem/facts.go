@@ -15,9 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// gatherFacts reads everything that the decision depends on. Nearly all of it comes from the cache.
-// It asks the API server only about outboxes that are no longer needed, and about outboxes that
-// contradict an end that was reported.
+// gatherFacts reads the inputs of the lifecycle rules and evaluates the item. It reads from the cache, except for
+// outboxes whose absence must be verified and outboxes that contradict a result in the item's status.
 func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	p.facts = lifecycle.Facts{
 		Item: p.item, Now: p.now,
@@ -43,16 +42,14 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 		if err := p.observeOutbox(ctx, p.api, in); err != nil {
 			return err
 		}
-		// An object that is not the outbox of the intent also proves that there is no such
-		// outbox.
+		// An unrelated object with the same name also proves that the outbox does not exist.
 		p.facts.AbsentOutboxes[in.OutboxName] = p.facts.Outboxes[in.OutboxName] == nil
 	}
 	return nil
 }
 
-// observeIntent looks for the outbox of an intent in the cache. An outbox in the cache may be
-// older than the report of its end. It must not open the intent again: once the outbox is
-// deleted, it would be created, and sent, again (I9, I10).
+// observeIntent reads an intent's outbox from the cache. A cached outbox may predate the result in the item's status.
+// It must not reopen the intent, or the outbox would be recreated and sent again after its deletion (I9, I10).
 func (p *reconciliation) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {
 	if err := p.observeOutbox(ctx, p.client, in); err != nil {
 		return err
@@ -64,7 +61,7 @@ func (p *reconciliation) observeIntent(ctx context.Context, in *v1alpha1.Intent)
 	return p.observeOutbox(ctx, p.api, in)
 }
 
-// observeOutbox looks for the object that has the name of an intent's outbox.
+// observeOutbox reads the object with the intent's outbox name, if any, and adds it to the facts.
 func (p *reconciliation) observeOutbox(ctx context.Context, reader client.Reader, in *v1alpha1.Intent) error {
 	ob := &v1alpha1.NotificationOutbox{}
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: in.OutboxName}
@@ -80,8 +77,7 @@ func (p *reconciliation) observeOutbox(ctx context.Context, reader client.Reader
 	return nil
 }
 
-// classifyOutbox decides whether an object is the outbox of an intent, or another object that has taken
-// its name (I3).
+// classifyOutbox records ob either as the intent's outbox or as an unrelated object with a conflicting name (I3).
 func (p *reconciliation) classifyOutbox(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
 	if outbox.MatchesIntent(ob, p.item, in) {
 		p.facts.Outboxes[in.OutboxName] = ob

@@ -10,15 +10,15 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// itemLocks makes the schedule and the HTTP trigger of one process take turns on each item. The
-// second one then sees what the first one has written, and does not lose a race against it.
-// Between processes, the resourceVersion decides. Its zero value is ready to use.
+// itemLocks serializes the controller and the HTTP trigger of one process for each item, so that the second sees the
+// first one's write instead of conflicting with it. Between processes, the resourceVersion resolves races. The zero
+// value is ready to use.
 type itemLocks struct {
 	mu   sync.Mutex
 	held map[types.NamespacedName]chan struct{}
 }
 
-// lock waits for the turn on an item, or until ctx ends. The caller must call done afterwards.
+// lock blocks until it acquires the item's lock or ctx is done. On success, the caller must call unlock.
 func (t *itemLocks) lock(ctx context.Context, key types.NamespacedName) (unlock func(), err error) {
 	for {
 		t.mu.Lock()

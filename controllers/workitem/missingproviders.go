@@ -15,21 +15,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// missingGracePeriod is how long a provider may be missing before the operator complains. An item and
-// its provider are often applied together, in either order.
+// missingGracePeriod is how long a provider may be missing before the status reports it. An item and its provider are
+// often applied together, in either order.
 const missingGracePeriod = 5 * time.Second
 
-// missingProviders remembers since when the providers that an item names are missing. Its zero value is
-// ready to use.
+// missingProviders tracks, for each item, since when its providers have been missing. The zero value is ready to use.
 type missingProviders struct {
 	mu    sync.Mutex
 	since map[types.NamespacedName]map[string]time.Time
 }
 
-// update notes which providers of an item are missing. It returns those that have been missing
-// for missingGracePeriod, sorted, and the time at which the next one will have been; zero if there is
-// none. known tells that the item's status is already about this version of the spec. Then a
-// provider that this process looks for the first time counts as missing at once.
+// update records which of an item's providers are missing. It returns the sorted names of those whose grace period has
+// expired, and the time of the next expiry, or zero if there is none. If isReported is true, the status already reports
+// missing providers for this generation, so a provider that this process has not tracked yet gets no grace period.
 func (a *missingProviders) update(item types.NamespacedName, missing []string, isReported bool, now time.Time) (expired []string, next time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -63,7 +61,7 @@ func (a *missingProviders) update(item types.NamespacedName, missing []string, i
 
 func (a *missingProviders) forget(item types.NamespacedName) { a.update(item, nil, false, time.Time{}) }
 
-// reportMissingProviders decides which of the missing providers the status mentions.
+// reportMissingProviders selects the missing providers to report in the status, and requeues the item for the others.
 func (p *reconciliation) reportMissingProviders() {
 	var missing []string
 	for name := range p.facts.MissingProviders {

@@ -26,15 +26,15 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
-	// maxRequeueDelay is how long an item that waits for its time is left alone at most. So the
-	// operator recovers when the clock jumps.
+	// maxRequeueDelay caps the requeue delay of an item that waits for a future time, so that the controller recovers
+	// from clock jumps.
 	maxRequeueDelay = time.Hour
-	// rejectedRetry is the pause after the API server has refused to create an outbox.
+	// rejectedRetry is the retry delay after the API server rejects an outbox.
 	rejectedRetry = time.Minute
-	// sharingRetry is when to ask again whether a provider is shared.
+	// sharingRetry is the delay before checking again whether a provider is shared.
 	sharingRetry = 5 * time.Second
-	// staleRetry is the pause before an item is processed whose newer version is not in the
-	// cache yet. The watch event for that version normally comes first.
+	// staleRetry is the requeue delay when the cached item is stale. The watch event for the newer version normally
+	// arrives first.
 	staleRetry = kube.ConflictFor
 )
 
@@ -44,7 +44,7 @@ type Reconciler struct {
 	api    client.Reader
 	clock  clock.WithTicker
 	events kube.Recorder
-	// providers finds those that items name.
+	// providers resolves the provider references of items.
 	providers  *sharing.Providers
 	versions   kube.Versions
 	created    createdOutboxes
@@ -52,20 +52,19 @@ type Reconciler struct {
 	missing    missingProviders
 	locks      itemLocks
 	reports    reportLimiter
-	// answerURL is the address of the page for answers; empty if messages have no link to it.
+	// answerURL is the URL of the action page. If it is empty, messages contain no answer link.
 	answerURL string
 }
 
-// New returns a Reconciler. It reads from the cache of c, and from api where a cached object
-// may be too old.
+// New returns a Reconciler. It reads from the cache of c, and from api where a stale object would be unsafe.
 func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube.Recorder, providers *sharing.Providers) *Reconciler {
 	return &Reconciler{client: c, api: api, clock: clk, events: recorder, providers: providers}
 }
 
-// LinkTo has messages link to the page for answers at this address. Call it before the first pass.
+// LinkTo sets the URL of the action page that messages link to. Call it before the first reconciliation.
 func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
 
-// Reconcile makes one pass over one item. The package comment has its steps.
+// Reconcile reconciles one item. See the package documentation for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	unlock, err := r.locks.lock(ctx, req.NamespacedName)
 	if err != nil {
@@ -97,26 +96,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, nil
 }
 
-// reconciliation is one pass over one item.
+// reconciliation holds the state of a single reconciliation of one item.
 type reconciliation struct {
 	*Reconciler
 	item *v1alpha1.WorkItem
 	now  time.Time
-	// committed tells that item is the API server's answer to a write of this pass. So it is up
-	// to date.
+	// committed is true if item is the API server's response to a write by this reconciliation, and thus up to date.
 	committed bool
-	// fired are the intents that this pass has committed. transitioned tells whether it has
-	// committed a transition, which may have no intents.
+	// fired lists the intents that this reconciliation committed. transitioned is true if it committed a transition,
+	// which may have no intents.
 	fired        []v1alpha1.Intent
 	transitioned bool
 	facts        lifecycle.Facts
 	decision     lifecycle.Decision
-	// requeueAt is when the item has to be processed again; zero means never.
+	// requeueAt is when to reconcile the item again. Zero means never.
 	requeueAt time.Time
 }
 
-// requeueBy makes sure that the item is processed again at t, or before that. A zero t changes
-// nothing.
+// requeueBy ensures that the item is requeued no later than t. A zero t is ignored.
 func (p *reconciliation) requeueBy(t time.Time) {
 	if !t.IsZero() && (p.requeueAt.IsZero() || t.Before(p.requeueAt)) {
 		p.requeueAt = t
@@ -146,7 +143,8 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 	return p.requeueResult(plan), nil
 }
 
-// commitOrDefer commits a plan. If that only reports ends, it may have to wait for its turn.
+// commitOrDefer commits a plan. If the plan only reports notification results and the report limiter is full, it
+// requeues the item instead.
 func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan) error {
 	if plan.Report {
 		if wait := p.reports.tryAcquire(p.now); wait > 0 {
@@ -158,13 +156,13 @@ func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan)
 	return p.commitStatus(ctx, plan)
 }
 
-// requeueResult returns when the item has to be processed again: never, if it waits for nothing.
+// requeueResult returns when to requeue the item, or an empty result if nothing is scheduled.
 func (p *reconciliation) requeueResult(plan lifecycle.Plan) ctrl.Result {
 	var result ctrl.Result
 	if next := p.decision.NextCheck; !next.IsZero() {
 		p.requeueBy(next)
 		p.requeueBy(p.now.Add(maxRequeueDelay))
-		// The next pass may have a transition to commit, so the item's priority counts.
+		// The next reconciliation may commit a transition, so queue it with the item's priority.
 		urgency := kube.Urgency(p.facts.Item.Spec.Priority)
 		result.Priority = &urgency
 	}
@@ -173,7 +171,7 @@ func (p *reconciliation) requeueResult(plan lifecycle.Plan) ctrl.Result {
 	if p.requeueAt.IsZero() {
 		return ctrl.Result{}
 	}
-	// A time that has passed means soon. Zero would mean never.
+	// Keep the delay positive even if the time has passed: zero would disable the requeue.
 	result.RequeueAfter = max(p.requeueAt.Sub(p.now), time.Millisecond)
 	return result
 }

@@ -9,24 +9,24 @@ import (
 )
 
 const (
-	// maxConcurrentReports is how many items may be written at once only to say how their notifications
-	// have ended. Such a write can wait; transitions, outboxes and calls cannot. While the API
-	// server is busy, its share is small, and when it is idle, two are enough for all of its
-	// processors to be busy.
+	// maxConcurrentReports limits concurrent status writes that only report notification results. Unlike transitions,
+	// outboxes and delivery attempts, these writes can wait. The limit keeps their share small on a busy API server,
+	// and two are enough to saturate the CPUs of an idle one.
 	maxConcurrentReports = 2
-	// reportRetrySpacing is how far apart the passes are that try again after they have found no place.
+	// reportRetrySpacing is the interval between the retries of deferred reports.
 	reportRetrySpacing = 4 * time.Millisecond
 )
 
-// reportLimiter lets a few writes through that only report ends. Its zero value is ready to use.
+// reportLimiter limits concurrent status writes that only report notification results. The zero value is ready to use.
 type reportLimiter struct {
 	mu      sync.Mutex
 	running int
-	// lastRetry is when the last of those comes back that found no place.
+	// lastRetry is the retry time of the most recently deferred report.
 	lastRetry time.Time
 }
 
-// tryAcquire takes a place for a report, which end gives back. Without one, it returns how long to wait.
+// tryAcquire takes a slot and returns zero; the caller must then call release. If no slot is free, it returns the delay
+// before the next try.
 func (r *reportLimiter) tryAcquire(now time.Time) (wait time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -17,7 +17,7 @@ func TestReportLimiterLimitsConcurrencyAndSpacesRetries(t *testing.T) {
 			t.Fatalf("a free place has to be waited for: %s", wait)
 		}
 	}
-	// Who finds no place comes back a little later than the one before it.
+	// Each deferred report is retried slightly later than the previous one.
 	for i := 1; i <= 3; i++ {
 		if got, want := r.tryAcquire(now), time.Duration(i)*reportRetrySpacing; got != want {
 			t.Errorf("number %d waits for %s, want %s", i, got, want)

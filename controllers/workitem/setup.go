@@ -28,18 +28,17 @@ import (
 )
 
 const (
-	// indexOutboxName finds the items that have an intent for an outbox name, whoever created
-	// the object of that name.
+	// indexOutboxName indexes items by the outbox names of their intents, regardless of who created an object with that
+	// name.
 	indexOutboxName = "status.notifications.outboxName"
-	// indexProviderName finds the items that name a provider, or have an open intent for it.
+	// indexProviderName indexes items by the providers that they reference or have a pending intent for.
 	indexProviderName = "status.notifications.providerName"
-	// workers is how many items are reconciled at once.
+	// workers is the number of concurrent reconciliations.
 	workers = 16
 )
 
-// SetupWithManager adds the reconciler, its indexes and its watches to a manager. With an
-// election, the reconciler works only while this replica leads. election is nil if there is
-// none.
+// SetupWithManager registers the reconciler, its indexes and its watches with a manager. If election is not nil, the
+// reconciler runs only while this replica is the leader.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	fields := mgr.GetFieldIndexer()
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexOutboxName, outboxNames); err != nil {
@@ -51,7 +50,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).
-		// The end of a notification is less urgent than an item that is due.
+		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.Later(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
 			builder.WithPredicates(outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.Users(newItemList, indexProviderName)),
@@ -64,14 +63,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	return controller.WatchesRawSource(election.EachTerm(r.listAllRequests)).Complete(election.Only(r))
 }
 
-// listAllRequests lists all items of the cache. Those that became due while nobody led come first.
+// listAllRequests returns a request for every cached item. Items that became due while there was no leader come first.
 func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 	var list v1alpha1.WorkItemList
 	due, err := r.listDueItems(ctx, metav1.NamespaceAll)
 	if err == nil {
 		err = r.client.List(ctx, &list, client.UnsafeDisableDeepCopy)
 	}
-	if err != nil { // A cache that has started makes no request, so this does not happen.
+	if err != nil { // Not expected: a started cache makes no API requests.
 		logf.FromContext(ctx).Error(err, "Could not list the WorkItems that the new leader has to process")
 		return nil
 	}
@@ -85,9 +84,8 @@ func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 	return out
 }
 
-// providerAvailabilityChanged passes the creation and the deletion of a provider, and a change of its spec by which it is
-// shared with others, or by which notifications can be rendered for it that could not be before. No other
-// change of a provider matters to an item.
+// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith, and a spec
+// change that makes it possible to render notifications for the provider. No other change affects items.
 var providerAvailabilityChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationProvider)
@@ -98,9 +96,9 @@ var providerAvailabilityChanged = predicate.Funcs{
 	},
 }
 
-// outboxPhaseChanged passes the changes of an outbox that an item reports: its creation, its deletion, and a
-// change of its phase. Attempts do not matter, except to a finished outbox: it may have been
-// replayed and finished again, and the event in between lost.
+// outboxPhaseChanged accepts the outbox events that affect an item's status: creation, deletion and phase changes. The
+// attempt count matters only for a finished outbox, which may have been replayed and finished again without the
+// intermediate event being observed.
 var outboxPhaseChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
@@ -138,7 +136,7 @@ func providerNames(obj client.Object) []string {
 
 func newItemList() client.ObjectList { return &v1alpha1.WorkItemList{} }
 
-// mapToItems maps an object to the items that an index has under its name.
+// mapToItems maps an object to the items that are indexed under its name.
 func (r *Reconciler) mapToItems(index string) handler.MapFunc {
 	return kube.ByIndex(r.client, newItemList, index)
 }

@@ -20,35 +20,34 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// maxCommitAttempts is how often a triggered pass tries to commit the transition of one item. It
-// loses a race whenever somebody else writes the item, even if a person only changes the title.
+// maxCommitAttempts limits how often ProcessDue tries to commit one item's transition. Any concurrent write causes a
+// conflict, even an edit of the title.
 const maxCommitAttempts = 4
 
-// Committed is an item whose transition a triggered pass has committed.
+// Committed describes an item whose transition ProcessDue committed.
 type Committed struct {
 	// Key and UID identify the item.
 	Key types.NamespacedName
 	UID types.UID
 	// Outboxes are the names of the outboxes for the notifications of the transition.
 	Outboxes []string
-	// Stuck tells that some of these outboxes could not be created: a provider is missing, or
-	// the API server refuses them. Later passes go on trying.
+	// Stuck is true if some of these outboxes could not be created, because a provider is missing or the API server
+	// rejected them. Later reconciliations retry.
 	Stuck bool
 }
 
-// Pass is the result of a triggered pass.
+// Pass is the result of ProcessDue.
 type Pass struct {
-	// Committed are the items whose transitions this pass has committed.
+	// Committed lists the items whose transitions this call committed.
 	Committed []Committed
-	// Failed are the items that this pass could not read or write. The schedule goes on trying.
+	// Failed lists the items that could not be read or written. The controller keeps retrying them.
 	Failed []types.NamespacedName
 }
 
-// ProcessDue makes a pass over all items that are due, in one namespace, or in all of them if
-// namespace is empty. The HTTP trigger calls it, in any replica, whether that replica leads or
-// not. If the schedule processes the same item at the same time, the API server accepts one of
-// the two writes, and only the winner counts the item. When ctx ends, the pass stops before its
-// next request. What it has committed stays, and the schedule does the rest.
+// ProcessDue reconciles all due items in a namespace, or in all namespaces if namespace is empty. The HTTP trigger
+// calls it on any replica, not only the leader. If the controller reconciles the same item concurrently, the API server
+// accepts one of the two writes, and only the winner counts the item. When ctx is done, ProcessDue stops before its
+// next request. Committed transitions remain, and the controller handles the remaining items.
 func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, error) {
 	due, err := r.listDueItems(ctx, namespace)
 	if err != nil {
@@ -79,14 +78,14 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 	err = sendKeys(ctx, next, due)
 	group.Wait()
 	if err == nil && len(out.Failed) > 0 {
-		err = context.Cause(ctx) // Items may have failed because the caller has gone.
+		err = context.Cause(ctx) // The failures may be due to cancellation.
 	}
 	slices.SortFunc(out.Committed, func(a, b Committed) int { return cmp.Compare(a.Key.String(), b.Key.String()) })
 	slices.SortFunc(out.Failed, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
 	return out, err
 }
 
-// sendKeys sends all keys to next, until ctx ends.
+// sendKeys sends keys to next until ctx is done, and then closes next.
 func sendKeys(ctx context.Context, next chan<- types.NamespacedName, keys []types.NamespacedName) error {
 	defer close(next)
 	for _, key := range keys {
@@ -121,16 +120,15 @@ func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]type
 	return keys, nil
 }
 
-// processDueItem makes a pass over one item. It returns nil if somebody else has committed the
-// transition, or if the item is no longer due.
+// processDueItem reconciles one item. It returns nil if another writer committed the transition or the item is no
+// longer due.
 func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedName) (*Committed, error) {
 	unlock, err := r.locks.lock(ctx, key)
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	// The timeout begins after the wait for the turn. Otherwise items would fail only because
-	// many callers wait.
+	// Start the timeout after acquiring the lock, so that items do not fail merely because many callers are waiting.
 	ctx, stop := context.WithTimeout(ctx, kube.PassTimeout)
 	defer stop()
 	item := &v1alpha1.WorkItem{}
@@ -163,8 +161,8 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 	}
 }
 
-// committedResult is the result of a pass that has committed a transition. An error after that does not
-// undo the transition: the schedule goes on from there.
+// committedResult returns the result of a reconciliation that committed a transition. A subsequent error does not undo
+// the transition: the controller completes the remaining steps.
 func (p *reconciliation) committedResult(ctx context.Context, err error) *Committed {
 	if err != nil && !isLostRace(err) {
 		logf.FromContext(ctx).V(1).Info("Triggered pass committed a transition but could not finish", "workItem", p.item.Name, "cause", err.Error())
@@ -177,11 +175,11 @@ func (p *reconciliation) committedResult(ctx context.Context, err error) *Commit
 	return out
 }
 
-// awaitPollInterval is how often the cache is checked for notifications that have ended.
+// awaitPollInterval is how often AwaitEnds checks the cache.
 const awaitPollInterval = 50 * time.Millisecond
 
-// AwaitEnds waits until every notification of these transitions has ended, or until ctx ends.
-// It returns the items that have a notification that was not sent.
+// AwaitEnds waits until all notifications of the given transitions have finished or ctx is done. It returns the items
+// with at least one notification that was not sent.
 func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []types.NamespacedName {
 	pending := slices.Clone(committed)
 	var failed []types.NamespacedName
@@ -207,7 +205,7 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 	return failed
 }
 
-// sleep waits for a time. It returns false if ctx ends first.
+// sleep waits for d. It returns false if ctx is done first.
 func (r *Reconciler) sleep(ctx context.Context, d time.Duration) bool {
 	timer := r.clock.NewTimer(d)
 	defer timer.Stop()
@@ -219,8 +217,8 @@ func (r *Reconciler) sleep(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// checkFinished tells whether all notifications of a transition have ended, and whether all of them
-// were sent. It looks at the cache.
+// checkFinished reports, based on the cache, whether all notifications of a transition have finished and whether all
+// were sent.
 func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, sent bool) {
 	item := &v1alpha1.WorkItem{}
 	if err := r.client.Get(ctx, c.Key, item); err != nil || item.UID != c.UID {
@@ -237,8 +235,8 @@ func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, 
 	return true, sent
 }
 
-// notificationPhase is the phase of a notification: that of its outbox, or that of the item if the outbox
-// is deleted.
+// notificationPhase returns a notification's phase from its outbox, or from the item's status if the outbox cannot be
+// read, for example because it was deleted.
 func (r *Reconciler) notificationPhase(ctx context.Context, item *v1alpha1.WorkItem, name string) v1alpha1.NotificationPhase {
 	in := item.Status.Notification(name)
 	if in == nil {

@@ -19,8 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// Untold finds out who was not notified, and since when notifications wait. It looks at the cache, in every
-// replica: one that does not lead sees that nobody does.
+// Untold returns the collector for the metrics on undelivered notifications and on how long notifications have been
+// waiting. It reads from the cache on every replica, so the metrics are available even when there is no leader.
 func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 	return metrics.Untold{Look: func() metrics.Silence {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.CountWithin)
@@ -48,14 +48,14 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			}
 		}
 		if related.err != nil {
-			return metrics.Silence{} // Without providers, all of them would seem to be missing.
+			return metrics.Silence{} // Without the list, every provider would appear to be missing.
 		}
 		return out
 	}}
 }
 
-// relatedObjects are the outboxes and providers of all namespaces. They are listed when the first one is asked for:
-// mostly nobody waits.
+// relatedObjects holds the outboxes and providers of all namespaces. They are listed on first use, because usually no
+// notification is waiting.
 type relatedObjects struct {
 	reader    client.Reader
 	err       error
@@ -63,7 +63,8 @@ type relatedObjects struct {
 	providers map[types.NamespacedName]*v1alpha1.NotificationProvider
 }
 
-// lookupFor returns what is around an item. Whether a provider of another namespace is shared with its own, the item says.
+// lookupFor returns the lookup functions for an item. It relies on the item's ProviderMissing condition to determine
+// whether a provider in another namespace is shared with the item's namespace.
 func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Lookup {
 	return diagnosis.Lookup{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {

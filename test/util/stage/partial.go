@@ -7,7 +7,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// PartialResult is the result of an e-mail that was accepted for ada@x.test and not for bob@x.test.
+// PartialResult returns the result of an e-mail that was accepted for ada@x.test but not for bob@x.test.
 func PartialResult(bob outcome.RecipientState) outcome.Result {
 	result := outcome.Result{
 		Class: outcome.Accepted, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientsDeferred, Message: "not sent to bob@x.test",

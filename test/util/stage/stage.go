@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package stage plays the life of one WorkItem without an API server: the controllers'
-// own rules write every status, and a test says who acts and what a provider answers. So
-// the objects are those that a cluster would have.
+// Package stage simulates the lifecycle of one WorkItem without an API server. A test specifies the users' actions and
+// the receivers' responses, and the controllers' own rules compute every status, so the objects match those in a real
+// cluster.
 package stage
 
 import (
@@ -25,13 +25,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// Operator is how the operator calls itself in managedFields.
+// Operator is the operator's field manager name.
 const Operator = "workitem-operator"
 
-// Stage is what there is in the namespace of the item, and the time.
+// Stage holds the objects in the item's namespace and the simulated time.
 type Stage struct{ snapshot.Dossier }
 
-// New begins with an item that kubectl creates now, and with providers.
+// New returns a Stage with the given providers and an item that was just created with kubectl.
 func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.NotificationProvider) *Stage {
 	s := &Stage{snapshot.Dossier{Item: item, Now: now, CapabilitiesOfType: provider.DefaultCapabilities}}
 	item.CreationTimestamp = metav1.Time{Time: now}
@@ -43,7 +43,7 @@ func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.Notifica
 	return s
 }
 
-// Wrote has a client own fields of an object, written now.
+// Wrote adds a managedFields entry that records a write by manager at the current time.
 func (s *Stage) Wrote(obj metav1.Object, manager, subresource, fields string) {
 	at := metav1.Time{Time: s.Now}
 	obj.SetManagedFields(append(obj.GetManagedFields(), metav1.ManagedFieldsEntry{
@@ -52,21 +52,20 @@ func (s *Stage) Wrote(obj metav1.Object, manager, subresource, fields string) {
 	}))
 }
 
-// Wait lets time pass.
+// Wait advances the simulated time.
 func (s *Stage) Wait(d time.Duration) *Stage {
 	s.Now = s.Now.Add(d)
 	return s
 }
 
-// Change has a user change the spec of the item.
+// Change applies a user's change to the item's spec and increments its generation.
 func (s *Stage) Change(change func(*v1alpha1.WorkItem)) *Stage {
 	change(s.Item)
 	s.Item.Generation++
 	return s
 }
 
-// Pass has the operator look at the item: it commits what is due, makes outboxes and
-// reports what became of them.
+// Pass simulates the WorkItem controller: it commits due transitions, creates outboxes and reports their results.
 func (s *Stage) Pass() *Stage {
 	for range 2 {
 		f := s.facts()
@@ -111,7 +110,7 @@ func (s *Stage) facts() lifecycle.Facts {
 	return f
 }
 
-// To is the last outbox for a provider.
+// To returns the most recent outbox for a provider, or nil.
 func (s *Stage) To(provider string) *v1alpha1.NotificationOutbox {
 	for i := len(s.Outboxes) - 1; i >= 0; i-- {
 		if s.Outboxes[i].Spec.ProviderName == provider {
@@ -121,7 +120,7 @@ func (s *Stage) To(provider string) *v1alpha1.NotificationOutbox {
 	return nil
 }
 
-// Begin has a replica claim the outbox for a provider and begin a call.
+// Begin claims the provider's outbox for a replica and starts a delivery attempt.
 func (s *Stage) Begin(replica, provider string) outbox.RunningAttempt {
 	ob, p := s.To(provider), s.Provider(provider)
 	duration := p.Spec.LeaseDuration.Duration
@@ -139,8 +138,8 @@ func (s *Stage) Begin(replica, provider string) outbox.RunningAttempt {
 	return started
 }
 
-// Call has a replica claim the outbox for a provider, call it and record what it answers
-// after a while.
+// Call simulates a complete delivery attempt: it claims the provider's outbox, advances the time by took and records
+// the result.
 func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Duration) *Stage {
 	started := s.Begin(replica, provider)
 	s.Wait(took)
@@ -154,8 +153,8 @@ func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Dur
 	return s
 }
 
-// Dispatch has the dispatcher look at the outbox for a provider, and record what holds it
-// up or ends it without a call.
+// Dispatch simulates the dispatcher for the provider's outbox, but only applies decisions that block or finish it
+// without a delivery attempt.
 func (s *Stage) Dispatch(provider string) *Stage {
 	ob, p := s.To(provider), s.Provider(provider)
 	f := outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
@@ -169,14 +168,14 @@ func (s *Stage) Dispatch(provider string) *Stage {
 	return s
 }
 
-// Decide has a person decide on the outbox for a provider, and the operator carry it out.
+// Decide applies a user's manual decision to the provider's outbox.
 func (s *Stage) Decide(provider string, action v1alpha1.DecisionAction, reason, by string) *Stage {
 	ob := s.To(provider)
 	ob.Status = outbox.RecordDecision(ob, s.Provider(provider), nil, outbox.ManualDecision{Action: action, Reason: reason, By: by}, s.Now)
 	return s
 }
 
-// Collect removes the outboxes with their Leases.
+// Collect simulates garbage collection of all outboxes and their Leases.
 func (s *Stage) Collect() *Stage {
 	s.Outboxes, s.Leases = nil, []coordinationv1.Lease{}
 	return s

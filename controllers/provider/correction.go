@@ -34,25 +34,25 @@ func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 	return observed
 }
 
-// lastCorrection returns the previously observed configuration. If the status has none, it is derived from the other
-// fields, and anything that they do not record counts as unchanged. So neither a restart nor an upgrade counts as a
-// configuration change.
+// lastCorrection returns the previously observed configuration.
 func (f Facts) lastCorrection() v1alpha1.ProviderCorrection {
-	switch st := &f.Provider.Status; {
-	case st.Correction != nil:
-		return *st.Correction
-	case f.Remembered != nil:
-		return *f.Remembered
-	default:
-		last := v1alpha1.ProviderCorrection{Generation: f.Provider.Generation, Secrets: f.Secrets, RetryNow: retryNowValue(f.Provider)}
-		if st.ObservedGeneration > 0 {
-			last.Generation = st.ObservedGeneration
-		}
-		if f.Pause != nil && f.Pause.Generation == last.Generation {
-			last.Secrets = f.Pause.Secrets
-		}
-		return last
+	if stored := f.Provider.Status.Correction; stored != nil {
+		return *stored
 	}
+	if recovered, ok := recoverCorrection(f); ok {
+		return recovered
+	}
+	return initialCorrection(f, f.Provider.Generation)
+}
+
+// initialCorrection returns the baseline for a provider without status.correction. The Secrets and the retry-now
+// annotation count as unchanged, unless a pause of the same generation recorded other Secret versions.
+func initialCorrection(f Facts, generation int64) v1alpha1.ProviderCorrection {
+	initial := v1alpha1.ProviderCorrection{Generation: generation, Secrets: f.Secrets, RetryNow: retryNowValue(f.Provider)}
+	if f.Pause != nil && f.Pause.Generation == generation {
+		initial.Secrets = f.Pause.Secrets
+	}
+	return initial
 }
 
 func retryNowValue(provider *v1alpha1.NotificationProvider) string {

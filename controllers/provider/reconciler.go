@@ -60,14 +60,11 @@ type Reconciler struct {
 	backlog  *backlog
 	versions kube.Versions
 	messages kube.MessageGuard
+	skew     *versionSkew
 
 	mu           sync.Mutex
 	uids         map[types.NamespacedName]types.UID
 	pollingSince map[types.UID]time.Time
-	// wrote is the last status of each provider that this process wrote.
-	wrote map[types.UID]writtenStatus
-	// corrections are the last ones that were seen in the status of each provider.
-	corrections map[types.UID]*v1alpha1.ProviderCorrection
 }
 
 // New returns a Reconciler.
@@ -75,7 +72,7 @@ func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver,
 	return &Reconciler{
 		client: c, resolver: resolver, pauses: pauses, clock: clk, backlog: newBacklog(c, known, clk),
 		uids: map[types.NamespacedName]types.UID{}, pollingSince: map[types.UID]time.Time{},
-		wrote: map[types.UID]writtenStatus{}, corrections: map[types.UID]*v1alpha1.ProviderCorrection{},
+		skew: newVersionSkew(),
 	}
 }
 
@@ -121,12 +118,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	learned := r.pauses.Known(provider)
 	facts := Facts{
-		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.rememberCorrection(provider),
+		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
 		Failed: r.pauses.Failure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
-	if wait := r.remainingOverwriteBackoff(provider, status, now); wait > 0 {
+	if wait := r.skew.remainingOverwriteBackoff(provider, status, now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
 	if err := r.writeStatus(ctx, provider, status, learned); err != nil {
@@ -146,7 +143,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 		return err
 	}
 	r.versions.Wrote(updated, r.clock.Now())
-	r.recordWrite(updated)
+	r.skew.recordWrite(updated, r.clock.Now())
 	r.messages.Wrote(provider.UID, status.Conditions)
 	r.pauses.Written(updated, learned)
 	ready := readyCondition(status)
@@ -228,9 +225,8 @@ func (r *Reconciler) forgetProvider(key types.NamespacedName) {
 func (r *Reconciler) forgetUID(uid types.UID) {
 	r.mu.Lock()
 	delete(r.pollingSince, uid)
-	delete(r.wrote, uid)
-	delete(r.corrections, uid)
 	r.mu.Unlock()
+	r.skew.forget(uid)
 	r.resolver.Forget(uid)
 	r.pauses.Forget(uid)
 }

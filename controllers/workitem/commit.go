@@ -203,12 +203,13 @@ func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent)
 func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.WorkItem, d lifecycle.Decision) {
 	log := logf.FromContext(ctx)
 	after := p.item
-	if before.Status.Phase != after.Status.Phase && before.Status.Phase != "" || len(d.Fired) > 0 {
+	hasPhaseChanged := before.Status.Phase != after.Status.Phase && before.Status.Phase != ""
+	if hasPhaseChanged || len(d.Fired) > 0 {
 		log.Info("Committed transition of WorkItem", "from", before.Status.Phase, "to", after.Status.Phase,
 			"occurrence", after.Status.Occurrence, "escalationLevel", after.Status.EscalationLevel,
 			"notifications", len(after.Status.Notifications), "resourceVersion", after.ResourceVersion)
 	}
-	if before.Status.Phase != after.Status.Phase && after.Status.Phase != v1alpha1.PhaseOverdue && before.Status.Phase != "" {
+	if hasPhaseChanged && after.Status.Phase != v1alpha1.PhaseOverdue {
 		metrics.Transition(string(after.Status.Phase))
 		p.recordPhaseEvent(after)
 	}

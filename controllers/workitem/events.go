@@ -95,7 +95,7 @@ func formatSteps(steps []string) string {
 func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before, after *v1alpha1.WorkItem) {
 	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	previous := meta.FindStatusCondition(before.Status.Conditions, v1alpha1.ConditionProviderMissing)
-	if current == nil || previous != nil && previous.Reason == current.Reason && previous.Message == current.Message {
+	if current == nil || (previous != nil && previous.Reason == current.Reason && previous.Message == current.Message) {
 		return
 	}
 	eventType := corev1.EventTypeNormal

@@ -92,7 +92,7 @@ var providerAvailabilityChanged = predicate.Funcs{
 		now, also := e.ObjectNew.(*v1alpha1.NotificationProvider)
 		changed := ok && also && (old.UID != now.UID || old.Generation != now.Generation)
 		return changed && (!equality.Semantic.DeepEqual(old.Spec.SharedWith, now.Spec.SharedWith) ||
-			provider.Check(old) != nil && provider.Check(now) == nil)
+			(provider.Check(old) != nil && provider.Check(now) == nil))
 	},
 }
 
@@ -104,7 +104,7 @@ var outboxPhaseChanged = predicate.Funcs{
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
 		ob, also := e.ObjectNew.(*v1alpha1.NotificationOutbox)
 		return !ok || !also || old.UID != ob.UID || old.Status.Phase != ob.Status.Phase ||
-			apiutil.IsFinished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts
+			(apiutil.IsFinished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts)
 	},
 }
 

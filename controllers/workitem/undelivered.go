@@ -78,7 +78,7 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 				return provider
 			}
 			missing := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
-			if provider.Spec.SharedWith == nil || missing != nil && strings.Contains(missing.Message, name) {
+			if provider.Spec.SharedWith == nil || (missing != nil && strings.Contains(missing.Message, name)) {
 				return nil
 			}
 			return provider

@@ -14,20 +14,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// MayHaveArrived tells whether the provider may have taken an outbox over. It is certain that it has not
-// if it refused every attempt, or if there was none.
+// MayHaveArrived reports whether the provider may have accepted an outbox. It is false only if every attempt was
+// rejected, or if there was none.
 func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	st := &ob.Status
 	return st.Phase == v1alpha1.OutboxSent || int(st.Attempts-st.EarlierRejections) > len(st.History) ||
 		slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
 }
 
-// IsFinished tells whether an outbox has ended. It is not sent any more unless a person replays
-// it.
+// IsFinished reports whether an outbox is in a terminal phase. It is not sent again unless it is replayed or revived.
 func IsFinished(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Phase != "" && st.Phase != v1alpha1.OutboxPending
 }
 
+// LastAttemptReason returns the reason of an outbox's last attempt, or "" if there is none.
 func LastAttemptReason(st *v1alpha1.NotificationOutboxStatus) string {
 	if st.LastAttempt == nil {
 		return ""
@@ -35,8 +35,7 @@ func LastAttemptReason(st *v1alpha1.NotificationOutboxStatus) string {
 	return st.LastAttempt.Reason
 }
 
-// DeliveredCondition is the condition Delivered of an outbox; the zero value, which has no reason, if
-// there is none.
+// DeliveredCondition returns the Delivered condition of an outbox, or the zero value if there is none.
 func DeliveredCondition(st *v1alpha1.NotificationOutboxStatus) metav1.Condition {
 	if c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered); c != nil {
 		return *c
@@ -44,7 +43,7 @@ func DeliveredCondition(st *v1alpha1.NotificationOutboxStatus) metav1.Condition 
 	return metav1.Condition{}
 }
 
-// Digest is the payloadDigest of a body.
+// Digest returns the SHA-256 digest of body in the format of payloadDigest.
 func Digest(body string) string {
 	sum := sha256.Sum256([]byte(body))
 	return "sha256:" + hex.EncodeToString(sum[:])

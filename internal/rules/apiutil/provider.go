@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// ProviderKey is the provider that an item of a namespace means by a name: pager is in the same
-// namespace, and platform/pager in the namespace platform.
+// ProviderKey resolves a provider name as used by an item in namespace. "pager" is in the same namespace, and
+// "platform/pager" is in the namespace platform.
 func ProviderKey(namespace, name string) types.NamespacedName {
 	if owner, short, qualified := strings.Cut(name, "/"); qualified {
 		return types.NamespacedName{Namespace: owner, Name: short}
@@ -22,13 +22,13 @@ func ProviderKey(namespace, name string) types.NamespacedName {
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
-// IsCrossNamespace tells whether an item of a namespace means a provider of another one by a name.
+// IsCrossNamespace reports whether a provider name, as used by an item in namespace, refers to another namespace.
 func IsCrossNamespace(namespace, name string) bool {
 	return ProviderKey(namespace, name).Namespace != namespace
 }
 
-// IsSharedWith tells whether a provider may be used by items of another namespace with these labels. A
-// selector that cannot be read selects nobody.
+// IsSharedWith reports whether items in another namespace with these labels may use a provider. An empty or invalid
+// selector matches nothing.
 func IsSharedWith(provider *v1alpha1.NotificationProvider, namespace map[string]string) bool {
 	with := provider.Spec.SharedWith
 	if with == nil || with.NamespaceSelector == nil || len(with.NamespaceSelector.MatchLabels)+len(with.NamespaceSelector.MatchExpressions) == 0 {

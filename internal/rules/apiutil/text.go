@@ -5,12 +5,12 @@ package apiutil
 
 import "strings"
 
-// PluginCommand returns a command of the kubectl plugin for a namespace.
+// PluginCommand returns the kubectl plugin command line with these arguments for a namespace.
 func PluginCommand(namespace, words string) string {
 	return "kubectl workitem -n " + namespace + " " + words
 }
 
-// Truncate shortens a text to a number of bytes, without cutting a character in two.
+// Truncate shortens s to at most limit bytes without splitting a character.
 func Truncate(s string, limit int) string {
 	if len(s) <= limit {
 		return s

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
+// Earlier returns the earlier of two times.
 func Earlier(a, b time.Time) time.Time {
 	if b.Before(a) {
 		return b
@@ -16,6 +17,7 @@ func Earlier(a, b time.Time) time.Time {
 	return a
 }
 
+// TimeOf returns the time in t, or the zero time if t is nil.
 func TimeOf(t *metav1.Time) time.Time {
 	if t == nil {
 		return time.Time{}
@@ -28,7 +30,7 @@ func Timestamp(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
 }
 
-// TimestampRoundedUp is stamp for a time that must not become earlier: it rounds up.
+// TimestampRoundedUp is like Timestamp but rounds up, for a time that must not become earlier.
 func TimestampRoundedUp(t time.Time) *metav1.Time {
 	return Timestamp(t.Add(time.Second - time.Nanosecond))
 }

@@ -14,36 +14,36 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// Notice says in one word whether those who have to hear of an item have heard of it.
+// Notice summarizes the delivery state of an item's notifications in one word.
 type Notice string
 
-// The words, those first that say of an item with several notifications how it stands.
+// The notices. noticesBySeverity defines which one represents several notifications.
 const (
-	// NoticeDeadLettered means that the operator gave up.
+	// NoticeDeadLettered means that the operator has stopped retrying.
 	NoticeDeadLettered Notice = "DeadLettered"
-	// NoticeHeld means that it may have arrived, and that a person decides.
+	// NoticeHeld means that the notification may have arrived and needs a manual decision.
 	NoticeHeld Notice = "Held"
 	// NoticeSuspended means that the provider is suspended.
 	NoticeSuspended Notice = "Suspended"
-	// NoticeWaiting means that it waits for something to be put right, mostly at the provider.
+	// NoticeWaiting means that the notification is blocked until something is fixed, usually the provider.
 	NoticeWaiting Notice = "Waiting"
-	// NoticeQuiet means that it waits for the end of quiet hours.
+	// NoticeQuiet means that quiet hours delay the notification.
 	NoticeQuiet Notice = "Quiet"
-	// NoticeRetrying means that an attempt failed, and that the operator tries again.
+	// NoticeRetrying means that an attempt failed and will be retried.
 	NoticeRetrying Notice = "Retrying"
-	// NoticePending means that it is on its way.
+	// NoticePending means that the notification is queued or in flight.
 	NoticePending Notice = "Pending"
-	// NoticeSent means that all have accepted it.
+	// NoticeSent means that all providers have accepted their notifications.
 	NoticeSent Notice = "Sent"
-	// NoticeSuperseded means that the need to tell anybody went before it was sent.
+	// NoticeSuperseded means that the notification became unnecessary before it was sent.
 	NoticeSuperseded Notice = "Superseded"
-	// NoticeNotDue means that the time has not come.
+	// NoticeNotDue means that no notification is due yet.
 	NoticeNotDue Notice = "NotDue"
-	// NoticeNobody means that there is nobody to tell.
+	// NoticeNobody means that the item names no provider, or finished before it was due.
 	NoticeNobody Notice = "Nobody"
 )
 
-// Notices has each word with what it means, for the people who read it.
+// Notices lists each notice with its explanation for users.
 var Notices = []struct {
 	Notice Notice
 	Means  string
@@ -65,9 +65,9 @@ var gravest = []Notice{
 	NoticeDeadLettered, NoticeHeld, NoticeSuspended, NoticeWaiting, NoticeRetrying, NoticeQuiet, NoticePending, NoticeSent, NoticeSuperseded,
 }
 
-// Notified says how the notifications of an item stand, by the one that is worst off. An
-// outbox says more than the item; find returns nil for one that is not known. It is empty while
-// the operator has not looked at the item. Where nothing is wrong, it says the same as the condition Notified.
+// Notified returns the most severe notice among an item's notifications, or "" if the item has not been reconciled yet.
+// If nothing is wrong, it agrees with the Notified condition. find returns an outbox, which has more detail than its
+// intent, or nil if it is unknown.
 func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.NotificationOutbox) Notice {
 	worst := len(gravest)
 	for i := range item.Status.Notifications {
@@ -89,11 +89,11 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 	return NoticeNobody
 }
 
-// noticeOf says how one notification stands.
+// noticeOf returns the notice for one notification.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
 	phase := in.Phase
 	if ob != nil && lifecycle.IsPending(phase) && apiutil.IsFinished(&ob.Status) {
-		phase = v1alpha1.NotificationPhase(ob.Status.Phase) // The item reports it in a moment.
+		phase = v1alpha1.NotificationPhase(ob.Status.Phase) // The item's status lags behind the outbox.
 	}
 	switch phase {
 	case v1alpha1.NotificationSent:
@@ -115,7 +115,7 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 	return NoticePending
 }
 
-// onItsWay says how a notification stands that has not ended.
+// onItsWay returns the notice for an outbox that has not finished.
 func onItsWay(ob *v1alpha1.NotificationOutbox) Notice {
 	st := &ob.Status
 	last := st.LastAttempt
@@ -128,7 +128,7 @@ func onItsWay(ob *v1alpha1.NotificationOutbox) Notice {
 		return NoticeSuspended
 	case reason == v1alpha1.ReasonQuietHours:
 		return NoticeQuiet
-	case last != nil && reason == last.Reason && st.ExcusedSince == nil: // Else the provider has to be put right.
+	case last != nil && reason == last.Reason && st.ExcusedSince == nil: // A paused deadline means that the provider needs a fix.
 		return NoticeRetrying
 	}
 	return NoticeWaiting

@@ -17,33 +17,33 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// Obstacle says why somebody was not notified. Metrics have it as a label, so the list is closed.
+// Obstacle is the reason why a notification is undelivered. It is a metric label, so the set of values is fixed.
 type Obstacle string
 
-// The obstacles. Of several, the first one in this list counts: it needs a person most.
+// The obstacles, ordered by how much they need manual action. If several apply, the first is reported.
 const (
-	// ObstacleDeadLettered means that the operator gave up.
+	// ObstacleDeadLettered means that the operator has stopped retrying.
 	ObstacleDeadLettered Obstacle = "DeadLettered"
-	// ObstacleHeld means that a person has to decide whether to send the notification again.
+	// ObstacleHeld means that a user must decide whether to send the notification again.
 	ObstacleHeld Obstacle = "Held"
-	// ObstacleProviderNotFound means that the provider does not exist.
+	// ObstacleProviderNotFound means that the provider does not exist or is not shared with the item's namespace.
 	ObstacleProviderNotFound Obstacle = "ProviderNotFound"
-	// ObstacleRefused means that the API server refuses the outbox or its claim, or that another
-	// object has the outbox's name.
+	// ObstacleRefused means that the API server denies the outbox or its claim, or that another object has the outbox's
+	// name.
 	ObstacleRefused Obstacle = "OutboxRefused"
-	// ObstacleProviderNotReady means that the provider or its receiver has to be corrected.
+	// ObstacleProviderNotReady means that the provider or its receiver must be fixed.
 	ObstacleProviderNotReady Obstacle = "ProviderNotReady"
-	// ObstacleAttemptFailed means that the last attempt failed. There will be another one.
+	// ObstacleAttemptFailed means that the last attempt failed and will be retried.
 	ObstacleAttemptFailed Obstacle = "AttemptFailed"
-	// ObstacleNotRecorded means that the due time has passed, and that no replica has recorded it.
+	// ObstacleNotRecorded means that the due time has passed, but the item's status does not show it yet.
 	ObstacleNotRecorded Obstacle = "NotRecorded"
-	// ObstaclePending means that nothing keeps the notification from being sent: it is its turn soon.
+	// ObstaclePending means that the notification is queued and nothing blocks it.
 	ObstaclePending Obstacle = "Pending"
 	// ObstacleRateLimited means that the rate limit of the provider delays the notification.
 	ObstacleRateLimited Obstacle = "RateLimited"
-	// ObstacleProviderSuspended means that the provider is suspended, as somebody wished.
+	// ObstacleProviderSuspended means that a user has suspended the provider.
 	ObstacleProviderSuspended Obstacle = "ProviderSuspended"
-	// ObstacleQuietHours means that the provider has quiet hours.
+	// ObstacleQuietHours means that the provider's quiet hours delay the notification.
 	ObstacleQuietHours Obstacle = "QuietHours"
 )
 
@@ -52,34 +52,34 @@ var obstacles = []Obstacle{
 	ObstacleAttemptFailed, ObstacleNotRecorded, ObstaclePending, ObstacleRateLimited, ObstacleProviderSuspended, ObstacleQuietHours,
 }
 
-// Lookup are the objects beside an item. Each function returns nil if there is no object of that name.
+// Lookup finds the objects that an item refers to. Each function returns nil if the object does not exist.
 type Lookup struct {
-	// Outbox returns an outbox of the item's namespace, and Provider a provider.
+	// Outbox returns an outbox in the item's namespace. Provider returns a provider by the name that the item uses.
 	Outbox   func(name string) *v1alpha1.NotificationOutbox
 	Provider func(name string) *v1alpha1.NotificationProvider
 }
 
-// Wait is a notification that waits to be accepted.
+// Wait is a notification that its provider has not accepted yet.
 type Wait struct {
-	// Provider is the name of the provider that is to be notified.
+	// Provider is the name of the provider to notify.
 	Provider string
-	// Obstacle says what it waits for.
+	// Obstacle is the reason for the wait.
 	Obstacle Obstacle
-	// Since is when the item became due, if that is not recorded yet. Otherwise it is when the
-	// transition was recorded, or when a person asked to send the notification again.
+	// Since is when the transition was recorded or the notification was replayed. For ObstacleNotRecorded, it is when
+	// the item became due.
 	Since time.Time
 }
 
-// Report says who has not heard of an item.
+// Report describes the undelivered notifications of an item.
 type Report struct {
-	// Undelivered is why somebody was not notified that the item is overdue. It is empty if everybody was, if
-	// nobody has to be, and if somebody has the item.
+	// Undelivered is why a provider has not been notified that the item is overdue. It is empty if all were notified,
+	// if none has to be, or if the item is acknowledged.
 	Undelivered Obstacle
-	// Waits are the notifications that wait, also those that say something else.
+	// Waits lists the waiting notifications of all transitions, including reminders and follow-ups.
 	Waits []Wait
 }
 
-// Diagnose finds out who has not heard of an item.
+// Diagnose reports which notifications of an item are undelivered, and why.
 func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
 	if item.DeletionTimestamp != nil {
 		return Report{}
@@ -92,7 +92,7 @@ func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
 		return out
 	}
 	var out Report
-	last := map[string]Obstacle{} // By provider: who was told later knows.
+	last := map[string]Obstacle{} // By provider. A later notification makes up for an earlier one.
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		if in.Phase == v1alpha1.NotificationSuperseded {
@@ -117,8 +117,8 @@ func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
 	return out
 }
 
-// obstacleTo is what keeps a notification from its provider, and since when the notification waits. It is
-// empty for one that was sent or is not to be sent, and since is zero for one that has ended.
+// obstacleTo returns why a notification is undelivered and since when it has waited. obstacle is empty if it was sent
+// or is not due, and since is zero unless it is still waiting.
 func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
 	if in.Phase == v1alpha1.NotificationSent {
 		return "", time.Time{}
@@ -141,8 +141,8 @@ func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Lookup, now
 	return holdUp(item, in, ob, around, now), since
 }
 
-// isToBeSent tells whether an open notification is to be sent now. What refers to earlier notifications has no
-// outbox before these have ended.
+// isToBeSent reports whether a pending notification is due. A follow-up is due once it has an outbox, which is created
+// after its triggers finish.
 func isToBeSent(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) bool {
 	if intent.IsFollowUp(in.Transition) {
 		return ob != nil
@@ -150,8 +150,8 @@ func isToBeSent(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notif
 	return intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Send
 }
 
-// holdUp is what an open notification waits for. What the provider is now counts more than what its outbox
-// says, which may be old.
+// holdUp returns the obstacle of a pending notification. The provider's current state takes precedence over the
+// outbox's status, which may be out of date.
 func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, around Lookup, now time.Time) Obstacle {
 	provider := around.Provider(in.ProviderName)
 	switch {
@@ -160,7 +160,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 	case provider.Spec.Suspend:
 		return ObstacleProviderSuspended
 	case ob == nil && because(item.Status.Conditions, v1alpha1.ConditionReady, v1alpha1.ReasonProviderNotFound):
-		return ObstacleProviderNotFound // It exists, and is not shared with the item's namespace.
+		return ObstacleProviderNotFound // It exists but is not shared with the item's namespace.
 	case ob == nil && meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionStalled):
 		return ObstacleRefused
 	case meta.IsStatusConditionFalse(provider.Status.Conditions, v1alpha1.ConditionReady):
@@ -176,7 +176,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 	case v1alpha1.ReasonFormatMismatch:
 		return ObstacleProviderNotReady
 	case v1alpha1.ReasonQuietHours:
-		// The outbox says so until the next attempt, which may be long in coming after the quiet hours.
+		// The reason remains until the next attempt, which may be long after quiet hours end.
 		f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, around.Provider), Now: now}
 		if outbox.Decide(f).Reason == v1alpha1.ReasonQuietHours {
 			return ObstacleQuietHours
@@ -193,7 +193,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 	return ObstaclePending
 }
 
-// because tells whether a condition has this reason.
+// because reports whether the condition of this type has this reason.
 func because(conditions []metav1.Condition, kind, reason string) bool {
 	c := meta.FindStatusCondition(conditions, kind)
 	return c != nil && c.Reason == reason

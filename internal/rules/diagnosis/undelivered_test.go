@@ -18,17 +18,17 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// now is when the tests of Listen listen: five minutes after the transition.
+// now is the time of the diagnosis, five minutes after the transition.
 var now = noon.Add(5 * time.Minute)
 
-// missed is an item that became overdue at noon, with one notification in this phase.
+// missed returns an item that became overdue at noon and has one notification in this phase.
 func missed(phase v1alpha1.NotificationPhase) *v1alpha1.WorkItem {
 	obj := item().Due(noon).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(noon).Obj()
 	obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, "hook", phase)}
 	return obj
 }
 
-// wait is one notification for the provider hook that has waited since noon.
+// wait returns one notification for the provider hook that has waited since noon.
 func wait(obstacle diagnosis.Obstacle) []diagnosis.Wait {
 	return []diagnosis.Wait{{Provider: "hook", Obstacle: obstacle, Since: noon}}
 }

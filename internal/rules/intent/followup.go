@@ -17,14 +17,13 @@ func MayLeaveIncidentOpen(in *v1alpha1.Intent) bool {
 	return in.Transition == v1alpha1.TransitionCleared && !isDone
 }
 
-// IsFollowUp tells whether notifications of a transition are about earlier notifications, and not about the
-// item alone.
+// IsFollowUp reports whether a transition's notifications refer to earlier notifications, which are called their
+// triggers.
 func IsFollowUp(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionCleared || t == v1alpha1.TransitionAcknowledged
 }
 
-// ReferencedBy returns the notifications that one of a transition that Refers is about, in their order. They
-// stand before it.
+// ReferencedBy returns the triggers of a follow-up, in order. Triggers always precede their follow-up in all.
 func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
 	for i := range all {
@@ -39,6 +38,8 @@ func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent
 	return out
 }
 
+// RefersTo reports whether earlier is a trigger of the follow-up in. A Cleared that names no outbox refers to all
+// notifications of its provider and occurrence.
 func RefersTo(in, earlier *v1alpha1.Intent) bool {
 	if earlier.ProviderName != in.ProviderName || earlier.Occurrence != in.Occurrence {
 		return false
@@ -49,7 +50,7 @@ func RefersTo(in, earlier *v1alpha1.Intent) bool {
 	return in.Cleared == nil || in.Cleared.OutboxName == "" || in.Cleared.OutboxName == earlier.OutboxName
 }
 
-// ClearingsOf returns the intents by which a provider hears that a notification does not hold any more.
+// ClearingsOf returns the Cleared intents that refer to the notification with this outbox name.
 func ClearingsOf(all []v1alpha1.Intent, outboxName string) []*v1alpha1.Intent {
 	var (
 		out []*v1alpha1.Intent
@@ -66,7 +67,7 @@ func ClearingsOf(all []v1alpha1.Intent, outboxName string) []*v1alpha1.Intent {
 	return out
 }
 
-// IsCleared tells whether a provider was told, or will be, that a notification does not hold any more.
+// IsCleared reports whether a notification has a Cleared that is not superseded.
 func IsCleared(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 	return slices.ContainsFunc(ClearingsOf(all, in.OutboxName), func(c *v1alpha1.Intent) bool {
 		return c.Phase != v1alpha1.NotificationSuperseded

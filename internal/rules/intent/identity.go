@@ -16,14 +16,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// ReminderDetail is the Detail of a reminder that is sent so long before a due time. A due time that
-// comes back has the same one.
+// ReminderDetail returns the Identity.Detail of a reminder with this lead time and due time. If the due time is moved
+// away and back, the reminder keeps its identity.
 func ReminderDetail(before time.Duration, due time.Time) string {
 	return strconv.FormatInt(int64(before/time.Second), 10) + "-" + strconv.FormatInt(due.Unix(), 10)
 }
 
-// ParseReminder returns what a reminder is about: how long before which due time it is sent. ok is false
-// for any other intent.
+// ParseReminder returns the lead time and due time of a reminder. ok is false for any other intent.
 func ParseReminder(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok bool) {
 	if in.Transition != v1alpha1.TransitionReminder {
 		return 0, time.Time{}, false
@@ -34,7 +33,7 @@ func ParseReminder(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok
 	return time.Duration(seconds) * time.Second, time.Unix(unix, 0).UTC(), err == nil && also == nil
 }
 
-// SequenceNumber is the number of a Cleared, a Repeated or an Acknowledged; 0 if an intent has none.
+// SequenceNumber returns the number of a Cleared, Repeated or Acknowledged intent, and 0 for any other.
 func SequenceNumber(in *v1alpha1.Intent) int {
 	n, err := strconv.Atoi(parseDetail(in.IdempotencyKey, in.Transition))
 	if err != nil {
@@ -43,36 +42,34 @@ func SequenceNumber(in *v1alpha1.Intent) int {
 	return n
 }
 
-// maxNameLength is the longest name of an object (RFC 1123 subdomain).
+// maxNameLength is the length limit of an object name (RFC 1123 subdomain).
 const maxNameLength = 253
 
-// Identity distinguishes one notification from every other one.
+// Identity uniquely identifies a notification.
 type Identity struct {
 	// WorkItemName and WorkItemUID identify the WorkItem.
 	WorkItemName string
 	WorkItemUID  types.UID
-	// Transition and Level say what the notification is about. Level is 0 unless Transition is
-	// Escalated.
+	// Transition and Level identify the event. Level is 0 unless Transition is Escalated.
 	Transition v1alpha1.Transition
 	Level      int32
-	// Detail distinguishes notifications of the other transitions, if there may be several. It is
-	// a number counted from 1 in the occurrence, or the ReminderDetail of a Reminder.
+	// Detail distinguishes notifications of a transition that can fire several times in an occurrence. It is a sequence
+	// number counted from 1, or the ReminderDetail of a Reminder.
 	Detail string
-	// Occurrence says which occurrence this is, counted from 1. A Reminder belongs to the one to come.
+	// Occurrence is counted from 1. A Reminder belongs to the upcoming occurrence.
 	Occurrence int32
 	// Provider is the name of the provider to notify.
 	Provider string
 }
 
-// Key is the idempotency key (I3, I4). The provider's name comes last and has no colon, so no
-// two identities have the same key.
+// Key returns the idempotency key (I3, I4). The provider name comes last and contains no colon, so different identities
+// have different keys.
 func (id Identity) Key() string {
 	return "work-item:" + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + strconv.Itoa(int(id.Occurrence)) + ":" + id.Provider
 }
 
-// Name is the name of the outbox (I3). People can read it, and a digest of the key makes it
-// unique. So the API server, which accepts each name only once, also accepts each key only
-// once.
+// Name returns the outbox name (I3): a readable prefix and a digest of the key. Because the API server enforces unique
+// names, there is at most one outbox per key.
 func (id Identity) Name() string {
 	sum := sha256.Sum256([]byte(id.Key()))
 	suffix := "-" + strings.ToLower(id.transition()) + "-" + strconv.Itoa(int(id.Occurrence)) + "-" + hex.EncodeToString(sum[:4])
@@ -93,7 +90,7 @@ func (id Identity) transition() string {
 	return string(id.Transition)
 }
 
-// parseDetail is the Detail in an idempotency key; empty if the transition has none.
+// parseDetail extracts Identity.Detail from an idempotency key. It returns "" if the transition has none.
 func parseDetail(key string, transition v1alpha1.Transition) string {
 	if transition == v1alpha1.TransitionEscalated {
 		return ""
@@ -103,7 +100,7 @@ func parseDetail(key string, transition v1alpha1.Transition) string {
 	return detail
 }
 
-// IdentityOf is the identity that an outbox says it has.
+// IdentityOf returns the identity that an outbox's spec declares, without verifying it.
 func IdentityOf(ob *v1alpha1.NotificationOutbox) Identity {
 	return Identity{
 		WorkItemName: ob.Spec.WorkItemRef.Name, WorkItemUID: ob.Spec.WorkItemRef.UID,
@@ -113,8 +110,7 @@ func IdentityOf(ob *v1alpha1.NotificationOutbox) Identity {
 	}
 }
 
-// New is the intent to notify one provider of one transition that is committed at the
-// time now.
+// New returns the intent for a notification whose transition is committed at now.
 func New(id Identity, now time.Time) v1alpha1.Intent {
 	return v1alpha1.Intent{
 		OutboxName:      id.Name(),

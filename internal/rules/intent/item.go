@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-// ReminderDueTime is the due time of which people are reminded; nil if there is none. An item that is
-// snoozed beyond its dueTime has none: people know of it, and hear of it after the snooze.
+// ReminderDueTime returns the due time that reminders refer to, or nil if there is none. An item that is snoozed past
+// its dueTime gets no reminders: users know about it and are notified when the snooze ends.
 func ReminderDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 	due := item.Spec.DueTime
 	if due == nil || !due.Equal(item.Spec.DueAt()) {
@@ -33,13 +33,13 @@ func ReminderTargets(item *v1alpha1.WorkItem, reminder *v1alpha1.Reminder) []v1a
 	return item.Spec.Notify
 }
 
-// IsAcknowledged tells whether somebody has the item, as its status says it.
+// IsAcknowledged reports whether the item's committed status shows a valid acknowledgement.
 func IsAcknowledged(item *v1alpha1.WorkItem) bool {
 	return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)
 }
 
-// AppliesIn tells whether what an intent says is true of an item in this phase and occurrence. Before an
-// item is due, that can only be a reminder, or that somebody has the item.
+// AppliesIn reports whether a notification's message is true of an item in this phase and occurrence. Before the due
+// time, only a Reminder or an Acknowledged can apply.
 func AppliesIn(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, occurrence int32, in *v1alpha1.Intent) bool {
 	if phase == v1alpha1.PhaseOpen && in.Occurrence == occurrence+1 {
 		return in.Transition == v1alpha1.TransitionAcknowledged || isReminderOfDueTime(item, in)
@@ -47,6 +47,7 @@ func AppliesIn(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, occurrence
 	return phase == v1alpha1.PhaseOverdue && in.Occurrence == occurrence
 }
 
+// Applies is AppliesIn for the item's committed status.
 func Applies(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return AppliesIn(item, item.Status.Phase, item.Status.Occurrence, in)
 }
@@ -57,7 +58,7 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return ok && now != nil && now.Unix() == due.Unix()
 }
 
-// isReminderTarget tells whether the item still has the reminder of an intent, for its provider.
+// isReminderTarget reports whether the spec still has a reminder with the intent's lead time and provider.
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	before, _, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
@@ -66,22 +67,20 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	})
 }
 
-// IsOngoing tells whether an occurrence is the latest one and has not ended.
+// IsOngoing reports whether an occurrence is the latest one and the item is still overdue.
 func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == occurrence
 }
 
-// IsSnoozed tells whether the item was snoozed after its latest occurrence had begun, and has not
-// become overdue again since. The next occurrence begins after the end of the snooze. So this
-// is true until then, whatever the time is on this machine.
+// IsSnoozed reports whether the snooze ends after the start of the latest occurrence. The next occurrence starts once
+// the snooze has ended, so this stays true until then without depending on the local clock.
 func IsSnoozed(item *v1alpha1.WorkItem) bool {
 	until, began := item.Spec.SnoozedUntil, item.Status.OccurrenceTime
 	return until != nil && began != nil && until.After(began.Time)
 }
 
-// IsTargeted tells whether the item still names the provider of an intent for the intent's
-// transition. For an escalation, any step that has fired counts. Adding or removing a step
-// renumbers the others, and must neither lose nor repeat a notification.
+// IsTargeted reports whether the spec still names an intent's provider for its transition. For an escalation any fired
+// step counts, because adding or removing a step renumbers the others and must neither lose nor repeat a notification.
 func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	escalated := func() bool {
 		return slices.ContainsFunc(FiredSteps(item), func(step v1alpha1.EscalationStep) bool { return hasTarget(step.Notify, in.ProviderName) })
@@ -104,14 +103,13 @@ func hasTarget(targets []v1alpha1.NotifyTarget, provider string) bool {
 	return slices.ContainsFunc(targets, func(t v1alpha1.NotifyTarget) bool { return t.ProviderName == provider })
 }
 
-// FiredSteps are the escalation steps that have fired in the latest occurrence.
+// FiredSteps returns the escalation steps that have fired in the latest occurrence.
 func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	steps := item.Spec.Escalations
 	return steps[:min(int(item.Status.EscalationLevel), len(steps))]
 }
 
-// DueSince is since when an item is due that has a due time: an item that was made after that is due since
-// then.
+// DueSince returns when an item became due: at due, or at its creation if that was later.
 func DueSince(item *v1alpha1.WorkItem, due time.Time) time.Time {
 	return datetime.Later(due, item.CreationTimestamp.Time)
 }

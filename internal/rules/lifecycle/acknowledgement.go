@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// applyAcknowledgement finds out whether somebody has the item. An acknowledgement holds in the occurrence and in the phase
-// that it names. Before the due time, it names the occurrence to come, and the dueTime.
+// applyAcknowledgement sets d.IsAcknowledged. An acknowledgement is valid only in the occurrence and phase that it
+// names. Before the due time it names the upcoming occurrence, and it lapses if dueTime changes.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	ack, occurrence := item.Spec.Acknowledgement, d.Occurrence
 	if d.Phase == v1alpha1.PhaseOpen {
@@ -41,8 +41,8 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	d.IsAcknowledged = true
 }
 
-// restoreAcknowledgedPhase keeps the phase in which the operator first saw an acknowledgement that names none, as long as the
-// item has that one. Earlier versions did not store which one it was: then it is the one that the item has.
+// restoreAcknowledgedPhase handles an acknowledgement that names no phase. It stays bound to the phase in which the
+// controller first saw it, until the user replaces it.
 func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	ack, st := item.Spec.Acknowledgement, &item.Status
 	if ack == nil || ack.Phase != "" || st.AcknowledgedPhase == "" {
@@ -54,6 +54,6 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 }
 
 func digestOf(ack *v1alpha1.Acknowledgement) string {
-	said, _ := json.Marshal(ack) // It has nothing that cannot be encoded.
+	said, _ := json.Marshal(ack) // Marshaling this type cannot fail.
 	return apiutil.Digest(string(said))
 }

@@ -20,7 +20,7 @@ import (
 
 const day = 1440
 
-// remindedWorld is an item that is due on day 40. People were reminded of it 30 days before that.
+// remindedWorld returns a world whose item is due on day 40 and has sent its 30-day reminder.
 func remindedWorld(t *testing.T, notify string) *world {
 	t.Helper()
 	w := aheadWorld(notify)
@@ -35,7 +35,7 @@ func aheadWorld(notify string) *world {
 	return w
 }
 
-// due, state and retitled are what people do with an item.
+// due, state and retitled are spec changes.
 func due(n int) func(*v1alpha1.WorkItemSpec) {
 	return func(s *v1alpha1.WorkItemSpec) { s.DueTime = stampOf(minute(n * day)) }
 }
@@ -46,7 +46,7 @@ func state(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItemSpec) {
 
 func retitled(s *v1alpha1.WorkItemSpec) { s.Title += " soon" }
 
-// on is what is said on a day, after somebody has changed the item. All that can be collected is collected then.
+// on applies a change on day n and returns the notifications sent. It also deletes all collectable outboxes.
 func (w *world) on(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec)) []string {
 	t.Helper()
 	w.now = minute(n * day)
@@ -99,8 +99,7 @@ func TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice(t *testing.T) {
 	}
 }
 
-// A reminder that waits while its due time moves away and back is sent after all, and cleared only when the
-// due time goes again.
+// A pending reminder is revived if the due time moves away and back. It is cleared only when the due time moves again.
 func TestReminder_OneThatWaitsComesBack(t *testing.T) {
 	t.Parallel()
 	w := aheadWorld(pager)
@@ -114,8 +113,7 @@ func TestReminder_OneThatWaitsComesBack(t *testing.T) {
 	checkSaid(t, w.on(t, 17, state(v1alpha1.StateCompleted)), pager+": Cleared-1:1")
 }
 
-// When the next occurrence begins at once, the numbers go on. With a number that was used before, an
-// incident would stay open.
+// Sequence numbers continue if the next occurrence starts immediately. Reusing one would leave an incident open.
 func TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, pager)
@@ -124,7 +122,7 @@ func TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins(t *testing.T) {
 	checkSaid(t, w.on(t, 20, due(19)), pager+": Cleared-2:1", pager+": Overdue:2")
 }
 
-// While a provider is away, at most one reminder waits for it: the newest.
+// While a provider is down, only the newest reminder stays pending.
 func TestReminder_OnlyTheNewestWaits(t *testing.T) {
 	t.Parallel()
 	w := aheadWorld("team")
@@ -135,7 +133,7 @@ func TestReminder_OnlyTheNewestWaits(t *testing.T) {
 	checkSaid(t, w.on(t, 39, retitled), "team: Reminder-1440:1")
 }
 
-// What was cleared is not sent any more, because nothing would clear it again.
+// A cleared reminder is not sent, because nothing would clear it again.
 func TestReminder_NothingComesAfterItsCleared(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
@@ -148,7 +146,7 @@ func TestReminder_NothingComesAfterItsCleared(t *testing.T) {
 	checkSaid(t, w.on(t, 39, due(40)))
 }
 
-// Somebody was away for ten days, or the operator was: they hear once that the item is still overdue.
+// After ten days of downtime, one repeat is sent.
 func TestRepeated_MissedOnesAreOne(t *testing.T) {
 	t.Parallel()
 	w := aheadWorld("team")
@@ -159,7 +157,7 @@ func TestRepeated_MissedOnesAreOne(t *testing.T) {
 	checkSaid(t, w.on(t, 51, retitled), "team: Repeated-2:1")
 }
 
-// acknowledged is the answer of somebody who has an item.
+// acknowledged returns a spec change that sets an acknowledgement.
 func acknowledged(ack v1alpha1.Acknowledgement) func(*v1alpha1.WorkItemSpec) {
 	return func(s *v1alpha1.WorkItemSpec) { s.Acknowledgement = &ack }
 }
@@ -193,8 +191,8 @@ func TestAcknowledgement_HoldsForWhatItNames(t *testing.T) {
 	}
 }
 
-// An acknowledgement without a phase is about the phase in which it was given: a later one says so anew, also
-// when the operator has not looked in between.
+// An acknowledgement without a phase applies to the phase in which it was given. A new one is bound anew, even if no
+// reconcile ran in between.
 func TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw(t *testing.T) {
 	t.Parallel()
 	ack := func(by string, occurrence int32) func(*v1alpha1.WorkItemSpec) {
@@ -215,7 +213,7 @@ func TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw(t *testing.T) {
 	checkSaid(t, w.on(t, 60, retitled))
 }
 
-// Whoever had the item before the due time does not have it after that, whatever happened in between.
+// An acknowledgement from before the due time does not apply after it, whatever happened in between.
 func TestAcknowledgement_WithoutAPhaseStaysAboutThatPhase(t *testing.T) {
 	t.Parallel()
 	between := map[string][2]func(*v1alpha1.WorkItemSpec){
@@ -239,7 +237,7 @@ func TestAcknowledgement_WithoutAPhaseStaysAboutThatPhase(t *testing.T) {
 	}
 }
 
-// An earlier version has noted the phase alone. That counts for the acknowledgement that the item has.
+// An earlier version stored the phase without a digest. It applies to the item's current acknowledgement.
 func TestAcknowledgement_OfAnEarlierVersionStaysWhatItWas(t *testing.T) {
 	t.Parallel()
 	w := aheadWorld("team")
@@ -253,7 +251,7 @@ func TestAcknowledgement_OfAnEarlierVersionStaysWhatItWas(t *testing.T) {
 	checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
 }
 
-// A step that waits while somebody takes the item is not sent, until the acknowledgement ends.
+// A pending escalation is suppressed until the acknowledgement ends.
 func TestAcknowledgement_OvertakesAStepThatWaits(t *testing.T) {
 	t.Parallel()
 	w := aheadWorld("team")
@@ -268,7 +266,7 @@ func TestAcknowledgement_OvertakesAStepThatWaits(t *testing.T) {
 	checkSaid(t, w.on(t, 43, retitled), "team: Escalated-1:1")
 }
 
-// An acknowledgement stops each incident that rings, once, and none that is resolved.
+// Each open incident is acknowledged once. Resolved incidents are not.
 func TestAcknowledged_StopsWhatRings(t *testing.T) {
 	t.Parallel()
 	ack := acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen})
@@ -282,7 +280,7 @@ func TestAcknowledged_StopsWhatRings(t *testing.T) {
 	checkSaid(t, w.on(t, 15, ack))
 }
 
-// An answer belongs to the date that it answered: when that moves, people are reminded of the new one.
+// An acknowledgement applies to one due time. If that moves, reminders are sent for the new one.
 func TestAcknowledgement_IsForTheDueTimeThatThePersonSaw(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
@@ -294,8 +292,8 @@ func TestAcknowledgement_IsForTheDueTimeThatThePersonSaw(t *testing.T) {
 	checkSaid(t, w.on(t, 170, retitled), "team: Reminder-43200:1")
 }
 
-// A pager rings by itself, so it gets no repetitions. Once somebody has answered and does not have the item
-// any more, it needs one to ring again, whether or not it hears of the end.
+// An unacknowledged incident keeps alerting, so it needs no repeats. Once an acknowledgement has ended, a repeat must
+// alert again, whether or not the provider gets Cleared notifications.
 func TestRepeated_APagerRingsAgainAfterAnAnswer(t *testing.T) {
 	t.Parallel()
 	for name, hearing := range map[string]intent.Capabilities{"hears of the end": pagerCapabilities, "does not": neverResolvedIncident} {
@@ -315,7 +313,7 @@ func TestRepeated_APagerRingsAgainAfterAnAnswer(t *testing.T) {
 	}
 }
 
-// Where no incident rings, and none is going to, the repetition opens one.
+// If no incident is open or pending, the repeat opens one.
 func TestRepeated_APagerThatWasNeverReachedIsToldAgain(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {

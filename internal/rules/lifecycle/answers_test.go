@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// late is a world in which an item is overdue of which a and b are to be told.
+// late returns a world with an overdue item that notifies a and b.
 func late(t *testing.T) *world {
 	t.Helper()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("a", "b").Obj(), "a", "b", "c")
@@ -28,7 +28,7 @@ func late(t *testing.T) *world {
 	return w
 }
 
-// phases are the intents of the current occurrence by provider, with the reason if there is one.
+// phases returns the phase and any reason of the current occurrence's intents, by provider.
 func (w *world) phases() map[string]string {
 	out := map[string]string{}
 	for _, in := range w.item.Status.Notifications {
@@ -54,7 +54,7 @@ func (w *world) send(provider string) {
 	}
 }
 
-// settle lets both controllers look until each has seen what the other did.
+// settle runs both controllers until each has observed the other's writes.
 func (w *world) settle(t *testing.T) {
 	t.Helper()
 	for range 3 {
@@ -105,8 +105,7 @@ func TestWhoIsNamedHears(t *testing.T) {
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Open", "c": "Sent"})
 }
 
-// Steps are told apart by their place. Taking one out moves the others, of which somebody
-// has heard already, or is to hear later.
+// Steps are identified by position. Removing one renumbers the others, which may or may not have fired.
 func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-3*time.Hour)).Notify("a").
@@ -136,7 +135,7 @@ func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Superseded NoLongerNotified", "ceo": "Open"})
 }
 
-// A step that is put in front of others moves them to places that have not fired.
+// Inserting a step moves the later ones to positions that have not fired.
 func TestAStepInFrontTellsNobodyTwice(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-5*time.Hour)).
@@ -152,7 +151,7 @@ func TestAStepInFrontTellsNobodyTwice(t *testing.T) {
 	if n := len(w.item.Status.Notifications); n != 3 {
 		t.Errorf("%d notifications of three steps: %v", n, names(w.item.Status))
 	}
-	// A step that names somebody once more tells that one once more.
+	// Another step for the same provider notifies it again.
 	w.now = noon.Add(time.Hour)
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Open", "ops": "Open"})
@@ -161,7 +160,7 @@ func TestAStepInFrontTellsNobodyTwice(t *testing.T) {
 	}
 }
 
-// Whoever was taken out of a step before anything arrived still hears of a later one.
+// A provider that was removed from a step before anything arrived is still notified of a later step.
 func TestWhoMayNotHaveHeardHearsOfTheNextStep(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "lead", "boss")
@@ -176,7 +175,7 @@ func TestWhoMayNotHaveHeardHearsOfTheNextStep(t *testing.T) {
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Open"})
 }
 
-// attempt has a call to a provider fail, in such a way that it may have arrived.
+// attempt records an ambiguous attempt for a provider.
 func (w *world) attempt(provider string) {
 	for name, ob := range w.outboxes {
 		if ob.Spec.ProviderName == provider {
@@ -187,7 +186,7 @@ func (w *world) attempt(provider string) {
 	}
 }
 
-// refuse has a provider refuse a call for certain, so that it waits for another attempt.
+// refuse records a rejected attempt for a provider, which leaves the outbox waiting for a retry.
 func (w *world) refuse(provider string) {
 	to := wrappers.MakeProvider(provider, "ops").Obj()
 	for name, ob := range w.outboxes {
@@ -202,8 +201,7 @@ func (w *world) refuse(provider string) {
 	}
 }
 
-// Who was refused a call for certain has not heard. So they hear after all once the reason is gone for
-// which that was given up, and have the whole time for retries again.
+// A rejected notification never arrived, so it is revived with a fresh retry deadline when its suppression ends.
 func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
@@ -249,8 +247,8 @@ func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
 	}
 }
 
-// The dispatchers follow the lists while nobody leads, so the next leader may find the phase
-// that was reported before, and an attempt of which nothing was reported.
+// Dispatchers apply spec changes even without a leader. The next leader may find the phase that was already reported,
+// together with an unreported attempt.
 func TestAnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
 	t.Parallel()
 	w := late(t)
@@ -278,8 +276,7 @@ func TestAnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded GivenUp"})
 }
 
-// An outbox that was superseded without an attempt and collected is made anew; one that may
-// have been delivered is not.
+// A collected outbox is recreated if it was superseded without an attempt, but not if it may have been delivered.
 func TestWhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
 	t.Parallel()
 	for _, tried := range []int32{0, 1} {
@@ -305,7 +302,7 @@ func TestWhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
 	}
 }
 
-// A receiver may have taken an attempt whose answer was lost.
+// The receiver may have accepted an attempt whose response was lost.
 func TestWhatMayHaveBeenDeliveredIsFinal(t *testing.T) {
 	t.Parallel()
 	w := late(t)
@@ -341,8 +338,7 @@ func TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles(t *testing.T
 	}
 }
 
-// An item that was overdue before the upgrade tells nobody because its list was edited
-// then; the next occurrence follows the list.
+// For an item that was overdue before the upgrade, changes to spec.notify apply from the next occurrence.
 func TestAnUpgradeTellsNobody(t *testing.T) {
 	t.Parallel()
 	w := late(t)
@@ -376,14 +372,14 @@ func TestASnoozeIsSilent(t *testing.T) {
 			t.Error("b hears of both occurrences")
 		}
 	}
-	// A clock that is behind does not begin the snooze again.
+	// A clock that is behind does not restart the snooze.
 	if d := lifecycle.Evaluate(w.item, nil, until.Add(-time.Minute)); d.Changed {
 		t.Errorf("a clock that is a minute behind makes the item %s", d.Phase)
 	}
 }
 
-// The dispatcher may end an outbox before the snooze is committed. If the snooze is taken
-// back by then, the same occurrence goes on, and so does its notification.
+// The dispatcher may supersede an outbox before the snooze is committed. If the snooze is undone by then, the
+// occurrence continues and the notification is revived.
 func TestASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 	t.Parallel()
 	w := late(t)
@@ -397,7 +393,7 @@ func TestASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 	}
 }
 
-// The same with a completion. The outbox comes back after a pause.
+// The same applies to a completion, except that the outbox is revived after a delay.
 func TestACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 	t.Parallel()
 	for state, reason := range map[v1alpha1.WorkItemState]string{
@@ -419,7 +415,7 @@ func TestACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 	}
 }
 
-// What was attempted before a completion says why it ended: its occurrence is over.
+// A notification that was attempted before the completion keeps that as its reason, because its occurrence is over.
 func TestACompletionIsTheReasonAlsoAfterAnAttempt(t *testing.T) {
 	t.Parallel()
 	w := late(t)

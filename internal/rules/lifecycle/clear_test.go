@@ -16,13 +16,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// overdueItem has been overdue for a while: hook was notified once, and pager at a step, too.
+// overdueItem returns an overdue item with one notification for hook and two for pager, including an escalation.
 func overdueItem(t *testing.T) *v1alpha1.WorkItem {
 	t.Helper()
 	return settled(t, item().Due(noon.Add(-time.Hour)).Notify("pager").Escalate(0, "pager").Obj(), lifecycle.Facts{})
 }
 
-// outboxesOf are the outboxes of all intents of an item, each changed by how. Without one there is none.
+// outboxesOf returns an outbox for each intent that has an entry in how, modified by that entry.
 func outboxesOf(obj *v1alpha1.WorkItem, how map[string]func(*wrappers.Outbox) *wrappers.Outbox) map[string]*v1alpha1.NotificationOutbox {
 	out := map[string]*v1alpha1.NotificationOutbox{}
 	for _, in := range obj.Status.Notifications {
@@ -94,7 +94,7 @@ func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 	}
 }
 
-// clearedIn lists the open Cleared that have a reason, by the number in their key and the provider.
+// clearedIn lists the pending Cleared intents with this reason, by sequence number and provider.
 func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 	var out []string
 	for _, in := range obj.Status.Notifications {
@@ -106,8 +106,8 @@ func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 	return out
 }
 
-// A Cleared comes after what it clears. If that turns out never to have been sent, there is nothing
-// to clear; if it was sent after all, there is.
+// A Cleared waits for its trigger. It is superseded if the trigger was never sent, and revived if the trigger is sent
+// later.
 func TestCleared_ComesAfterWhatItClears(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)
@@ -135,8 +135,8 @@ func TestCleared_ComesAfterWhatItClears(t *testing.T) {
 	}
 }
 
-// During a rolling update an older version may lead. It ends occurrences without a Cleared, drops what
-// a Cleared is about, and supersedes it. No incident stays open for that.
+// During a rolling update an older version may lead. It ends occurrences without a Cleared, drops the link from a
+// Cleared to its trigger, and supersedes it. None of that may leave an incident open.
 func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
 	t.Parallel()
 	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
@@ -170,8 +170,7 @@ func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
 	}
 }
 
-// If the next occurrence begins in the same write, the incidents of the last one are resolved all the
-// same.
+// The incidents of an occurrence are resolved even if the next one starts in the same write.
 func TestCleared_WhenTheNextOccurrenceBeginsAtOnce(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)

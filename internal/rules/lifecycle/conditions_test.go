@@ -120,7 +120,7 @@ func TestConditions(t *testing.T) {
 			t.Parallel()
 			obj := tc.item.DeepCopy()
 			obj.Generation = 7
-			// What an earlier pass left behind must not survive.
+			// Conditions from an earlier reconcile must not survive.
 			for _, kind := range []string{"Reconciling", "Stalled"} {
 				meta.SetStatusCondition(&obj.Status.Conditions, metav1.Condition{Type: kind, Status: metav1.ConditionTrue, Reason: "Old"})
 			}
@@ -153,7 +153,6 @@ func TestConditionMessageIsBounded(t *testing.T) {
 	}
 }
 
-// A condition's time moves with its status and with nothing else.
 func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	t.Parallel()
 	obj := settled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
@@ -173,8 +172,8 @@ func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	}
 }
 
-// Released versions have other words for a status that is up to date. They stay where they are
-// stored, so that an upgrade does not write every item and replicas of both versions agree.
+// Earlier versions use another message for an up-to-date status. It is kept, so that an upgrade does not write every
+// item and replicas of both versions agree.
 func TestUpgradeKeepsTheWordsOfAStatusThatIsUpToDate(t *testing.T) {
 	t.Parallel()
 	const released = "the status answers to the spec"

@@ -11,8 +11,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// applyEscalations fires every escalation step whose time has come. After a long outage of the operator these may
-// be several at once, so that nobody is left out.
+// applyEscalations fires every escalation step that is due. After an operator outage several steps fire at once, so
+// that no provider is skipped.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	due := item.Spec.DueAt().Time
 	steps, heard := item.Spec.Escalations, countNotifiedSteps(item, d)
@@ -28,9 +28,8 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 }
 
-// countNotifiedSteps counts for each provider how many escalation steps of the decision's occurrence
-// it was notified of, or will be. A notification that was given up does not count, because it
-// may not have arrived.
+// countNotifiedSteps returns, per provider, the number of sent or pending escalations in the decision's occurrence.
+// DeadLettered and GivenUp notifications do not count, because they may not have arrived.
 func countNotifiedSteps(item *v1alpha1.WorkItem, d *Decision) map[string]int {
 	heard := map[string]int{}
 	for _, in := range item.Status.Notifications {
@@ -49,10 +48,10 @@ func countNotifiedSteps(item *v1alpha1.WorkItem, d *Decision) map[string]int {
 	return heard
 }
 
-// selectUnnotified returns the providers to notify of the last one of some steps: those that were
-// notified of fewer steps than name them. If a step is inserted before one that has fired, the
-// latter gets another number and fires again. A provider that was notified of it must not be
-// notified again. unheard adds the providers that it returns to heard.
+// selectUnnotified returns the providers to notify for the last of steps, and counts them in notified. A provider is
+// selected if more steps name it than it has been notified of.
+//
+// Inserting a step renumbers the later ones, so a step that has fired can fire again. Counting prevents a duplicate.
 func selectUnnotified(steps []v1alpha1.EscalationStep, heard map[string]int) []v1alpha1.NotifyTarget {
 	var out []v1alpha1.NotifyTarget
 	for _, target := range steps[len(steps)-1].Notify {
@@ -70,10 +69,10 @@ func selectUnnotified(steps []v1alpha1.EscalationStep, heard map[string]int) []v
 	return out
 }
 
-// findAddedTargets returns the providers that were added to the transitions of the latest occurrence and
-// were not notified yet. A provider that was notified of any step of the occurrence is not
-// notified of another one in this way. An inserted step can take the place of one that has
-// fired. If its own time has not come, it waits until next.
+// findAddedTargets returns the providers that were added to the spec after their transition fired in the latest
+// occurrence. A provider that already has an escalation in this occurrence does not get another one this way.
+//
+// An inserted step can take the number of one that has fired. If that step is not due yet, next is when it will be.
 func findAddedTargets(item *v1alpha1.WorkItem, now time.Time) (out []Firing, next time.Time) {
 	escalated := map[string]bool{}
 	told := map[string]bool{}
@@ -101,7 +100,7 @@ func findAddedTargets(item *v1alpha1.WorkItem, now time.Time) (out []Firing, nex
 	look(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, told)
 	for i, step := range intent.FiredSteps(item) {
 		if at := item.Spec.DueAt().Add(step.After.Duration); now.Before(at) {
-			return out, at // The steps are in order.
+			return out, at // Later steps are not due either.
 		}
 		look(v1alpha1.TransitionEscalated, int32(i)+1, step.Notify, escalated)
 	}

@@ -1,15 +1,6 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lifecycle decides which transition a WorkItem makes next, and what its status is then.
-//
-// It is a rule package. It is given an item, the time, and what is known about the item's
-// outboxes, and returns a value. It reads no clock and writes nothing.
-//
-// It promises that one occurrence begins each time the item becomes overdue, that each
-// escalation step fires at most once in an occurrence, and that evaluating the same facts again
-// changes nothing. It does not promise that anybody is notified: that begins when the caller
-// commits the status.
 package lifecycle
 
 import (
@@ -23,65 +14,64 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Firing is one transition that people are notified of.
+// Firing is a transition that causes notifications.
 type Firing struct {
 	// Transition is Overdue, Escalated, Reminder or Repeated.
 	Transition v1alpha1.Transition
-	// Level is the number of the escalation step, counted from 1; 0 for the other transitions.
+	// Level is the escalation step, counted from 1. It is 0 for other transitions.
 	Level int32
-	// Detail distinguishes reminders and repetitions; see intent.Identity.
+	// Detail distinguishes reminders and repeats; see intent.Identity.
 	Detail string
 	// Notify lists the providers to notify.
 	Notify []v1alpha1.NotifyTarget
 }
 
-// Decision says which phase a WorkItem should have now, and what follows from that.
+// Decision is the result of Evaluate: the item's desired phase and the transitions that fire.
 type Decision struct {
-	// Phase is the phase that the item should have.
+	// Phase is the desired status.phase.
 	Phase v1alpha1.WorkItemPhase
-	// Occurrence and Level are the values of occurrence and escalationLevel that belong to it.
+	// Occurrence and Level are the desired status.occurrence and status.escalationLevel.
 	Occurrence, Level int32
-	// OverdueTime is the due time that passed when the latest occurrence began; nil if there
-	// was none.
+	// OverdueTime is the due time that started the latest occurrence, or nil if there was none.
 	OverdueTime *metav1.Time
-	// IsAcknowledged tells whether somebody has the item.
+	// IsAcknowledged is true if the item has a valid acknowledgement.
 	IsAcknowledged bool
-	// AcknowledgedPhase and AcknowledgementDigest are the values that belong to the status.
+	// AcknowledgedPhase and AcknowledgementDigest are copied to the status fields of the same names.
 	AcknowledgedPhase     v1alpha1.WorkItemPhase
 	AcknowledgementDigest string
-	// ReminderDueTime and ReminderStartTime are the values that belong to the status.
+	// ReminderDueTime and ReminderStartTime are copied to the status fields of the same names.
 	ReminderDueTime, ReminderStartTime *metav1.Time
-	// NotifyOccurrence is the latest occurrence that follows changes of notify and escalations.
+	// NotifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations apply.
 	NotifyOccurrence int32
-	// Fired are the transitions to commit, in order. It is empty if there are none.
+	// Fired lists the transitions to commit, in order.
 	Fired []Firing
-	// Added has the providers that were added to transitions that have already fired. They are
-	// notified now; see NotifyOccurrence.
+	// Added lists the providers that were added to transitions that have already fired. They are notified now; see
+	// NotifyOccurrence.
 	Added []Firing
-	// NextAdded is when Added will have more; zero if that is not a matter of time.
+	// NextAdded is when a step that is not due yet may add providers to Added, or zero if there is no such step.
 	NextAdded time.Time
 	// IsRepeatSkipped is true if a repeat is due but no provider needs it.
 	IsRepeatSkipped bool
-	// Changed tells whether phase, occurrence or level differ from the committed ones.
+	// Changed is true if the phase, occurrence or level differs from the committed status.
 	Changed bool
-	// NextCheck is when the decision will change; zero if time alone changes nothing.
+	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
 	NextCheck time.Time
 }
 
-// checkAgainAt makes sure that the decision is made again at t, or before that.
+// checkAgainAt moves NextCheck to t if that is earlier. It ignores a zero t.
 func (d *Decision) checkAgainAt(t time.Time) {
 	if !t.IsZero() && (d.NextCheck.IsZero() || t.Before(d.NextCheck)) {
 		d.NextCheck = t
 	}
 }
 
-// IsUrgent tells whether the decision is to be committed before anything else is done: people are notified
-// of something, or of nothing more for now.
+// IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
+// notifications.
 func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 	return d.Changed || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item)
 }
 
-// Evaluate decides which phase an item should have at the time now. providers only affects which repeats fire.
+// Evaluate decides which phase an item should have and which transitions fire. providers only affects repeats.
 func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
 	st := &item.Status
 	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
@@ -107,8 +97,8 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	return d
 }
 
-// becomeOverdue begins an occurrence, unless one is going on. Unless somebody has the item, escalations
-// and repetitions follow.
+// becomeOverdue starts an occurrence unless one is ongoing. It then fires escalations and repeats, unless the item is
+// acknowledged.
 func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	due := item.Spec.DueAt().Time
 	d.Phase = v1alpha1.PhaseOverdue
@@ -130,27 +120,26 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	}
 }
 
-// isOverdueCommitted tells whether another replica has already committed that this due time has passed. So
-// a replica whose clock is behind does not open the item again.
+// isOverdueCommitted reports whether the status already records the current due time as passed. This keeps a replica
+// whose clock is behind from reopening the item.
 func isOverdueCommitted(item *v1alpha1.WorkItem) bool {
 	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.Spec.DueAt())
 }
 
-// isOverdueAgain tells whether a due time has passed that was set after the item had become
-// overdue. Then the item was open in between, although nobody looked.
+// isOverdueAgain reports whether an item whose due time has passed was rescheduled to after the start of its
+// occurrence. The item was then open in between, even if no reconcile observed that.
 func isOverdueAgain(item *v1alpha1.WorkItem) bool {
 	since := item.Status.OccurrenceTime
 	return since != nil && item.Spec.DueAt().After(since.Time)
 }
 
-// IsActive tells whether the item still has to be done. Otherwise no outbox is created and
-// nothing is sent.
+// IsActive reports whether an item is neither completed nor cancelled.
 func IsActive(item *v1alpha1.WorkItem) bool {
 	return item.Spec.Wanted() == v1alpha1.StateActive
 }
 
-// UnrecordedSince tells whether an item is due and no replica has recorded that, and since when. An item that was
-// made after its due time is due since then.
+// UnrecordedSince reports whether an item is overdue without its status showing that, and since when. An item that was
+// created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
 	due := item.Spec.DueAt()
 	if due == nil || now.Before(due.Time) || !IsActive(item) || item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item) {
@@ -159,7 +148,8 @@ func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, l
 	return intent.DueSince(item, due.Time), true
 }
 
-// ProviderNames returns the providers that an active item names, in notify, reminders and escalations.
+// ProviderNames returns the distinct providers in an item's notify, reminders and escalations, or nil if the item is
+// not active.
 func ProviderNames(item *v1alpha1.WorkItem) []string {
 	if !IsActive(item) {
 		return nil

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// noon is the time of every decision here unless a test says otherwise.
+// noon is the default time of a decision in these tests.
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 func stampOf(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
@@ -177,8 +177,7 @@ func TestEvaluate(t *testing.T) {
 	}
 }
 
-// The last due time and the longest step that admission lets through are far
-// away, and must still be a time and not an overflow.
+// The latest due time and the longest step that validation allows must not overflow.
 func TestEvaluateFarFuture(t *testing.T) {
 	t.Parallel()
 	last := time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
@@ -190,14 +189,14 @@ func TestEvaluateFarFuture(t *testing.T) {
 	if want := last.Add(87600 * time.Hour); !d.NextCheck.Equal(want) {
 		t.Errorf("next check %s, want %s", d.NextCheck, want)
 	}
-	// A duration that no admission lets through must not fire a step early.
+	// A duration that validation would reject must not fire a step early.
 	d = lifecycle.Evaluate(item().Due(noon).Escalate(time.Duration(math.MaxInt64), "pager").Obj(), nil, noon)
 	if d.Level != 0 {
 		t.Errorf("a step of 292 years fired at once: level %d", d.Level)
 	}
 }
 
-// Ten thousand missed ticks are one pass, not ten thousand and not none.
+// Ten thousand missed ticks are handled in exactly one reconcile.
 func TestMissedTicksAreOnePass(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-365*24*time.Hour)).Escalate(time.Hour, "pager").Phase(v1alpha1.PhaseOpen).Obj()
@@ -207,9 +206,8 @@ func TestMissedTicksAreOnePass(t *testing.T) {
 	}
 }
 
-// I1: an item becomes overdue once. A replica whose clock is behind the
-// one that committed that must not open the item again although nobody moved its due
-// time: a second occurrence, and a second call, would follow within moments.
+// I1: an item becomes overdue once. A replica whose clock is behind must not reopen it, or a second occurrence and a
+// duplicate notification would follow.
 func TestAClockBehindDoesNotReopen(t *testing.T) {
 	t.Parallel()
 	for _, behind := range []time.Duration{time.Millisecond, time.Second, 10 * time.Minute} {

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// ring is what a notification does at the pager: it opens an incident, or resolves some.
+// ring applies a notification to the simulated pager, where it opens an incident or resolves some.
 func (w *world) ring(in *v1alpha1.Intent) {
 	switch {
 	case in.ProviderName != pager || in.Transition == v1alpha1.TransitionAcknowledged:
@@ -27,8 +27,8 @@ func (w *world) ring(in *v1alpha1.Intent) {
 	}
 }
 
-// Whatever people answer, and however long the pager is away: whenever it can be called, each open incident
-// is about something that is true. So none stays open for ever.
+// For any user actions and pager outages, every incident that is open while the pager is reachable still applies to the
+// item. No incident therefore stays open forever.
 func TestNoIncidentStaysOpen(t *testing.T) {
 	t.Parallel()
 	first := *yearSeed

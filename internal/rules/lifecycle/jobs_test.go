@@ -18,8 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The manifests of docs/jobs.md do what the page says: who hears of each item, and when, if nobody answers
-// for some days.
+// The documented example manifests notify the providers at the documented times if no user acts for several days.
 func TestJobs(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "jobs.md"))
@@ -63,7 +62,7 @@ func TestJobs(t *testing.T) {
 	}
 }
 
-// watch lets an item live for a while without an answer.
+// watch simulates a period without user actions and returns the notifications sent.
 func (w *world) watch(t *testing.T, from, until time.Time) []string {
 	t.Helper()
 	var out []string

@@ -24,14 +24,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// fataler is what a world needs of a test, plain or rapid.
+// fataler is the part of testing.T and rapid.T that a world needs.
 type fataler interface {
 	Helper()
 	Fatalf(format string, args ...any)
 }
 
-// world is an API server with one item, its outboxes and its providers, and the
-// passes that a reconciler makes over them: the single step, iterated.
+// world simulates an API server with one item, its outboxes and its providers, and the controllers that reconcile them.
 type world struct {
 	now       time.Time
 	item      *v1alpha1.WorkItem
@@ -41,7 +40,7 @@ type world struct {
 	collected map[string]bool
 	reportAt  time.Time
 	hears     lifecycle.Providers
-	// away tells that no provider can be called, and incidents are those that are open at the pager.
+	// isDown is true if no provider is reachable. incidents are the open incidents at the pager.
 	away      bool
 	incidents map[string]bool
 	specs     map[string]*v1alpha1.NotificationProvider
@@ -77,7 +76,7 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	return f
 }
 
-// pass is what the reconciler does: commit a transition, make outboxes, report.
+// pass simulates one reconcile: it commits a transition, creates outboxes and reports results.
 func (w *world) pass(t fataler) {
 	t.Helper()
 	d := w.decide()
@@ -123,7 +122,7 @@ func (w *world) materialise(t fataler) {
 	}
 }
 
-// commit is a status write, with everything that must hold of each.
+// commit writes a status and checks the invariants of every write.
 func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decision) {
 	t.Helper()
 	before := w.item.Status
@@ -172,8 +171,8 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 	w.item.Status = *st.DeepCopy()
 }
 
-// checkOccurrence: an occurrence begins once for each time the item passes from not
-// overdue to overdue, or misses a due time that was set after it had become overdue.
+// checkOccurrence verifies that one occurrence starts each time the item becomes overdue, including when it misses a
+// due time that was set while it was overdue.
 func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus, d lifecycle.Decision) {
 	t.Helper()
 	want := before.Occurrence
@@ -198,7 +197,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 	}
 }
 
-// checkLeaving: nothing leaves before its end was reported.
+// checkLeaving verifies that an intent is pruned only after its result was reported.
 func (w *world) checkLeaving(t fataler, in v1alpha1.Intent, after v1alpha1.WorkItemStatus) {
 	t.Helper()
 	bounded := in.Transition != v1alpha1.TransitionOverdue && in.Transition != v1alpha1.TransitionEscalated
@@ -210,7 +209,7 @@ func (w *world) checkLeaving(t fataler, in v1alpha1.Intent, after v1alpha1.WorkI
 	}
 }
 
-// end ends an outbox as the dispatcher does.
+// end finishes an outbox as the dispatcher does.
 func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
 	ob := w.outboxes[name].DeepCopy()
 	ob.Status.Phase = phase
@@ -218,7 +217,7 @@ func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
 	w.outboxes[name] = ob
 }
 
-// collect deletes the outboxes that the dispatcher would delete in time.
+// collect deletes the outboxes that the dispatcher would eventually delete.
 func (w *world) collect() {
 	for name, ob := range w.outboxes {
 		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.spec(ob.Spec.ProviderName), IsItemLive: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
@@ -229,14 +228,14 @@ func (w *world) collect() {
 	}
 }
 
-// neverTried tells whether an outbox was superseded for a reason that may fall away, before
-// anything was attempted. Such a one may be made again once it is collected.
+// neverTried reports whether an outbox was superseded for a reversible reason before any attempt. It may be recreated
+// after it is collected.
 func neverTried(ob *v1alpha1.NotificationOutbox) bool {
 	c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
 	return ob.Status.Attempts == 0 && c != nil && intent.IsReversible(c.Reason)
 }
 
-// dispatch ends what the dispatcher would end by itself, and opens again what it would.
+// dispatch supersedes and revives outboxes as the dispatcher would.
 func (w *world) dispatch() {
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
 		ob := w.outboxes[name].DeepCopy()
@@ -268,9 +267,7 @@ func genTargets(t *rapid.T, least int) []v1alpha1.NotifyTarget {
 	return told(rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"p0", "p1", "p2", "never"}), least, 3, rapid.ID[string]).Draw(t, "told")...)
 }
 
-// A whole life: whatever the user, the providers and the time do, and however many
-// passes are missed, every write keeps what checkOccurrence, checkLeaving and commit
-// ask of it.
+// For any user actions, delivery results, delays and missed reconciles, every write satisfies the invariants in commit.
 func TestLifeOfAnItem(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -366,7 +363,7 @@ func TestLifeOfAnItem(t *testing.T) {
 	})
 }
 
-// I10, for any status at all: what Next says to write is what it is content with.
+// I10: for any status, writing the result of NextStatus leaves nothing more to write.
 func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -389,7 +386,7 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 			v1alpha1.NotificationDeadLettered, v1alpha1.NotificationHeld, v1alpha1.NotificationSuperseded,
 		}
 		for i := range rapid.IntRange(0, 6).Draw(t, "intents") {
-			// Of occurrences until the last one, so that no name repeats one that fires now.
+			// Only past occurrences, so that no name collides with an intent that fires now.
 			in := intentOf(obj, v1alpha1.TransitionOverdue, 0, rapid.Int32Range(1, st.Occurrence).Draw(t, "of"), fmt.Sprintf("q%d", i), rapid.SampledFrom(phases).Draw(t, "phase"))
 			st.Notifications = append(st.Notifications, in)
 			switch rapid.IntRange(0, 5).Draw(t, "known as") {
@@ -430,8 +427,8 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 	})
 }
 
-// However often an item is opened again, its status stays bounded, whether its
-// provider delivers, holds, or never appears.
+// The status stays bounded however often the item is reopened, whether its notifications are sent or held or the
+// provider is missing.
 func TestNotificationsStayBounded(t *testing.T) {
 	t.Parallel()
 	const rounds = 300
@@ -487,8 +484,7 @@ func (w *world) endAll(phase v1alpha1.OutboxPhase) {
 	}
 }
 
-// Coalescing: eight ends within a second are one write, and none is reported later
-// than the second allows.
+// Eight results within a second are batched into one write, and none is reported late.
 func TestEndsThatComeTogetherAreOneWrite(t *testing.T) {
 	t.Parallel()
 	obj := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).

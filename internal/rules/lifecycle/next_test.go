@@ -28,7 +28,7 @@ func outboxOf(obj *v1alpha1.WorkItem, in v1alpha1.Intent) *wrappers.Outbox {
 	return wrappers.OutboxFrom(wrappers.Desired(obj, &in, wrappers.MakeProvider(in.ProviderName, obj.Namespace).Obj()))
 }
 
-// settled is the item with everything that a pass over these facts writes.
+// settled returns the item with the status that a reconcile writes for these facts.
 func settled(t *testing.T, obj *v1alpha1.WorkItem, f lifecycle.Facts) *v1alpha1.WorkItem {
 	t.Helper()
 	f.Item, f.Now = obj, noon
@@ -81,8 +81,7 @@ func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 	}
 }
 
-// A transition with nobody to tell commits all the same, and no transition adds no
-// intent.
+// A transition without providers is still committed, and without a transition no intent is added.
 func TestI2_NoTransitionNoIntent(t *testing.T) {
 	t.Parallel()
 	quiet := wrappers.MakeWorkItem("quiet", "ops").Due(noon).Obj()
@@ -95,8 +94,8 @@ func TestI2_NoTransitionNoIntent(t *testing.T) {
 	}
 }
 
-// In an occurrence that began under a version that does not follow notify, a provider that
-// joins after the transition is not told of it, and one that leaves still is.
+// If an occurrence started under a version that ignores changes to spec.notify, an added provider is not notified and a
+// removed one still is.
 func TestIntentsAreFixedByTheTransition(t *testing.T) {
 	t.Parallel()
 	obj := settled(t, item().Due(noon).Notify("mail").Obj(), lifecycle.Facts{})
@@ -169,8 +168,8 @@ func TestEndsAreReported(t *testing.T) {
 	}
 }
 
-// followed makes a pass at each time that the plan before asks for, and returns the
-// item after the first one that writes; nil if none of many does.
+// followed reconciles at each time that the previous plan requests. It returns the item after the first write, or nil
+// if there is none within the limit.
 func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.WorkItem {
 	now := noon
 	for range passes {
@@ -189,9 +188,7 @@ func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.W
 	return nil
 }
 
-// A notification that is replayed is open again: the item has to say so within the
-// second that coalescing may take, and must not be looked at every second until the
-// replay ends.
+// The item must report a replay within the batching delay, and must not be requeued every second until it finishes.
 func TestReplayIsReportedAndNotPolled(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
@@ -210,8 +207,7 @@ func TestReplayIsReportedAndNotPolled(t *testing.T) {
 	}
 }
 
-// The end of a notification carries the time of another machine's clock.
-// If that is ahead, the report is not put off until this clock has caught up.
+// finishedTime comes from another machine's clock. If that is ahead, the report does not wait for the local clock.
 func TestAnEndInTheFutureIsReportedWithinASecond(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Notify("mail").Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
@@ -253,8 +249,8 @@ func TestReasonOfAnEnd(t *testing.T) {
 	}
 }
 
-// I9: what has no outbox and needs none any more ends visibly, and only when the API
-// server was asked.
+// I9: an unnecessary intent without an outbox is marked Superseded, but only after the API server confirms that the
+// outbox is absent.
 func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
@@ -292,7 +288,7 @@ func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 	}
 }
 
-// A name that somebody else has is no outbox of ours, whatever that object's phase.
+// An unrelated object with the outbox's name is never treated as the outbox, whatever its phase.
 func TestI3_ASquatterIsReportedAndNeverTheEnd(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Due(noon).Obj(), lifecycle.Facts{})
@@ -309,8 +305,8 @@ func TestI3_ASquatterIsReportedAndNeverTheEnd(t *testing.T) {
 	}
 }
 
-// A status that was edited by hand must not make the API server refuse every later
-// write: the list is keyed by outboxName, and an occurrence counts from 1.
+// A manually edited status must not make later writes invalid: the list is keyed by outboxName, and occurrences start
+// at 1.
 func TestEditedStatusStaysWritable(t *testing.T) {
 	t.Parallel()
 	base := settled(t, item().Due(noon.Add(-time.Hour)).Escalate(time.Minute, "pager").Obj(), lifecycle.Facts{})
@@ -346,8 +342,8 @@ func TestEditedStatusStaysWritable(t *testing.T) {
 	}
 }
 
-// What was open when the item was completed or cancelled stays withdrawn when the item
-// is active again, whether its outbox exists or not: the new occurrence tells anew.
+// Notifications that were pending at a completion or cancellation stay suppressed when the item is reopened, with or
+// without an outbox. The new occurrence notifies again.
 func TestWithdrawnIntentsDoNotComeBack(t *testing.T) {
 	t.Parallel()
 	for state, reason := range map[v1alpha1.WorkItemState]string{

@@ -9,12 +9,12 @@ import (
 	"strings"
 )
 
-// wish is what people want of an item, in minutes since the beginning of the year.
+// wish is the spec of an item in the model. Times are minutes since the start of the year.
 type wish struct {
 	notify    []string
 	reminders []int // Minutes before the due time.
 	steps     []step
-	every     int // Minutes between repetitions; 0 if there are none.
+	every     int // Minutes between repeats; 0 if there are none.
 
 	quiet bool // Team has quiet hours at night.
 
@@ -31,12 +31,12 @@ type step struct {
 // ack is an acknowledgement; its occurrence is 0 if there is none.
 type ack struct {
 	occurrence int
-	overdue    bool // What the person saw.
+	overdue    bool // The phase that the user saw.
 	until      int  // 0 if it has no end.
-	due        int  // The due time of the item then.
+	due        int  // The due time that the user saw.
 }
 
-// heard is one message.
+// heard is one delivered notification.
 type heard struct {
 	minute   int
 	provider string
@@ -47,9 +47,9 @@ func (m heard) String() string {
 	return fmt.Sprintf("day %d %02d:%02d %s: %s", m.minute/1440, m.minute/60%24, m.minute%60, m.provider, m.what)
 }
 
-// plain is the second implementation of the rules: it looks at every minute, and remembers what it has
-// said. It has no phases, no intents and no outboxes. pager is the provider that has an incident for each
-// message, and hears of its end.
+// plain is an independent reference implementation of the rules. It evaluates every minute and remembers what it has
+// sent, without phases, intents or outboxes. The provider pager opens an incident for each notification and gets
+// Cleared notifications.
 type plain struct {
 	wish
 	said []heard
@@ -58,11 +58,11 @@ type plain struct {
 	occurrence  int
 	began       int // When the occurrence began.
 	fired       int // Steps.
-	last        int // When somebody was last notified of the occurrence.
+	last        int // When the occurrence's last notification fired.
 	repeated    int
 	remindedOf  int         // The due time that reminders are for.
-	armed       int         // Reminders up to this minute are not said.
-	reminded    map[int]int // The length of the nearest one that was said, by due time.
+	armed       int         // Reminders up to this minute are skipped.
+	reminded    map[int]int // The shortest lead time that was sent, by due time.
 	incidents   []incident
 	cleared     map[int]int // By occurrence.
 	acked       map[int]int
@@ -70,7 +70,7 @@ type plain struct {
 	waits       *delayed
 }
 
-// delayed is a message that waits for the end of the quiet hours: the newest one.
+// delayed is the newest notification that quiet hours delay.
 type delayed struct {
 	what       string
 	occurrence int
@@ -78,7 +78,7 @@ type delayed struct {
 	again      bool
 }
 
-// night tells whether it is quiet.
+// night reports whether a minute is within quiet hours.
 func night(now int) bool { return now/60%24 >= 20 || now/60%24 < 7 }
 
 type incident struct {
@@ -92,7 +92,7 @@ const (
 	team  = "team"
 )
 
-// look is one look at the item.
+// look evaluates the item at one minute.
 func (p *plain) look(now int) {
 	dueAt := max(p.due, p.snoozed)
 	if p.due == 0 {
@@ -120,14 +120,14 @@ func (p *plain) look(now int) {
 	p.wakeUp(now, dueAt)
 }
 
-// wakeUp says what waited for the end of the night, if it is still true.
+// wakeUp sends the delayed notification once quiet hours end, if it still applies.
 func (p *plain) wakeUp(now, dueAt int) {
 	w := p.waits
 	if w == nil {
 		return
 	}
 	if w.remindsOf == 0 && (p.done || !p.overdue || w.occurrence != p.occurrence) {
-		p.waits = nil // The next occurrence is told anew.
+		p.waits = nil // The next occurrence notifies again.
 		return
 	}
 	if w.remindsOf != 0 && (p.done || p.due != w.remindsOf || dueAt != p.due || now < p.snoozed || p.holds(now) && !p.overdue) ||
@@ -138,7 +138,7 @@ func (p *plain) wakeUp(now, dueAt int) {
 	p.said = append(p.said, heard{now, team, fmt.Sprintf("%s:%d", w.what, w.occurrence)})
 }
 
-// taken tells whether somebody has the item.
+// taken reports whether the acknowledgement matches the current period.
 func (p *plain) taken(overdue bool) bool {
 	occurrence := p.occurrence
 	if !overdue {
@@ -147,7 +147,7 @@ func (p *plain) taken(overdue bool) bool {
 	return !p.done && p.ack.occurrence == occurrence && p.ack.overdue == overdue && (overdue || p.ack.due == p.due)
 }
 
-// answered tells whether somebody had the last incident of the occurrence. It does not ring any more.
+// answered reports whether the occurrence's last incident was acknowledged and so no longer alerts.
 func (p *plain) answered() bool {
 	last := incident{}
 	for _, in := range p.incidents {
@@ -186,7 +186,7 @@ func (p *plain) goOn(now, dueAt int, somebodyHears bool) {
 	}
 }
 
-// arm leaves out the reminders that lie behind when a due time has moved.
+// arm skips the reminders that are in the past when the due time moves.
 func (p *plain) arm(now int) {
 	if p.remindedOf != p.due {
 		if p.everStarted {
@@ -230,7 +230,7 @@ func (p *plain) say(now int, what string, to []string, remindsOf int) {
 	}
 }
 
-// clear resolves the incidents of what is not true any more.
+// clear resolves the incidents that no longer apply.
 func (p *plain) clear(now int, overdue, begins bool, dueAt int) {
 	var open []incident
 	for _, in := range p.incidents {
@@ -246,7 +246,7 @@ func (p *plain) clear(now int, overdue, begins bool, dueAt int) {
 	p.incidents = open
 }
 
-// acknowledge stops what rings while somebody has the item.
+// acknowledge acknowledges the open incidents while the item is acknowledged.
 func (p *plain) acknowledge(now int) {
 	if !p.holds(now) {
 		return

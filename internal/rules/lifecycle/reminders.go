@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-// applyReminders fires the reminder whose time has come: of several, the one nearest to the due time. If the due
-// time was moved, only reminders count whose time comes after that.
+// applyReminders fires the reminder that is due. If several are, only the one closest to the due time fires. After the
+// due time was moved, reminders that were already in the past at that point are skipped.
 func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if len(item.Spec.Reminders) == 0 {
 		return
@@ -50,13 +50,13 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 }
 
-// findDueReminder returns the last reminder whose time has come, with its length; nil if there is none. next is
-// when that changes; zero if never.
+// findDueReminder returns the latest reminder that is due, or nil, and its lead time. next is when the following
+// reminder is due, or zero if there is none.
 func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration, next time.Time) {
 	for i := range item.Spec.Reminders {
 		length, err := period.Of(item.Spec.Reminders[i].Before)
 		if err != nil {
-			continue // The API server refuses such a period.
+			continue // Validation rejects such a period.
 		}
 		switch at := d.ReminderDueTime.Add(-length); {
 		case now.Before(at):
@@ -71,7 +71,7 @@ func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (remin
 	return reminder, before, next
 }
 
-// wasReminded tells whether a reminder of the same due time was sent that was at least as near to it.
+// wasReminded reports whether a reminder for the same due time is recorded with this lead time or a shorter one.
 func wasReminded(item *v1alpha1.WorkItem, d *Decision, before time.Duration) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		length, due, ok := intent.ParseReminder(&in)

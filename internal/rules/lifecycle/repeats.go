@@ -13,20 +13,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-// applyRepeat notifies those again who were notified last, if the time for that has come since. Missed
-// repetitions are one.
+// applyRepeat notifies the most recently notified providers again if a repeat has become due since the last
+// notification. Missed repeats are combined into one.
 func applyRepeat(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	if item.Spec.RepeatEvery == "" {
 		return
 	}
 	every, err := period.Of(item.Spec.RepeatEvery)
 	if err != nil {
-		return // The API server refuses such a period.
+		return // Validation rejects such a period.
 	}
 	due := item.Spec.DueAt().Time
 	d.checkAgainAt(nextMultiple(due, every, now))
 	if len(d.Fired) > 0 {
-		return // Somebody hears of the item now.
+		return // The transition that fires now replaces the repeat.
 	}
 	since, number := due, 0
 	if began := item.Status.OccurrenceTime; began != nil && began.After(since) {
@@ -60,7 +60,7 @@ func applyRepeat(d *Decision, item *v1alpha1.WorkItem, providers Providers, now 
 	}
 }
 
-// nextMultiple is the first time after t that is a whole number of periods after start.
+// nextMultiple returns the first time after t that is a whole number of periods after start.
 func nextMultiple(start time.Time, every time.Duration, t time.Time) time.Time {
 	if t.Before(start) {
 		return start.Add(every)

@@ -10,9 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// IsFullyDelivered tells whether everybody has heard of the end of an item, so that it may be deleted. All notifications
-// have ended, and none of the transition Cleared waits for a person: its outbox would go with the item, and an
-// incident would stay open that nobody can resolve by a replay any more.
+// IsFullyDelivered reports whether an item's notifications allow its deletion: all have finished, and no Cleared needs
+// manual action. Deleting the item would delete that outbox, so it could not be replayed to resolve its incident.
 func IsFullyDelivered(st *v1alpha1.WorkItemStatus) bool {
 	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
 		return IsPending(in.Phase) || intent.MayLeaveIncidentOpen(&in)

@@ -15,51 +15,49 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// ReportWithin is how long the end of a notification may wait, so that it is reported in one
-// write with others of the same item.
+// ReportWithin is how long the result of a notification may wait to be batched with others into one status write.
 const ReportWithin = time.Second
 
-// Facts is everything that the status of an item depends on.
+// Facts is the input of NextStatus.
 type Facts struct {
-	// Item is the item as it was read.
+	// Item is the item with its committed status.
 	Item *v1alpha1.WorkItem
 	// Now is the time of the decision.
 	Now time.Time
-	// Outboxes are the outboxes of the item's intents, by name.
+	// Outboxes holds the outboxes of the item's intents, by name.
 	Outboxes map[string]*v1alpha1.NotificationOutbox
-	// AbsentOutboxes has the names of outboxes that the API server does not have.
+	// AbsentOutboxes is the set of outboxes that the API server has confirmed not to exist; see FindUnverified.
 	AbsentOutboxes map[string]bool
-	// MissingProviders has the names of providers that do not exist, or are not shared with the item's namespace.
+	// MissingProviders is the set of providers that do not exist or are not shared with the item's namespace.
 	MissingProviders map[string]bool
-	// CannotReadNamespaces tells that none is, because the operator may not read the labels of namespaces.
+	// CannotReadNamespaces is true if the operator lacks permission to read namespace labels, so no provider counts as
+	// shared.
 	CannotReadNamespaces bool
-	// ReportedMissing has the names, sorted, of providers that the item names and that do not exist. It
-	// leaves out providers that somebody may be creating right now.
+	// ReportedMissing lists, sorted, the providers that the item names and that do not exist. It omits those that a
+	// user may be about to create.
 	ReportedMissing []string
-	// NameConflicts has the names of outboxes that belong to other objects.
+	// NameConflicts is the set of outbox names that unrelated objects already use.
 	NameConflicts map[string]bool
 	// Providers has the capabilities of the providers that the item or its intents name.
 	Providers Providers
-	// CreateErrors has the API server's messages about outboxes that it refused to create, by name.
+	// CreateErrors holds the API server's error message for each outbox that it refused to create, by name.
 	CreateErrors map[string]string
 }
 
-// Plan is the status that an item should have.
+// Plan is the desired status of an item, and when to write it.
 type Plan struct {
-	// Status is the whole status.
+	// Status is the complete desired status.
 	Status v1alpha1.WorkItemStatus
-	// Write tells whether the status has to be written now. The end of a notification may wait
-	// until it can be reported together with others.
+	// Write is true if the status must be written now. Notification results alone may wait until ReportAt.
 	Write bool
-	// Report tells that the write only says how notifications have ended. It may wait while
-	// there is more urgent work.
+	// Report is true if the write only records notification results, so it may yield to more urgent work.
 	Report bool
-	// ReportAt is the latest time for the next write; zero if nothing waits.
+	// ReportAt is the deadline for writing batched results, or zero if there are none.
 	ReportAt time.Time
 }
 
-// NextStatus returns the status of an item after a decision. For the same facts, the next plan writes
-// nothing (I10).
+// NextStatus returns the status that follows from a decision. Once that is written, the same facts cause no further
+// write (I10).
 func NextStatus(f Facts, d Decision) Plan {
 	current := &f.Item.Status
 	if plain := buildStatus(f, d, false); !equality.Semantic.DeepEqual(plain, *current) {
@@ -75,8 +73,8 @@ func NextStatus(f Facts, d Decision) Plan {
 	return Plan{Status: buildStatus(f, d, true), Write: true, Report: true}
 }
 
-// findReportTime is the latest time to report the ends that are not reported yet. That is at once if
-// no other notification of the item is open.
+// findReportTime reports whether any notification results are missing from the status, and the deadline for writing
+// them. The deadline is now if no notification is pending, because there is nothing left to batch.
 func findReportTime(f Facts) (at time.Time, ends bool) {
 	open := false
 	for i := range f.Item.Status.Notifications {
@@ -100,9 +98,9 @@ func findReportTime(f Facts) (at time.Time, ends bool) {
 	return at, ends
 }
 
-// reportDeadline is the latest time to report what happened to one outbox. Its end is stored in
-// whole seconds, and may have been up to a second later. A replay is reported at once, and so
-// is an end that is in the future by this clock.
+// reportDeadline returns the latest time to report the result of one outbox. finishedTime is truncated to seconds, so
+// the deadline allows one more. A replay is reported immediately, as is a finishedTime that is ahead of the local
+// clock.
 func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 	if ob == nil || ob.Status.FinishedTime == nil || ob.Status.FinishedTime.After(now) {
 		return now
@@ -110,12 +108,12 @@ func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 	return ob.Status.FinishedTime.Add(time.Second + ReportWithin)
 }
 
-// IsPending tells whether a notification has not ended.
+// IsPending reports whether a notification has not finished.
 func IsPending(phase v1alpha1.NotificationPhase) bool {
 	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
 }
 
-// PhaseOf is the phase of an intent according to its outbox.
+// PhaseOf returns the phase of an intent according to its outbox, or the recorded phase if ob is nil.
 func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationPhase {
 	switch {
 	case ob == nil:
@@ -127,14 +125,14 @@ func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.Noti
 	}
 }
 
-// IsReopened tells whether an outbox is open although the intent says that it has ended. Either a
-// person replayed it, or the outbox comes from a cache that is older than the report.
+// IsReopened reports whether an outbox is pending although its intent has finished. Either the outbox was replayed or
+// revived, or it comes from a stale cache.
 func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	return !IsPending(in.Phase) && IsPending(PhaseOf(in, ob))
 }
 
-// buildStatus returns the status after a decision. fold tells whether to update the intents from
-// their outboxes.
+// buildStatus returns the status that follows from a decision. If syncOutboxes is true, it also updates the intents
+// from their outboxes and prunes them.
 func buildStatus(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
 	st := *f.Item.Status.DeepCopy()
 	st.ObservedGeneration = f.Item.Generation
@@ -155,8 +153,7 @@ func buildStatus(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
 	return st
 }
 
-// completedDueTime is the dueTime of a completed item; nil for any other one. It is also nil if
-// a version that did not store it has recorded the completion.
+// completedDueTime returns the dueTime of a completed item, and nil for any other item.
 func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
 	switch {
 	case d.Phase != v1alpha1.PhaseCompleted:
@@ -167,8 +164,8 @@ func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
 	return item.Spec.DueTime
 }
 
-// buildIntents returns the intents that the status should have: the present ones, and those of the
-// transitions that fire now. So both are in the same write (I2).
+// buildIntents returns the existing intents plus those of the transitions that fire now. A transition and its intents
+// are therefore committed in one write (I2).
 func buildIntents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 	var out []v1alpha1.Intent
 	for _, in := range f.Item.Status.Notifications {
@@ -190,12 +187,12 @@ func buildIntents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 	return out
 }
 
-// appendFired returns the intents of a status with those of the transitions that fire now.
+// appendFired appends an intent for each provider of each transition that fires now.
 func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		occurrence := d.Occurrence
 		if fired.Transition == v1alpha1.TransitionReminder {
-			occurrence++ // The one to come.
+			occurrence++ // A reminder belongs to the upcoming occurrence.
 		}
 		for _, target := range fired.Notify {
 			in := intent.New(intent.Identity{
@@ -203,7 +200,7 @@ func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 				Transition: fired.Transition, Level: fired.Level, Detail: fired.Detail,
 				Occurrence: occurrence, Provider: target.ProviderName,
 			}, f.Now)
-			// A status that was edited by hand may count an occurrence twice.
+			// A manually edited status can repeat an occurrence number.
 			if !slices.ContainsFunc(out, func(o v1alpha1.Intent) bool { return o.OutboxName == in.OutboxName }) {
 				out = append(out, in)
 			}
@@ -212,8 +209,7 @@ func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 	return out
 }
 
-// markReplaced sets the reason of reminders and repetitions that a notification of the same write makes
-// needless.
+// markReplaced marks pending reminders and repeats as Outdated if a notification in the same write replaces them.
 func markReplaced(intents []v1alpha1.Intent) {
 	for i := range intents {
 		if in := &intents[i]; IsPending(in.Phase) && in.Reason == "" && intent.IsReplaced(intents, in) {
@@ -242,6 +238,8 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 	}
 }
 
+// syncWithOutbox copies the phase and the final reason of an outbox to its intent. An intent that stays pending keeps
+// its reason, which applySuppression owns.
 func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	phase := PhaseOf(in, ob)
 	if phase == in.Phase {

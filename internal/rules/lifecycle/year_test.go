@@ -28,12 +28,11 @@ var (
 	yearSeed  = flag.Uint64("year.seed", 0, "the seed of the first item; 0 draws one")
 )
 
-// year is how many minutes a simulated year has.
+// year is the length of a simulated year in minutes.
 const year = 365 * 1440
 
-// A year in the life of random items: whatever people answer, and however long the operator is away, everybody
-// is told exactly what a second implementation says, which looks at every minute and knows nothing of
-// the first one.
+// Random items are simulated for a year, with random user actions and operator outages. The notifications must match
+// those of the reference model exactly.
 func TestYear(t *testing.T) {
 	t.Parallel()
 	first := *yearSeed
@@ -64,7 +63,7 @@ func lines(said []heard) []string {
 	return out
 }
 
-// live lets an item live in both implementations.
+// live simulates one item with both the rules and the reference model.
 func live(t *testing.T, rnd *rand.Rand) (want, got []heard, story []string) {
 	t.Helper()
 	p := &plain{wish: draw(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
@@ -118,7 +117,7 @@ func minute(n int) time.Time {
 	return time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(n) * time.Minute)
 }
 
-// draw draws what people want of an item.
+// draw returns a random spec.
 func draw(rnd *rand.Rand) wish {
 	some := func() []string {
 		all := []string{"team", "boss", pager}
@@ -131,7 +130,7 @@ func draw(rnd *rand.Rand) wish {
 			w.reminders = append(w.reminders, before)
 		}
 	}
-	// How quiet hours delay steps has tests of its own.
+	// Steps that quiet hours delay are tested separately.
 	if w.quiet = rnd.IntN(2) == 0; w.quiet {
 		return w
 	}
@@ -143,7 +142,7 @@ func draw(rnd *rand.Rand) wish {
 	return w
 }
 
-// answersOf draws the minutes in which people do something.
+// answersOf returns random minutes at which a user acts.
 func answersOf(rnd *rand.Rand) []int {
 	var at []int
 	for range rnd.IntN(12) {
@@ -153,7 +152,7 @@ func answersOf(rnd *rand.Rand) []int {
 	return slices.Compact(at)
 }
 
-// answer is what a person does with an item, as they see it. usual is a due time that comes back.
+// answer applies a random user action. usual is a due time that the item may return to.
 func answer(rnd *rand.Rand, p *plain, now, usual int) {
 	switch rnd.IntN(9) {
 	case 0:
@@ -179,7 +178,7 @@ func answer(rnd *rand.Rand, p *plain, now, usual int) {
 	}
 }
 
-// specify writes what people want into a spec.
+// specify copies the model's spec into an item.
 func specify(item *v1alpha1.WorkItem, w *wish) {
 	item.Generation++
 	item.Spec = v1alpha1.WorkItemSpec{Title: "Renew", Notify: told(w.notify...), State: v1alpha1.StateActive}
@@ -213,8 +212,8 @@ func specify(item *v1alpha1.WorkItem, w *wish) {
 	}
 }
 
-// work makes passes until nothing is left to do, and sends what is to be sent. It returns what was sent, and
-// when there is more to do; zero if never.
+// work reconciles and delivers until nothing is left to do. It returns the notifications sent and the next time at
+// which there is work, or zero.
 func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 	t.Helper()
 	before := w.item
@@ -268,7 +267,7 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 	return nil, next
 }
 
-// spec is a provider. One that has an incident for each message hears of its end.
+// spec returns the provider with this name. One that opens incidents also gets Cleared notifications.
 func (w *world) spec(name string) *v1alpha1.NotificationProvider {
 	if w.specs[name] == nil {
 		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
@@ -279,7 +278,7 @@ func (w *world) spec(name string) *v1alpha1.NotificationProvider {
 	return w.specs[name]
 }
 
-// what is the part of an intent's key that says what it is about; of a reminder, without the due time.
+// what returns the transition and detail in an intent's key, without the due time of a reminder.
 func what(in *v1alpha1.Intent) string {
 	if before, _, ok := intent.ParseReminder(in); ok {
 		return fmt.Sprintf("Reminder-%d:%d", before/time.Minute, in.Occurrence)

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// awaitsRevival tells whether an outbox that was refused, and then superseded, may still be sent after all. It is
-// kept until then: another one could have other bytes under the same key.
+// awaitsRevival reports whether an outbox that was rejected and then superseded may still be revived. It must be kept,
+// because a recreated outbox could send a different body under the same key.
 func awaitsRevival(f Facts) bool {
 	if f.Item == nil || f.Outbox.Status.Attempts == 0 {
 		return false
@@ -22,14 +22,14 @@ func awaitsRevival(f Facts) bool {
 	return in != nil && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.Applies(f.Item, in)
 }
 
-// sendsResolved tells whether a provider hears that an item is not overdue any more. The types of
-// providers have written their default into the spec.
+// sendsResolved reports whether a provider gets Cleared notifications. The caller must have applied the defaults of the
+// provider type to the spec.
 func sendsResolved(provider *v1alpha1.NotificationProvider) bool {
 	return provider != nil && provider.Spec.OnEnd == v1alpha1.EndTell
 }
 
-// awaitsClearing tells whether the provider still has to hear that an outbox does not hold any
-// more. The outbox is kept until then: it knows what the provider calls the message.
+// awaitsClearing reports whether a Cleared for this outbox may still have to be sent. The outbox must be kept, because
+// it stores the provider's identifier for the message.
 func awaitsClearing(f Facts) bool {
 	if f.Item == nil || intent.IsFollowUp(f.Outbox.Spec.Transition) || !sendsResolved(f.Provider) {
 		return false
@@ -38,9 +38,8 @@ func awaitsClearing(f Facts) bool {
 	return in != nil && intent.Applies(f.Item, in) || slices.ContainsFunc(intent.ClearingsOf(f.Item.Status.Notifications, f.Outbox.Name), intent.MayLeaveIncidentOpen)
 }
 
-// decideCollection says when a finished outbox may be deleted: once the item reports its end, and its
-// time is up. The design note on collection has the reasons. A Held outbox waits for a person,
-// however long that takes.
+// decideCollection decides whether a finished outbox may be deleted. The item's status must show its result, and its
+// TTL must have expired. A Held outbox is kept until a user decides. The design note on collection gives the reasons.
 func decideCollection(f Facts) Decision {
 	st := &f.Outbox.Status
 	if st.Phase == v1alpha1.OutboxHeld {
@@ -61,7 +60,7 @@ func decideCollection(f Facts) Decision {
 	}
 	at := st.FinishedTime.Add(max(ttl, MinTTL))
 	if f.Now.Before(at) {
-		// A change of the provider does not wake a finished outbox, so look once an hour.
+		// A provider change does not enqueue finished outboxes, so check the TTL hourly.
 		return Decision{Action: Wait, At: apiutil.Earlier(at, f.Now.Add(time.Hour))}
 	}
 	if !f.IsItemLive {
@@ -73,10 +72,10 @@ func decideCollection(f Facts) Decision {
 // DefaultTTL is how long a finished outbox is kept if its provider does not exist.
 const DefaultTTL = 168 * time.Hour
 
-// MinTTL is the shortest time for which a finished outbox is kept. Replicas with an old cache
-// rely on it.
+// MinTTL is the minimum time for which a finished outbox is kept. Replicas with a stale cache rely on it.
 const MinTTL = 10 * time.Minute
 
+// isReported reports whether the item's status needs no further update from a finished outbox.
 func isReported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
 	in := item.Status.Notification(ob.Name)
 	return in == nil || in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !intent.IsGivenUp(&item.Status, in, ob)

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// Action is what to do about an outbox.
+// Action is the dispatcher's next step for an outbox.
 type Action int
 
 const (
@@ -26,67 +26,66 @@ const (
 	Wait
 	// Attempt means that the notification may be sent now.
 	Attempt
-	// Finish means that the outbox ends without a call, with Decision.Phase and Decision.Reason.
-	// It must be claimed first.
+	// Finish means that the outbox ends without an attempt, with Decision.Phase and Decision.Reason. The dispatcher
+	// must claim it first.
 	Finish
-	// Block means that something prevents the notification from being sent. Record
-	// Decision.Reason, and look again at Decision.At unless it is zero.
+	// Block means that the notification cannot be sent at present. Record Decision.Reason, and requeue at Decision.At
+	// unless that is zero.
 	Block
-	// Confirm means that the cached WorkItem does not prove enough. Read it from the API server
-	// and decide again.
+	// Confirm means that the cached WorkItem may be stale. Read it from the API server and decide again.
 	Confirm
 	// Collect means that the outbox may be deleted now.
 	Collect
-	// ApplyDecision means that a person's decision has to be carried out.
+	// ApplyDecision means that a user has requested a manual decision; see ReadDecision.
 	ApplyDecision
 	// Revive means that a superseded outbox becomes pending again; see RecordRevival.
 	Revive
 )
 
-// Facts is everything that a decision about an outbox depends on.
+// Facts is the input of Decide.
 type Facts struct {
-	// Outbox is the outbox as it was read.
+	// Outbox is the outbox to decide about.
 	Outbox *v1alpha1.NotificationOutbox
-	// Item is the WorkItem that the outbox refers to; nil if there is none with that name and
-	// UID.
+	// Item is the WorkItem that the outbox refers to, or nil if none has that name and UID.
 	Item *v1alpha1.WorkItem
-	// IsItemLive tells that Item comes from the API server and not from a cache.
+	// IsItemLive is true if Item was read from the API server and not from a cache.
 	IsItemLive bool
-	// Provider is the outbox's provider; nil if it does not exist, or is not shared with the outbox's namespace.
+	// Provider is the outbox's provider, or nil if it does not exist or is not shared with the outbox's namespace.
 	Provider *v1alpha1.NotificationProvider
-	// CannotReadNamespaces tells that none is, because the operator may not read the labels of namespaces.
+	// CannotReadNamespaces is true if the operator lacks permission to read namespace labels, so no provider counts as
+	// shared.
 	CannotReadNamespaces bool
-	// Pause is the pause that keeps this process from calling the provider; nil if there is
-	// none.
+	// Pause is the provider's pause as this process knows it, or nil if there is none.
 	Pause *v1alpha1.ProviderPause
-	// RefusesAll tells that the provider has refused different notifications in a row; see State.RejectsAll.
+	// RefusesAll is true if the provider has rejected several different notifications in a row; see
+	// providerhealth.State.RejectsAll.
 	RefusesAll bool
-	// Quiet has the quiet hours of the item's providers; see QuietHours.
+	// Quiet holds the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours
-	// IsOutboxMissing tells, of an intent of the item, that it has no outbox. It is nil if that does not matter.
+	// IsOutboxMissing reports whether one of the item's intents has no outbox. If it is nil, all are assumed to exist.
 	IsOutboxMissing func(outboxName string) bool
 	// Now is the time of the decision.
 	Now time.Time
 }
 
-// Decision is what to do about an outbox.
+// Decision is the result of Decide.
 type Decision struct {
-	// Action says what to do.
+	// Action is the next step.
 	Action Action
-	// At is the time for the actions that have one; zero means never.
+	// At is the time for the actions that have one. Zero means never.
 	At time.Time
-	// CountsTowardsDeadline tells, for the action Wait, that the outbox only waits for its next attempt.
-	// That time counts towards the retry deadline.
+	// CountsTowardsDeadline is true for a Wait that only awaits the next attempt. That time counts towards the retry
+	// deadline.
 	CountsTowardsDeadline bool
-	// Phase belongs to End, and Reason to End and Block; a Wait has one if it waits for its own end.
-	// Message belongs to Block, and to End if it says more than the reason.
+	// Phase is set for Finish. Reason is set for Finish and Block, and for a Wait that expects the outbox to be
+	// superseded. Message is set for Block, and for Finish if it adds to the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
 	Message conditions.Message
 }
 
-// Decide says what to do about an outbox. The order of the questions is the policy: first what
-// ends an outbox, then what holds it up, then what sends it.
+// Decide returns the next step for an outbox. The order of the checks is the policy: the first one that returns a
+// decision wins, and the notification is sent only if none does.
 func Decide(f Facts) Decision {
 	isRevivable := canRevive(f)
 	switch {
@@ -109,9 +108,8 @@ func Decide(f Facts) Decision {
 	return Decision{Action: Attempt}
 }
 
-// checkIntent asks whether the item has an intent for the outbox (I2). After a counted attempt the
-// answer is yes: somebody has checked it then. The intent may have left the item since, if it
-// belongs to an earlier occurrence.
+// checkIntent verifies that the item has an intent for the outbox (I2). An outbox that was attempted or has a manual
+// decision is exempt, because its intent may have been pruned with an earlier occurrence.
 func checkIntent(f Facts) (Decision, bool) {
 	if !isWellFormed(f.Outbox) {
 		return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested), true
@@ -133,15 +131,15 @@ func checkIntent(f Facts) (Decision, bool) {
 		return Decision{Action: Confirm}, true
 	}
 	if in == nil && f.Outbox.Spec.Occurrence < f.Item.Status.Occurrence {
-		// The item was completed, its intent was reported as ended and removed, and the next
-		// occurrence began, all before the outbox was created.
+		// Before the outbox was created, the item was completed, the intent finished and was pruned, and the next
+		// occurrence started.
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	}
 	return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested), true
 }
 
-// hasCountedAttempt tells whether an attempt was made after a check of the intent. A lost holder proves
-// nothing: it may have claimed the outbox only to end it.
+// hasCountedAttempt reports whether an attempt was made, which proves that the intent was verified. A single lost
+// attempt proves nothing: its holder may have claimed the outbox only to finish it.
 func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastAttemptReason(st) != v1alpha1.ReasonHolderLost)
 }
@@ -166,7 +164,7 @@ func checkSuppression(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// checkProvider asks whether the provider may be called at all.
+// checkProvider blocks the outbox if its provider is missing, suspended, misconfigured or paused until it is fixed.
 func checkProvider(f Facts) (Decision, bool) {
 	p, name := f.Provider, f.Outbox.Spec.ProviderName
 	switch {
@@ -184,7 +182,7 @@ func checkProvider(f Facts) (Decision, bool) {
 	}
 	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(&f.Outbox.Status, pause) {
 		if isPausedByOwnAttempt(&f.Outbox.Status) {
-			// The last attempt says why, and the time already does not count.
+			// The last attempt has already recorded the reason and paused the retry deadline.
 			return Decision{Action: Wait, At: SoonerWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
 		}
 		d := blockWith(v1alpha1.ReasonProviderNotReady, conditions.ProviderNotReady.With(name, pause.Reason))
@@ -194,16 +192,16 @@ func checkProvider(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// IsReplayedSincePause tells whether a person asked to send a notification after its provider was parked.
-// Then the notification is used to try the provider, unless the endpoint is gone. The two times
-// may come from different clocks. That can cost one more call, or a longer wait.
+// IsReplayedSincePause reports whether a user replayed an outbox after its provider was paused. The outbox then probes
+// the provider, unless the endpoint is gone. The two times may come from different clocks, which can cost an extra
+// attempt or a longer wait.
 func IsReplayedSincePause(st *v1alpha1.NotificationOutboxStatus, pause *v1alpha1.ProviderPause) bool {
 	return pause.Until != nil && apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonReplayed && st.Decision != nil &&
 		!apiutil.TimeOf(st.Decision.Time).Before(apiutil.TimeOf(pause.Since))
 }
 
-// isPausedByOwnAttempt tells whether an outbox waits for its provider because of its own last attempt. Then
-// everything is already recorded.
+// isPausedByOwnAttempt reports whether an outbox's own last attempt paused its provider. Its status then needs no
+// update.
 func isPausedByOwnAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := apiutil.LastAttemptReason(st)
 	return st.ExcusedSince != nil && last != "" && (providerhealth.NeedsFixReason(last) || apiutil.DeliveredCondition(st).Reason == last)
@@ -219,8 +217,9 @@ func isConfigurationProblem(reason string) bool {
 	return false
 }
 
-// checkDeadline asks whether the retry deadline has passed, and whether a person has to decide after
-// the last outcome.
+// checkDeadline ends the retries of an outbox. It dead-letters the outbox after a permanent rejection that the provider
+// turns out not to have caused, or at the retry deadline. It holds the outbox after an ambiguous outcome if the
+// provider specifies onAmbiguous: Hold.
 func checkDeadline(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
 	if providerhealth.Suspect(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
@@ -228,7 +227,7 @@ func checkDeadline(f Facts) (Decision, bool) {
 		if f.Now.Before(at) {
 			return Decision{Action: Wait, At: at}, true
 		}
-		if !f.RefusesAll { // Otherwise it is tried again, like those that were refused after it.
+		if !f.RefusesAll { // Otherwise the provider may be at fault, so retry like the later rejections.
 			d := finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
 			d.Message = conditions.Message{apiutil.DeliveredCondition(st).Message}
 			return d, true
@@ -244,7 +243,7 @@ func checkDeadline(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// checkBackoff asks whether it is time for the next attempt.
+// checkBackoff delays the outbox until its next attempt is due.
 func checkBackoff(f Facts) (Decision, bool) {
 	at := NextAttempt(f)
 	if !f.Now.Before(at) {
@@ -253,8 +252,8 @@ func checkBackoff(f Facts) (Decision, bool) {
 	return WaitUntil(f, at), true
 }
 
-// WaitUntil makes an outbox wait until a time. It waits only until its retry deadline or its
-// guarantee ends, if that is sooner.
+// WaitUntil returns a Wait until at, or until the retry deadline or the end of the idempotency window if that is
+// sooner.
 func WaitUntil(f Facts, at time.Time) Decision {
 	st := &f.Outbox.Status
 	if end, counting := Deadline(st, f.Provider.Spec.Retry, f.Now); counting && end.Before(at) {
@@ -263,11 +262,10 @@ func WaitUntil(f Facts, at time.Time) Decision {
 	return Decision{Action: Wait, At: SoonerWindowEnd(st, f.Provider, at, f.Now), CountsTowardsDeadline: true}
 }
 
-// NextAttempt is the earliest time for the next attempt, by the schedule and by the provider's
-// pause; f.Now if nothing delays it. An outbox whose last attempt parked the provider waits
-// only for the end of that pause. After a correction of the provider, it waits for nothing. The
-// effect of an earlier attempt without a known outcome does not matter here: the claim has to
-// run out before the next attempt.
+// NextAttempt returns the earliest time that the backoff and the provider's pause allow for the next attempt, or f.Now.
+// The backoff is skipped if the outbox's own attempt paused the provider, or if the provider was fixed since.
+//
+// An earlier attempt with an unknown outcome is not considered here: its claim has to expire before the next attempt.
 func NextAttempt(f Facts) time.Time {
 	st := &f.Outbox.Status
 	at := f.Now
@@ -280,7 +278,7 @@ func NextAttempt(f Facts) time.Time {
 	return at
 }
 
-// finishAs is the decision to end an outbox without a call.
+// finishAs returns the decision to finish an outbox without an attempt.
 func finishAs(phase v1alpha1.OutboxPhase, reason string) Decision {
 	return Decision{Action: Finish, Phase: phase, Reason: reason}
 }

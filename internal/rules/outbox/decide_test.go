@@ -21,7 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// scene is everything that a decision depends on, before it is changed.
+// scene holds the inputs of a decision, for a test case to modify.
 type scene struct {
 	item     *v1alpha1.WorkItem
 	outbox   *wrappers.Outbox
@@ -44,8 +44,7 @@ func parkedPause(reason string, until *metav1.Time) *v1alpha1.ProviderPause {
 	return &v1alpha1.ProviderPause{Reason: reason, Until: until, Generation: 1}
 }
 
-// The order is the policy: each case has what the cases after it are about as well,
-// where that makes sense.
+// The order of the checks is the policy, so where possible a case also meets the conditions of the later cases.
 func TestDecide(t *testing.T) {
 	t.Parallel()
 	in := func(d time.Duration) time.Time { return noon.Add(d) }
@@ -82,7 +81,7 @@ func TestDecide(t *testing.T) {
 		},
 		"what is held is kept for ever": {
 			func(s *scene) { s.outbox.Finished(v1alpha1.OutboxHeld, in(-10000*time.Hour)); s.item = nil },
-			// A change of its provider does not wake it, and may change what it guarantees.
+			// A provider change does not enqueue the outbox, but may change its guarantee.
 			outbox.Decision{Action: outbox.Wait, At: in(time.Hour)},
 		},
 		"an old replica that takes a new duty for done is not undone at once": {func(s *scene) {
@@ -369,7 +368,7 @@ func wrappersDeleting(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return out
 }
 
-// Finished is what nothing may be sent for.
+// I5: a finished outbox is not sent.
 func TestI5_Finished(t *testing.T) {
 	t.Parallel()
 	for phase, want := range map[v1alpha1.OutboxPhase]bool{
@@ -432,7 +431,7 @@ func TestPauses(t *testing.T) {
 	}
 }
 
-// Answers overtake each other: of two pauses the same one wins in either order.
+// Responses can arrive out of order, so the same pause must win in either order.
 func TestStrongerPause(t *testing.T) {
 	t.Parallel()
 	until := func(reason string, generation int64, d time.Duration) *v1alpha1.ProviderPause {
@@ -461,8 +460,8 @@ func TestStrongerPause(t *testing.T) {
 	}
 }
 
-// A call that was accepted clears a pause for a wrong configuration only if it was
-// begun after the answer that made it, which the API keeps in whole seconds.
+// An accepted attempt clears a configuration pause only if it started after the response that caused the pause. The API
+// stores that time in whole seconds.
 func TestClearsPause(t *testing.T) {
 	t.Parallel()
 	answered := noon.Add(900 * time.Millisecond)
@@ -486,8 +485,8 @@ func TestClearsPause(t *testing.T) {
 	}
 }
 
-// A person may send a reminder again that was held, but not once its incident would stay open: the due time
-// has moved, and the provider has heard that it did.
+// A user may replay a held reminder, but not after the due time has moved and its Cleared was sent, because its
+// incident would stay open.
 func TestReplay_OpensNoIncidentThatNobodyResolves(t *testing.T) {
 	t.Parallel()
 	due := noon.Add(time.Hour)

@@ -13,29 +13,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// ManualDecision is a person's decision, as the annotations of an outbox say it.
+// ManualDecision is a decision that a user has requested through the annotations of an outbox.
 type ManualDecision struct {
-	// Action is the decision. It may be an unknown one.
+	// Action is the requested action. It has not been validated.
 	Action v1alpha1.DecisionAction
-	// Reason is why, in the person's own words. By is the name that the person gave, or that of
-	// the client that set the annotation.
+	// Reason is the user's explanation. By is the name that the user gave, or else the field manager of the annotation.
 	Reason, By string
 }
 
-// DecisionValidity says what to do about a person's decision.
+// DecisionValidity is the result of ValidateDecision.
 type DecisionValidity int
 
 const (
-	// DecisionValid means that the decision has to be carried out.
+	// DecisionValid means that the decision must be applied.
 	DecisionValid DecisionValidity = iota + 1
-	// DecisionApplied means that the decision was carried out before, and that only the annotations have
-	// to be removed.
+	// DecisionApplied means that the decision was already applied, and only its annotations remain to be removed.
 	DecisionApplied
-	// DecisionInvalid means that the decision cannot be carried out.
+	// DecisionInvalid means that the decision cannot be applied.
 	DecisionInvalid
 )
 
-// ReadDecision reads a person's decision.
+// ReadDecision returns the manual decision in an outbox's annotations.
 func ReadDecision(ob *v1alpha1.NotificationOutbox) ManualDecision {
 	a := ManualDecision{
 		Action: v1alpha1.DecisionAction(ob.Annotations[v1alpha1.AnnotationDecision]),
@@ -48,7 +46,7 @@ func ReadDecision(ob *v1alpha1.NotificationOutbox) ManualDecision {
 	return a
 }
 
-// annotator is the name of the field manager that set the annotation.
+// annotator returns the field manager that set the decision annotation.
 func annotator(ob *v1alpha1.NotificationOutbox) string {
 	for _, m := range ob.ManagedFields {
 		if m.FieldsV1 != nil && strings.Contains(m.FieldsV1.String(), `"f:`+v1alpha1.AnnotationDecision+`"`) {
@@ -58,7 +56,8 @@ func annotator(ob *v1alpha1.NotificationOutbox) string {
 	return "unknown"
 }
 
-// ValidateDecision says what to do about a person's decision. If it is refused, why says the reason.
+// ValidateDecision checks a manual decision against the state of the outbox. For an invalid one, why is the message for
+// the user.
 func ValidateDecision(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (verdict DecisionValidity, why string) {
 	phase := ob.Status.Phase
 	if asked.Reason == "" {
@@ -79,23 +78,23 @@ func ValidateDecision(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (ve
 	return DecisionInvalid, "the annotation " + v1alpha1.AnnotationDecision + " must be Replay, MarkSent or Abandon"
 }
 
-// validateReplay is Judge for the decision to send a notification again, or at once.
+// validateReplay validates a Replay, which resends a finished notification or skips the backoff of a pending one.
 func validateReplay(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (verdict DecisionValidity, why string) {
 	st := &ob.Status
 	switch {
 	case st.Phase == v1alpha1.OutboxHeld, st.Phase == v1alpha1.OutboxDeadLettered:
 		return DecisionValid, ""
 	case isApplied(ob, asked) && (apiutil.IsFinished(st) || st.NextAttemptTime.Equal(st.Decision.Time)):
-		return DecisionApplied, "" // It has ended since, or was not tried since.
+		return DecisionApplied, "" // The outbox has finished since, or has not been attempted yet.
 	case !apiutil.IsFinished(st) && (hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady):
 		return DecisionValid, ""
 	}
 	return DecisionInvalid, "only an outbox that is Held or DeadLettered can be replayed, or one that waits for its next attempt"
 }
 
-// NeedsClaim tells whether only the holder of the claim may carry a decision out. A decision
-// that ends the outbox must not overtake a call. A decision that only makes the next attempt
-// due needs no claim: the attempt itself waits for it.
+// NeedsClaim reports whether the dispatcher must hold the claim to apply a manual decision. A decision that finishes
+// the outbox must not race with an attempt in flight. One that only makes the next attempt due needs no claim, because
+// that attempt acquires it.
 func NeedsClaim(ob *v1alpha1.NotificationOutbox, asked ManualDecision) bool {
 	last := ob.Status.LastAttempt
 	return !apiutil.IsFinished(&ob.Status) && (asked.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
@@ -106,7 +105,7 @@ func isApplied(ob *v1alpha1.NotificationOutbox, asked ManualDecision) bool {
 	return d != nil && d.Action == asked.Action && d.Reason == asked.Reason
 }
 
-// RecordDecision returns the status after a person's decision was carried out.
+// RecordDecision returns the status after applying a manual decision.
 func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, asked ManualDecision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	st.Decision = &v1alpha1.Decision{Action: asked.Action, Reason: asked.Reason, By: asked.By, Time: apiutil.Timestamp(now)}
@@ -114,8 +113,7 @@ func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notifica
 	switch asked.Action {
 	case v1alpha1.DecisionReplay:
 		st.Phase = v1alpha1.OutboxPending
-		// The time for the next attempt distinguishes a replay from an attempt whose holder was
-		// lost. With onAmbiguous: Hold, the latter would be Held again.
+		// nextAttemptTime distinguishes a replay from a lost attempt, which onAmbiguous: Hold would hold again.
 		st.FinishedTime, st.NextAttemptTime, st.ExcusedSince = nil, apiutil.Timestamp(now), nil
 		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
 		requeueRejectedRecipients(&st)

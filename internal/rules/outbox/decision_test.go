@@ -73,7 +73,7 @@ func TestJudge(t *testing.T) {
 			}
 		}
 	}
-	// The write came through and the annotation stayed: it is not carried out twice.
+	// The status was written but the annotation remains. The decision is not applied twice.
 	for action, phase := range map[v1alpha1.DecisionAction]v1alpha1.OutboxPhase{
 		v1alpha1.DecisionReplay: v1alpha1.OutboxPending, v1alpha1.DecisionMarkSent: v1alpha1.OutboxSent, v1alpha1.DecisionAbandon: v1alpha1.OutboxSuperseded,
 	} {
@@ -91,7 +91,7 @@ func TestJudge(t *testing.T) {
 	}
 }
 
-// A replay ends the backoff of what waits for its next attempt, as often as it waits anew.
+// A replay skips the backoff of a pending outbox, and can do so again after each attempt.
 func TestAReplayEndsABackoff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -118,8 +118,7 @@ func TestAReplayEndsABackoff(t *testing.T) {
 	}
 }
 
-// A replay has a parked provider tried, once: a pause of after it holds for all. One that
-// asked to be left alone is, whoever wants what.
+// A replay probes a paused provider once; a later pause applies again. It never overrides Retry-After.
 func TestAReplayTriesAParkedProvider(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -152,8 +151,8 @@ func TestAReplayTriesAParkedProvider(t *testing.T) {
 	}
 }
 
-// What ends an outbox must not overtake a call. A replay of what was tried leaves that to the
-// claim of the next attempt: after an unclear outcome it would be waited out twice.
+// A decision that finishes an outbox must not race with an attempt. A replay leaves the claim to the next attempt;
+// otherwise an ambiguous outcome would wait for the claim to expire twice.
 func TestNeedsClaim(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -179,8 +178,8 @@ func TestNeedsClaim(t *testing.T) {
 	}
 }
 
-// I4: a replay sends the same key and bytes, goes on counting, and gets
-// a deadline of its own but no new window for the key.
+// I4: a replay sends the same key and body and keeps the attempt count. It restarts the retry deadline but not the
+// idempotency window.
 func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
@@ -220,8 +219,7 @@ func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 	}
 }
 
-// A replay survives what holds it up: the policy Hold does not hold it before it was
-// sent.
+// A replay survives being blocked: onAmbiguous: Hold does not hold it again before it is sent.
 func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	t.Parallel()
 	provider := hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()

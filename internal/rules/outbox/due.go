@@ -10,8 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// DueTime is when the item became due that an outbox tells of. ok is false if the outbox tells of something
-// else, or of an earlier occurrence, or goes to a provider that was added later.
+// DueTime returns when the item became due, for an Overdue notification of the latest occurrence. ok is false for any
+// other outbox, and for a provider that was added after the occurrence started.
 func DueTime(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if item == nil || ob.Spec.Transition != v1alpha1.TransitionOverdue || ob.Spec.Occurrence != item.Status.Occurrence ||
 		item.Status.OverdueTime == nil || !ob.Spec.TransitionTime.Equal(item.Status.OccurrenceTime) {

@@ -20,12 +20,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// noon is the time of every decision here unless a test says otherwise.
+// noon is the default time of a decision in these tests.
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 func stampOf(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
 
-// genSubdomain makes the name of an object, up to the longest that there may be.
+// genSubdomain generates an object name of up to the maximum length.
 func genSubdomain(t *rapid.T, label string) string {
 	s := rapid.StringMatching(`[a-z0-9]([-a-z0-9]{0,20}[a-z0-9])?(\.[a-z0-9]([-a-z0-9]{0,20}[a-z0-9])?){0,3}`).Draw(t, label)
 	if rapid.IntRange(0, 3).Draw(t, label+" long") == 0 {
@@ -74,7 +74,7 @@ func TestI3_NameAndKeyAreDerived(t *testing.T) {
 	})
 }
 
-// A reminder of each length and due time, and each repetition, is a notification of its own.
+// Each repeat, and each combination of a reminder's lead time and due time, has its own identity.
 func TestI3_WhatComesSeveralTimesHasAKeyEachTime(t *testing.T) {
 	t.Parallel()
 	due := time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)
@@ -89,7 +89,7 @@ func TestI3_WhatComesSeveralTimesHasAKeyEachTime(t *testing.T) {
 	}
 }
 
-// Everything that tells two notifications apart changes the key and the name.
+// Every field that distinguishes two notifications changes the key and the name.
 func TestI3_NamesAndKeysAreDistinct(t *testing.T) {
 	t.Parallel()
 	names, keys := map[string]intent.Identity{}, map[string]intent.Identity{}
@@ -118,7 +118,7 @@ func TestI3_NamesAndKeysAreDistinct(t *testing.T) {
 	}
 }
 
-// The formats that dashboards and providers rely on.
+// Dashboards and providers rely on these formats.
 func TestI3_KeyFormatIsFixed(t *testing.T) {
 	t.Parallel()
 	id := intent.Identity{
@@ -140,8 +140,7 @@ func TestI3_KeyFormatIsFixed(t *testing.T) {
 	}
 }
 
-// Nothing in the key depends on when, or on anything a user types besides
-// the provider's name.
+// The key contains no transition time, and no user input except the provider's name.
 func TestKeyHasNoTime(t *testing.T) {
 	t.Parallel()
 	format := regexp.MustCompile(`^work-item:[-0-9a-f]{36}:status:(Overdue|Escalated-[1-8]):[1-9][0-9]{0,9}:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
@@ -157,7 +156,7 @@ func TestKeyHasNoTime(t *testing.T) {
 	})
 }
 
-// pair is an item that is overdue for the second time, with its intent and outbox.
+// pair returns an item in its second occurrence, with its intent and outbox.
 func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
@@ -170,8 +169,7 @@ func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha
 
 func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
-// I3: an object that has the name of an outbox and is not what the operator would
-// have made is not taken for it.
+// I3: an object with an outbox's name is accepted only if the operator could have created it.
 func TestI3_Genuine(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
@@ -233,8 +231,7 @@ func TestI3_Genuine(t *testing.T) {
 	}
 }
 
-// The name is fixed before the API server sees the object, and everything
-// that admission asks for is there.
+// The name is set by the client, and all fields that validation requires are present.
 func TestDesiredHasAFixedName(t *testing.T) {
 	t.Parallel()
 	item, in, ob := pair(hook().Obj())
@@ -252,7 +249,7 @@ func TestDesiredHasAFixedName(t *testing.T) {
 	}
 }
 
-// Outboxes of versions that did not write the time of the transition have it in their body.
+// Earlier versions stored the transition time only in the body.
 func TestTransitionTime(t *testing.T) {
 	t.Parallel()
 	item, in, ob := pair(hook().Obj())

@@ -17,10 +17,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// claimTime is how long a claim holds in a life.
+// claimTime is the duration of a claim in the simulation.
 const claimTime = time.Minute
 
-// call is one that is under way.
+// call is a request in flight.
 type call struct {
 	start   outbox.RunningAttempt
 	version int
@@ -28,7 +28,7 @@ type call struct {
 	base    *v1alpha1.NotificationOutbox
 }
 
-// life is one outbox in the API server, its claim, and processes that crash.
+// life simulates one outbox, its claim, and dispatcher processes that crash.
 type life struct {
 	now      time.Time
 	item     *v1alpha1.WorkItem
@@ -36,15 +36,15 @@ type life struct {
 	outbox   *v1alpha1.NotificationOutbox
 	version  int
 
-	// The Lease: who acquired it when, and until when nobody else may.
+	// The Lease: its holder, when it was acquired and when it expires.
 	holder   string
 	acquired time.Time
 	ends     time.Time
 
 	inFlight map[string]*call
 	process  int
-	// calls counts the calls ever made, first is when the first was, and unclear
-	// tells that the last may have been accepted and that nobody has replayed since.
+	// calls counts all requests, and first is the time of the first. unclear is true if the last one may have been
+	// accepted and there has been no replay since.
 	calls   int32
 	first   time.Time
 	unclear bool
@@ -82,7 +82,7 @@ func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 	l.version++
 }
 
-// acquire claims the outbox; ok is false if somebody may hold it.
+// acquire claims the outbox. ok is false if another process may hold the claim.
 func (l *life) acquire(self string) (lost *outbox.LostAttempt, created, ok bool) {
 	last := l.outbox.Status.LastAttempt
 	settled := last != nil && last.Holder == self && last.Outcome == v1alpha1.OutcomeRejected
@@ -101,7 +101,7 @@ func (l *life) acquire(self string) (lost *outbox.LostAttempt, created, ok bool)
 	return lost, created, true
 }
 
-// reconcile is what one process does about the outbox.
+// reconcile simulates one reconcile by one process.
 func (l *life) reconcile(t *rapid.T, self string) {
 	d := l.decide(l.outbox)
 	if apiutil.IsFinished(&l.outbox.Status) && d.Action != outbox.Wait && d.Action != outbox.Ignore && d.Action != outbox.Collect {
@@ -123,7 +123,7 @@ func (l *life) reconcile(t *rapid.T, self string) {
 	}
 }
 
-// endOrNot decides again under the claim, and ends the outbox if that is still right.
+// endOrNot decides again under the claim, and finishes the outbox if the decision stands.
 func (l *life) endOrNot(t *rapid.T, lost *outbox.LostAttempt) {
 	judged := l.outbox.DeepCopy()
 	judged.Status = outbox.RecordLostAttempt(l.outbox, lost)
@@ -153,7 +153,7 @@ func (l *life) attempt(t *rapid.T, self string) {
 		}
 		var st v1alpha1.NotificationOutboxStatus
 		st, start = outbox.BeginAttempt(l.outbox, l.provider, lost, self, l.now)
-		l.calls++ // The write and the call are one step here.
+		l.calls++ // The write and the request are one step here.
 		l.write(t, st)
 	} else {
 		l.calls++
@@ -174,7 +174,7 @@ func (l *life) attempt(t *rapid.T, self string) {
 	l.unclear = true // Until its outcome is known.
 }
 
-// answer records the outcome of a call, unless another has overtaken it.
+// answer records the outcome of a request, unless another process has taken over.
 func (l *life) answer(t *rapid.T, self string, res outcome.Result) {
 	c := l.inFlight[self]
 	delete(l.inFlight, self)

@@ -14,8 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// New is the outbox of an intent, with what its provider is to be sent. That is
-// rendered for this outbox and never again (I4).
+// New returns the outbox for an intent. The payload is rendered once, so every attempt sends the same body (I4).
 func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
 	yes := true
 	return &v1alpha1.NotificationOutbox{
@@ -48,9 +47,8 @@ func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload)
 	}
 }
 
-// TransitionTime is when the transition was committed that an outbox tells of. Outboxes of
-// versions that did not write that have it in their body alone; ok is false if it is there
-// neither.
+// TransitionTime returns when an outbox's transition was committed. Earlier versions stored that only in the body. ok
+// is false if neither the spec nor the body has it.
 func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if ob.Spec.TransitionTime != nil {
 		return ob.Spec.TransitionTime.Time, true
@@ -58,8 +56,8 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	return message.TimeIn(ob.Spec.Payload.Body)
 }
 
-// MatchesIntent tells whether an outbox belongs to an intent (I3): it was made for this WorkItem, has
-// this key and this name, and its bytes match their digest.
+// MatchesIntent reports whether an outbox belongs to an intent (I3): it is well-formed and has the item's UID and the
+// intent's name and key.
 func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return isWellFormed(ob) &&
 		ob.Spec.WorkItemRef.UID == item.UID &&
@@ -67,7 +65,8 @@ func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in 
 		ob.Spec.IdempotencyKey == in.IdempotencyKey
 }
 
-// isWellFormed tells whether the operator could have made an outbox.
+// isWellFormed reports whether the operator could have created an outbox: its owner, name, key and payload digest are
+// consistent with its spec.
 func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
 	owner := metav1.GetControllerOfNoCopy(ob)
 	id := intent.IdentityOf(ob)

@@ -10,8 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// PendingSince is when the transition of an outbox was committed. If neither the outbox nor the
-// WorkItem says so, it is when the outbox was created.
+// PendingSince returns when an outbox's transition was committed. It falls back to the creation time of the outbox if
+// neither the outbox nor its intent records that.
 func PendingSince(f Facts) time.Time {
 	if at := f.Outbox.Spec.TransitionTime; at != nil {
 		return at.Time
@@ -24,8 +24,8 @@ func PendingSince(f Facts) time.Time {
 	return f.Outbox.CreationTimestamp.Time
 }
 
-// WasLastAttemptRejected tells whether a provider refused the last attempt of an outbox. Asking for a
-// later call is not a refusal, and neither is the answer of a recipient who is not asked again.
+// WasLastAttemptRejected reports whether the provider responded to the last attempt with a rejection. A request to
+// retry later does not count, nor does the rejection of a recipient that will not be tried again.
 func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := st.LastAttempt
 	if last == nil || last.Outcome != v1alpha1.OutcomeRejected ||

@@ -17,9 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// QuietHours returns the quiet hours of the providers that an item notifies, by name. find returns a
-// provider, or nil if there is none of that name. Only a provider with quiet hours needs to know those
-// of the others: for any other one, the result is nil.
+// QuietHours returns the quiet hours of the providers that an item notifies, by name. It returns nil if provider has no
+// quiet hours, because those of the others then do not affect it. find returns nil for an unknown provider.
 func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider, find func(name string) *v1alpha1.NotificationProvider) map[string]*v1alpha1.QuietHours {
 	if item == nil || provider == nil || provider.Spec.Quiet == nil {
 		return nil
@@ -37,9 +36,9 @@ func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider
 	return hours
 }
 
-// checkQuietHours asks whether the notification has to wait because its provider has quiet hours, and
-// whether it is still needed after them. What refers to earlier notifications goes out at any time, because
-// it may end something that rings; so does the retry of an attempt that may have reached the provider.
+// checkQuietHours delays a notification during its provider's quiet hours, and afterwards checks that it is still
+// needed. Follow-ups are exempt because they may stop an incident from alerting. So is the retry of an attempt that may
+// have reached the provider.
 func checkQuietHours(f Facts) (Decision, bool) {
 	if intent.IsFollowUp(f.Outbox.Spec.Transition) || isOutcomeAmbiguous(f) {
 		return Decision{}, false
@@ -58,10 +57,9 @@ func checkQuietHours(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// checkReplacedAfterQuietHours asks whether a later notification tells the same provider more about the item. This one ends
-// only once that one was sent: until then, that may still turn out to be needless itself, or be refused.
-// The item reports how it ended, which leads to the next pass. It does not wait for one whose turn comes
-// later.
+// checkReplacedAfterQuietHours supersedes a delayed notification if a later one to the same provider replaces it. It
+// waits until the later one is sent, since that could still be suppressed or rejected. The item's status then shows the
+// result, which enqueues this outbox. It does not wait for a notification that is not due yet.
 func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 	all := f.Item.Status.Notifications
 	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == f.Outbox.Name })
@@ -74,7 +72,7 @@ func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
 			if lacks := f.IsOutboxMissing != nil && f.IsOutboxMissing(in.OutboxName); lacks && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
-				continue // Something keeps it from being made, for who knows how long.
+				continue // Its creation is blocked, possibly for a long time.
 			} else if lacks {
 				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
 			}
@@ -90,8 +88,8 @@ func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// isOutcomeAmbiguous tells whether the last attempt may have reached the provider. If the provider keeps keys, it
-// recognises the next one, but only for a time.
+// isOutcomeAmbiguous reports whether the last attempt may have reached the provider. For a provider with idempotency
+// keys this ends with the window, after which it no longer recognizes the retry.
 func isOutcomeAmbiguous(f Facts) bool {
 	last := f.Outbox.Status.LastAttempt
 	if last == nil || last.Outcome == v1alpha1.OutcomeRejected {
@@ -101,7 +99,7 @@ func isOutcomeAmbiguous(f Facts) bool {
 	return !keyed || f.Now.Before(end)
 }
 
-// quietUntil tells whether quiet hours delay the next attempt, and until when; zero if they never end.
+// quietUntil reports whether quiet hours delay the next attempt, and until when. until is zero if they never end.
 func quietUntil(f Facts) (until time.Time, waits bool) {
 	if f.Provider.Spec.Quiet == nil {
 		return time.Time{}, false
@@ -111,8 +109,8 @@ func quietUntil(f Facts) (until time.Time, waits bool) {
 	return until, !ends || until.After(next)
 }
 
-// findQuietEnd is the first time from at on at which it is not quiet. ends is false if there is none. What is
-// wrong with quiet hours stands in the status of the provider.
+// findQuietEnd returns the first time outside quiet hours that is not before at. ends is false if there is none. Errors
+// in q are ignored here, because the provider's status reports them.
 func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
 	hours, _ := quiethours.Read(q)
 	if until, isQuiet := hours.At(at); isQuiet {
@@ -121,14 +119,15 @@ func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends b
 	return at, true
 }
 
-// step is one step of an occurrence: first spec.notify, then each of spec.escalations. began is when it
-// was committed, and told is when the first of its providers may be notified.
+// step is one step of an occurrence: spec.notify, then each of spec.escalations. committed is when it fired, and
+// notified is when the first of its providers may be notified.
 type step struct{ began, told time.Time }
 
-// findSendTime is when it is the turn of a notification to the outbox's provider that was committed at a time. If
-// quiet hours have delayed a step, the next one keeps its distance to it, so that people have time to act
-// before their boss hears. Of several steps that wait for one provider, the first one counts: it hears of
-// all of them at once.
+// findSendTime returns when a notification to the outbox's provider may be sent, given when it was committed.
+//
+// If quiet hours delay a step, the next step keeps its interval to it, so that recipients have time to act before the
+// escalation. If several steps wait for one provider, the first sets the time, because that provider is notified of all
+// of them at once.
 func findSendTime(f Facts, committed time.Time) time.Time {
 	var (
 		before, now   step
@@ -149,7 +148,7 @@ func findSendTime(f Facts, committed time.Time) time.Time {
 			told, ends = findQuietEnd(hours, datetime.Later(told, before.told.Add(began.Sub(before.began))))
 		}
 		if !ends {
-			continue // It is never told, and nobody waits for it.
+			continue // This provider is never notified, so it delays no later step.
 		}
 		if in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed) && (!quietEnd.After(began) || !quietEnd.Equal(ownQuiet)) {
 			own, ownQuiet = told, quietEnd
@@ -162,7 +161,7 @@ func findSendTime(f Facts, committed time.Time) time.Time {
 	return own
 }
 
-// stepsOf returns the notifications of the steps of an occurrence, in the order of the steps.
+// stepsOf returns the Overdue and Escalated intents of an occurrence, ordered by escalation level.
 func stepsOf(item *v1alpha1.WorkItem, occurrence int32) []v1alpha1.Intent {
 	var out []v1alpha1.Intent
 	for _, in := range item.Status.Notifications {

@@ -21,17 +21,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// night is an item whose providers have quiet hours from 20:00 to 07:00, minute by minute.
+// night simulates, minute by minute, an item whose providers have quiet hours from 20:00 to 07:00.
 type night struct {
 	t         *testing.T
 	item      *v1alpha1.WorkItem
 	providers map[string]*v1alpha1.NotificationProvider
 	boxes     []*v1alpha1.NotificationOutbox
-	// answers are what a provider answers, one call after the other, before it accepts everything.
+	// responses are the status codes that each provider returns before it accepts everything.
 	answers map[string][]int
-	// heard has who heard what, and when.
+	// delivered lists each delivered notification with its provider and time.
 	heard []string
-	// writes counts how often each outbox was held up.
+	// writes counts how often each outbox was recorded as blocked.
 	writes map[string]int
 }
 
@@ -49,7 +49,7 @@ func newNight(t *testing.T, providers ...*v1alpha1.NotificationProvider) *night 
 	return n
 }
 
-// fire commits a transition: providers hear of it from now on.
+// fire commits a transition with an intent for each provider.
 func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32, providers ...string) {
 	for _, name := range providers {
 		detail := ""
@@ -64,7 +64,7 @@ func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32,
 	}
 }
 
-// pass makes one pass over each outbox, the newest first.
+// pass reconciles each outbox once, newest first.
 func (n *night) pass(now time.Time) {
 	for _, ob := range slices.Backward(n.boxes) {
 		p := n.providers[ob.Spec.ProviderName]
@@ -306,7 +306,6 @@ func TestQuietHours(t *testing.T) {
 	}
 }
 
-// The outbox says until when it waits.
 func TestQuietHours_SayUntilWhen(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {

@@ -11,12 +11,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// CurrentRecipient is who gets an outbox if it is sent now: whom the provider has for the item's
-// assignee, or, for a Cleared, who got what it clears. It is empty for the provider's usual
-// recipient, who also gets what another one refused.
+// CurrentRecipient returns the recipient of an attempt made now: the provider's entry for the item's assignee or, for a
+// Cleared, the recipient of its trigger. "" means the provider's default recipient, which is also the fallback for a
+// rejected one.
 func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if HasPartialDelivery(&f.Outbox.Status) {
-		return "" // Finish the delivery to the usual recipients, even if the assignee has changed.
+		return "" // Finish the delivery to the default recipients, even if the assignee has changed.
 	}
 	to := f.Outbox.Spec.Payload.Recipient
 	if f.Outbox.Spec.Transition != v1alpha1.TransitionCleared && f.Item != nil && f.Provider != nil {
@@ -30,7 +30,8 @@ func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	return to
 }
 
-// DeliveredTo is who may have got an outbox; empty for the provider's usual recipient, and for nobody.
+// DeliveredTo returns the recipient that may have received an outbox. It returns "" for the provider's default
+// recipient, and if no attempt may have arrived.
 func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
 	for _, a := range slices.Backward(ob.Status.History) {
 		if a.Outcome != v1alpha1.OutcomeRejected {
@@ -40,9 +41,9 @@ func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
 	return ""
 }
 
-// RerouteRejection returns the result to record for a call. If only the notification's own recipient was
-// refused for good, neither the notification nor the provider is at fault, and the usual recipient
-// is told next. An answer that is in doubt changes nothing: the recipient may know already.
+// RerouteRejection turns the permanent rejection of a specific recipient into a retry to the default recipient, since
+// neither the notification nor the provider is at fault. An ambiguous result is left unchanged, because the recipient
+// may have been notified.
 func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) outcome.Result {
 	if !res.Apart || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
 		return res

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// addressed is an outbox of an item of payments, whose provider has a channel for them.
+// addressed returns the facts for an item assigned to payments, for which the provider has a channel.
 func addressed() outbox.Facts {
 	provider := wrappers.MakeProvider("ops", "default").Obj()
 	provider.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments", "ada": "U1"}
@@ -26,12 +26,12 @@ func addressed() outbox.Facts {
 	return outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon}
 }
 
-// gone is the answer for a channel that does not exist.
+// gone returns the result for a channel that does not exist.
 func gone(apart bool) outcome.Result {
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, Message: "channel_not_found", Apart: apart}
 }
 
-// attempt makes one, and returns what is recorded of it.
+// attempt records an attempt and returns its result after rerouting.
 func attempt(f *outbox.Facts, res outcome.Result) outcome.Result {
 	to := outbox.CurrentRecipient(*f)
 	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, nil, "a", f.Now)
@@ -57,7 +57,7 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	expect("with one who is not listed", "")
 	f.Item.Spec.Assignee = "payments"
 
-	// A call in doubt is repeated as it was.
+	// An ambiguous attempt is retried with the same recipient.
 	attempt(&f, outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, Apart: true})
 	expect("after a timeout", "#payments")
 	res := attempt(&f, gone(true))
@@ -87,7 +87,7 @@ func TestOnlyAFinalRefusalOfTheRecipientIsRerouted(t *testing.T) {
 	}
 }
 
-// What a Cleared needs to know: to whom the message went that it takes back.
+// A Cleared must go to the recipient of its trigger.
 func TestWhoWasTold(t *testing.T) {
 	t.Parallel()
 	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
@@ -102,7 +102,7 @@ func TestWhoWasTold(t *testing.T) {
 	if got := outbox.DeliveredTo(f.Outbox); got != "" {
 		t.Errorf("got %q after a refusal", got)
 	}
-	// The process died in the first call.
+	// The process crashed during the first attempt.
 	f = addressed()
 	f.Outbox.Status = outbox.RecordFinish(f.Outbox, f.Provider, &outbox.LostAttempt{Holder: "b", Recipient: "#payments"}, outbox.Decision{Phase: v1alpha1.OutboxHeld}, noon)
 	if got := outbox.DeliveredTo(f.Outbox); got != "#payments" {

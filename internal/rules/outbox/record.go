@@ -20,34 +20,33 @@ import (
 // MaxHistory is the number of finished attempts that an outbox keeps.
 const MaxHistory = 10
 
-// RunningAttempt is an attempt that has begun.
+// RunningAttempt is a delivery attempt that has started.
 type RunningAttempt struct {
 	// Number is the number of the attempt, counted from 1.
 	Number int32
 	// Holder is the identity of the process that makes the attempt.
 	Holder string
-	// Recipient is who is to get the notification; see the function CurrentRecipient.
+	// Recipient is the result of CurrentRecipient.
 	Recipient v1alpha1.Recipient
-	// At is when the attempt began.
+	// At is when the attempt started.
 	At time.Time
 }
 
-// LostAttempt has what a takeover found out about an attempt whose holder never recorded its outcome.
+// LostAttempt describes an attempt whose holder never recorded an outcome, as found when its claim is taken over.
 type LostAttempt struct {
 	// Holder is the former holder of the claim.
 	Holder string
-	// Recipient is who was to get the notification, as far as that is known now.
+	// Recipient is the presumed recipient of the attempt.
 	Recipient v1alpha1.Recipient
-	// Since is when the Lease was created, which was before any call; nil if it is not known.
+	// Since is when the Lease was created, which precedes any request. It is nil if unknown.
 	Since *metav1.Time
 }
 
-// BeginAttempt returns the status that counts an attempt, to be written before the call (I8). The
-// first attempt needs no such write: the created Lease is its record.
+// BeginAttempt returns the status that counts an attempt, which must be written before the request (I8). The first
+// attempt skips that write, because creating the Lease records it.
 //
-// If an earlier attempt has no outcome, it ends here as Ambiguous: its holder is gone, and
-// nobody knows what became of the call. lost is set if the Lease had a holder that the status
-// does not know.
+// An earlier attempt without an outcome is recorded as Ambiguous, since its holder is gone. lost is set if the Lease
+// had a holder that the status does not show.
 func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
 	st := RecordLostAttempt(ob, lost)
 	if st.FirstAttemptTime == nil {
@@ -64,8 +63,7 @@ func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 	return st, start
 }
 
-// countRetries starts the retry deadline with the first attempt. Later it ends a time that did
-// not count towards the deadline.
+// countRetries starts the retry deadline at the first attempt, and resumes it if it is paused.
 func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.RetryStartTime == nil {
 		st.RetryStartTime = apiutil.Timestamp(now)
@@ -76,10 +74,10 @@ func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	st.ExcusedSince = nil
 }
 
-// RecordLostAttempt returns the status with an attempt recorded as Ambiguous whose holder was lost.
-// Without such an attempt, it returns the status as it is. An outbox without attempts that has
-// a time for the next one has no lost attempt either: it was superseded and came back, or its
-// call was not made. From then on, every attempt is counted by a write.
+// RecordLostAttempt returns the status with a lost attempt, if there is one, recorded as Ambiguous.
+//
+// An outbox with a nextAttemptTime but no attempts has not lost one: it was revived, or its first attempt was aborted
+// before sending. From then on, every attempt is counted by a status write.
 func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	const words = "the process that made this attempt did not record its outcome"
@@ -97,7 +95,7 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 		if lost.Since != nil {
 			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time), 0
 			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
-				// It was held up before that attempt, and may have been again since.
+				// The outbox was blocked before that attempt, and may have been blocked again since.
 				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)
 			}
 		}
@@ -117,9 +115,8 @@ func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 	}
 }
 
-// RecordOutcome returns the status that records the outcome of an attempt. claimEnds is when the claim
-// runs out at the latest: after an ambiguous outcome, nobody sends the notification again
-// before that.
+// RecordOutcome returns the status that records the outcome of an attempt. claimEnds is the latest expiry of the claim.
+// After an ambiguous outcome, the next attempt is not scheduled before it.
 func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	borrowed := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
@@ -137,8 +134,8 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	st.Attempts = start.Number
 	st.NextAttemptTime = nil
 	st.ObservedCorrectionTime = providerhealth.LastCorrection(provider)
-	// The provider may have received the request after its window for the key had ended. Only
-	// an answer within the window proves that it still knew the key.
+	// The request may have arrived after the idempotency window ended. Only a response within the window proves that
+	// the provider still knew the key.
 	st.Guarantee = GuaranteeNow(&st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
 	words := apiutil.Truncate(res.Message, 1024)
@@ -148,7 +145,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 		finish(&st, v1alpha1.OutboxSent, provider, now)
 		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, words, ob.Generation, now)
 	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
-		st.Phase = v1alpha1.OutboxPending // It is a suspect for SuspectFor.
+		st.Phase = v1alpha1.OutboxPending // The provider may be at fault; checkDeadline decides later.
 		setDelivered(&st, metav1.ConditionFalse, res.Reason, words+endAdvice(ob, res), ob.Generation, now)
 	case res.Follow == outcome.FollowHold:
 		finish(&st, v1alpha1.OutboxHeld, provider, now)
@@ -173,10 +170,11 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	return st
 }
 
-// RecordAbort returns the status after a call that was prepared but not made. It tells whoever
-// takes the claim over that the outcome is not in doubt. If this was the first attempt, it is
-// not counted, and the time for the next one shows that, as after Revived. A counted attempt is
-// recorded as Rejected. The notification stays due.
+// RecordAbort returns the status after an attempt was aborted before sending, so that the next claim holder does not
+// treat it as ambiguous. The notification stays due.
+//
+// A first attempt is not counted, which nextAttemptTime marks as it does after a revival. An attempt that was already
+// counted is recorded as Rejected.
 func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
 	res := outcome.NotSent(outcome.ReasonCancelled, "the call was cancelled before it was made")
 	st := *ob.Status.DeepCopy()
@@ -188,9 +186,8 @@ func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificatio
 	return st
 }
 
-// RestampFinish returns a status with an outcome as it is written now. If the outbox ends with it,
-// its time to be kept begins now, however long ago the provider answered: nobody could see the
-// end before.
+// RestampFinish sets the finishedTime of a finished status to the time of the write. The TTL starts when others can see
+// the result, however long ago the provider responded.
 func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
 	if apiutil.IsFinished(&st) {
 		st.FinishedTime = apiutil.Timestamp(now)
@@ -198,7 +195,7 @@ func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1
 	return st
 }
 
-// attemptOf returns the record of an attempt that has ended.
+// attemptOf returns the history entry for a completed attempt.
 func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
 	a := v1alpha1.Attempt{
 		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
@@ -210,8 +207,8 @@ func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1
 	return a
 }
 
-// finish ends an outbox. It also sets the guarantee if the only attempt was lost, because
-// nothing has set it before.
+// finish moves an outbox to a terminal phase. It also sets the guarantee, which is still empty if the only attempt was
+// lost.
 func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, provider *v1alpha1.NotificationProvider, now time.Time) {
 	st.Phase = phase
 	if st.Attempts > 0 && st.Guarantee == "" {
@@ -222,7 +219,7 @@ func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, p
 	st.ExcusedSince = nil
 }
 
-// RecordFinish returns the status of an outbox that ends without a call.
+// RecordFinish returns the status of an outbox that finishes without an attempt.
 func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	finish(&st, d.Phase, provider, now)
@@ -244,8 +241,7 @@ var endMessages = map[string]string{
 	v1alpha1.ReasonLapsed:            "what it was to say does not hold at the moment: the due time was moved, or somebody has the WorkItem",
 }
 
-// RecordBlocked returns the status of an outbox that something holds up. If that is already recorded,
-// it returns the status as it is.
+// RecordBlocked returns the status of a blocked outbox. The status is unchanged if it already records the decision.
 func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	if d.Reason != v1alpha1.ReasonNotRequested {
@@ -263,14 +259,13 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	return st
 }
 
-// pausesDeadline tells whether the time for which a reason holds an outbox up does not count towards
-// the retry deadline.
+// pausesDeadline reports whether the retry deadline is paused while an outbox is blocked for this reason.
 func pausesDeadline(reason string) bool {
 	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
 }
 
-// setDelivered sets all conditions: Delivered, and Reconciling or Stalled if the phase calls
-// for it. It changes only what differs, so that the same facts never cause a second write.
+// setDelivered sets the Delivered condition and derives Reconciling and Stalled from it. It changes only what differs,
+// so the same facts never cause a second write.
 func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time) {
 	st.ObservedGeneration = generation
 	c := metav1.Condition{
@@ -289,8 +284,8 @@ func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.Condition
 	}
 }
 
-// waitsFor returns Reconciling for an outbox that goes on by itself, and Stalled for one that
-// needs a person. It is empty for an outbox that is done.
+// waitsFor returns Reconciling for an outbox that makes progress on its own, Stalled for one that needs manual action,
+// and "" for one that is done.
 func waitsFor(phase v1alpha1.OutboxPhase, reason string) string {
 	switch {
 	case phase == v1alpha1.OutboxDeadLettered || phase == v1alpha1.OutboxHeld || reason == v1alpha1.ReasonNotRequested:
@@ -301,8 +296,8 @@ func waitsFor(phase v1alpha1.OutboxPhase, reason string) string {
 	return ""
 }
 
-// RefreshGuarantee returns the status with the guarantee that holds now. changed tells whether it
-// differs from the recorded one. An outbox has a guarantee from its first attempt on (I11).
+// RefreshGuarantee returns the status with the current guarantee, and whether that changed. An outbox has a guarantee
+// from its first attempt on (I11).
 func RefreshGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
 	open := !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
 	if !open || ob.Status.Guarantee == "" || provider == nil {
@@ -317,37 +312,34 @@ func RefreshGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notifi
 	return st, true
 }
 
-// ResumeDeadline returns the status of an outbox that only waits for its next attempt again: from now
-// on, time counts towards the retry deadline. changed tells whether it did not count before.
+// ResumeDeadline returns the status with the retry deadline running again, for an outbox that is no longer blocked.
+// changed is false if the deadline was not paused.
 func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
 	if ob.Status.ExcusedSince == nil || ob.Status.RetryStartTime == nil {
 		return ob.Status, false
 	}
 	st = *ob.Status.DeepCopy()
 	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
-		st.NextAttemptTime = apiutil.Timestamp(now) // It was due as soon as the provider could be called, which is now.
+		st.NextAttemptTime = apiutil.Timestamp(now) // The attempt was only waiting for the provider.
 	}
 	countRetries(&st, now)
 	return st, true
 }
 
-// AttemptState says how an attempt relates to the outbox as it is now.
+// AttemptState is the state of an attempt according to the current outbox.
 type AttemptState int
 
 const (
-	// StillRunning means that the attempt is the last one and has no outcome yet. Its outcome
-	// may be recorded.
+	// StillRunning means that the attempt is the latest one and has no outcome yet, so its outcome may be recorded.
 	StillRunning AttemptState = iota + 1
-	// AlreadyRecorded means that the outcome of this attempt is recorded. The write had
-	// succeeded, but its answer was lost.
+	// AlreadyRecorded means that the outcome is stored: the write succeeded, but its response was lost.
 	AlreadyRecorded
-	// TooLate means that another holder has taken the outbox over, or that the outbox has
-	// ended.
+	// TooLate means that another holder has taken over the outbox, or that the outbox has finished.
 	TooLate
 )
 
-// StateOfAttempt returns the position of an attempt. The first attempt leaves no trace in the outbox
-// before its outcome; every later one does.
+// StateOfAttempt returns the state of an attempt. Unlike later attempts, the first does not appear in the status until
+// it has an outcome.
 func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
 	last := ob.Status.LastAttempt
 	switch {

@@ -25,7 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// running is an outbox whose n-th attempt is begun by "a" at noon.
+// running returns an outbox whose n-th attempt was started by "a" at noon.
 func running(provider *v1alpha1.NotificationProvider, n int) (*v1alpha1.NotificationOutbox, outbox.RunningAttempt) {
 	_, _, ob := pair(provider)
 	var start outbox.RunningAttempt
@@ -53,7 +53,6 @@ func secondsUntil(t *metav1.Time) float64 {
 	return t.Sub(noon).Seconds()
 }
 
-// What each answer does to the record.
 func TestSettle(t *testing.T) {
 	t.Parallel()
 	claimEnds := noon.Add(time.Minute)
@@ -144,8 +143,8 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-// A provider that asks for less than the schedule gets the schedule: no two
-// attempts are closer than the first backoff, and the pause still grows.
+// A Retry-After that is shorter than the backoff is ignored: attempts are never closer than the initial backoff, and
+// the delay still grows.
 func TestRetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Retry(24*time.Hour, 30*time.Second, 10*time.Minute).Obj()
@@ -157,8 +156,7 @@ func TestRetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 	}
 }
 
-// I12: whatever the backoff, the next attempt after an ambiguous one is not before
-// the claim runs out, rounded up to what the API keeps.
+// I12: whatever the backoff, the attempt after an ambiguous one waits until the claim expires, rounded up to seconds.
 func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -174,8 +172,7 @@ func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 	}
 }
 
-// Texts are clipped to what admission lets through, and stay UTF-8; a status that is
-// no HTTP status is left out.
+// Strings are truncated to the limits of the CRD and remain valid UTF-8. An invalid HTTP status is omitted.
 func TestSettleStaysWithinAdmission(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -212,7 +209,7 @@ func TestHistoryKeepsTheLastTen(t *testing.T) {
 	}
 }
 
-// I8: an attempt is counted before its call, and the first by its Lease.
+// I8: an attempt is counted before its request. The Lease counts the first one.
 func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).Obj()
@@ -272,9 +269,8 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 	}
 }
 
-// The time that was excused before the first attempt is not excused afterwards: the
-// deadline counts from the first attempt, also when only the Lease tells of it. Then the time
-// until somebody takes over is excused, because it may have been held up again.
+// A pause before the first attempt does not extend the retry deadline, which starts at that attempt even if only the
+// Lease records it. The deadline is then paused until the takeover, because the outbox may have been blocked again.
 func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -303,7 +299,7 @@ func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 			}
 		})
 	}
-	// The same without a crash, to show what is right.
+	// The same sequence without a crash, for comparison.
 	_, _, ob := pair(provider)
 	ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
 	st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 1, Holder: "b", At: claimed}, httpcall.FromStatus(503), claimed, claimed)
@@ -312,8 +308,8 @@ func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
 	}
 }
 
-// Whoever made the first call is lost, and the provider is suspended for longer than the
-// deadline: it is sent when that is over, whether it was held up before the call or not.
+// The first attempt is lost and the provider is suspended for longer than the retry deadline. The notification is sent
+// afterwards, whether or not it was blocked before that attempt.
 func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -329,7 +325,7 @@ func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 	}
 }
 
-// Time without a Secret or parked is added up once, and only while it lasts.
+// Time spent without a Secret or with a paused provider is added to the deadline exactly once.
 func TestExcusedTimeAddsUp(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -349,7 +345,7 @@ func TestExcusedTimeAddsUp(t *testing.T) {
 	}
 }
 
-// I10: what holds an outbox up is recorded once.
+// I10: a blocked outbox is written once.
 func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).Obj()
@@ -376,7 +372,7 @@ func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 	}
 }
 
-// I9: every way to end without a call says why, and what a lost holder left counts.
+// I9: finishing without an attempt always records a reason, and counts a lost attempt.
 func TestI9_EndedSaysWhy(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -406,7 +402,7 @@ func TestI9_EndedSaysWhy(t *testing.T) {
 	}
 }
 
-// I6: whose outcome may still be recorded.
+// I6: only the current attempt may record its outcome.
 func TestI6_Standing(t *testing.T) {
 	t.Parallel()
 	first := outbox.RunningAttempt{Number: 1, Holder: "a", At: noon}
@@ -448,11 +444,11 @@ func TestI6_Standing(t *testing.T) {
 	}
 }
 
-// I10: the time to live counts from when others can see the end.
+// I10: the TTL starts when the result becomes visible.
 func TestI10_AnEndIsKeptFromWhenItIsRecorded(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	later := noon.Add(time.Hour) // The API server was away.
+	later := noon.Add(time.Hour) // The API server was unavailable.
 	for name, tc := range map[string]struct {
 		status int
 		ends   bool
@@ -471,8 +467,8 @@ func TestI10_AnEndIsKeptFromWhenItIsRecorded(t *testing.T) {
 	}
 }
 
-// A long outage leaves more refusals than the history keeps. It stays certain that nobody was told, unless one of the
-// forgotten attempts was unclear, or was recorded by an operator that did not count them.
+// A long outage causes more rejections than the history keeps. The outbox is still known to be undelivered, unless a
+// dropped attempt was ambiguous or was dropped by a version that did not count rejections.
 func TestArrivedKnowsForgottenAttempts(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {

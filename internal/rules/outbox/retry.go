@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
-// schedule sets the time of the next attempt.
+// schedule sets nextAttemptTime after a failed attempt, and pauses the retry deadline if the provider needs a fix.
 func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider, res outcome.Result, now, claimEnds time.Time) {
 	policy := provider.Spec.Retry
 	delay := Backoff(policy, key, st.Attempts)
@@ -41,9 +41,8 @@ func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alp
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
 }
 
-// slowBackoff is the shortest delay after calls that timed out in a row. It is four times as
-// long after each further one: a receiver that does its work and answers too late does that
-// work again each time.
+// slowBackoff returns the minimum delay after consecutive timeouts, which quadruples with each one. A receiver that
+// processes a request but responds too late repeats its work on every retry.
 func slowBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
 	delay := providerhealth.FirstPatience
 	for i := len(history) - 2; i >= 0 && history[i].Reason == outcome.ReasonTimeout; i-- {
@@ -52,10 +51,9 @@ func slowBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.D
 	return min(delay, policy.MaxBackoff.Duration)
 }
 
-// Backoff is the delay after the n-th attempt, counted from 1. It grows exponentially and is
-// random above the initial backoff. So two attempts are never closer than the initial backoff,
-// and notifications that failed together are not sent again together. The random part is
-// derived from the key, so that this stays a pure function.
+// Backoff returns the delay after an attempt, counted from 1. It is exponential, with jitter above the initial backoff:
+// attempts are never closer than that, and notifications that failed together are not retried together. The jitter is
+// derived from the key, which keeps the function pure.
 func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Duration {
 	low, high := policy.InitialBackoff.Duration, policy.MaxBackoff.Duration
 	ceiling := low
@@ -73,8 +71,7 @@ func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Durati
 	return low + time.Duration(fraction(key, attempt)*float64(span))
 }
 
-// fraction is a number in [0, 1). It looks random, but is always the same for a key and an
-// attempt.
+// fraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.
 func fraction(key string, attempt int32) float64 {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(key + "#" + strconv.Itoa(int(attempt))))
@@ -88,11 +85,11 @@ func fraction(key string, attempt int32) float64 {
 	return float64(x>>11) / (1 << 53)
 }
 
-// maxExcused is a limit for excusedSeconds: a hundred years, which fit into a time.Duration.
+// maxExcused caps excusedSeconds at a hundred years, which fits in a time.Duration.
 const maxExcused = 100 * 365 * 24 * 3600
 
-// Deadline is when the retries of an outbox end. ok is false before the first attempt, because
-// the deadline does not count until then. It does not count excused time either.
+// Deadline returns the retry deadline of an outbox, extended by the time for which it was paused. ok is false before
+// the first attempt, which starts it.
 func Deadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy, now time.Time) (at time.Time, ok bool) {
 	if st.RetryStartTime == nil {
 		return time.Time{}, false
@@ -104,8 +101,8 @@ func Deadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy
 	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
 }
 
-// GuaranteeNow is the guarantee that holds for an outbox now (I11). It is EffectivelyOnce only
-// while the provider still knows the key of the first attempt.
+// GuaranteeNow returns the current guarantee of an outbox (I11). It is EffectivelyOnce only within the idempotency
+// window that the first attempt opened.
 func GuaranteeNow(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time) v1alpha1.Guarantee {
 	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return v1alpha1.GuaranteeAtLeastOnce
@@ -116,8 +113,8 @@ func GuaranteeNow(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.Noti
 	return v1alpha1.GuaranteeEffectivelyOnce
 }
 
-// WindowEnd is when the provider forgets the key of an outbox. ok is false if the provider
-// keeps no keys, or was never called.
+// WindowEnd returns the end of an outbox's idempotency window. ok is false before the first attempt, and if the
+// provider does not support idempotency keys.
 func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) (at time.Time, ok bool) {
 	if st.FirstAttemptTime == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return time.Time{}, false
@@ -125,8 +122,8 @@ func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.Notific
 	return st.FirstAttemptTime.Add(provider.Spec.Idempotency.Window.Duration), true
 }
 
-// SoonerWindowEnd returns at, or the end of the provider's window for the key if that is
-// sooner. The guarantee of the outbox changes then. A zero time means never.
+// SoonerWindowEnd returns at, or the end of the idempotency window if that is sooner, because the guarantee changes
+// then. A zero time means never.
 func SoonerWindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, at, now time.Time) time.Time {
 	if provider == nil {
 		return at
@@ -137,7 +134,7 @@ func SoonerWindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.N
 	return at
 }
 
-// ProviderGuarantee is the guarantee of a first attempt at a provider.
+// ProviderGuarantee returns the guarantee of a first attempt at a provider.
 func ProviderGuarantee(provider *v1alpha1.NotificationProvider) v1alpha1.Guarantee {
 	return GuaranteeNow(&v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
 }

@@ -28,8 +28,7 @@ func policyOf(deadline, initial, longest time.Duration) v1alpha1.RetryPolicy {
 
 var defaults = policyOf(24*time.Hour, time.Second, 10*time.Minute)
 
-// No pause is shorter than the first or longer than the longest,
-// at any attempt, and the same attempt always waits equally long.
+// The backoff is deterministic and stays between the initial and the maximum backoff.
 func TestBackoffIsBounded(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -77,7 +76,7 @@ func TestBackoffDoublesItsCeiling(t *testing.T) {
 	}
 }
 
-// A thousand failures at one instant do not come back together.
+// A thousand simultaneous failures are not retried together.
 func TestBackoffSpreads(t *testing.T) {
 	t.Parallel()
 	for attempt := int32(5); attempt <= 20; attempt++ {
@@ -91,7 +90,7 @@ func TestBackoffSpreads(t *testing.T) {
 			}
 		}
 	}
-	// Before that the span itself is short; within it every tenth gets its share.
+	// Earlier attempts have too short a range. Within the range, each decile gets its share.
 	for attempt := int32(1); attempt <= 4; attempt++ {
 		span := time.Second<<attempt - time.Second
 		tenths := make([]int, 10)
@@ -103,7 +102,7 @@ func TestBackoffSpreads(t *testing.T) {
 			t.Errorf("attempt %d: tenths of the span get %v", attempt, tenths)
 		}
 	}
-	// One notification's own attempts do not follow one another at a fixed beat.
+	// The jitter also varies between the attempts of one notification.
 	same := map[float64]bool{}
 	for attempt := int32(12); attempt < 32; attempt++ {
 		same[outbox.Backoff(defaults, "key", attempt).Seconds()] = true
@@ -113,8 +112,7 @@ func TestBackoffSpreads(t *testing.T) {
 	}
 }
 
-// Two hours of outage are no dead letter with the default policy, and the
-// attempts follow the schedule.
+// With the default policy, a two-hour outage does not dead-letter the outbox, and attempts follow the backoff.
 func TestTwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
@@ -181,8 +179,7 @@ func TestDeadlineLeavesOutWhatIsExcused(t *testing.T) {
 	}
 }
 
-// I11: effectively once only at a provider that keeps keys, and only while it keeps
-// this one, counted from the first attempt.
+// I11: EffectivelyOnce requires idempotency keys, and lasts for the window from the first attempt.
 func TestI11_GuaranteeHoldsWithinTheWindow(t *testing.T) {
 	t.Parallel()
 	first := stampOf(noon)
@@ -213,8 +210,7 @@ func TestI11_GuaranteeHoldsWithinTheWindow(t *testing.T) {
 	}
 }
 
-// I11: an attempt that was begun within the window and answered after it may have met a
-// provider that had forgotten the key.
+// I11: if the response comes after the window, the provider may already have forgotten the key.
 func TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).Obj()
@@ -240,7 +236,7 @@ func TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce(t *testing.T) {
 	}
 }
 
-// I11: what is shown is refreshed when the window ends, and an outbox is woken then.
+// I11: the outbox is requeued at the end of the window to refresh its guarantee.
 func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).Obj()
@@ -285,8 +281,7 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 	}
 }
 
-// Once only the schedule is waited for, the time counts again, and what was excused
-// until then stays excused.
+// The retry deadline resumes when the outbox only waits for its backoff, and keeps the earlier extension.
 func TestResumedCountsAgain(t *testing.T) {
 	t.Parallel()
 	_, _, ob := pair(hook().Obj())
@@ -307,7 +302,7 @@ func TestResumedCountsAgain(t *testing.T) {
 	}
 }
 
-// I11: what is held shows an honest guarantee as well, for whoever decides on it.
+// I11: the guarantee of a Held outbox is refreshed too, because the user's decision depends on it.
 func TestI11_HeldIsRefreshed(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).Obj()

@@ -26,10 +26,11 @@ func canRevive(f Facts) bool {
 		intent.IsReversible(apiutil.DeliveredCondition(st).Reason) && intent.CanRevive(f.Item, in)
 }
 
-// RecordRevival returns the status of a superseded outbox that is to be sent after all. It has a time
-// for the next attempt. This shows that the outbox has been worked on: its Lease belongs to the
-// process that superseded it, and does not stand for a call. The time for retries begins again: nobody
-// tried while it was superseded.
+// RecordRevival returns the status of a superseded outbox that becomes pending again. The retry deadline restarts,
+// because nothing was attempted in the meantime.
+//
+// It sets nextAttemptTime so that the Lease, which belongs to the process that superseded the outbox, is not mistaken
+// for a lost attempt.
 func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
@@ -38,8 +39,7 @@ func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.Noti
 	return st
 }
 
-// SpecAffectsDelivery tells whether a change of an item may stop some of its notifications, or have
-// them sent after all.
+// SpecAffectsDelivery reports whether a spec change may suppress or revive notifications of the item.
 func SpecAffectsDelivery(before, after *v1alpha1.WorkItemSpec) bool {
 	return before.Wanted() != after.Wanted() || !before.SnoozedUntil.Equal(after.SnoozedUntil) || !before.DueTime.Equal(after.DueTime) ||
 		!equality.Semantic.DeepEqual(before.Reminders, after.Reminders) ||

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// redactForOtherNamespace is a result as the outbox of another namespace may show it: without the words of the service, which may
-// name its address, or a recipient. An Event on the provider has them.
+// redactForOtherNamespace replaces the message of a result for an outbox in another namespace than its provider. The
+// receiver's text may contain its address or a recipient, so it appears only in an Event on the provider.
 func redactForOtherNamespace(res outcome.Result) outcome.Result {
 	switch {
 	case res.IsComplete():
@@ -28,8 +28,8 @@ func redactForOtherNamespace(res outcome.Result) outcome.Result {
 
 const seeEvents = "; the Events of its own namespace say more"
 
-// NotReadyMessage is what an outbox says of a provider that cannot be called. That of another namespace leaves out the
-// message, which names a Secret.
+// NotReadyMessage returns the message for an outbox whose provider is not Ready. Across namespaces it omits the
+// provider's own message, which can name a Secret.
 func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) conditions.Message {
 	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
 		return conditions.Message{message}

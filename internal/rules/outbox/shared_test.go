@@ -58,7 +58,7 @@ func TestShares(t *testing.T) {
 	}
 }
 
-// The longest key of a shared provider fits into every header and field that has it.
+// The longest key of a shared provider must fit every header and field that carries it.
 func TestTheLongestKeyOfASharedProvider(t *testing.T) {
 	t.Parallel()
 	label := "x23456789012345678901234567890123456789012345678901234567890123"

@@ -137,7 +137,7 @@ mutations:
     old: owner.UID == ob.Spec.WorkItemRef.UID &&
     new: owner.UID != "" &&
     package: ./internal/rules/outbox
-    tests: ^TestI3_Genuine$
+    tests: ^TestI3_MatchesIntent$
 
   - name: squatter-of-another-uid
     protects: [I3]
@@ -147,7 +147,7 @@ mutations:
     old: ob.Spec.WorkItemRef.UID == item.UID &&
     new: ob.Spec.WorkItemRef.UID != "" &&
     package: ./internal/rules/outbox
-    tests: ^TestI3_Genuine$
+    tests: ^TestI3_MatchesIntent$
 
   - name: squatter-with-another-key
     protects: [I3]
@@ -157,7 +157,7 @@ mutations:
     old: ob.Spec.IdempotencyKey == in.IdempotencyKey
     new: ob.Spec.IdempotencyKey != ""
     package: ./internal/rules/outbox
-    tests: ^TestI3_Genuine$
+    tests: ^TestI3_MatchesIntent$
 
   - name: squatter-with-other-bytes
     protects: [I3, I4]
@@ -167,7 +167,7 @@ mutations:
     old: apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
     package: ./internal/rules/outbox
-    tests: ^TestI3_Genuine$
+    tests: ^TestI3_MatchesIntent$
 
   - name: squatter-is-adopted
     protects: [I3]
@@ -498,7 +498,7 @@ mutations:
       	}
       	return StillRunning
     package: ./internal/rules/outbox
-    tests: ^TestI6_Standing$
+    tests: ^TestI6_StateOfAttempt$
 
   - name: early-release
     protects: [I12]
@@ -590,7 +590,7 @@ mutations:
     old: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
     new: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == "":'
     package: ./internal/rules/outbox
-    tests: ^TestSettle$
+    tests: ^TestRecordOutcome$
 
   - name: window-without-end
     protects: [I11]
@@ -614,7 +614,7 @@ mutations:
       st.Guarantee = GuaranteeNow(&st, provider, start.At)
       	appendHistory(
     package: ./internal/rules/outbox
-    tests: ^TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce$
+    tests: ^TestI11_ResponseAfterWindowIsNotEffectivelyOnce$
 
   - name: made-too-late-stays
     protects: [I9]
@@ -644,7 +644,7 @@ mutations:
     old: policy.Deadline.Duration + excused
     new: policy.Deadline.Duration + excused*0
     package: ./internal/rules/outbox
-    tests: ^TestDeadlineLeavesOutWhatIsExcused$
+    tests: ^TestDeadlineExcludesPausedTime$
 
   - name: waits-for-a-probe-in-writing
     protects: [I10]
@@ -694,7 +694,7 @@ mutations:
     old: return until != nil && began != nil && until.After(began.Time)
     new: return until != nil && began != nil && until.After(began.Time) && false
     package: ./internal/rules/lifecycle
-    tests: ^TestASnoozeIsSilent$
+    tests: ^TestSnoozeSuppressesNotifications$
 
   - name: tried-notification-comes-back
     protects: [I10]
@@ -738,7 +738,7 @@ mutations:
       if apiutil.IsFinished(&st) && now.IsZero() {
       		st.FinishedTime = apiutil.Timestamp(now)
     package: ./internal/rules/outbox
-    tests: ^TestI10_AnEndIsKeptFromWhenItIsRecorded$
+    tests: ^TestI10_TTLStartsWhenResultIsRecorded$
 
   - name: lost-attempt-promises-nothing
     protects: [I11]
@@ -748,7 +748,7 @@ mutations:
     old: if st.Attempts > 0 && st.Guarantee == "" {
     new: if st.Attempts < 0 {
     package: ./internal/rules/outbox
-    tests: ^TestI9_EndedSaysWhy$
+    tests: ^TestI9_FinishRecordsReason$
 
   # --- What is said before the due time, again, and afterwards.
 
@@ -760,7 +760,7 @@ mutations:
     old: 'case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):'
     new: 'case d.ReminderStartTime != nil && now.IsZero():'
     package: ./internal/rules/lifecycle
-    tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
+    tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
   - name: returning-date-is-announced-twice
     protects: [I10]
@@ -770,7 +770,7 @@ mutations:
     old: 'i.desired == resolved && slices.ContainsFunc('
     new: 'i.desired == resolved || slices.ContainsFunc('
     package: ./internal/rules/lifecycle
-    tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
+    tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
   - name: reminder-of-any-date
     protects: [I3, I10]
@@ -780,7 +780,7 @@ mutations:
     old: strconv.FormatInt(due.Unix(), 10)
     new: strconv.FormatInt(due.Unix()*0, 10)
     package: ./internal/rules/lifecycle
-    tests: ^TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice$
+    tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
   - name: key-without-its-detail
     protects: [I3]
@@ -790,7 +790,7 @@ mutations:
     old: return string(id.Transition) + "-" + id.Detail
     new: return string(id.Transition)
     package: ./internal/rules/outbox
-    tests: ^TestI3_WhatComesSeveralTimesHasAKeyEachTime$
+    tests: ^TestI3_RemindersAndRepeatsHaveDistinctKeys$
 
   - name: all-reminders-wait
     protects: [I10]
@@ -810,7 +810,7 @@ mutations:
     old: 'if now.Before(nextMultiple(due, every, since)) {'
     new: 'if now.Before(due.Add(time.Duration(number+1)*every)) || since.IsZero() {'
     package: ./internal/rules/lifecycle
-    tests: ^TestRepeated_MissedOnesAreOne$
+    tests: ^TestRepeated_MissedRepeatsAreCombined$
 
   - name: acknowledgement-of-any-occurrence
     protects: [I9]
@@ -820,7 +820,7 @@ mutations:
     old: '!intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
     new: ack.Occurrence == 0 && occurrence > 0 ||
     package: ./internal/rules/lifecycle
-    tests: ^TestAcknowledgement_HoldsForWhatItNames$
+    tests: ^TestAcknowledgement_AppliesToItsOccurrenceAndPhase$
 
   - name: acknowledgement-of-any-phase
     protects: [I9]
@@ -830,7 +830,7 @@ mutations:
     old: if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
     new: if cmp.Or(ack.Phase, d.AcknowledgedPhase) == "" {
     package: ./internal/rules/lifecycle
-    tests: ^TestAcknowledgement_HoldsForWhatItNames$
+    tests: ^TestAcknowledgement_AppliesToItsOccurrenceAndPhase$
 
   - name: acknowledgement-takes-an-older-ones-phase
     protects: [I9]
@@ -840,7 +840,7 @@ mutations:
     old: 'st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest'
     new: 'digest != ""'
     package: ./internal/rules/lifecycle
-    tests: ^TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw$
+    tests: ^TestAcknowledgement_WithoutPhaseBindsToCurrentPhase$
 
   - name: step-ignores-the-acknowledgement
     protects: [I9]
@@ -850,7 +850,7 @@ mutations:
     old: 'f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence'
     new: 'f.IsAcknowledged && in.Occurrence == 0'
     package: ./internal/rules/lifecycle
-    tests: ^TestAcknowledgement_OvertakesAStepThatWaits$
+    tests: ^TestAcknowledgement_SuppressesPendingEscalation$
 
   - name: resolved-incident-is-acknowledged
     protects: [I10]
@@ -860,7 +860,7 @@ mutations:
     old: 'case i.has(v1alpha1.TransitionCleared):'
     new: 'case i.has(""):'
     package: ./internal/rules/lifecycle
-    tests: ^TestAcknowledged_StopsWhatRings$
+    tests: ^TestAcknowledged_SentOncePerOpenIncident$
 
   - name: sent-after-its-cleared
     protects: [I9]
@@ -870,7 +870,7 @@ mutations:
     old: 'case isCleared, !isReminderOfDueTime'
     new: 'case !isReminderOfDueTime'
     package: ./internal/rules/lifecycle
-    tests: ^TestReminder_NothingComesAfterItsCleared$
+    tests: ^TestReminder_NotSentAfterItsCleared$
 
   - name: cleared-too-early
     protects: [I9]
@@ -880,7 +880,7 @@ mutations:
     old: 'return !mayHaveArrived || !isFinished'
     new: 'return !mayHaveArrived && isFinished'
     package: ./internal/rules/lifecycle
-    tests: ^TestCleared_ComesAfterWhatItClears$
+    tests: ^TestCleared_WaitsForItsTrigger$
 
   - name: cleared-while-it-holds
     protects: [I9]
@@ -890,7 +890,7 @@ mutations:
     old: 'case isDormant && mayHaveArrived && isDesired:'
     new: 'case isDormant && mayHaveArrived && (isDesired || in.Phase != ""):'
     package: ./internal/rules/lifecycle
-    tests: ^TestReminder_OneThatWaitsComesBack$
+    tests: ^TestReminder_RevivedWhenDueTimeIsRestored$
 
   - name: number-used-twice
     protects: [I3, I9]
@@ -900,7 +900,7 @@ mutations:
     old: 'number = max(number, intent.SequenceNumber(other)+1)'
     new: 'number = max(number, 1)'
     package: ./internal/rules/lifecycle
-    tests: ^TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins$
+    tests: ^TestCleared_SequenceContinuesIntoNextOccurrence$
 
   - name: open-notification-is-forgotten
     protects: [I9]

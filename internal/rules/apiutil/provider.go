@@ -29,11 +29,11 @@ func IsCrossNamespace(namespace, name string) bool {
 
 // IsSharedWith reports whether items in another namespace with these labels may use a provider. An empty or invalid
 // selector matches nothing.
-func IsSharedWith(provider *v1alpha1.NotificationProvider, namespace map[string]string) bool {
-	with := provider.Spec.SharedWith
-	if with == nil || with.NamespaceSelector == nil || len(with.NamespaceSelector.MatchLabels)+len(with.NamespaceSelector.MatchExpressions) == 0 {
+func IsSharedWith(provider *v1alpha1.NotificationProvider, namespaceLabels map[string]string) bool {
+	sharing := provider.Spec.SharedWith
+	if sharing == nil || sharing.NamespaceSelector == nil || len(sharing.NamespaceSelector.MatchLabels)+len(sharing.NamespaceSelector.MatchExpressions) == 0 {
 		return false
 	}
-	selector, err := metav1.LabelSelectorAsSelector(with.NamespaceSelector.Unbounded())
-	return err == nil && selector.Matches(labels.Set(namespace))
+	selector, err := metav1.LabelSelectorAsSelector(sharing.NamespaceSelector.Unbounded())
+	return err == nil && selector.Matches(labels.Set(namespaceLabels))
 }

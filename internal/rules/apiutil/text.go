@@ -6,8 +6,8 @@ package apiutil
 import "strings"
 
 // PluginCommand returns the kubectl plugin command line with these arguments for a namespace.
-func PluginCommand(namespace, words string) string {
-	return "kubectl workitem -n " + namespace + " " + words
+func PluginCommand(namespace, args string) string {
+	return "kubectl workitem -n " + namespace + " " + args
 }
 
 // Truncate shortens s to at most limit bytes without splitting a character.

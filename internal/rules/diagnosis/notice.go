@@ -61,7 +61,7 @@ var Notices = []struct {
 	{NoticeSent, "everybody was told"},
 }
 
-var gravest = []Notice{
+var noticesBySeverity = []Notice{
 	NoticeDeadLettered, NoticeHeld, NoticeSuspended, NoticeWaiting, NoticeRetrying, NoticeQuiet, NoticePending, NoticeSent, NoticeSuperseded,
 }
 
@@ -69,20 +69,20 @@ var gravest = []Notice{
 // If nothing is wrong, it agrees with the Notified condition. find returns an outbox, which has more detail than its
 // intent, or nil if it is unknown.
 func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.NotificationOutbox) Notice {
-	worst := len(gravest)
+	worst := len(noticesBySeverity)
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		notice := noticeOf(item, in, find(in.OutboxName))
-		if settled := notice == NoticeSent || notice == NoticeSuperseded; settled && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.CountsAsNotified(&item.Status, in)) {
+		if isDone := notice == NoticeSent || notice == NoticeSuperseded; isDone && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.CountsAsNotified(&item.Status, in)) {
 			continue
 		}
-		worst = min(worst, slices.Index(gravest, notice))
+		worst = min(worst, slices.Index(noticesBySeverity, notice))
 	}
 	switch phase := item.Status.Phase; {
 	case phase == "":
 		return ""
-	case worst < len(gravest):
-		return gravest[worst]
+	case worst < len(noticesBySeverity):
+		return noticesBySeverity[worst]
 	case (phase == v1alpha1.PhaseOpen || phase == v1alpha1.PhaseOverdue) && len(item.Spec.Notify)+len(item.Spec.Escalations) > 0:
 		return NoticeNotDue
 	}
@@ -107,7 +107,7 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 	case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
 	}
 	if ob != nil {
-		return onItsWay(ob)
+		return pendingNotice(ob)
 	}
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Reason != v1alpha1.ReasonReconciled {
 		return NoticeWaiting
@@ -115,8 +115,8 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 	return NoticePending
 }
 
-// onItsWay returns the notice for an outbox that has not finished.
-func onItsWay(ob *v1alpha1.NotificationOutbox) Notice {
+// pendingNotice returns the notice for an outbox that has not finished.
+func pendingNotice(ob *v1alpha1.NotificationOutbox) Notice {
 	st := &ob.Status
 	last := st.LastAttempt
 	switch reason := apiutil.DeliveredCondition(st).Reason; {

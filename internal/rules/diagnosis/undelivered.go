@@ -80,7 +80,7 @@ type Report struct {
 }
 
 // Diagnose reports which notifications of an item are undelivered, and why.
-func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
+func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 	if item.DeletionTimestamp != nil {
 		return Report{}
 	}
@@ -98,7 +98,7 @@ func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
 		if in.Phase == v1alpha1.NotificationSuperseded {
 			continue
 		}
-		obstacle, since := obstacleTo(item, in, around, now)
+		obstacle, since := findObstacle(item, in, lookup, now)
 		if !since.IsZero() {
 			out.Waits = append(out.Waits, Wait{Provider: in.ProviderName, Obstacle: obstacle, Since: since})
 		}
@@ -117,13 +117,13 @@ func Diagnose(item *v1alpha1.WorkItem, around Lookup, now time.Time) Report {
 	return out
 }
 
-// obstacleTo returns why a notification is undelivered and since when it has waited. obstacle is empty if it was sent
+// findObstacle returns why a notification is undelivered and since when it has waited. obstacle is empty if it was sent
 // or is not due, and since is zero unless it is still waiting.
-func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
+func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
 	if in.Phase == v1alpha1.NotificationSent {
 		return "", time.Time{}
 	}
-	ob := around.Outbox(in.OutboxName)
+	ob := lookup.Outbox(in.OutboxName)
 	switch phase := lifecycle.PhaseOf(in, ob); phase {
 	case v1alpha1.NotificationDeadLettered, v1alpha1.NotificationHeld:
 		return Obstacle(phase), time.Time{}
@@ -131,35 +131,35 @@ func obstacleTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent, around Lookup, now
 		return "", time.Time{}
 	case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
 	}
-	if !isToBeSent(item, in, ob, now) || in.TransitionTime == nil {
+	if !isDue(item, in, ob, now) || in.TransitionTime == nil {
 		return "", time.Time{}
 	}
 	since = in.TransitionTime.Time
 	if ob != nil && ob.Status.Decision != nil && ob.Status.Decision.Time != nil {
 		since = ob.Status.Decision.Time.Time
 	}
-	return holdUp(item, in, ob, around, now), since
+	return pendingObstacle(item, in, ob, lookup, now), since
 }
 
-// isToBeSent reports whether a pending notification is due. A follow-up is due once it has an outbox, which is created
+// isDue reports whether a pending notification is due. A follow-up is due once it has an outbox, which is created
 // after its triggers finish.
-func isToBeSent(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) bool {
+func isDue(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) bool {
 	if intent.IsFollowUp(in.Transition) {
 		return ob != nil
 	}
 	return intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Send
 }
 
-// holdUp returns the obstacle of a pending notification. The provider's current state takes precedence over the
+// pendingObstacle returns the obstacle of a pending notification. The provider's current state takes precedence over the
 // outbox's status, which may be out of date.
-func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, around Lookup, now time.Time) Obstacle {
-	provider := around.Provider(in.ProviderName)
+func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) Obstacle {
+	provider := lookup.Provider(in.ProviderName)
 	switch {
 	case provider == nil:
 		return ObstacleProviderNotFound
 	case provider.Spec.Suspend:
 		return ObstacleProviderSuspended
-	case ob == nil && because(item.Status.Conditions, v1alpha1.ConditionReady, v1alpha1.ReasonProviderNotFound):
+	case ob == nil && hasReason(item.Status.Conditions, v1alpha1.ConditionReady, v1alpha1.ReasonProviderNotFound):
 		return ObstacleProviderNotFound // It exists but is not shared with the item's namespace.
 	case ob == nil && meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionStalled):
 		return ObstacleRefused
@@ -177,7 +177,7 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 		return ObstacleProviderNotReady
 	case v1alpha1.ReasonQuietHours:
 		// The reason remains until the next attempt, which may be long after quiet hours end.
-		f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, around.Provider), Now: now}
+		f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, lookup.Provider), Now: now}
 		if outbox.Decide(f).Reason == v1alpha1.ReasonQuietHours {
 			return ObstacleQuietHours
 		}
@@ -193,8 +193,8 @@ func holdUp(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificat
 	return ObstaclePending
 }
 
-// because reports whether the condition of this type has this reason.
-func because(conditions []metav1.Condition, kind, reason string) bool {
+// hasReason reports whether the condition of this type has this reason.
+func hasReason(conditions []metav1.Condition, kind, reason string) bool {
 	c := meta.FindStatusCondition(conditions, kind)
 	return c != nil && c.Reason == reason
 }

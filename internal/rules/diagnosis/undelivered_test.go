@@ -21,8 +21,8 @@ var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 // now is the time of the diagnosis, five minutes after the transition.
 var now = noon.Add(5 * time.Minute)
 
-// missed returns an item that became overdue at noon and has one notification in this phase.
-func missed(phase v1alpha1.NotificationPhase) *v1alpha1.WorkItem {
+// overdueItem returns an item that became overdue at noon and has one notification in this phase.
+func overdueItem(phase v1alpha1.NotificationPhase) *v1alpha1.WorkItem {
 	obj := item().Due(noon).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(noon).Obj()
 	obj.Status.Notifications = []v1alpha1.Intent{intentOf(obj, v1alpha1.TransitionOverdue, "hook", phase)}
 	return obj
@@ -33,20 +33,20 @@ func wait(obstacle diagnosis.Obstacle) []diagnosis.Wait {
 	return []diagnosis.Wait{{Provider: "hook", Obstacle: obstacle, Since: noon}}
 }
 
-func TestListen(t *testing.T) {
+func TestDiagnose(t *testing.T) {
 	t.Parallel()
-	open := missed(v1alpha1.NotificationPending)
+	open := overdueItem(v1alpha1.NotificationPending)
 	outbox := func() *wrappers.Outbox { return outboxOf(open, open.Status.Notifications[0]) }
 	hook := func() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
-	refused := missed(v1alpha1.NotificationRecorded)
+	refused := overdueItem(v1alpha1.NotificationRecorded)
 	refused.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue}}
-	taken := missed(v1alpha1.NotificationDeadLettered)
+	taken := overdueItem(v1alpha1.NotificationDeadLettered)
 	taken.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
-	repeated := missed(v1alpha1.NotificationDeadLettered)
+	repeated := overdueItem(v1alpha1.NotificationDeadLettered)
 	repeated.Status.Notifications = append(repeated.Status.Notifications, intentOf(repeated, v1alpha1.TransitionRepeated, "hook", v1alpha1.NotificationSent))
-	two := missed(v1alpha1.NotificationPending)
+	two := overdueItem(v1alpha1.NotificationPending)
 	two.Status.Notifications = append(two.Status.Notifications, intentOf(two, v1alpha1.TransitionOverdue, "pager", v1alpha1.NotificationHeld))
-	completed := missed(v1alpha1.NotificationPending)
+	completed := overdueItem(v1alpha1.NotificationPending)
 	completed.Spec.State = v1alpha1.StateCompleted
 	late := item().Due(noon.Add(-time.Hour)).Phase(v1alpha1.PhaseOpen).Obj()
 	late.CreationTimestamp = metav1.Time{Time: noon}
@@ -56,7 +56,7 @@ func TestListen(t *testing.T) {
 		return p
 	}
 
-	unshared := missed(v1alpha1.NotificationRecorded)
+	unshared := overdueItem(v1alpha1.NotificationRecorded)
 	unshared.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonProviderNotFound}}
 
 	for name, c := range map[string]struct {
@@ -69,9 +69,9 @@ func TestListen(t *testing.T) {
 		"due, and nobody noticed":       {item: late, want: diagnosis.Report{Undelivered: diagnosis.ObstacleNotRecorded, Waits: wait(diagnosis.ObstacleNotRecorded)}},
 		"due, and nobody to notify":     {item: wrappers.MakeWorkItem("a", "ops").Due(noon).Phase(v1alpha1.PhaseOpen).Obj()},
 		"completed":                     {item: completed, outbox: outbox(), provider: hook().Obj()},
-		"sent":                          {item: missed(v1alpha1.NotificationSent)},
+		"sent":                          {item: overdueItem(v1alpha1.NotificationSent)},
 		"sent, but not reported yet":    {item: open, outbox: outbox().Phase(v1alpha1.OutboxSent), provider: hook().Obj()},
-		"given up":                      {item: missed(v1alpha1.NotificationDeadLettered), want: diagnosis.Report{Undelivered: diagnosis.ObstacleDeadLettered}},
+		"given up":                      {item: overdueItem(v1alpha1.NotificationDeadLettered), want: diagnosis.Report{Undelivered: diagnosis.ObstacleDeadLettered}},
 		"given up, but somebody has it": {item: taken},
 		"given up, but told since":      {item: repeated},
 		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleHeld, Waits: wait(diagnosis.ObstaclePending)}},
@@ -115,7 +115,7 @@ func TestListen(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			around := diagnosis.Lookup{
+			lookup := diagnosis.Lookup{
 				Outbox: func(name string) *v1alpha1.NotificationOutbox {
 					if c.outbox == nil || name != c.outbox.Obj().Name {
 						return nil
@@ -124,7 +124,7 @@ func TestListen(t *testing.T) {
 				},
 				Provider: func(string) *v1alpha1.NotificationProvider { return c.provider },
 			}
-			if diff := cmp.Diff(c.want, diagnosis.Diagnose(c.item, around, now)); diff != "" {
+			if diff := cmp.Diff(c.want, diagnosis.Diagnose(c.item, lookup, now)); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
 		})
@@ -133,7 +133,7 @@ func TestListen(t *testing.T) {
 
 func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
 	t.Parallel()
-	obj := missed(v1alpha1.NotificationPending)
+	obj := overdueItem(v1alpha1.NotificationPending)
 	replayed := outboxOf(obj, obj.Status.Notifications[0]).Obj()
 	at := now.Add(-time.Minute)
 	replayed.Status.Decision = &v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Time: &metav1.Time{Time: at}}

@@ -27,10 +27,10 @@ func ParseReminder(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok
 	if in.Transition != v1alpha1.TransitionReminder {
 		return 0, time.Time{}, false
 	}
-	length, at, _ := strings.Cut(parseDetail(in.IdempotencyKey, in.Transition), "-")
-	seconds, err := strconv.ParseInt(length, 10, 64)
-	unix, also := strconv.ParseInt(at, 10, 64)
-	return time.Duration(seconds) * time.Second, time.Unix(unix, 0).UTC(), err == nil && also == nil
+	beforeText, dueText, _ := strings.Cut(parseDetail(in.IdempotencyKey, in.Transition), "-")
+	seconds, err := strconv.ParseInt(beforeText, 10, 64)
+	unix, dueErr := strconv.ParseInt(dueText, 10, 64)
+	return time.Duration(seconds) * time.Second, time.Unix(unix, 0).UTC(), err == nil && dueErr == nil
 }
 
 // SequenceNumber returns the number of a Cleared, Repeated or Acknowledged intent, and 0 for any other.

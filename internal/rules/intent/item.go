@@ -54,16 +54,16 @@ func Applies(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 
 func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	_, due, ok := ParseReminder(in)
-	now := ReminderDueTime(item)
-	return ok && now != nil && now.Unix() == due.Unix()
+	current := ReminderDueTime(item)
+	return ok && current != nil && current.Unix() == due.Unix()
 }
 
 // isReminderTarget reports whether the spec still has a reminder with the intent's lead time and provider.
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	before, _, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
-		length, err := period.Of(r.Before)
-		return err == nil && length == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
+		leadTime, err := period.Of(r.Before)
+		return err == nil && leadTime == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
 	})
 }
 

@@ -54,6 +54,6 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 }
 
 func digestOf(ack *v1alpha1.Acknowledgement) string {
-	said, _ := json.Marshal(ack) // Marshaling this type cannot fail.
-	return apiutil.Digest(string(said))
+	encoded, _ := json.Marshal(ack) // Marshaling this type cannot fail.
+	return apiutil.Digest(string(encoded))
 }

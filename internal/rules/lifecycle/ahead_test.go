@@ -23,14 +23,14 @@ const day = 1440
 // remindedWorld returns a world whose item is due on day 40 and has sent its 30-day reminder.
 func remindedWorld(t *testing.T, notify string) *world {
 	t.Helper()
-	w := aheadWorld(notify)
-	checkSaid(t, w.on(t, 12, due(40)), notify+": Reminder-43200:1")
+	w := reminderWorld(notify)
+	checkSent(t, w.runDay(t, 12, due(40)), notify+": Reminder-43200:1")
 	return w
 }
 
-func aheadWorld(notify string) *world {
+func reminderWorld(notify string) *world {
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Notify(notify).Obj(), notify)
-	w.hears = lifecycle.Providers{pager: pagerCapabilities}
+	w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
 	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "1d"}}
 	return w
 }
@@ -46,15 +46,15 @@ func state(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItemSpec) {
 
 func retitled(s *v1alpha1.WorkItemSpec) { s.Title += " soon" }
 
-// on applies a change on day n and returns the notifications sent. It also deletes all collectable outboxes.
-func (w *world) on(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec)) []string {
+// runDay applies a change on day n and returns the notifications sent. It also deletes all collectable outboxes.
+func (w *world) runDay(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec)) []string {
 	t.Helper()
 	w.now = minute(n * day)
 	w.item = w.item.DeepCopy()
 	w.item.Generation++
 	change(&w.item.Spec)
 	var out []string
-	said, _ := w.work(t)
+	said, _ := w.runUntilIdle(t)
 	for _, m := range said {
 		out = append(out, m.provider+": "+m.what)
 	}
@@ -63,14 +63,14 @@ func (w *world) on(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec)) []s
 	return out
 }
 
-func checkSaid(t *testing.T, got []string, want ...string) {
+func checkSent(t *testing.T, got []string, want ...string) {
 	t.Helper()
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("people hear (-want +got):\n%s", diff)
 	}
 }
 
-func TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice(t *testing.T) {
+func TestReminder_NotRepeatedWhenDueTimeIsRestored(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		away, back func(*v1alpha1.WorkItemSpec)
@@ -91,70 +91,70 @@ func TestReminder_ADueTimeThatComesBackIsNotAnnouncedTwice(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := remindedWorld(t, "team")
-			checkSaid(t, w.on(t, 13, c.away), c.said...)
-			checkSaid(t, w.on(t, 14, retitled))
-			checkSaid(t, w.on(t, 15, c.back))
-			checkSaid(t, w.on(t, 39, retitled), "team: "+c.next)
+			checkSent(t, w.runDay(t, 13, c.away), c.said...)
+			checkSent(t, w.runDay(t, 14, retitled))
+			checkSent(t, w.runDay(t, 15, c.back))
+			checkSent(t, w.runDay(t, 39, retitled), "team: "+c.next)
 		})
 	}
 }
 
 // A pending reminder is revived if the due time moves away and back. It is cleared only when the due time moves again.
-func TestReminder_OneThatWaitsComesBack(t *testing.T) {
+func TestReminder_RevivedWhenDueTimeIsRestored(t *testing.T) {
 	t.Parallel()
-	w := aheadWorld(pager)
-	w.away = true
-	checkSaid(t, w.on(t, 12, due(40)))
-	checkSaid(t, w.on(t, 13, due(90)))
-	checkSaid(t, w.on(t, 14, retitled))
-	w.away = false
-	checkSaid(t, w.on(t, 15, due(40)), pager+": Reminder-43200:1")
-	checkSaid(t, w.on(t, 16, retitled))
-	checkSaid(t, w.on(t, 17, state(v1alpha1.StateCompleted)), pager+": Cleared-1:1")
+	w := reminderWorld(pager)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 12, due(40)))
+	checkSent(t, w.runDay(t, 13, due(90)))
+	checkSent(t, w.runDay(t, 14, retitled))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 15, due(40)), pager+": Reminder-43200:1")
+	checkSent(t, w.runDay(t, 16, retitled))
+	checkSent(t, w.runDay(t, 17, state(v1alpha1.StateCompleted)), pager+": Cleared-1:1")
 }
 
 // Sequence numbers continue if the next occurrence starts immediately. Reusing one would leave an incident open.
-func TestCleared_NumbersGoOnWhenTheNextOccurrenceBegins(t *testing.T) {
+func TestCleared_SequenceContinuesIntoNextOccurrence(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, pager)
-	checkSaid(t, w.on(t, 13, due(14)), pager+": Cleared-1:1")
-	checkSaid(t, w.on(t, 14, retitled), pager+": Overdue:1")
-	checkSaid(t, w.on(t, 20, due(19)), pager+": Cleared-2:1", pager+": Overdue:2")
+	checkSent(t, w.runDay(t, 13, due(14)), pager+": Cleared-1:1")
+	checkSent(t, w.runDay(t, 14, retitled), pager+": Overdue:1")
+	checkSent(t, w.runDay(t, 20, due(19)), pager+": Cleared-2:1", pager+": Overdue:2")
 }
 
 // While a provider is down, only the newest reminder stays pending.
 func TestReminder_OnlyTheNewestWaits(t *testing.T) {
 	t.Parallel()
-	w := aheadWorld("team")
-	w.away = true
-	checkSaid(t, w.on(t, 12, due(40)))
-	checkSaid(t, w.on(t, 39, retitled))
-	w.away = false
-	checkSaid(t, w.on(t, 39, retitled), "team: Reminder-1440:1")
+	w := reminderWorld("team")
+	w.isDown = true
+	checkSent(t, w.runDay(t, 12, due(40)))
+	checkSent(t, w.runDay(t, 39, retitled))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 39, retitled), "team: Reminder-1440:1")
 }
 
 // A cleared reminder is not sent, because nothing would clear it again.
-func TestReminder_NothingComesAfterItsCleared(t *testing.T) {
+func TestReminder_NotSentAfterItsCleared(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
-	w.hears = lifecycle.Providers{"team": chatCapabilities}
-	w.away = true
-	checkSaid(t, w.on(t, 39, retitled))
-	checkSaid(t, w.on(t, 39, due(90)))
-	w.away = false
-	checkSaid(t, w.on(t, 39, retitled), "team: Cleared-1:1")
-	checkSaid(t, w.on(t, 39, due(40)))
+	w.capabilities = lifecycle.Providers{"team": chatCapabilities}
+	w.isDown = true
+	checkSent(t, w.runDay(t, 39, retitled))
+	checkSent(t, w.runDay(t, 39, due(90)))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 39, retitled), "team: Cleared-1:1")
+	checkSent(t, w.runDay(t, 39, due(40)))
 }
 
 // After ten days of downtime, one repeat is sent.
-func TestRepeated_MissedOnesAreOne(t *testing.T) {
+func TestRepeated_MissedRepeatsAreCombined(t *testing.T) {
 	t.Parallel()
-	w := aheadWorld("team")
+	w := reminderWorld("team")
 	w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-	checkSaid(t, w.on(t, 40, due(40)), "team: Overdue:1")
-	checkSaid(t, w.on(t, 50, retitled), "team: Repeated-1:1")
-	checkSaid(t, w.on(t, 50, retitled))
-	checkSaid(t, w.on(t, 51, retitled), "team: Repeated-2:1")
+	checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
+	checkSent(t, w.runDay(t, 50, retitled), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 50, retitled))
+	checkSent(t, w.runDay(t, 51, retitled), "team: Repeated-2:1")
 }
 
 // acknowledged returns a spec change that sets an acknowledgement.
@@ -162,7 +162,7 @@ func acknowledged(ack v1alpha1.Acknowledgement) func(*v1alpha1.WorkItemSpec) {
 	return func(s *v1alpha1.WorkItemSpec) { s.Acknowledgement = &ack }
 }
 
-func TestAcknowledgement_HoldsForWhatItNames(t *testing.T) {
+func TestAcknowledgement_AppliesToItsOccurrenceAndPhase(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		ack   v1alpha1.Acknowledgement
@@ -179,42 +179,42 @@ func TestAcknowledgement_HoldsForWhatItNames(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := aheadWorld("team")
+			w := reminderWorld("team")
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-			checkSaid(t, w.on(t, 40, due(40)), "team: Overdue:1")
+			checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
 			var want []string
 			if !c.holds {
 				want = append(want, "team: Repeated-1:1")
 			}
-			checkSaid(t, w.on(t, 41, acknowledged(c.ack)), want...)
+			checkSent(t, w.runDay(t, 41, acknowledged(c.ack)), want...)
 		})
 	}
 }
 
 // An acknowledgement without a phase applies to the phase in which it was given. A new one is bound anew, even if no
 // reconcile ran in between.
-func TestAcknowledgement_WithoutAPhaseIsAboutWhatItsAuthorSaw(t *testing.T) {
+func TestAcknowledgement_WithoutPhaseBindsToCurrentPhase(t *testing.T) {
 	t.Parallel()
 	ack := func(by string, occurrence int32) func(*v1alpha1.WorkItemSpec) {
 		return acknowledged(v1alpha1.Acknowledgement{By: by, Occurrence: occurrence})
 	}
-	w := aheadWorld("team")
+	w := reminderWorld("team")
 	w.item.Spec.RepeatEvery = "1d"
-	checkSaid(t, w.on(t, 9, due(40)))
-	checkSaid(t, w.on(t, 12, ack("ada", 1)))
-	checkSaid(t, w.on(t, 40, retitled), "team: Overdue:1")
-	checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
-	checkSaid(t, w.on(t, 42, ack("bob", 1)))
-	checkSaid(t, w.on(t, 43, retitled))
-	checkSaid(t, w.on(t, 44, func(s *v1alpha1.WorkItemSpec) {
+	checkSent(t, w.runDay(t, 9, due(40)))
+	checkSent(t, w.runDay(t, 12, ack("ada", 1)))
+	checkSent(t, w.runDay(t, 40, retitled), "team: Overdue:1")
+	checkSent(t, w.runDay(t, 41, retitled), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 42, ack("bob", 1)))
+	checkSent(t, w.runDay(t, 43, retitled))
+	checkSent(t, w.runDay(t, 44, func(s *v1alpha1.WorkItemSpec) {
 		due(90)(s)
 		ack("eve", 2)(s)
 	}))
-	checkSaid(t, w.on(t, 60, retitled))
+	checkSent(t, w.runDay(t, 60, retitled))
 }
 
 // An acknowledgement from before the due time does not apply after it, whatever happened in between.
-func TestAcknowledgement_WithoutAPhaseStaysAboutThatPhase(t *testing.T) {
+func TestAcknowledgement_WithoutPhaseStaysBound(t *testing.T) {
 	t.Parallel()
 	between := map[string][2]func(*v1alpha1.WorkItemSpec){
 		"completed and reopened": {state(v1alpha1.StateCompleted), state(v1alpha1.StateActive)},
@@ -224,97 +224,97 @@ func TestAcknowledgement_WithoutAPhaseStaysAboutThatPhase(t *testing.T) {
 	for name, change := range between {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := aheadWorld("team")
+			w := reminderWorld("team")
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-			checkSaid(t, w.on(t, 12, due(40)))
-			checkSaid(t, w.on(t, 13, func(s *v1alpha1.WorkItemSpec) {
+			checkSent(t, w.runDay(t, 12, due(40)))
+			checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) {
 				s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, DueTime: s.DueTime}
 			}))
-			checkSaid(t, w.on(t, 14, change[0]))
-			checkSaid(t, w.on(t, 40, change[1]), "team: Overdue:1")
-			checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
+			checkSent(t, w.runDay(t, 14, change[0]))
+			checkSent(t, w.runDay(t, 40, change[1]), "team: Overdue:1")
+			checkSent(t, w.runDay(t, 41, retitled), "team: Repeated-1:1")
 		})
 	}
 }
 
 // An earlier version stored the phase without a digest. It applies to the item's current acknowledgement.
-func TestAcknowledgement_OfAnEarlierVersionStaysWhatItWas(t *testing.T) {
+func TestAcknowledgement_WithoutDigestKeepsItsPhase(t *testing.T) {
 	t.Parallel()
-	w := aheadWorld("team")
+	w := reminderWorld("team")
 	w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-	checkSaid(t, w.on(t, 12, func(s *v1alpha1.WorkItemSpec) {
+	checkSent(t, w.runDay(t, 12, func(s *v1alpha1.WorkItemSpec) {
 		due(40)(s)
 		s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1}
 	}))
 	w.item.Status.AcknowledgementDigest = ""
-	checkSaid(t, w.on(t, 40, retitled), "team: Overdue:1")
-	checkSaid(t, w.on(t, 41, retitled), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 40, retitled), "team: Overdue:1")
+	checkSent(t, w.runDay(t, 41, retitled), "team: Repeated-1:1")
 }
 
 // A pending escalation is suppressed until the acknowledgement ends.
-func TestAcknowledgement_OvertakesAStepThatWaits(t *testing.T) {
+func TestAcknowledgement_SuppressesPendingEscalation(t *testing.T) {
 	t.Parallel()
-	w := aheadWorld("team")
+	w := reminderWorld("team")
 	w.item.Spec.Reminders = nil
-	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: time.Hour}, Notify: told("team")}}
-	checkSaid(t, w.on(t, 40, due(40)), "team: Overdue:1")
-	w.away = true
-	checkSaid(t, w.on(t, 41, retitled))
-	checkSaid(t, w.on(t, 41, acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(43 * day))})))
-	w.away = false
-	checkSaid(t, w.on(t, 42, retitled))
-	checkSaid(t, w.on(t, 43, retitled), "team: Escalated-1:1")
+	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: time.Hour}, Notify: targets("team")}}
+	checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
+	w.isDown = true
+	checkSent(t, w.runDay(t, 41, retitled))
+	checkSent(t, w.runDay(t, 41, acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(43 * day))})))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 42, retitled))
+	checkSent(t, w.runDay(t, 43, retitled), "team: Escalated-1:1")
 }
 
 // Each open incident is acknowledged once. Resolved incidents are not.
-func TestAcknowledged_StopsWhatRings(t *testing.T) {
+func TestAcknowledged_SentOncePerOpenIncident(t *testing.T) {
 	t.Parallel()
 	ack := acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen})
 	w := remindedWorld(t, pager)
-	checkSaid(t, w.on(t, 13, ack), pager+": Acknowledged-1:1")
-	checkSaid(t, w.on(t, 14, retitled))
+	checkSent(t, w.runDay(t, 13, ack), pager+": Acknowledged-1:1")
+	checkSent(t, w.runDay(t, 14, retitled))
 
 	w = remindedWorld(t, pager)
-	checkSaid(t, w.on(t, 13, due(90)), pager+": Cleared-1:1")
-	checkSaid(t, w.on(t, 14, due(40)))
-	checkSaid(t, w.on(t, 15, ack))
+	checkSent(t, w.runDay(t, 13, due(90)), pager+": Cleared-1:1")
+	checkSent(t, w.runDay(t, 14, due(40)))
+	checkSent(t, w.runDay(t, 15, ack))
 }
 
 // An acknowledgement applies to one due time. If that moves, reminders are sent for the new one.
-func TestAcknowledgement_IsForTheDueTimeThatThePersonSaw(t *testing.T) {
+func TestAcknowledgement_LapsesWhenDueTimeMoves(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
-	checkSaid(t, w.on(t, 13, func(s *v1alpha1.WorkItemSpec) {
+	checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) {
 		s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOpen, DueTime: s.DueTime}
 	}))
-	checkSaid(t, w.on(t, 39, retitled))
-	checkSaid(t, w.on(t, 39, due(200)))
-	checkSaid(t, w.on(t, 170, retitled), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 39, retitled))
+	checkSent(t, w.runDay(t, 39, due(200)))
+	checkSent(t, w.runDay(t, 170, retitled), "team: Reminder-43200:1")
 }
 
 // An unacknowledged incident keeps alerting, so it needs no repeats. Once an acknowledgement has ended, a repeat must
 // alert again, whether or not the provider gets Cleared notifications.
-func TestRepeated_APagerRingsAgainAfterAnAnswer(t *testing.T) {
+func TestRepeated_OpensIncidentAfterAcknowledgementEnds(t *testing.T) {
 	t.Parallel()
 	for name, hearing := range map[string]intent.Capabilities{"hears of the end": pagerCapabilities, "does not": neverResolvedIncident} {
-		w := aheadWorld(pager)
-		w.hears[pager] = hearing
+		w := reminderWorld(pager)
+		w.capabilities[pager] = hearing
 		w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-		checkSaid(t, w.on(t, 40, due(40)), pager+": Overdue:1")
-		checkSaid(t, w.on(t, 41, retitled))
-		checkSaid(t, w.on(t, 42, func(s *v1alpha1.WorkItemSpec) {
+		checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
+		checkSent(t, w.runDay(t, 41, retitled))
+		checkSent(t, w.runDay(t, 42, func(s *v1alpha1.WorkItemSpec) {
 			s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(44 * day))}
 		}), pager+": Acknowledged-1:1")
-		checkSaid(t, w.on(t, 43, retitled))
-		checkSaid(t, w.on(t, 44, retitled), pager+": Repeated-1:1")
-		if checkSaid(t, w.on(t, 45, retitled)); t.Failed() {
+		checkSent(t, w.runDay(t, 43, retitled))
+		checkSent(t, w.runDay(t, 44, retitled), pager+": Repeated-1:1")
+		if checkSent(t, w.runDay(t, 45, retitled)); t.Failed() {
 			t.Fatalf("for a pager that %s", name)
 		}
 	}
 }
 
 // If no incident is open or pending, the repeat opens one.
-func TestRepeated_APagerThatWasNeverReachedIsToldAgain(t *testing.T) {
+func TestRepeated_OpensIncidentIfNoneWasDelivered(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		transition v1alpha1.Transition
@@ -335,9 +335,9 @@ func TestRepeated_APagerThatWasNeverReachedIsToldAgain(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := aheadWorld(pager)
+			w := reminderWorld(pager)
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-			checkSaid(t, w.on(t, 40, due(40)), pager+": Overdue:1")
+			checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
 			in := &w.item.Status.Notifications[0]
 			in.Transition, in.Phase, in.Reason = tc.transition, tc.phase, tc.reason
 			w.now = minute(41 * day)

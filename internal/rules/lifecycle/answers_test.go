@@ -20,11 +20,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// late returns a world with an overdue item that notifies a and b.
-func late(t *testing.T) *world {
+// overdueWorld returns a world with an overdue item that notifies a and b.
+func overdueWorld(t *testing.T) *world {
 	t.Helper()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("a", "b").Obj(), "a", "b", "c")
-	w.pass(t)
+	w.reconcile(t)
 	return w
 }
 
@@ -49,7 +49,7 @@ func (w *world) phases() map[string]string {
 func (w *world) send(provider string) {
 	for _, in := range w.item.Status.Notifications {
 		if in.ProviderName == provider && in.Occurrence == w.item.Status.Occurrence {
-			w.end(in.OutboxName, v1alpha1.OutboxSent)
+			w.finish(in.OutboxName, v1alpha1.OutboxSent)
 		}
 	}
 }
@@ -58,11 +58,11 @@ func (w *world) send(provider string) {
 func (w *world) settle(t *testing.T) {
 	t.Helper()
 	for range 3 {
-		w.pass(t)
+		w.reconcile(t)
 		w.dispatch()
 		w.now = w.now.Add(3 * time.Second)
 	}
-	w.pass(t)
+	w.reconcile(t)
 }
 
 func checkPhases(t *testing.T, w *world, want map[string]string) {
@@ -72,7 +72,7 @@ func checkPhases(t *testing.T, w *world, want map[string]string) {
 	}
 }
 
-func TestASnoozeBringsNoDeadlineForward(t *testing.T) {
+func TestSnoozeDoesNotAdvanceDueTime(t *testing.T) {
 	t.Parallel()
 	due := noon.Add(24 * time.Hour)
 	obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
@@ -86,12 +86,12 @@ func TestASnoozeBringsNoDeadlineForward(t *testing.T) {
 	}
 }
 
-func TestWhoIsNamedHears(t *testing.T) {
+func TestNotifyChangesApplyWhileOverdue(t *testing.T) {
 	t.Parallel()
-	w := late(t)
+	w := overdueWorld(t)
 	w.send("a")
 	w.settle(t)
-	w.item.Spec.Notify = told("c")
+	w.item.Spec.Notify = targets("c")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded NoLongerNotified", "c": "Open"})
 	w.send("c")
@@ -100,17 +100,17 @@ func TestWhoIsNamedHears(t *testing.T) {
 		t.Errorf("everybody who is named was told, and Notified is %s", got)
 	}
 
-	w.item.Spec.Notify = told("b", "c")
+	w.item.Spec.Notify = targets("b", "c")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Open", "c": "Sent"})
 }
 
 // Steps are identified by position. Removing one renumbers the others, which may or may not have fired.
-func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
+func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-3*time.Hour)).Notify("a").
 		Escalate(time.Hour, "team").Escalate(2*time.Hour, "boss").Escalate(4*time.Hour, "ceo").Obj(), "a", "team", "boss", "ceo", "ops")
-	w.pass(t)
+	w.reconcile(t)
 	w.send("team")
 	w.settle(t)
 	steps := w.item.Spec.Escalations
@@ -126,7 +126,7 @@ func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent"})
 
-	w.item.Spec.Escalations[0].Notify = told("team", "ops")
+	w.item.Spec.Escalations[0].Notify = targets("team", "ops")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Open"})
 	w.item.Spec.Escalations = steps[1:]
@@ -136,16 +136,16 @@ func TestStepsThatMoveTellNobodyTwiceOrTooEarly(t *testing.T) {
 }
 
 // Inserting a step moves the later ones to positions that have not fired.
-func TestAStepInFrontTellsNobodyTwice(t *testing.T) {
+func TestInsertedStepCausesNoDuplicate(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-5*time.Hour)).
 		Escalate(time.Hour, "lead").Escalate(4*time.Hour, "boss").Obj(), "ops", "lead", "boss")
-	w.pass(t)
+	w.reconcile(t)
 	w.send("lead")
 	w.send("boss")
 	w.settle(t)
-	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: told("ops")})
-	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 6 * time.Hour}, Notify: told("boss")})
+	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: targets("ops")})
+	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 6 * time.Hour}, Notify: targets("boss")})
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Sent", "ops": "Open"})
 	if n := len(w.item.Status.Notifications); n != 3 {
@@ -161,22 +161,22 @@ func TestAStepInFrontTellsNobodyTwice(t *testing.T) {
 }
 
 // A provider that was removed from a step before anything arrived is still notified of a later step.
-func TestWhoMayNotHaveHeardHearsOfTheNextStep(t *testing.T) {
+func TestUndeliveredEscalationDoesNotSuppressNextStep(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "lead", "boss")
-	w.pass(t)
-	w.attempt("boss")
-	w.item.Spec.Escalations[0].Notify = told("lead")
+	w.reconcile(t)
+	w.recordAmbiguous("boss")
+	w.item.Spec.Escalations[0].Notify = targets("lead")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Superseded GivenUp"})
-	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 3 * time.Hour}, Notify: told("boss")})
+	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 3 * time.Hour}, Notify: targets("boss")})
 	w.now = noon.Add(time.Hour)
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Open"})
 }
 
-// attempt records an ambiguous attempt for a provider.
-func (w *world) attempt(provider string) {
+// recordAmbiguous records an ambiguous attempt for a provider.
+func (w *world) recordAmbiguous(provider string) {
 	for name, ob := range w.outboxes {
 		if ob.Spec.ProviderName == provider {
 			ob = ob.DeepCopy()
@@ -186,8 +186,8 @@ func (w *world) attempt(provider string) {
 	}
 }
 
-// refuse records a rejected attempt for a provider, which leaves the outbox waiting for a retry.
-func (w *world) refuse(provider string) {
+// recordRejection records a rejected attempt for a provider, which leaves the outbox waiting for a retry.
+func (w *world) recordRejection(provider string) {
 	to := wrappers.MakeProvider(provider, "ops").Obj()
 	for name, ob := range w.outboxes {
 		if ob.Spec.ProviderName != provider || apiutil.IsFinished(&ob.Status) {
@@ -202,7 +202,7 @@ func (w *world) refuse(provider string) {
 }
 
 // A rejected notification never arrived, so it is revived with a fresh retry deadline when its suppression ends.
-func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
+func TestRejectedNotificationIsRevived(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		stop, resume func(*world)
@@ -215,16 +215,16 @@ func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
 			func(w *world) { w.now = w.now.Add(time.Hour) }, v1alpha1.ReasonLapsed,
 		},
 		"the provider is named again": {
-			func(w *world) { w.item.Spec.Escalations[0].Notify = told("lead") },
-			func(w *world) { w.item.Spec.Escalations[0].Notify = told("boss") }, v1alpha1.ReasonNoLongerNotified,
+			func(w *world) { w.item.Spec.Escalations[0].Notify = targets("lead") },
+			func(w *world) { w.item.Spec.Escalations[0].Notify = targets("boss") }, v1alpha1.ReasonNoLongerNotified,
 		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "boss")
-			w.pass(t)
-			w.refuse("boss")
+			w.reconcile(t)
+			w.recordRejection("boss")
 			tc.stop(w)
 			w.settle(t)
 			if got := w.phases()["boss"]; got != "Superseded "+tc.reason {
@@ -249,18 +249,18 @@ func TestWhatWasRefusedForCertainComesBack(t *testing.T) {
 
 // Dispatchers apply spec changes even without a leader. The next leader may find the phase that was already reported,
 // together with an unreported attempt.
-func TestAnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
+func TestAttemptWithoutLeaderIsRecorded(t *testing.T) {
 	t.Parallel()
-	w := late(t)
+	w := overdueWorld(t)
 	w.send("a")
-	w.item.Spec.Notify = told("a")
+	w.item.Spec.Notify = targets("a")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded NoLongerNotified"})
 
-	w.item.Spec.Notify = told("a", "b")
+	w.item.Spec.Notify = targets("a", "b")
 	w.dispatch()
-	w.attempt("b")
-	w.item.Spec.Notify = told("a")
+	w.recordAmbiguous("b")
+	w.item.Spec.Notify = targets("a")
 	w.dispatch()
 	w.collect()
 	if len(w.outboxes) != 1 {
@@ -271,16 +271,16 @@ func TestAnAttemptWhileNobodyLedIsNotForgotten(t *testing.T) {
 	if len(w.outboxes) != 0 {
 		t.Errorf("%d outboxes are left although all is reported", len(w.outboxes))
 	}
-	w.item.Spec.Notify = told("a", "b")
+	w.item.Spec.Notify = targets("a", "b")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded GivenUp"})
 }
 
 // A collected outbox is recreated if it was superseded without an attempt, but not if it may have been delivered.
-func TestWhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
+func TestCollectedOutboxIsRecreatedUnlessAttempted(t *testing.T) {
 	t.Parallel()
 	for _, tried := range []int32{0, 1} {
-		w := late(t)
+		w := overdueWorld(t)
 		for name, ob := range w.outboxes {
 			if ob.Spec.ProviderName == "b" {
 				ob = ob.DeepCopy()
@@ -289,10 +289,10 @@ func TestWhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
 			}
 		}
 		w.send("a")
-		w.item.Spec.Notify = told("a")
+		w.item.Spec.Notify = targets("a")
 		w.settle(t)
 		w.collect()
-		w.item.Spec.Notify = told("a", "b")
+		w.item.Spec.Notify = targets("a", "b")
 		w.settle(t)
 		want := "Open"
 		if tried > 0 {
@@ -303,17 +303,17 @@ func TestWhatWasCollectedComesBackUnlessItWasTried(t *testing.T) {
 }
 
 // The receiver may have accepted an attempt whose response was lost.
-func TestWhatMayHaveBeenDeliveredIsFinal(t *testing.T) {
+func TestPossiblyDeliveredOutboxIsNotRevived(t *testing.T) {
 	t.Parallel()
-	w := late(t)
+	w := overdueWorld(t)
 	for name, ob := range w.outboxes {
 		ob = ob.DeepCopy()
 		ob.Status.Attempts = 1
 		w.outboxes[name] = ob
 	}
-	w.item.Spec.Notify = told("a")
+	w.item.Spec.Notify = targets("a")
 	w.settle(t)
-	w.item.Spec.Notify = told("a", "b")
+	w.item.Spec.Notify = targets("a", "b")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Superseded GivenUp"})
 }
@@ -323,15 +323,15 @@ func TestWhatMayHaveBeenDeliveredIsFinal(t *testing.T) {
 func TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles(t *testing.T) {
 	t.Parallel()
 	for attempts, want := range map[int32]string{0: "Open", 1: "Superseded GivenUp"} {
-		w := late(t)
+		w := overdueWorld(t)
 		for name, ob := range w.outboxes {
 			ob = ob.DeepCopy()
 			ob.Status.Attempts = attempts
 			w.outboxes[name] = ob
 		}
-		w.item.Spec.Notify = told("a")
+		w.item.Spec.Notify = targets("a")
 		w.dispatch()
-		w.item.Spec.Notify = told("a", "b")
+		w.item.Spec.Notify = targets("a", "b")
 		w.dispatch()
 		w.settle(t)
 		checkPhases(t, w, map[string]string{"a": "Open", "b": want})
@@ -339,18 +339,18 @@ func TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles(t *testing.T
 }
 
 // For an item that was overdue before the upgrade, changes to spec.notify apply from the next occurrence.
-func TestAnUpgradeTellsNobody(t *testing.T) {
+func TestUpgradeSendsNoNotifications(t *testing.T) {
 	t.Parallel()
-	w := late(t)
+	w := overdueWorld(t)
 	w.item.Status.NotifyOccurrence = 0
-	w.item.Spec.Notify = told("c")
+	w.item.Spec.Notify = targets("c")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
 }
 
-func TestASnoozeIsSilent(t *testing.T) {
+func TestSnoozeSuppressesNotifications(t *testing.T) {
 	t.Parallel()
-	w := late(t)
+	w := overdueWorld(t)
 	w.send("a")
 	w.settle(t)
 	until := w.now.Add(time.Hour).Truncate(time.Second)
@@ -380,9 +380,9 @@ func TestASnoozeIsSilent(t *testing.T) {
 
 // The dispatcher may supersede an outbox before the snooze is committed. If the snooze is undone by then, the
 // occurrence continues and the notification is revived.
-func TestASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
+func TestUndoneSnoozeRevivesNotification(t *testing.T) {
 	t.Parallel()
-	w := late(t)
+	w := overdueWorld(t)
 	w.item.Spec.SnoozedUntil = stampOf(w.now.Add(time.Hour))
 	w.dispatch()
 	w.item.Spec.SnoozedUntil = nil
@@ -394,13 +394,13 @@ func TestASnoozeThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 }
 
 // The same applies to a completion, except that the outbox is revived after a delay.
-func TestACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
+func TestUndoneCompletionRevivesNotification(t *testing.T) {
 	t.Parallel()
 	for state, reason := range map[v1alpha1.WorkItemState]string{
 		v1alpha1.StateCompleted: v1alpha1.ReasonWorkItemCompleted, v1alpha1.StateCancelled: v1alpha1.ReasonWorkItemCancelled,
 	} {
-		w := late(t)
-		w.attempt("b")
+		w := overdueWorld(t)
+		w.recordAmbiguous("b")
 		w.item.Spec.State = state
 		w.dispatch()
 		w.item.Spec.State = v1alpha1.StateActive
@@ -416,10 +416,10 @@ func TestACompletionThatIsTakenBackAtOnceLosesNothing(t *testing.T) {
 }
 
 // A notification that was attempted before the completion keeps that as its reason, because its occurrence is over.
-func TestACompletionIsTheReasonAlsoAfterAnAttempt(t *testing.T) {
+func TestCompletionReasonIsKeptAfterAttempt(t *testing.T) {
 	t.Parallel()
-	w := late(t)
-	w.attempt("b")
+	w := overdueWorld(t)
+	w.recordAmbiguous("b")
 	w.item.Spec.State = v1alpha1.StateCompleted
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Superseded WorkItemCompleted", "b": "Superseded WorkItemCompleted"})
@@ -434,7 +434,7 @@ func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
 	obj := item().Due(noon.Add(-72*time.Hour)).Escalate(time.Hour, "boss").Obj()
 	obj.Spec.SnoozedUntil = stampOf(noon)
 	d := lifecycle.Evaluate(obj, nil, noon)
-	if diff := cmp.Diff([]lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue, Notify: told("hook")}}, d.Fired, cmpopts.EquateEmpty()); diff != "" {
+	if diff := cmp.Diff([]lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue, Notify: targets("hook")}}, d.Fired, cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("fired (-want +got):\n%s", diff)
 	}
 	if want := noon.Add(time.Hour); !d.NextCheck.Equal(want) {
@@ -442,7 +442,7 @@ func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
 	}
 }
 
-func TestACompletionHoldsForItsDueTime(t *testing.T) {
+func TestCompletionAppliesToItsDueTime(t *testing.T) {
 	t.Parallel()
 	due, next := noon.Add(-time.Hour), noon.Add(365*24*time.Hour)
 	cases := map[string]struct {

@@ -19,7 +19,7 @@ import (
 // overdueItem returns an overdue item with one notification for hook and two for pager, including an escalation.
 func overdueItem(t *testing.T) *v1alpha1.WorkItem {
 	t.Helper()
-	return settled(t, item().Due(noon.Add(-time.Hour)).Notify("pager").Escalate(0, "pager").Obj(), lifecycle.Facts{})
+	return reconciled(t, item().Due(noon.Add(-time.Hour)).Notify("pager").Escalate(0, "pager").Obj(), lifecycle.Facts{})
 }
 
 // outboxesOf returns an outbox for each intent that has an entry in how, modified by that entry.
@@ -35,20 +35,20 @@ func outboxesOf(obj *v1alpha1.WorkItem, how map[string]func(*wrappers.Outbox) *w
 
 func sent(o *wrappers.Outbox) *wrappers.Outbox    { return o.Phase(v1alpha1.OutboxSent).Attempts(1, noon) }
 func pending(o *wrappers.Outbox) *wrappers.Outbox { return o }
-func unsaid(o *wrappers.Outbox) *wrappers.Outbox {
+func superseded(o *wrappers.Outbox) *wrappers.Outbox {
 	return o.Phase(v1alpha1.OutboxSuperseded)
 }
 
-type ends = map[string]func(*wrappers.Outbox) *wrappers.Outbox
+type outboxChanges = map[string]func(*wrappers.Outbox) *wrappers.Outbox
 
-func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
+func TestCleared_ProviderSelection(t *testing.T) {
 	t.Parallel()
 	hears := lifecycle.Providers{"hook": chatCapabilities, "pager": pagerCapabilities}
-	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
+	allSent := outboxChanges{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
 	complete := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted }
 	cases := map[string]struct {
 		hears  lifecycle.Providers
-		ends   ends
+		ends   outboxChanges
 		change func(*v1alpha1.WorkItem)
 		reason v1alpha1.ClearReason
 		want   []string
@@ -68,11 +68,11 @@ func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 			change: func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} },
 		},
 		"not who was never notified": {
-			hears: hears, ends: ends{"Overdue/hook": unsaid, "Overdue/pager": sent, "Escalated/pager": unsaid},
+			hears: hears, ends: outboxChanges{"Overdue/hook": superseded, "Overdue/pager": sent, "Escalated/pager": superseded},
 			change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/pager"},
 		},
 		"who may still be notified": {
-			hears: hears, ends: ends{"Overdue/hook": pending, "Overdue/pager": sent, "Escalated/pager": pending},
+			hears: hears, ends: outboxChanges{"Overdue/hook": pending, "Overdue/pager": sent, "Escalated/pager": pending},
 			change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
 		},
 	}
@@ -82,7 +82,7 @@ func TestCleared_WhoHearsThatAnItemIsNotOverdueAnyMore(t *testing.T) {
 			obj := overdueItem(t)
 			f := lifecycle.Facts{Outboxes: outboxesOf(obj, c.ends), Providers: c.hears}
 			c.change(obj)
-			obj = settled(t, obj, f)
+			obj = reconciled(t, obj, f)
 			if diff := cmp.Diff(c.want, clearedIn(obj, c.reason)); diff != "" {
 				t.Errorf("Cleared (-want +got):\n%s", diff)
 			}
@@ -108,15 +108,15 @@ func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 
 // A Cleared waits for its trigger. It is superseded if the trigger was never sent, and revived if the trigger is sent
 // later.
-func TestCleared_ComesAfterWhatItClears(t *testing.T) {
+func TestCleared_WaitsForItsTrigger(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)
 	hears := lifecycle.Providers{"pager": pagerCapabilities}
 	at := func(step func(*wrappers.Outbox) *wrappers.Outbox) lifecycle.Facts {
-		return lifecycle.Facts{Providers: hears, Outboxes: outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": unsaid})}
+		return lifecycle.Facts{Providers: hears, Outboxes: outboxesOf(obj, outboxChanges{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": superseded})}
 	}
 	obj.Spec.State = v1alpha1.StateCompleted
-	obj = settled(t, obj, at(pending))
+	obj = reconciled(t, obj, at(pending))
 	last := func() *v1alpha1.Intent { return &obj.Status.Notifications[len(obj.Status.Notifications)-1] }
 	clearable := func(f lifecycle.Facts) bool {
 		f.Item = obj
@@ -125,11 +125,11 @@ func TestCleared_ComesAfterWhatItClears(t *testing.T) {
 	if last().Transition != v1alpha1.TransitionCleared || clearable(at(pending)) || !clearable(at(sent)) {
 		t.Errorf("%s may be sent while the notification is pending: %t, and once it is sent: %t", names(obj.Status), clearable(at(pending)), clearable(at(sent)))
 	}
-	obj = settled(t, obj, at(unsaid))
+	obj = reconciled(t, obj, at(superseded))
 	if last().Phase != v1alpha1.NotificationSuperseded || last().Reason != v1alpha1.ReasonNothingToClear {
 		t.Errorf("nothing was sent, and the Cleared is %s for %q", last().Phase, last().Reason)
 	}
-	obj = settled(t, obj, at(sent))
+	obj = reconciled(t, obj, at(sent))
 	if last().Phase != v1alpha1.NotificationRecorded || !clearable(at(sent)) {
 		t.Errorf("it was sent after all, and the Cleared is %s", last().Phase)
 	}
@@ -137,9 +137,9 @@ func TestCleared_ComesAfterWhatItClears(t *testing.T) {
 
 // During a rolling update an older version may lead. It ends occurrences without a Cleared, drops the link from a
 // Cleared to its trigger, and supersedes it. None of that may leave an incident open.
-func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
+func TestCleared_RestoredAfterOlderVersionLed(t *testing.T) {
 	t.Parallel()
-	allSent := ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
+	allSent := outboxChanges{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
 	f := func(obj *v1alpha1.WorkItem) lifecycle.Facts {
 		return lifecycle.Facts{Outboxes: outboxesOf(obj, allSent), Providers: lifecycle.Providers{"pager": pagerCapabilities}}
 	}
@@ -147,15 +147,15 @@ func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
 
 	ended := overdueItem(t)
 	ended.Spec.State = v1alpha1.StateCompleted
-	ended = settled(t, ended, lifecycle.Facts{Outboxes: f(ended).Outboxes})
-	ended = settled(t, ended, f(ended))
+	ended = reconciled(t, ended, lifecycle.Facts{Outboxes: f(ended).Outboxes})
+	ended = reconciled(t, ended, f(ended))
 	if diff := cmp.Diff(want, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
 		t.Errorf("after an older version has ended the occurrence (-want +got):\n%s", diff)
 	}
 	for i := range ended.Status.Notifications {
 		ended.Status.Notifications[i].Cleared = nil
 	}
-	ended = settled(t, ended, f(ended))
+	ended = reconciled(t, ended, f(ended))
 	if diff := cmp.Diff(want, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
 		t.Errorf("after an older version has dropped what they are about (-want +got):\n%s", diff)
 	}
@@ -164,7 +164,7 @@ func TestCleared_WhatAnOlderVersionDroppedIsMadeUpFor(t *testing.T) {
 			in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonWorkItemCompleted
 		}
 	}
-	ended = settled(t, ended, f(ended))
+	ended = reconciled(t, ended, f(ended))
 	if diff := cmp.Diff([]string{"Cleared-3/pager", "Cleared-4/pager"}, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
 		t.Errorf("after an older version has superseded them (-want +got):\n%s", diff)
 	}
@@ -175,7 +175,7 @@ func TestCleared_WhenTheNextOccurrenceBeginsAtOnce(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)
 	f := lifecycle.Facts{
-		Outboxes:  outboxesOf(obj, ends{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}),
+		Outboxes:  outboxesOf(obj, outboxChanges{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}),
 		Providers: lifecycle.Providers{"pager": pagerCapabilities},
 	}
 	for i := range obj.Status.Notifications {
@@ -183,7 +183,7 @@ func TestCleared_WhenTheNextOccurrenceBeginsAtOnce(t *testing.T) {
 	}
 	obj.Status.OccurrenceTime = &metav1.Time{Time: noon.Add(-time.Hour)}
 	obj.Spec.DueTime = &metav1.Time{Time: noon.Add(-time.Minute)}
-	obj = settled(t, obj, f)
+	obj = reconciled(t, obj, f)
 	if diff := cmp.Diff([]string{"Cleared-1/pager", "Cleared-2/pager"}, clearedIn(obj, v1alpha1.ClearRescheduled)); diff != "" || obj.Status.Occurrence != 2 {
 		t.Errorf("occurrence %d (-want +got):\n%s", obj.Status.Occurrence, diff)
 	}

@@ -124,7 +124,7 @@ func TestConditions(t *testing.T) {
 			for _, kind := range []string{"Reconciling", "Stalled"} {
 				meta.SetStatusCondition(&obj.Status.Conditions, metav1.Condition{Type: kind, Status: metav1.ConditionTrue, Reason: "Old"})
 			}
-			st := settled(t, obj, tc.facts).Status
+			st := reconciled(t, obj, tc.facts).Status
 			if diff := cmp.Diff(tc.want, summary(st)); diff != "" {
 				t.Errorf("conditions (-want +got):\n%s", diff)
 			}
@@ -142,10 +142,10 @@ func TestConditions(t *testing.T) {
 
 func TestConditionMessageIsBounded(t *testing.T) {
 	t.Parallel()
-	base := settled(t, item().Due(noon).Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	name := base.Status.Notifications[0].OutboxName
 	for _, words := range []string{strings.Repeat("€", 40_000), strings.Repeat("a", 40_000)} {
-		st := settled(t, base, lifecycle.Facts{CreateErrors: map[string]string{name: words}}).Status
+		st := reconciled(t, base, lifecycle.Facts{CreateErrors: map[string]string{name: words}}).Status
 		msg := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReady).Message
 		if len(msg) > 1024 || !utf8.ValidString(msg) {
 			t.Errorf("message of %d bytes, valid UTF-8: %t", len(msg), utf8.ValidString(msg))
@@ -155,7 +155,7 @@ func TestConditionMessageIsBounded(t *testing.T) {
 
 func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	t.Parallel()
-	obj := settled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
+	obj := reconciled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
 	obj.Generation++
 	later := noon.Add(time.Minute)
 	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: later}, lifecycle.Evaluate(obj, nil, later))
@@ -174,10 +174,10 @@ func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 
 // Earlier versions use another message for an up-to-date status. It is kept, so that an upgrade does not write every
 // item and replicas of both versions agree.
-func TestUpgradeKeepsTheWordsOfAStatusThatIsUpToDate(t *testing.T) {
+func TestUpgradeKeepsMessageOfUpToDateStatus(t *testing.T) {
 	t.Parallel()
 	const released = "the status answers to the spec"
-	base := settled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
 	ready := meta.FindStatusCondition(base.Status.Conditions, v1alpha1.ConditionReady)
 	if ready.Message == released {
 		t.Errorf("a new item says %q", ready.Message)

@@ -15,7 +15,7 @@ import (
 // that no provider is skipped.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	due := item.Spec.DueAt().Time
-	steps, heard := item.Spec.Escalations, countNotifiedSteps(item, d)
+	steps, notified := item.Spec.Escalations, countNotifiedSteps(item, d)
 	for int(d.Level) < len(steps) {
 		step := steps[d.Level]
 		at := due.Add(step.After.Duration)
@@ -24,45 +24,45 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 			return
 		}
 		d.Level++
-		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionEscalated, Level: d.Level, Notify: selectUnnotified(steps[:d.Level], heard)})
+		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionEscalated, Level: d.Level, Notify: selectUnnotified(steps[:d.Level], notified)})
 	}
 }
 
 // countNotifiedSteps returns, per provider, the number of sent or pending escalations in the decision's occurrence.
 // DeadLettered and GivenUp notifications do not count, because they may not have arrived.
 func countNotifiedSteps(item *v1alpha1.WorkItem, d *Decision) map[string]int {
-	heard := map[string]int{}
+	notified := map[string]int{}
 	for _, in := range item.Status.Notifications {
 		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionEscalated &&
 			in.Phase != v1alpha1.NotificationDeadLettered && in.Reason != v1alpha1.ReasonGivenUp {
-			heard[in.ProviderName]++
+			notified[in.ProviderName]++
 		}
 	}
-	for _, more := range d.Added {
-		for _, target := range more.Notify {
-			if more.Transition == v1alpha1.TransitionEscalated {
-				heard[target.ProviderName]++
+	for _, added := range d.Added {
+		for _, target := range added.Notify {
+			if added.Transition == v1alpha1.TransitionEscalated {
+				notified[target.ProviderName]++
 			}
 		}
 	}
-	return heard
+	return notified
 }
 
 // selectUnnotified returns the providers to notify for the last of steps, and counts them in notified. A provider is
 // selected if more steps name it than it has been notified of.
 //
 // Inserting a step renumbers the later ones, so a step that has fired can fire again. Counting prevents a duplicate.
-func selectUnnotified(steps []v1alpha1.EscalationStep, heard map[string]int) []v1alpha1.NotifyTarget {
+func selectUnnotified(steps []v1alpha1.EscalationStep, notified map[string]int) []v1alpha1.NotifyTarget {
 	var out []v1alpha1.NotifyTarget
 	for _, target := range steps[len(steps)-1].Notify {
-		names := 0
+		mentions := 0
 		for _, step := range steps {
 			if slices.ContainsFunc(step.Notify, func(t v1alpha1.NotifyTarget) bool { return t.ProviderName == target.ProviderName }) {
-				names++
+				mentions++
 			}
 		}
-		if heard[target.ProviderName] < names {
-			heard[target.ProviderName]++
+		if notified[target.ProviderName] < mentions {
+			notified[target.ProviderName]++
 			out = append(out, target)
 		}
 	}
@@ -75,34 +75,34 @@ func selectUnnotified(steps []v1alpha1.EscalationStep, heard map[string]int) []v
 // An inserted step can take the number of one that has fired. If that step is not due yet, next is when it will be.
 func findAddedTargets(item *v1alpha1.WorkItem, now time.Time) (out []Firing, next time.Time) {
 	escalated := map[string]bool{}
-	told := map[string]bool{}
+	notified := map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		switch {
 		case in.Occurrence != item.Status.Occurrence:
 		case in.Transition == v1alpha1.TransitionEscalated:
 			escalated[in.ProviderName] = true
 		case in.Transition == v1alpha1.TransitionOverdue:
-			told[in.ProviderName] = true
+			notified[in.ProviderName] = true
 		}
 	}
-	look := func(transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget, heard map[string]bool) {
-		var more []v1alpha1.NotifyTarget
+	collect := func(transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget, seen map[string]bool) {
+		var added []v1alpha1.NotifyTarget
 		for _, target := range targets {
-			if !heard[target.ProviderName] {
-				heard[target.ProviderName] = true
-				more = append(more, target)
+			if !seen[target.ProviderName] {
+				seen[target.ProviderName] = true
+				added = append(added, target)
 			}
 		}
-		if len(more) > 0 {
-			out = append(out, Firing{Transition: transition, Level: level, Notify: more})
+		if len(added) > 0 {
+			out = append(out, Firing{Transition: transition, Level: level, Notify: added})
 		}
 	}
-	look(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, told)
+	collect(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, notified)
 	for i, step := range intent.FiredSteps(item) {
 		if at := item.Spec.DueAt().Add(step.After.Duration); now.Before(at) {
 			return out, at // Later steps are not due either.
 		}
-		look(v1alpha1.TransitionEscalated, int32(i)+1, step.Notify, escalated)
+		collect(v1alpha1.TransitionEscalated, int32(i)+1, step.Notify, escalated)
 	}
 	return out, time.Time{}
 }

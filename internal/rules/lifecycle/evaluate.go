@@ -155,19 +155,19 @@ func ProviderNames(item *v1alpha1.WorkItem) []string {
 		return nil
 	}
 	var names []string
-	note := func(targets []v1alpha1.NotifyTarget) {
+	add := func(targets []v1alpha1.NotifyTarget) {
 		for _, target := range targets {
 			if !slices.Contains(names, target.ProviderName) {
 				names = append(names, target.ProviderName)
 			}
 		}
 	}
-	note(item.Spec.Notify)
+	add(item.Spec.Notify)
 	for _, reminder := range item.Spec.Reminders {
-		note(reminder.Notify)
+		add(reminder.Notify)
 	}
 	for _, step := range item.Spec.Escalations {
-		note(step.Notify)
+		add(step.Notify)
 	}
 	return names
 }

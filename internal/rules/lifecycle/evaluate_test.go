@@ -22,7 +22,7 @@ var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 func stampOf(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
 
-func told(providers ...string) []v1alpha1.NotifyTarget {
+func targets(providers ...string) []v1alpha1.NotifyTarget {
 	var out []v1alpha1.NotifyTarget
 	for _, p := range providers {
 		out = append(out, v1alpha1.NotifyTarget{ProviderName: p})
@@ -35,9 +35,9 @@ func item() *wrappers.WorkItem { return wrappers.MakeWorkItem("renew", "ops").No
 func TestEvaluate(t *testing.T) {
 	t.Parallel()
 	hourAgo, inAnHour := noon.Add(-time.Hour), noon.Add(time.Hour)
-	overdueFiring := lifecycle.Firing{Transition: v1alpha1.TransitionOverdue, Notify: told("hook")}
+	overdueFiring := lifecycle.Firing{Transition: v1alpha1.TransitionOverdue, Notify: targets("hook")}
 	step := func(level int32, providers ...string) lifecycle.Firing {
-		return lifecycle.Firing{Transition: v1alpha1.TransitionEscalated, Level: level, Notify: told(providers...)}
+		return lifecycle.Firing{Transition: v1alpha1.TransitionEscalated, Level: level, Notify: targets(providers...)}
 	}
 	cases := map[string]struct {
 		item *wrappers.WorkItem
@@ -197,7 +197,7 @@ func TestEvaluateFarFuture(t *testing.T) {
 }
 
 // Ten thousand missed ticks are handled in exactly one reconcile.
-func TestMissedTicksAreOnePass(t *testing.T) {
+func TestMissedTicksNeedOneReconcile(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-365*24*time.Hour)).Escalate(time.Hour, "pager").Phase(v1alpha1.PhaseOpen).Obj()
 	d := lifecycle.Evaluate(obj, nil, noon)

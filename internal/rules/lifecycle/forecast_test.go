@@ -22,7 +22,7 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		due := noon.Add(time.Duration(rapid.IntRange(-120, 120).Draw(t, "due")) * time.Minute)
 		w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(due).Obj(), "p0", "p1", "p2", "never")
-		w.hears = lifecycle.Providers{"p0": pagerCapabilities, "p1": chatCapabilities}
+		w.capabilities = lifecycle.Providers{"p0": pagerCapabilities, "p1": chatCapabilities}
 		spec := &w.item.Spec
 		spec.Notify, spec.Escalations = genTargets(t, 1), genSteps(t)
 		spec.Reminders = []v1alpha1.Reminder{{Before: "90m"}, {Before: "10m"}}
@@ -30,7 +30,7 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 		if rapid.Bool().Draw(t, "acknowledged") {
 			lifecycle.Action{Time: noon}.Acknowledge(w.item, lifecycle.Period{Phase: v1alpha1.PhaseOverdue, Occurrence: 1}, stampOf(noon.Add(150*time.Minute)))
 		}
-		got := slices.Collect(lifecycle.Forecast(w.item, w.hears, noon))
+		got := slices.Collect(lifecycle.Forecast(w.item, w.capabilities, noon))
 
 		var want []lifecycle.Upcoming
 		hasRepeated := false
@@ -42,8 +42,8 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 					hasRepeated = hasRepeated || isRepeat
 				}
 			}
-			w.pass(t)
-			w.endAll(v1alpha1.OutboxSent)
+			w.reconcile(t)
+			w.finishAll(v1alpha1.OutboxSent)
 			w.now = d.NextCheck
 		}
 		if diff := cmp.Diff(want, got); diff != "" {

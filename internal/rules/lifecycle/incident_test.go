@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// ring applies a notification to the simulated pager, where it opens an incident or resolves some.
-func (w *world) ring(in *v1alpha1.Intent) {
+// applyToPager applies a notification to the simulated pager, where it opens an incident or resolves some.
+func (w *world) applyToPager(in *v1alpha1.Intent) {
 	switch {
 	case in.ProviderName != pager || in.Transition == v1alpha1.TransitionAcknowledged:
 	case in.Transition == v1alpha1.TransitionCleared:
@@ -44,19 +44,19 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 	for i := range 10 * *yearItems {
 		seed = first + uint64(i)
 		rnd := rand.New(rand.NewPCG(seed, 1))
-		p := &plain{wish: draw(rnd)}
+		p := &model{modelSpec: randomSpec(rnd)}
 		usual := p.due
 		w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Obj(), "team", "boss", pager)
-		w.hears = lifecycle.Providers{pager: pagerCapabilities}
+		w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
 		var story []string
 		for now := 0; now < year; now += 1 + rnd.IntN(20*day) {
-			if w.away = rnd.IntN(3) == 0; rnd.IntN(2) == 0 {
+			if w.isDown = rnd.IntN(3) == 0; rnd.IntN(2) == 0 {
 				p.overdue, p.occurrence = w.item.Status.Phase == v1alpha1.PhaseOverdue, int(w.item.Status.Occurrence)
-				answer(rnd, p, now, usual)
+				applyRandomAction(rnd, p, now, usual)
 			}
-			specify(w.item, &p.wish)
+			applySpec(w.item, &p.modelSpec)
 			w.now = minute(now)
-			said, _ := w.work(t)
+			said, _ := w.runUntilIdle(t)
 			for _, m := range said {
 				m.minute = now
 				story = append(story, m.String())
@@ -65,7 +65,7 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 			opened += len(w.incidents)
 			for name := range w.incidents {
 				st := &w.item.Status
-				if in := st.Notification(name); !w.away && (in == nil || !intent.AppliesIn(w.item, st.Phase, st.Occurrence, in)) {
+				if in := st.Notification(name); !w.isDown && (in == nil || !intent.AppliesIn(w.item, st.Phase, st.Occurrence, in)) {
 					t.Fatalf("on day %d the item is %s, and %s is open:\n%s", now/day, st.Phase, name, strings.Join(story, "\n"))
 				}
 			}

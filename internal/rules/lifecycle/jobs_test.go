@@ -19,7 +19,7 @@ import (
 )
 
 // The documented example manifests notify the providers at the documented times if no user acts for several days.
-func TestJobs(t *testing.T) {
+func TestDocumentedExamples(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "jobs.md"))
 	if err != nil {
@@ -31,7 +31,7 @@ func TestJobs(t *testing.T) {
 		for manifest := range strings.SplitSeq(m[1], "\n---\n") {
 			provider, item := &v1alpha1.NotificationProvider{}, wrappers.MakeWorkItem("", "ops").Obj()
 			if err := yaml.UnmarshalStrict([]byte(manifest), provider); err == nil {
-				w.spec(provider.Name).Spec.Quiet = provider.Spec.Quiet
+				w.provider(provider.Name).Spec.Quiet = provider.Spec.Quiet
 			} else if err := yaml.UnmarshalStrict([]byte(manifest), item); err != nil {
 				t.Fatalf("%v:\n%s", err, manifest)
 			} else {
@@ -39,7 +39,7 @@ func TestJobs(t *testing.T) {
 				w.item = item
 			}
 		}
-		got[w.item.Name] = w.watch(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
+		got[w.item.Name] = w.simulateUntil(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
 	}
 	want := map[string][]string{
 		"renew-ingress-certificate": {
@@ -62,13 +62,13 @@ func TestJobs(t *testing.T) {
 	}
 }
 
-// watch simulates a period without user actions and returns the notifications sent.
-func (w *world) watch(t *testing.T, from, until time.Time) []string {
+// simulateUntil simulates a period without user actions and returns the notifications sent.
+func (w *world) simulateUntil(t *testing.T, from, until time.Time) []string {
 	t.Helper()
 	var out []string
 	for now := from; now.Before(until); {
 		w.now = now
-		said, next := w.work(t)
+		said, next := w.runUntilIdle(t)
 		for _, m := range said {
 			out = append(out, now.UTC().Format("01-02 15:04 ")+m.provider+": "+m.what)
 		}

@@ -32,16 +32,16 @@ type fataler interface {
 
 // world simulates an API server with one item, its outboxes and its providers, and the controllers that reconcile them.
 type world struct {
-	now       time.Time
-	item      *v1alpha1.WorkItem
-	outboxes  map[string]*v1alpha1.NotificationOutbox
-	providers map[string]bool
-	recorded  map[string]bool
-	collected map[string]bool
-	reportAt  time.Time
-	hears     lifecycle.Providers
+	now          time.Time
+	item         *v1alpha1.WorkItem
+	outboxes     map[string]*v1alpha1.NotificationOutbox
+	providers    map[string]bool
+	recorded     map[string]bool
+	collected    map[string]bool
+	reportAt     time.Time
+	capabilities lifecycle.Providers
 	// isDown is true if no provider is reachable. incidents are the open incidents at the pager.
-	away      bool
+	isDown    bool
 	incidents map[string]bool
 	specs     map[string]*v1alpha1.NotificationProvider
 }
@@ -60,7 +60,7 @@ func newWorld(obj *v1alpha1.WorkItem, providers ...string) *world {
 func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.hears,
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.capabilities,
 	}
 	for _, in := range w.item.Status.Notifications {
 		if ob := w.outboxes[in.OutboxName]; ob != nil {
@@ -76,8 +76,8 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	return f
 }
 
-// pass simulates one reconcile: it commits a transition, creates outboxes and reports results.
-func (w *world) pass(t fataler) {
+// reconcile simulates one reconcile: it commits a transition, creates outboxes and reports results.
+func (w *world) reconcile(t fataler) {
 	t.Helper()
 	d := w.decide()
 	if d.IsUrgent(w.item) {
@@ -91,7 +91,7 @@ func (w *world) pass(t fataler) {
 	if d.IsUrgent(w.item) {
 		t.Fatalf("I10: a second decision at the same time changes again: %+v", d)
 	}
-	w.materialise(t)
+	w.createOutboxes(t)
 	plan := lifecycle.NextStatus(w.facts(d), d)
 	if plan.Write {
 		w.commit(t, plan.Status, d)
@@ -106,10 +106,10 @@ func (w *world) pass(t fataler) {
 }
 
 func (w *world) decide() lifecycle.Decision {
-	return lifecycle.Evaluate(w.item, w.hears, w.now)
+	return lifecycle.Evaluate(w.item, w.capabilities, w.now)
 }
 
-func (w *world) materialise(t fataler) {
+func (w *world) createOutboxes(t fataler) {
 	f := w.facts(w.decide())
 	for _, in := range w.item.Status.Notifications {
 		if !lifecycle.IsPending(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.IsSuppressed(w.item, &in) || lifecycle.IsBlockedByTrigger(f, &in) {
@@ -118,7 +118,7 @@ func (w *world) materialise(t fataler) {
 		if w.collected[in.OutboxName] {
 			t.Fatalf("I9: outbox %s was collected and is made again", in.OutboxName)
 		}
-		w.outboxes[in.OutboxName] = wrappers.Desired(w.item, &in, w.spec(in.ProviderName))
+		w.outboxes[in.OutboxName] = wrappers.Desired(w.item, &in, w.provider(in.ProviderName))
 	}
 }
 
@@ -141,7 +141,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 	for _, in := range before.Notifications {
 		old[in.OutboxName] = true
 		if _, stays := after[in.OutboxName]; !stays {
-			w.checkLeaving(t, in, st)
+			w.checkPruned(t, in, st)
 		}
 	}
 	fresh := 0
@@ -197,8 +197,8 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 	}
 }
 
-// checkLeaving verifies that an intent is pruned only after its result was reported.
-func (w *world) checkLeaving(t fataler, in v1alpha1.Intent, after v1alpha1.WorkItemStatus) {
+// checkPruned verifies that an intent is pruned only after its result was reported.
+func (w *world) checkPruned(t fataler, in v1alpha1.Intent, after v1alpha1.WorkItemStatus) {
 	t.Helper()
 	bounded := in.Transition != v1alpha1.TransitionOverdue && in.Transition != v1alpha1.TransitionEscalated
 	if lifecycle.IsPending(in.Phase) || in.Occurrence >= after.Occurrence && !bounded {
@@ -209,8 +209,8 @@ func (w *world) checkLeaving(t fataler, in v1alpha1.Intent, after v1alpha1.WorkI
 	}
 }
 
-// end finishes an outbox as the dispatcher does.
-func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
+// finish finishes an outbox as the dispatcher does.
+func (w *world) finish(name string, phase v1alpha1.OutboxPhase) {
 	ob := w.outboxes[name].DeepCopy()
 	ob.Status.Phase = phase
 	ob.Status.FinishedTime = stampOf(w.now.Truncate(time.Second))
@@ -220,17 +220,17 @@ func (w *world) end(name string, phase v1alpha1.OutboxPhase) {
 // collect deletes the outboxes that the dispatcher would eventually delete.
 func (w *world) collect() {
 	for name, ob := range w.outboxes {
-		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.spec(ob.Spec.ProviderName), IsItemLive: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
+		f := outbox.Facts{Outbox: ob, Item: w.item, Provider: w.provider(ob.Spec.ProviderName), IsItemLive: true, Now: w.now.Add(2 * outbox.DefaultTTL)}
 		if apiutil.IsFinished(&ob.Status) && outbox.Decide(f).Action == outbox.Collect {
 			delete(w.outboxes, name)
-			w.collected[name] = !neverTried(ob)
+			w.collected[name] = !wasNeverAttempted(ob)
 		}
 	}
 }
 
-// neverTried reports whether an outbox was superseded for a reversible reason before any attempt. It may be recreated
+// wasNeverAttempted reports whether an outbox was superseded for a reversible reason before any attempt. It may be recreated
 // after it is collected.
-func neverTried(ob *v1alpha1.NotificationOutbox) bool {
+func wasNeverAttempted(ob *v1alpha1.NotificationOutbox) bool {
 	c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
 	return ob.Status.Attempts == 0 && c != nil && intent.IsReversible(c.Reason)
 }
@@ -264,20 +264,20 @@ func genSteps(t *rapid.T) []v1alpha1.EscalationStep {
 }
 
 func genTargets(t *rapid.T, least int) []v1alpha1.NotifyTarget {
-	return told(rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"p0", "p1", "p2", "never"}), least, 3, rapid.ID[string]).Draw(t, "told")...)
+	return targets(rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"p0", "p1", "p2", "never"}), least, 3, rapid.ID[string]).Draw(t, "told")...)
 }
 
 // For any user actions, delivery results, delays and missed reconciles, every write satisfies the invariants in commit.
-func TestLifeOfAnItem(t *testing.T) {
+func TestItemInvariantsUnderRandomEvents(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(wrappers.MakeWorkItem("renew", "ops").Obj(), "p0", "p1")
-		w.hears = lifecycle.Providers{"p0": pagerCapabilities, "p1": chatCapabilities}
+		w.capabilities = lifecycle.Providers{"p0": pagerCapabilities, "p1": chatCapabilities}
 		w.item.Spec.Notify = genTargets(t, 0)
 		w.item.Spec.Escalations = genSteps(t)
 		w.item.Spec.RepeatEvery = rapid.SampledFrom([]string{"", "5m", "1h"}).Draw(t, "repeat")
 		t.Repeat(map[string]func(*rapid.T){
-			"pass":    func(t *rapid.T) { w.pass(t) },
+			"pass":    func(t *rapid.T) { w.reconcile(t) },
 			"minutes": func(t *rapid.T) { w.now = w.now.Add(time.Duration(rapid.IntRange(1, 120).Draw(t, "m")) * time.Minute) },
 			"moments": func(t *rapid.T) {
 				w.now = w.now.Add(time.Duration(rapid.IntRange(1, 1200).Draw(t, "ms")) * time.Millisecond)
@@ -343,7 +343,7 @@ func TestLifeOfAnItem(t *testing.T) {
 				if len(open) == 0 {
 					t.Skip("nothing is open")
 				}
-				w.end(rapid.SampledFrom(open).Draw(t, "outbox"), rapid.SampledFrom(finals).Draw(t, "phase"))
+				w.finish(rapid.SampledFrom(open).Draw(t, "outbox"), rapid.SampledFrom(finals).Draw(t, "phase"))
 			},
 			"a replay": func(t *rapid.T) {
 				var held []string
@@ -437,8 +437,8 @@ func TestNotificationsStayBounded(t *testing.T) {
 		end      func(*world)
 		bound    int
 	}{
-		"delivered":                {"p0", func(w *world) { w.endAll(v1alpha1.OutboxSent) }, 6},
-		"held":                     {"p0", func(w *world) { w.endAll(v1alpha1.OutboxHeld) }, 6},
+		"delivered":                {"p0", func(w *world) { w.finishAll(v1alpha1.OutboxSent) }, 6},
+		"held":                     {"p0", func(w *world) { w.finishAll(v1alpha1.OutboxHeld) }, 6},
 		"the provider never comes": {"never", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 1)},
 		"the provider hangs":       {"p0", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 2)},
 	}
@@ -450,7 +450,7 @@ func TestNotificationsStayBounded(t *testing.T) {
 			most := 0
 			look := func() {
 				w.dispatch()
-				w.pass(t)
+				w.reconcile(t)
 				most = max(most, len(w.item.Status.Notifications))
 			}
 			for range rounds {
@@ -476,26 +476,26 @@ func TestNotificationsStayBounded(t *testing.T) {
 	}
 }
 
-func (w *world) endAll(phase v1alpha1.OutboxPhase) {
+func (w *world) finishAll(phase v1alpha1.OutboxPhase) {
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
 		if !apiutil.IsFinished(&w.outboxes[name].Status) {
-			w.end(name, phase)
+			w.finish(name, phase)
 		}
 	}
 }
 
 // Eight results within a second are batched into one write, and none is reported late.
-func TestEndsThatComeTogetherAreOneWrite(t *testing.T) {
+func TestCloseResultsAreBatched(t *testing.T) {
 	t.Parallel()
 	obj := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).
 		Notify("p0", "p1", "p2", "p3", "p4", "p5", "p6", "p7").Obj()
 	w := newWorld(obj, "p0", "p1", "p2", "p3", "p4", "p5", "p6", "p7")
-	w.pass(t)
+	w.reconcile(t)
 	writes := 0
 	for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
-		w.end(name, v1alpha1.OutboxSent)
+		w.finish(name, v1alpha1.OutboxSent)
 		before := w.item
-		w.pass(t)
+		w.reconcile(t)
 		if w.item != before {
 			writes++
 		}

@@ -28,8 +28,8 @@ func outboxOf(obj *v1alpha1.WorkItem, in v1alpha1.Intent) *wrappers.Outbox {
 	return wrappers.OutboxFrom(wrappers.Desired(obj, &in, wrappers.MakeProvider(in.ProviderName, obj.Namespace).Obj()))
 }
 
-// settled returns the item with the status that a reconcile writes for these facts.
-func settled(t *testing.T, obj *v1alpha1.WorkItem, f lifecycle.Facts) *v1alpha1.WorkItem {
+// reconciled returns the item with the status that a reconcile writes for these facts.
+func reconciled(t *testing.T, obj *v1alpha1.WorkItem, f lifecycle.Facts) *v1alpha1.WorkItem {
 	t.Helper()
 	f.Item, f.Now = obj, noon
 	plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, noon))
@@ -85,11 +85,11 @@ func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 func TestI2_NoTransitionNoIntent(t *testing.T) {
 	t.Parallel()
 	quiet := wrappers.MakeWorkItem("quiet", "ops").Due(noon).Obj()
-	if got := settled(t, quiet, lifecycle.Facts{}).Status; got.Phase != v1alpha1.PhaseOverdue || len(got.Notifications) > 0 {
+	if got := reconciled(t, quiet, lifecycle.Facts{}).Status; got.Phase != v1alpha1.PhaseOverdue || len(got.Notifications) > 0 {
 		t.Errorf("got %s with %v", got.Phase, names(got))
 	}
 	obj := item().Due(noon.Add(time.Hour)).Escalate(0, "pager").Obj()
-	if got := settled(t, obj, lifecycle.Facts{}).Status; len(got.Notifications) > 0 {
+	if got := reconciled(t, obj, lifecycle.Facts{}).Status; len(got.Notifications) > 0 {
 		t.Errorf("an item that is not due has %v", names(got))
 	}
 }
@@ -98,19 +98,19 @@ func TestI2_NoTransitionNoIntent(t *testing.T) {
 // removed one still is.
 func TestIntentsAreFixedByTheTransition(t *testing.T) {
 	t.Parallel()
-	obj := settled(t, item().Due(noon).Notify("mail").Obj(), lifecycle.Facts{})
+	obj := reconciled(t, item().Due(noon).Notify("mail").Obj(), lifecycle.Facts{})
 	obj.Status.NotifyOccurrence = 0
-	obj.Spec.Notify = told("mail", "late")
-	got := settled(t, obj, lifecycle.Facts{})
+	obj.Spec.Notify = targets("mail", "late")
+	got := reconciled(t, obj, lifecycle.Facts{})
 	if diff := cmp.Diff([]string{"Overdue/hook/Recorded", "Overdue/mail/Recorded"}, names(got.Status)); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
 }
 
-func TestEndsAreReported(t *testing.T) {
+func TestResultsAreReported(t *testing.T) {
 	t.Parallel()
 	base := item().Notify("mail").Due(noon.Add(-time.Hour)).Obj()
-	base = settled(t, base, lifecycle.Facts{})
+	base = reconciled(t, base, lifecycle.Facts{})
 	hook, mail := base.Status.Notifications[0], base.Status.Notifications[1]
 	cases := map[string]struct {
 		hook, mail *wrappers.Outbox
@@ -168,9 +168,9 @@ func TestEndsAreReported(t *testing.T) {
 	}
 }
 
-// followed reconciles at each time that the previous plan requests. It returns the item after the first write, or nil
+// reconcileUntilWrite reconciles at each time that the previous plan requests. It returns the item after the first write, or nil
 // if there is none within the limit.
-func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.WorkItem {
+func reconcileUntilWrite(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.WorkItem {
 	now := noon
 	for range passes {
 		f.Item, f.Now = obj, now
@@ -191,14 +191,14 @@ func followed(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.W
 // The item must report a replay within the batching delay, and must not be requeued every second until it finishes.
 func TestReplayIsReportedAndNotPolled(t *testing.T) {
 	t.Parallel()
-	base := settled(t, item().Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
 	base.Status.Notifications[0].Phase = v1alpha1.NotificationDeadLettered
-	base = settled(t, base, lifecycle.Facts{})
+	base = reconciled(t, base, lifecycle.Facts{})
 	in := base.Status.Notifications[0]
 	f := lifecycle.Facts{Outboxes: map[string]*v1alpha1.NotificationOutbox{
 		in.OutboxName: outboxOf(base, in).Attempts(3, noon.Add(-time.Hour)).Phase(v1alpha1.OutboxPending).Obj(),
 	}}
-	after := followed(base, f, 5)
+	after := reconcileUntilWrite(base, f, 5)
 	if after == nil {
 		t.Fatal("five passes, each at the time that the one before asked for, did not report the replay")
 	}
@@ -208,22 +208,22 @@ func TestReplayIsReportedAndNotPolled(t *testing.T) {
 }
 
 // finishedTime comes from another machine's clock. If that is ahead, the report does not wait for the local clock.
-func TestAnEndInTheFutureIsReportedWithinASecond(t *testing.T) {
+func TestFutureFinishedTimeDoesNotDelayReport(t *testing.T) {
 	t.Parallel()
-	base := settled(t, item().Notify("mail").Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Notify("mail").Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
 	hook, mail := base.Status.Notifications[0], base.Status.Notifications[1]
 	f := lifecycle.Facts{Outboxes: map[string]*v1alpha1.NotificationOutbox{
 		hook.OutboxName: outboxOf(base, hook).Finished(v1alpha1.OutboxSent, noon.Add(10*time.Minute)).Obj(),
 		mail.OutboxName: outboxOf(base, mail).Obj(),
 	}}
-	if after := followed(base, f, 5); after == nil {
+	if after := reconcileUntilWrite(base, f, 5); after == nil {
 		t.Error("five passes, each at the time that the one before asked for, did not report the end")
 	}
 }
 
-func TestReasonOfAnEnd(t *testing.T) {
+func TestFinishedIntentRecordsReason(t *testing.T) {
 	t.Parallel()
-	base := settled(t, item().Due(noon).Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	in := base.Status.Notifications[0]
 	cases := map[string]struct {
 		outbox *wrappers.Outbox
@@ -241,7 +241,7 @@ func TestReasonOfAnEnd(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := settled(t, base, lifecycle.Facts{Outboxes: map[string]*v1alpha1.NotificationOutbox{in.OutboxName: tc.outbox.Obj()}})
+			got := reconciled(t, base, lifecycle.Facts{Outboxes: map[string]*v1alpha1.NotificationOutbox{in.OutboxName: tc.outbox.Obj()}})
 			if got := got.Status.Notifications[0].Reason; got != tc.want {
 				t.Errorf("reason %q, want %q", got, tc.want)
 			}
@@ -289,15 +289,15 @@ func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 }
 
 // An unrelated object with the outbox's name is never treated as the outbox, whatever its phase.
-func TestI3_ASquatterIsReportedAndNeverTheEnd(t *testing.T) {
+func TestI3_NameConflictIsReportedAndStaysPending(t *testing.T) {
 	t.Parallel()
-	base := settled(t, item().Due(noon).Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	name := base.Status.Notifications[0].OutboxName
-	got := settled(t, base, lifecycle.Facts{NameConflicts: map[string]bool{name: true}})
+	got := reconciled(t, base, lifecycle.Facts{NameConflicts: map[string]bool{name: true}})
 	if diff := cmp.Diff([]string{"Overdue/hook/Recorded"}, names(got.Status)); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
-	gone := settled(t, got, lifecycle.Facts{})
+	gone := reconciled(t, got, lifecycle.Facts{})
 	for _, c := range gone.Status.Conditions {
 		if c.Type == v1alpha1.ConditionStalled {
 			t.Error("still Stalled when the squatter is gone")
@@ -309,7 +309,7 @@ func TestI3_ASquatterIsReportedAndNeverTheEnd(t *testing.T) {
 // at 1.
 func TestEditedStatusStaysWritable(t *testing.T) {
 	t.Parallel()
-	base := settled(t, item().Due(noon.Add(-time.Hour)).Escalate(time.Minute, "pager").Obj(), lifecycle.Facts{})
+	base := reconciled(t, item().Due(noon.Add(-time.Hour)).Escalate(time.Minute, "pager").Obj(), lifecycle.Facts{})
 	cases := map[string]func(*v1alpha1.WorkItemStatus){
 		"the level is lowered":       func(st *v1alpha1.WorkItemStatus) { st.EscalationLevel = 0 },
 		"the occurrence is lowered":  func(st *v1alpha1.WorkItemStatus) { st.Phase, st.Occurrence = v1alpha1.PhaseOpen, 0 },
@@ -324,7 +324,7 @@ func TestEditedStatusStaysWritable(t *testing.T) {
 			t.Parallel()
 			obj := base.DeepCopy()
 			edit(&obj.Status)
-			got := settled(t, obj, lifecycle.Facts{}).Status
+			got := reconciled(t, obj, lifecycle.Facts{}).Status
 			seen := map[string]bool{}
 			for _, in := range got.Notifications {
 				if seen[in.OutboxName] {
@@ -344,18 +344,18 @@ func TestEditedStatusStaysWritable(t *testing.T) {
 
 // Notifications that were pending at a completion or cancellation stay suppressed when the item is reopened, with or
 // without an outbox. The new occurrence notifies again.
-func TestWithdrawnIntentsDoNotComeBack(t *testing.T) {
+func TestWithdrawnIntentsAreNotRevived(t *testing.T) {
 	t.Parallel()
 	for state, reason := range map[v1alpha1.WorkItemState]string{
 		v1alpha1.StateCompleted: v1alpha1.ReasonWorkItemCompleted, v1alpha1.StateCancelled: v1alpha1.ReasonWorkItemCancelled,
 	} {
-		base := settled(t, item().Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
+		base := reconciled(t, item().Due(noon.Add(-time.Hour)).Obj(), lifecycle.Facts{})
 		in := base.Status.Notifications[0]
 		f := lifecycle.Facts{Outboxes: map[string]*v1alpha1.NotificationOutbox{in.OutboxName: outboxOf(base, in).Obj()}}
 		base.Spec.State = state
-		base = settled(t, base, f)
+		base = reconciled(t, base, f)
 		base.Spec.State = v1alpha1.StateActive
-		base = settled(t, base, f)
+		base = reconciled(t, base, f)
 		former := base.Status.Notifications[0]
 		if former.Reason != reason || !intent.IsTerminalReason(former.Reason) {
 			t.Errorf("%s, then active: %+v", state, former)
@@ -364,7 +364,7 @@ func TestWithdrawnIntentsDoNotComeBack(t *testing.T) {
 			t.Errorf("%s, then active: %v", state, names(base.Status))
 		}
 		f.Outboxes, f.AbsentOutboxes = nil, map[string]bool{former.OutboxName: true}
-		gone := settled(t, base, f).Status.Notifications[0]
+		gone := reconciled(t, base, f).Status.Notifications[0]
 		if gone.Phase != v1alpha1.NotificationSuperseded || gone.Reason != reason {
 			t.Errorf("%s, without an outbox: %+v", state, gone)
 		}

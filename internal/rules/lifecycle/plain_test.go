@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// wish is the spec of an item in the model. Times are minutes since the start of the year.
-type wish struct {
+// modelSpec is the spec of an item in the model. Times are minutes since the start of the year.
+type modelSpec struct {
 	notify    []string
 	reminders []int // Minutes before the due time.
 	steps     []step
@@ -36,23 +36,23 @@ type ack struct {
 	due        int  // The due time that the user saw.
 }
 
-// heard is one delivered notification.
-type heard struct {
+// delivery is one delivered notification.
+type delivery struct {
 	minute   int
 	provider string
 	what     string
 }
 
-func (m heard) String() string {
+func (m delivery) String() string {
 	return fmt.Sprintf("day %d %02d:%02d %s: %s", m.minute/1440, m.minute/60%24, m.minute%60, m.provider, m.what)
 }
 
-// plain is an independent reference implementation of the rules. It evaluates every minute and remembers what it has
+// model is an independent reference implementation of the rules. It evaluates every minute and remembers what it has
 // sent, without phases, intents or outboxes. The provider pager opens an incident for each notification and gets
 // Cleared notifications.
-type plain struct {
-	wish
-	said []heard
+type model struct {
+	modelSpec
+	sent []delivery
 
 	overdue     bool
 	occurrence  int
@@ -78,8 +78,8 @@ type delayed struct {
 	again      bool
 }
 
-// night reports whether a minute is within quiet hours.
-func night(now int) bool { return now/60%24 >= 20 || now/60%24 < 7 }
+// isNight reports whether a minute is within quiet hours.
+func isNight(now int) bool { return now/60%24 >= 20 || now/60%24 < 7 }
 
 type incident struct {
 	occurrence int
@@ -92,8 +92,8 @@ const (
 	team  = "team"
 )
 
-// look evaluates the item at one minute.
-func (p *plain) look(now int) {
+// evaluate evaluates the item at one minute.
+func (p *model) evaluate(now int) {
 	dueAt := max(p.due, p.snoozed)
 	if p.due == 0 {
 		dueAt = 0
@@ -109,19 +109,19 @@ func (p *plain) look(now int) {
 	case begins:
 		p.occurrence++
 		p.began, p.last, p.fired, p.repeated = now, now, 0, 0
-		p.say(now, "Overdue", p.notify, 0)
-		p.goOn(now, dueAt, true)
+		p.send(now, "Overdue", p.notify, 0)
+		p.escalateAndRepeat(now, dueAt, true)
 	case overdue:
-		p.goOn(now, dueAt, false)
+		p.escalateAndRepeat(now, dueAt, false)
 	case !p.done && p.due != 0 && dueAt == p.due:
 		p.remind(now)
 	}
 	p.acknowledge(now)
-	p.wakeUp(now, dueAt)
+	p.sendDelayed(now, dueAt)
 }
 
-// wakeUp sends the delayed notification once quiet hours end, if it still applies.
-func (p *plain) wakeUp(now, dueAt int) {
+// sendDelayed sends the delayed notification once quiet hours end, if it still applies.
+func (p *model) sendDelayed(now, dueAt int) {
 	w := p.waits
 	if w == nil {
 		return
@@ -130,16 +130,16 @@ func (p *plain) wakeUp(now, dueAt int) {
 		p.waits = nil // The next occurrence notifies again.
 		return
 	}
-	if w.remindsOf != 0 && (p.done || p.due != w.remindsOf || dueAt != p.due || now < p.snoozed || p.holds(now) && !p.overdue) ||
-		w.again && (!p.overdue || w.occurrence != p.occurrence || p.holds(now)) || night(now) {
+	if w.remindsOf != 0 && (p.done || p.due != w.remindsOf || dueAt != p.due || now < p.snoozed || p.isAcked(now) && !p.overdue) ||
+		w.again && (!p.overdue || w.occurrence != p.occurrence || p.isAcked(now)) || isNight(now) {
 		return
 	}
 	p.waits = nil
-	p.said = append(p.said, heard{now, team, fmt.Sprintf("%s:%d", w.what, w.occurrence)})
+	p.sent = append(p.sent, delivery{now, team, fmt.Sprintf("%s:%d", w.what, w.occurrence)})
 }
 
-// taken reports whether the acknowledgement matches the current period.
-func (p *plain) taken(overdue bool) bool {
+// matchesAck reports whether the acknowledgement matches the current period.
+func (p *model) matchesAck(overdue bool) bool {
 	occurrence := p.occurrence
 	if !overdue {
 		occurrence++
@@ -147,8 +147,8 @@ func (p *plain) taken(overdue bool) bool {
 	return !p.done && p.ack.occurrence == occurrence && p.ack.overdue == overdue && (overdue || p.ack.due == p.due)
 }
 
-// answered reports whether the occurrence's last incident was acknowledged and so no longer alerts.
-func (p *plain) answered() bool {
+// isLastIncidentAcked reports whether the occurrence's last incident was acknowledged and so no longer alerts.
+func (p *model) isLastIncidentAcked() bool {
 	last := incident{}
 	for _, in := range p.incidents {
 		if in.occurrence == p.occurrence {
@@ -158,36 +158,36 @@ func (p *plain) answered() bool {
 	return last.acked
 }
 
-func (p *plain) holds(now int) bool {
-	return p.taken(p.overdue) && (p.ack.until == 0 || now < p.ack.until)
+func (p *model) isAcked(now int) bool {
+	return p.matchesAck(p.overdue) && (p.ack.until == 0 || now < p.ack.until)
 }
 
-func (p *plain) goOn(now, dueAt int, somebodyHears bool) {
-	if p.holds(now) {
+func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
+	if p.isAcked(now) {
 		return
 	}
 	for p.fired < len(p.steps) && now >= dueAt+p.steps[p.fired].after {
 		p.fired++
-		p.last, somebodyHears = now, true
-		p.say(now, fmt.Sprintf("Escalated-%d", p.fired), p.steps[p.fired-1].notify, 0)
+		p.last, hasFired = now, true
+		p.send(now, fmt.Sprintf("Escalated-%d", p.fired), p.steps[p.fired-1].notify, 0)
 	}
-	if p.every == 0 || somebodyHears || (now-dueAt)/p.every == (p.last-dueAt)/p.every {
+	if p.every == 0 || hasFired || (now-dueAt)/p.every == (p.last-dueAt)/p.every {
 		return
 	}
 	to := p.notify
 	if p.fired > 0 {
 		to = p.steps[p.fired-1].notify
 	}
-	to = slices.DeleteFunc(slices.Clone(to), func(name string) bool { return name == pager && !p.answered() })
+	to = slices.DeleteFunc(slices.Clone(to), func(name string) bool { return name == pager && !p.isLastIncidentAcked() })
 	if len(to) > 0 {
 		p.repeated++
 		p.last = now
-		p.say(now, fmt.Sprintf("Repeated-%d", p.repeated), to, 0)
+		p.send(now, fmt.Sprintf("Repeated-%d", p.repeated), to, 0)
 	}
 }
 
 // arm skips the reminders that are in the past when the due time moves.
-func (p *plain) arm(now int) {
+func (p *model) arm(now int) {
 	if p.remindedOf != p.due {
 		if p.everStarted {
 			p.armed = now
@@ -196,21 +196,21 @@ func (p *plain) arm(now int) {
 	}
 }
 
-func (p *plain) remind(now int) {
+func (p *model) remind(now int) {
 	nearest := 0
 	for _, before := range p.reminders {
 		if at := p.due - before; at <= now && at > p.armed && (nearest == 0 || before < nearest) {
 			nearest = before
 		}
 	}
-	if now < p.snoozed || nearest == 0 || p.holds(now) || p.reminded[p.due] != 0 && p.reminded[p.due] <= nearest {
+	if now < p.snoozed || nearest == 0 || p.isAcked(now) || p.reminded[p.due] != 0 && p.reminded[p.due] <= nearest {
 		return
 	}
 	p.reminded[p.due] = nearest
-	p.say(now, fmt.Sprintf("Reminder-%d", nearest), p.notify, p.due)
+	p.send(now, fmt.Sprintf("Reminder-%d", nearest), p.notify, p.due)
 }
 
-func (p *plain) say(now int, what string, to []string, remindsOf int) {
+func (p *model) send(now int, what string, to []string, remindsOf int) {
 	occurrence := p.occurrence
 	if remindsOf != 0 {
 		occurrence++
@@ -218,12 +218,12 @@ func (p *plain) say(now int, what string, to []string, remindsOf int) {
 	for _, name := range to {
 		if name == team {
 			p.waits = nil
-			if p.quiet && night(now) {
+			if p.quiet && isNight(now) {
 				p.waits = &delayed{what: what, occurrence: occurrence, remindsOf: remindsOf, again: strings.HasPrefix(what, "Repeated")}
 				continue
 			}
 		}
-		p.said = append(p.said, heard{now, name, fmt.Sprintf("%s:%d", what, occurrence)})
+		p.sent = append(p.sent, delivery{now, name, fmt.Sprintf("%s:%d", what, occurrence)})
 		if name == pager {
 			p.incidents = append(p.incidents, incident{occurrence: occurrence, due: remindsOf})
 		}
@@ -231,7 +231,7 @@ func (p *plain) say(now int, what string, to []string, remindsOf int) {
 }
 
 // clear resolves the incidents that no longer apply.
-func (p *plain) clear(now int, overdue, begins bool, dueAt int) {
+func (p *model) clear(now int, overdue, begins bool, dueAt int) {
 	var open []incident
 	for _, in := range p.incidents {
 		current := in.occurrence == p.occurrence && overdue && !begins
@@ -241,21 +241,21 @@ func (p *plain) clear(now int, overdue, begins bool, dueAt int) {
 			continue
 		}
 		p.cleared[in.occurrence]++
-		p.said = append(p.said, heard{now, pager, fmt.Sprintf("Cleared-%d:%d", p.cleared[in.occurrence], in.occurrence)})
+		p.sent = append(p.sent, delivery{now, pager, fmt.Sprintf("Cleared-%d:%d", p.cleared[in.occurrence], in.occurrence)})
 	}
 	p.incidents = open
 }
 
 // acknowledge acknowledges the open incidents while the item is acknowledged.
-func (p *plain) acknowledge(now int) {
-	if !p.holds(now) {
+func (p *model) acknowledge(now int) {
+	if !p.isAcked(now) {
 		return
 	}
 	for i := range p.incidents {
 		if in := &p.incidents[i]; !in.acked {
 			in.acked = true
 			p.acked[in.occurrence]++
-			p.said = append(p.said, heard{now, pager, fmt.Sprintf("Acknowledged-%d:%d", p.acked[in.occurrence], in.occurrence)})
+			p.sent = append(p.sent, delivery{now, pager, fmt.Sprintf("Acknowledged-%d:%d", p.acked[in.occurrence], in.occurrence)})
 		}
 	}
 }

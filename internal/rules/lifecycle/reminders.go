@@ -54,18 +54,18 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 // reminder is due, or zero if there is none.
 func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration, next time.Time) {
 	for i := range item.Spec.Reminders {
-		length, err := period.Of(item.Spec.Reminders[i].Before)
+		leadTime, err := period.Of(item.Spec.Reminders[i].Before)
 		if err != nil {
 			continue // Validation rejects such a period.
 		}
-		switch at := d.ReminderDueTime.Add(-length); {
+		switch at := d.ReminderDueTime.Add(-leadTime); {
 		case now.Before(at):
 			if next.IsZero() || at.Before(next) {
 				next = at
 			}
 		case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):
-		case reminder == nil || length < before:
-			reminder, before = &item.Spec.Reminders[i], length
+		case reminder == nil || leadTime < before:
+			reminder, before = &item.Spec.Reminders[i], leadTime
 		}
 	}
 	return reminder, before, next
@@ -74,7 +74,7 @@ func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (remin
 // wasReminded reports whether a reminder for the same due time is recorded with this lead time or a shorter one.
 func wasReminded(item *v1alpha1.WorkItem, d *Decision, before time.Duration) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		length, due, ok := intent.ParseReminder(&in)
-		return ok && due.Unix() == d.ReminderDueTime.Unix() && length <= before
+		leadTime, due, ok := intent.ParseReminder(&in)
+		return ok && due.Unix() == d.ReminderDueTime.Unix() && leadTime <= before
 	})
 }

@@ -60,11 +60,11 @@ type Plan struct {
 // write (I10).
 func NextStatus(f Facts, d Decision) Plan {
 	current := &f.Item.Status
-	if plain := buildStatus(f, d, false); !equality.Semantic.DeepEqual(plain, *current) {
+	if unsynced := buildStatus(f, d, false); !equality.Semantic.DeepEqual(unsynced, *current) {
 		return Plan{Status: buildStatus(f, d, true), Write: true}
 	}
-	at, ends := findReportTime(f)
-	if !ends {
+	at, hasResults := findReportTime(f)
+	if !hasResults {
 		return Plan{Status: *current}
 	}
 	if f.Now.Before(at) {
@@ -75,27 +75,27 @@ func NextStatus(f Facts, d Decision) Plan {
 
 // findReportTime reports whether any notification results are missing from the status, and the deadline for writing
 // them. The deadline is now if no notification is pending, because there is nothing left to batch.
-func findReportTime(f Facts) (at time.Time, ends bool) {
-	open := false
+func findReportTime(f Facts) (at time.Time, hasResults bool) {
+	hasPending := false
 	for i := range f.Item.Status.Notifications {
 		in := &f.Item.Status.Notifications[i]
 		ob := f.Outboxes[in.OutboxName]
 		phase := PhaseOf(in, ob)
 		if IsPending(phase) {
-			open = true
+			hasPending = true
 		}
 		if phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob) || (IsPending(phase) && IsPending(in.Phase)) {
 			continue
 		}
-		if due := reportDeadline(ob, f.Now); !ends || due.Before(at) {
+		if due := reportDeadline(ob, f.Now); !hasResults || due.Before(at) {
 			at = due
 		}
-		ends = true
+		hasResults = true
 	}
-	if ends && !open {
+	if hasResults && !hasPending {
 		return f.Now, true
 	}
-	return at, ends
+	return at, hasResults
 }
 
 // reportDeadline returns the latest time to report the result of one outbox. finishedTime is truncated to seconds, so
@@ -133,7 +133,7 @@ func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 
 // buildStatus returns the status that follows from a decision. If syncOutboxes is true, it also updates the intents
 // from their outboxes and prunes them.
-func buildStatus(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
+func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus {
 	st := *f.Item.Status.DeepCopy()
 	st.ObservedGeneration = f.Item.Generation
 	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
@@ -148,7 +148,7 @@ func buildStatus(f Facts, d Decision, fold bool) v1alpha1.WorkItemStatus {
 			st.OccurrenceTime = st.TransitionTime
 		}
 	}
-	st.Notifications = buildIntents(f, d, fold)
+	st.Notifications = buildIntents(f, d, syncOutboxes)
 	setConditions(&st, f, d.IsAcknowledged)
 	return st
 }
@@ -166,10 +166,10 @@ func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
 
 // buildIntents returns the existing intents plus those of the transitions that fire now. A transition and its intents
 // are therefore committed in one write (I2).
-func buildIntents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
+func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	var out []v1alpha1.Intent
 	for _, in := range f.Item.Status.Notifications {
-		if fold {
+		if syncOutboxes {
 			syncWithOutbox(&in, f.Outboxes[in.OutboxName])
 			if intent.IsGivenUp(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, &in, f.Outboxes[in.OutboxName]) {
 				in.Reason = v1alpha1.ReasonGivenUp
@@ -181,7 +181,7 @@ func buildIntents(f Facts, d Decision, fold bool) []v1alpha1.Intent {
 	out = appendFired(f, d, out)
 	markReplaced(out)
 	out = reconcileFollowUps(f, d, out)
-	if fold {
+	if syncOutboxes {
 		out = prune(f, d, out)
 	}
 	return out
@@ -245,9 +245,9 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	if phase == in.Phase {
 		return
 	}
-	withdrawn := IsPending(in.Phase) && IsPending(phase)
+	staysPending := IsPending(in.Phase) && IsPending(phase)
 	in.Phase = phase
-	if withdrawn {
+	if staysPending {
 		return
 	}
 	in.Reason = ""

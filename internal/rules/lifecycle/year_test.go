@@ -33,7 +33,7 @@ const year = 365 * 1440
 
 // Random items are simulated for a year, with random user actions and operator outages. The notifications must match
 // those of the reference model exactly.
-func TestYear(t *testing.T) {
+func TestYearMatchesReferenceModel(t *testing.T) {
 	t.Parallel()
 	first := *yearSeed
 	if first == 0 {
@@ -42,7 +42,7 @@ func TestYear(t *testing.T) {
 	messages := 0
 	for i := range *yearItems {
 		seed := first + uint64(i)
-		want, got, story := live(t, rand.New(rand.NewPCG(seed, 0)))
+		want, got, story := simulateYear(t, rand.New(rand.NewPCG(seed, 0)))
 		messages += len(want)
 		if diff := cmp.Diff(lines(want), lines(got)); diff != "" {
 			t.Fatalf("item with -year.seed=%d -year.items=1 (-want +got):\n%s\nwhat people wanted:\n%s", seed, diff, strings.Join(story, "\n"))
@@ -54,52 +54,52 @@ func TestYear(t *testing.T) {
 	}
 }
 
-func lines(said []heard) []string {
+func lines(delivered []delivery) []string {
 	var out []string
-	for _, m := range said {
+	for _, m := range delivered {
 		out = append(out, m.String())
 	}
 	slices.Sort(out)
 	return out
 }
 
-// live simulates one item with both the rules and the reference model.
-func live(t *testing.T, rnd *rand.Rand) (want, got []heard, story []string) {
+// simulateYear simulates one item with both the rules and the reference model.
+func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, story []string) {
 	t.Helper()
-	p := &plain{wish: draw(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
+	p := &model{modelSpec: randomSpec(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
 	usual := p.due
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Obj(), "team", "boss", pager)
-	w.hears = lifecycle.Providers{pager: pagerCapabilities}
+	w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
 	if p.quiet {
-		w.spec(team).Spec.Quiet = wrappers.MakeProvider(team, "ops").With(wrappers.Quiet("20:00", "07:00")).Obj().Spec.Quiet
+		w.provider(team).Spec.Quiet = wrappers.MakeProvider(team, "ops").With(wrappers.Quiet("20:00", "07:00")).Obj().Spec.Quiet
 	}
 	w.item.UID = "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10"
-	answers := answersOf(rnd)
-	awayFrom, awayUntil := -1, -1
+	actionTimes := randomActionTimes(rnd)
+	downFrom, downUntil := -1, -1
 	if rnd.IntN(3) == 0 {
-		awayFrom = rnd.IntN(year)
-		awayUntil = awayFrom + rnd.IntN(40*1440)
+		downFrom = rnd.IntN(year)
+		downUntil = downFrom + rnd.IntN(40*1440)
 	}
 	wake := 0
 	for now := range year {
-		answered := len(answers) > 0 && answers[0] == now
-		if answered {
-			answers = answers[1:]
-			answer(rnd, p, now, usual)
+		hasActed := len(actionTimes) > 0 && actionTimes[0] == now
+		if hasActed {
+			actionTimes = actionTimes[1:]
+			applyRandomAction(rnd, p, now, usual)
 		}
-		if now == 0 || answered {
-			specify(w.item, &p.wish)
-			story = append(story, heard{minute: now, what: fmt.Sprintf("%+v", p.wish)}.String())
+		if now == 0 || hasActed {
+			applySpec(w.item, &p.modelSpec)
+			story = append(story, delivery{minute: now, what: fmt.Sprintf("%+v", p.modelSpec)}.String())
 			wake = now
 		}
-		if now >= awayFrom && now < awayUntil {
+		if now >= downFrom && now < downUntil {
 			continue
 		}
-		p.look(now)
-		if wake >= 0 && now >= wake || now == awayUntil {
+		p.evaluate(now)
+		if wake >= 0 && now >= wake || now == downUntil {
 			w.now = minute(now)
-			said, next := w.work(t)
-			for _, m := range said {
+			delivered, next := w.runUntilIdle(t)
+			for _, m := range delivered {
 				m.minute = now
 				got = append(got, m)
 			}
@@ -110,21 +110,21 @@ func live(t *testing.T, rnd *rand.Rand) (want, got []heard, story []string) {
 			}
 		}
 	}
-	return p.said, got, append(story, fmt.Sprintf("the operator was away from day %d to day %d", awayFrom/1440, awayUntil/1440))
+	return p.sent, got, append(story, fmt.Sprintf("the operator was away from day %d to day %d", downFrom/1440, downUntil/1440))
 }
 
 func minute(n int) time.Time {
 	return time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(n) * time.Minute)
 }
 
-// draw returns a random spec.
-func draw(rnd *rand.Rand) wish {
+// randomSpec returns a random spec.
+func randomSpec(rnd *rand.Rand) modelSpec {
 	some := func() []string {
 		all := []string{"team", "boss", pager}
 		rnd.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 		return all[:1+rnd.IntN(2)]
 	}
-	w := wish{notify: some(), due: 1 + rnd.IntN(year), every: []int{0, 0, 1440, 240, 7 * 1440}[rnd.IntN(5)]}
+	w := modelSpec{notify: some(), due: 1 + rnd.IntN(year), every: []int{0, 0, 1440, 240, 7 * 1440}[rnd.IntN(5)]}
 	for _, before := range []int{30 * 1440, 7 * 1440, 1440, 36 * 60, 5} {
 		if rnd.IntN(2) == 0 {
 			w.reminders = append(w.reminders, before)
@@ -142,8 +142,8 @@ func draw(rnd *rand.Rand) wish {
 	return w
 }
 
-// answersOf returns random minutes at which a user acts.
-func answersOf(rnd *rand.Rand) []int {
+// randomActionTimes returns random minutes at which a user acts.
+func randomActionTimes(rnd *rand.Rand) []int {
 	var at []int
 	for range rnd.IntN(12) {
 		at = append(at, 1+rnd.IntN(year-1))
@@ -152,8 +152,8 @@ func answersOf(rnd *rand.Rand) []int {
 	return slices.Compact(at)
 }
 
-// answer applies a random user action. usual is a due time that the item may return to.
-func answer(rnd *rand.Rand, p *plain, now, usual int) {
+// applyRandomAction applies a random user action. usual is a due time that the item may return to.
+func applyRandomAction(rnd *rand.Rand, p *model, now, usual int) {
 	switch rnd.IntN(9) {
 	case 0:
 		p.done = true
@@ -178,10 +178,10 @@ func answer(rnd *rand.Rand, p *plain, now, usual int) {
 	}
 }
 
-// specify copies the model's spec into an item.
-func specify(item *v1alpha1.WorkItem, w *wish) {
+// applySpec copies the model's spec into an item.
+func applySpec(item *v1alpha1.WorkItem, w *modelSpec) {
 	item.Generation++
-	item.Spec = v1alpha1.WorkItemSpec{Title: "Renew", Notify: told(w.notify...), State: v1alpha1.StateActive}
+	item.Spec = v1alpha1.WorkItemSpec{Title: "Renew", Notify: targets(w.notify...), State: v1alpha1.StateActive}
 	at := func(n int) *metav1.Time {
 		if n == 0 {
 			return nil
@@ -200,7 +200,7 @@ func specify(item *v1alpha1.WorkItem, w *wish) {
 	}
 	for _, s := range w.steps {
 		item.Spec.Escalations = append(item.Spec.Escalations, v1alpha1.EscalationStep{
-			After: metav1.Duration{Duration: time.Duration(s.after) * time.Minute}, Notify: told(s.notify...),
+			After: metav1.Duration{Duration: time.Duration(s.after) * time.Minute}, Notify: targets(s.notify...),
 		})
 	}
 	if a := w.ack; a.occurrence > 0 {
@@ -212,14 +212,14 @@ func specify(item *v1alpha1.WorkItem, w *wish) {
 	}
 }
 
-// work reconciles and delivers until nothing is left to do. It returns the notifications sent and the next time at
+// runUntilIdle reconciles and delivers until nothing is left to do. It returns the notifications sent and the next time at
 // which there is work, or zero.
-func (w *world) work(t *testing.T) (said []heard, next time.Time) {
+func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time) {
 	t.Helper()
 	before := w.item
 	for range 20 {
 		before = w.item
-		w.pass(t)
+		w.reconcile(t)
 		busy := w.item != before
 		next = w.decide().NextCheck
 		for _, in := range w.item.Status.Notifications {
@@ -227,18 +227,18 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 			if ob == nil || apiutil.IsFinished(&ob.Status) {
 				continue
 			}
-			f := outbox.Facts{Outbox: ob, Item: w.item, IsItemLive: true, Provider: w.spec(in.ProviderName), Now: w.now}
-			f.Quiet = outbox.QuietHours(w.item, f.Provider, w.spec)
+			f := outbox.Facts{Outbox: ob, Item: w.item, IsItemLive: true, Provider: w.provider(in.ProviderName), Now: w.now}
+			f.Quiet = outbox.QuietHours(w.item, f.Provider, w.provider)
 			d := outbox.Decide(f)
 			switch d.Action {
 			case outbox.Attempt:
-				if w.away {
+				if w.isDown {
 					continue
 				}
-				w.end(in.OutboxName, v1alpha1.OutboxSent)
+				w.finish(in.OutboxName, v1alpha1.OutboxSent)
 				w.outboxes[in.OutboxName].Status.Attempts = 1
-				w.ring(&in)
-				said = append(said, heard{provider: in.ProviderName, what: what(&in)})
+				w.applyToPager(&in)
+				delivered = append(delivered, delivery{provider: in.ProviderName, what: describeIntent(&in)})
 				busy = true
 			case outbox.Finish:
 				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
@@ -257,7 +257,7 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 		}
 		w.dispatch()
 		if !busy && !w.reportAt.After(w.now) {
-			return said, next
+			return delivered, next
 		}
 		if !busy {
 			w.now = w.reportAt // Within the same minute.
@@ -267,19 +267,19 @@ func (w *world) work(t *testing.T) (said []heard, next time.Time) {
 	return nil, next
 }
 
-// spec returns the provider with this name. One that opens incidents also gets Cleared notifications.
-func (w *world) spec(name string) *v1alpha1.NotificationProvider {
+// provider returns the provider with this name. One that opens incidents also gets Cleared notifications.
+func (w *world) provider(name string) *v1alpha1.NotificationProvider {
 	if w.specs[name] == nil {
 		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
-		if w.hears[name] == pagerCapabilities {
+		if w.capabilities[name] == pagerCapabilities {
 			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
 		}
 	}
 	return w.specs[name]
 }
 
-// what returns the transition and detail in an intent's key, without the due time of a reminder.
-func what(in *v1alpha1.Intent) string {
+// describeIntent returns the transition and detail in an intent's key, without the due time of a reminder.
+func describeIntent(in *v1alpha1.Intent) string {
 	if before, _, ok := intent.ParseReminder(in); ok {
 		return fmt.Sprintf("Reminder-%d:%d", before/time.Minute, in.Occurrence)
 	}

@@ -100,8 +100,8 @@ func Decide(f Facts) Decision {
 	case apiutil.IsFinished(&f.Outbox.Status):
 		return decideCollection(f)
 	}
-	for _, question := range []func(Facts) (Decision, bool){checkIntent, checkSuppression, checkProvider, checkDeadline, checkQuietHours, checkBackoff} {
-		if d, answered := question(f); answered {
+	for _, check := range []func(Facts) (Decision, bool){checkIntent, checkSuppression, checkProvider, checkDeadline, checkQuietHours, checkBackoff} {
+		if d, isDecided := check(f); isDecided {
 			return d
 		}
 	}

@@ -380,7 +380,7 @@ func TestI5_Finished(t *testing.T) {
 	}
 }
 
-func TestPauses(t *testing.T) {
+func TestPauseAfterResult(t *testing.T) {
 	t.Parallel()
 	provider := hook().Generation(3).Obj()
 	at := func(d time.Duration) *metav1.Time { return stampOf(noon.Add(d)) }
@@ -487,7 +487,7 @@ func TestClearsPause(t *testing.T) {
 
 // A user may replay a held reminder, but not after the due time has moved and its Cleared was sent, because its
 // incident would stay open.
-func TestReplay_OpensNoIncidentThatNobodyResolves(t *testing.T) {
+func TestReplay_LeavesNoIncidentOpen(t *testing.T) {
 	t.Parallel()
 	due := noon.Add(time.Hour)
 	item := wrappers.MakeWorkItem("renew", "ops").Due(due).Notify("pager").Phase(v1alpha1.PhaseOpen).Obj()

@@ -41,13 +41,13 @@ func ReadDecision(ob *v1alpha1.NotificationOutbox) ManualDecision {
 		By:     apiutil.Truncate(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionBy]), 253),
 	}
 	if a.By == "" {
-		a.By = annotator(ob)
+		a.By = findDecisionManager(ob)
 	}
 	return a
 }
 
-// annotator returns the field manager that set the decision annotation.
-func annotator(ob *v1alpha1.NotificationOutbox) string {
+// findDecisionManager returns the field manager that set the decision annotation.
+func findDecisionManager(ob *v1alpha1.NotificationOutbox) string {
 	for _, m := range ob.ManagedFields {
 		if m.FieldsV1 != nil && strings.Contains(m.FieldsV1.String(), `"f:`+v1alpha1.AnnotationDecision+`"`) {
 			return m.Manager
@@ -58,19 +58,19 @@ func annotator(ob *v1alpha1.NotificationOutbox) string {
 
 // ValidateDecision checks a manual decision against the state of the outbox. For an invalid one, why is the message for
 // the user.
-func ValidateDecision(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (verdict DecisionValidity, why string) {
+func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested ManualDecision) (validity DecisionValidity, why string) {
 	phase := ob.Status.Phase
-	if asked.Reason == "" {
+	if requested.Reason == "" {
 		return DecisionInvalid, "the annotation " + v1alpha1.AnnotationDecisionReason + " must say why"
 	}
-	switch asked.Action {
+	switch requested.Action {
 	case v1alpha1.DecisionReplay:
-		return validateReplay(ob, asked)
+		return validateReplay(ob, requested)
 	case v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon:
 		if phase != v1alpha1.OutboxSent && phase != v1alpha1.OutboxSuperseded {
 			return DecisionValid, ""
 		}
-		if isApplied(ob, asked) {
+		if isApplied(ob, requested) {
 			return DecisionApplied, ""
 		}
 		return DecisionInvalid, "the outbox is " + string(phase) + ", which is final"
@@ -79,12 +79,12 @@ func ValidateDecision(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (ve
 }
 
 // validateReplay validates a Replay, which resends a finished notification or skips the backoff of a pending one.
-func validateReplay(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (verdict DecisionValidity, why string) {
+func validateReplay(ob *v1alpha1.NotificationOutbox, requested ManualDecision) (validity DecisionValidity, why string) {
 	st := &ob.Status
 	switch {
 	case st.Phase == v1alpha1.OutboxHeld, st.Phase == v1alpha1.OutboxDeadLettered:
 		return DecisionValid, ""
-	case isApplied(ob, asked) && (apiutil.IsFinished(st) || st.NextAttemptTime.Equal(st.Decision.Time)):
+	case isApplied(ob, requested) && (apiutil.IsFinished(st) || st.NextAttemptTime.Equal(st.Decision.Time)):
 		return DecisionApplied, "" // The outbox has finished since, or has not been attempted yet.
 	case !apiutil.IsFinished(st) && (hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady):
 		return DecisionValid, ""
@@ -95,22 +95,22 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, asked ManualDecision) (verd
 // NeedsClaim reports whether the dispatcher must hold the claim to apply a manual decision. A decision that finishes
 // the outbox must not race with an attempt in flight. One that only makes the next attempt due needs no claim, because
 // that attempt acquires it.
-func NeedsClaim(ob *v1alpha1.NotificationOutbox, asked ManualDecision) bool {
+func NeedsClaim(ob *v1alpha1.NotificationOutbox, requested ManualDecision) bool {
 	last := ob.Status.LastAttempt
-	return !apiutil.IsFinished(&ob.Status) && (asked.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
+	return !apiutil.IsFinished(&ob.Status) && (requested.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
 }
 
-func isApplied(ob *v1alpha1.NotificationOutbox, asked ManualDecision) bool {
+func isApplied(ob *v1alpha1.NotificationOutbox, requested ManualDecision) bool {
 	d := ob.Status.Decision
-	return d != nil && d.Action == asked.Action && d.Reason == asked.Reason
+	return d != nil && d.Action == requested.Action && d.Reason == requested.Reason
 }
 
 // RecordDecision returns the status after applying a manual decision.
-func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, asked ManualDecision, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, requested ManualDecision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
-	st.Decision = &v1alpha1.Decision{Action: asked.Action, Reason: asked.Reason, By: asked.By, Time: apiutil.Timestamp(now)}
-	words := "by " + asked.By + ": " + asked.Reason
-	switch asked.Action {
+	st.Decision = &v1alpha1.Decision{Action: requested.Action, Reason: requested.Reason, By: requested.By, Time: apiutil.Timestamp(now)}
+	message := "by " + requested.By + ": " + requested.Reason
+	switch requested.Action {
 	case v1alpha1.DecisionReplay:
 		st.Phase = v1alpha1.OutboxPending
 		// nextAttemptTime distinguishes a replay from a lost attempt, which onAmbiguous: Hold would hold again.
@@ -118,14 +118,14 @@ func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notifica
 		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
 		requeueRejectedRecipients(&st)
 		st.Guarantee = GuaranteeNow(&st, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonReplayed, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonReplayed, message, ob.Generation, now)
 	case v1alpha1.DecisionMarkSent:
 		finish(&st, v1alpha1.OutboxSent, provider, now)
 		st.SentTime = apiutil.Timestamp(now)
-		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonMarkedSent, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonMarkedSent, message, ob.Generation, now)
 	case v1alpha1.DecisionAbandon:
 		finish(&st, v1alpha1.OutboxSuperseded, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAbandoned, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAbandoned, message, ob.Generation, now)
 	}
 	return st
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestAskedOf(t *testing.T) {
+func TestReadDecision(t *testing.T) {
 	t.Parallel()
 	managed := wrappers.MakeOutbox("o", "ops").Decision("Replay", "why", "").Obj()
 	managed.ManagedFields = []metav1.ManagedFieldsEntry{
@@ -50,7 +50,7 @@ func TestAskedOf(t *testing.T) {
 	}
 }
 
-func TestJudge(t *testing.T) {
+func TestValidateDecision(t *testing.T) {
 	t.Parallel()
 	phases := []v1alpha1.OutboxPhase{"", v1alpha1.OutboxPending, v1alpha1.OutboxSent, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld, v1alpha1.OutboxSuperseded}
 	const y, n = outbox.DecisionValid, outbox.DecisionInvalid
@@ -119,7 +119,7 @@ func TestAReplayEndsABackoff(t *testing.T) {
 }
 
 // A replay probes a paused provider once; a later pause applies again. It never overrides Retry-After.
-func TestAReplayTriesAParkedProvider(t *testing.T) {
+func TestReplayProbesPausedProvider(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)
@@ -234,7 +234,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	}
 }
 
-func TestDecidedEnds(t *testing.T) {
+func TestManualDecisionFinishesOutbox(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	lost := &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}

@@ -75,7 +75,7 @@ func TestI3_NameAndKeyAreDerived(t *testing.T) {
 }
 
 // Each repeat, and each combination of a reminder's lead time and due time, has its own identity.
-func TestI3_WhatComesSeveralTimesHasAKeyEachTime(t *testing.T) {
+func TestI3_RemindersAndRepeatsHaveDistinctKeys(t *testing.T) {
 	t.Parallel()
 	due := time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)
 	keys, names := map[string]bool{}, map[string]bool{}
@@ -170,7 +170,7 @@ func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha
 func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
 // I3: an object with an outbox's name is accepted only if the operator could have created it.
-func TestI3_Genuine(t *testing.T) {
+func TestI3_MatchesIntent(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		change func(*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox)
@@ -232,7 +232,7 @@ func TestI3_Genuine(t *testing.T) {
 }
 
 // The name is set by the client, and all fields that validation requires are present.
-func TestDesiredHasAFixedName(t *testing.T) {
+func TestNewOutboxHasFixedName(t *testing.T) {
 	t.Parallel()
 	item, in, ob := pair(hook().Obj())
 	if ob.GenerateName != "" || ob.Name != in.OutboxName || ob.Namespace != item.Namespace {

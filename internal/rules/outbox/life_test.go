@@ -20,8 +20,8 @@ import (
 // claimTime is the duration of a claim in the simulation.
 const claimTime = time.Minute
 
-// call is a request in flight.
-type call struct {
+// request is a request in flight.
+type request struct {
 	start   outbox.RunningAttempt
 	version int
 	ends    time.Time
@@ -41,7 +41,7 @@ type life struct {
 	acquired time.Time
 	ends     time.Time
 
-	inFlight map[string]*call
+	inFlight map[string]*request
 	process  int
 	// calls counts all requests, and first is the time of the first. unclear is true if the last one may have been
 	// accepted and there has been no replay since.
@@ -116,15 +116,15 @@ func (l *life) reconcile(t *rapid.T, self string) {
 		l.write(t, outbox.RecordBlocked(l.outbox, l.provider, d, l.now))
 	case outbox.Finish:
 		if lost, _, ok := l.acquire(self); ok {
-			l.endOrNot(t, lost)
+			l.finishIfStillDue(t, lost)
 		}
 	case outbox.Attempt:
 		l.attempt(t, self)
 	}
 }
 
-// endOrNot decides again under the claim, and finishes the outbox if the decision stands.
-func (l *life) endOrNot(t *rapid.T, lost *outbox.LostAttempt) {
+// finishIfStillDue decides again under the claim, and finishes the outbox if the decision stands.
+func (l *life) finishIfStillDue(t *rapid.T, lost *outbox.LostAttempt) {
 	judged := l.outbox.DeepCopy()
 	judged.Status = outbox.RecordLostAttempt(l.outbox, lost)
 	if d := l.decide(judged); d.Action == outbox.Finish {
@@ -170,12 +170,12 @@ func (l *life) attempt(t *rapid.T, self string) {
 			t.Fatalf("I5: %s calls while %s holds the claim", self, other)
 		}
 	}
-	l.inFlight[self] = &call{start: start, version: l.version, ends: l.ends, base: l.outbox}
+	l.inFlight[self] = &request{start: start, version: l.version, ends: l.ends, base: l.outbox}
 	l.unclear = true // Until its outcome is known.
 }
 
-// answer records the outcome of a request, unless another process has taken over.
-func (l *life) answer(t *rapid.T, self string, res outcome.Result) {
+// recordResponse records the outcome of a request, unless another process has taken over.
+func (l *life) recordResponse(t *rapid.T, self string, res outcome.Result) {
 	c := l.inFlight[self]
 	delete(l.inFlight, self)
 	if c.version != l.version {
@@ -197,7 +197,7 @@ func (l *life) answer(t *rapid.T, self string, res outcome.Result) {
 	l.unclear = res.Class == outcome.Ambiguous
 }
 
-func TestLifeOfAnOutbox(t *testing.T) {
+func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 	t.Parallel()
 	answers := []outcome.Result{
 		httpcall.FromStatus(204), httpcall.FromStatus(400), httpcall.FromStatus(422), httpcall.FromStatus(401),
@@ -209,7 +209,7 @@ func TestLifeOfAnOutbox(t *testing.T) {
 		if rapid.Bool().Draw(t, "hold") {
 			provider.OnAmbiguous(v1alpha1.AmbiguousHold)
 		}
-		l := &life{now: noon, provider: provider.Obj(), inFlight: map[string]*call{}}
+		l := &life{now: noon, provider: provider.Obj(), inFlight: map[string]*request{}}
 		l.item, _, l.outbox = pair(l.provider)
 		someone := func(t *rapid.T) string { return l.self(rapid.IntRange(0, 2).Draw(t, "process")) }
 		running := func(t *rapid.T) string {
@@ -229,7 +229,7 @@ func TestLifeOfAnOutbox(t *testing.T) {
 		t.Repeat(map[string]func(*rapid.T){
 			"reconcile": func(t *rapid.T) { l.reconcile(t, someone(t)) },
 			"again":     func(t *rapid.T) { l.reconcile(t, someone(t)) },
-			"answer":    func(t *rapid.T) { l.answer(t, running(t), rapid.SampledFrom(answers).Draw(t, "answer")) },
+			"answer":    func(t *rapid.T) { l.recordResponse(t, running(t), rapid.SampledFrom(answers).Draw(t, "answer")) },
 			"moments": func(t *rapid.T) {
 				l.now = l.now.Add(time.Duration(rapid.IntRange(1, 90_000).Draw(t, "ms")) * time.Millisecond)
 			},

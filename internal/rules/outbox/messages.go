@@ -11,9 +11,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// endAdvice returns the remedy to append to the message of a permanent rejection, or "" if the response is clear
+// rejectionAdvice returns the remedy to append to the message of a permanent rejection, or "" if the response is clear
 // enough.
-func endAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
+func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
 	if res.Reason != outcome.ReasonRefused {
 		return ""
 	}
@@ -25,8 +25,8 @@ func endAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
 		shorter + `run "` + apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again, and everybody is notified again`
 }
 
-// slowAdvice returns the remedy to append to the message of a timeout.
-func slowAdvice(provider *v1alpha1.NotificationProvider) string {
+// timeoutAdvice returns the remedy to append to the message of a timeout.
+func timeoutAdvice(provider *v1alpha1.NotificationProvider) string {
 	field, _ := provider.Spec.AnswerTimeout()
 	return "; if the receiver needs more time, set a longer " + field + ", or have it answer before it does its work"
 }

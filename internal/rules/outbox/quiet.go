@@ -71,9 +71,9 @@ func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 		case v1alpha1.NotificationSent, v1alpha1.NotificationHeld:
 			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
-			if lacks := f.IsOutboxMissing != nil && f.IsOutboxMissing(in.OutboxName); lacks && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
+			if isMissing := f.IsOutboxMissing != nil && f.IsOutboxMissing(in.OutboxName); isMissing && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
 				continue // Its creation is blocked, possibly for a long time.
-			} else if lacks {
+			} else if isMissing {
 				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
 			}
 			if !intent.IsSuppressed(f.Item, &in) && !findSendTime(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
@@ -121,7 +121,7 @@ func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends b
 
 // step is one step of an occurrence: spec.notify, then each of spec.escalations. committed is when it fired, and
 // notified is when the first of its providers may be notified.
-type step struct{ began, told time.Time }
+type step struct{ committed, notified time.Time }
 
 // findSendTime returns when a notification to the outbox's provider may be sent, given when it was committed.
 //
@@ -130,33 +130,33 @@ type step struct{ began, told time.Time }
 // of them at once.
 func findSendTime(f Facts, committed time.Time) time.Time {
 	var (
-		before, now   step
-		level         int32
-		own, ownQuiet time.Time
+		previous, current step
+		level             int32
+		own, ownQuiet     time.Time
 	)
 	for _, in := range stepsOf(f.Item, f.Outbox.Spec.Occurrence) {
 		if in.EscalationLevel != level {
-			if !now.told.IsZero() {
-				before = now
+			if !current.notified.IsZero() {
+				previous = current
 			}
-			now, level = step{}, in.EscalationLevel
+			current, level = step{}, in.EscalationLevel
 		}
 		began, hours := in.TransitionTime.Time, f.Quiet[in.ProviderName]
 		quietEnd, ends := findQuietEnd(hours, began)
-		told := quietEnd
-		if ends && hours != nil && !before.told.IsZero() {
-			told, ends = findQuietEnd(hours, datetime.Later(told, before.told.Add(began.Sub(before.began))))
+		notified := quietEnd
+		if ends && hours != nil && !previous.notified.IsZero() {
+			notified, ends = findQuietEnd(hours, datetime.Later(notified, previous.notified.Add(began.Sub(previous.committed))))
 		}
 		if !ends {
 			continue // This provider is never notified, so it delays no later step.
 		}
 		if in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed) && (!quietEnd.After(began) || !quietEnd.Equal(ownQuiet)) {
-			own, ownQuiet = told, quietEnd
+			own, ownQuiet = notified, quietEnd
 		}
-		if now.told.IsZero() {
-			now = step{began, told}
+		if current.notified.IsZero() {
+			current = step{began, notified}
 		}
-		now = step{apiutil.Earlier(now.began, began), apiutil.Earlier(now.told, told)}
+		current = step{apiutil.Earlier(current.committed, began), apiutil.Earlier(current.notified, notified)}
 	}
 	return own
 }

@@ -28,9 +28,9 @@ type night struct {
 	providers map[string]*v1alpha1.NotificationProvider
 	boxes     []*v1alpha1.NotificationOutbox
 	// responses are the status codes that each provider returns before it accepts everything.
-	answers map[string][]int
+	responses map[string][]int
 	// delivered lists each delivered notification with its provider and time.
-	heard []string
+	delivered []string
 	// writes counts how often each outbox was recorded as blocked.
 	writes map[string]int
 }
@@ -40,7 +40,7 @@ var evening = time.Date(2026, 12, 1, 18, 0, 0, 0, time.UTC)
 func newNight(t *testing.T, providers ...*v1alpha1.NotificationProvider) *night {
 	t.Helper()
 	n := &night{
-		t: t, providers: map[string]*v1alpha1.NotificationProvider{}, answers: map[string][]int{}, writes: map[string]int{},
+		t: t, providers: map[string]*v1alpha1.NotificationProvider{}, responses: map[string][]int{}, writes: map[string]int{},
 		item: wrappers.MakeWorkItem("renew", "ops").Due(evening).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(evening).Obj(),
 	}
 	for _, p := range providers {
@@ -64,8 +64,8 @@ func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32,
 	}
 }
 
-// pass reconciles each outbox once, newest first.
-func (n *night) pass(now time.Time) {
+// reconcile reconciles each outbox once, newest first.
+func (n *night) reconcile(now time.Time) {
 	for _, ob := range slices.Backward(n.boxes) {
 		p := n.providers[ob.Spec.ProviderName]
 		f := outbox.Facts{Outbox: ob, Item: n.item, IsItemLive: true, Provider: p, Now: now}
@@ -76,8 +76,8 @@ func (n *night) pass(now time.Time) {
 		switch d := outbox.Decide(f); d.Action {
 		case outbox.Attempt:
 			res := httpcall.FromStatus(200)
-			if left := n.answers[p.Name]; len(left) > 0 {
-				res, n.answers[p.Name] = httpcall.FromStatus(left[0]), left[1:]
+			if left := n.responses[p.Name]; len(left) > 0 {
+				res, n.responses[p.Name] = httpcall.FromStatus(left[0]), left[1:]
 			}
 			st, start := outbox.BeginAttempt(ob, p, nil, "a", now)
 			ob.Status = st
@@ -86,7 +86,7 @@ func (n *night) pass(now time.Time) {
 			if res.Class != outcome.Accepted {
 				words = p.Name + " fails"
 			}
-			n.heard = append(n.heard, now.Format("15:04 ")+words)
+			n.delivered = append(n.delivered, now.Format("15:04 ")+words)
 		case outbox.Block:
 			if st := outbox.RecordBlocked(ob, p, d, now); !cmp.Equal(st, ob.Status) {
 				ob.Status = st
@@ -107,7 +107,7 @@ func (n *night) until(end time.Time, events map[string]func(now time.Time)) {
 		if event := events[now.Format("15:04")]; event != nil {
 			event(now)
 		}
-		n.pass(now)
+		n.reconcile(now)
 	}
 }
 
@@ -220,7 +220,7 @@ func TestQuietHours(t *testing.T) {
 		"a newer one that is refused makes nothing needless": {
 			[]*v1alpha1.NotificationProvider{quietly("team")},
 			func(n *night) events {
-				n.answers["team"] = []int{400}
+				n.responses["team"] = []int{400}
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "team") },
@@ -258,7 +258,7 @@ func TestQuietHours(t *testing.T) {
 		"an attempt in doubt goes on": {
 			[]*v1alpha1.NotificationProvider{quietly("team")},
 			func(n *night) events {
-				n.answers["team"] = []int{500, 500}
+				n.responses["team"] = []int{500, 500}
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
 			}, "19:59 team fails, 20:00 team fails, 20:01 team hears Overdue",
 		},
@@ -267,14 +267,14 @@ func TestQuietHours(t *testing.T) {
 				p.Spec.Idempotency = wrappers.MakeProvider("x", "x").Keyed(90 * time.Second).Obj().Spec.Idempotency
 			})},
 			func(n *night) events {
-				n.answers["team"] = []int{500, 500}
+				n.responses["team"] = []int{500, 500}
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
 			}, "19:59 team fails, 20:00 team fails, 07:00 team hears Overdue",
 		},
 		"a refused attempt waits, and loses no time": {
 			[]*v1alpha1.NotificationProvider{quietly("team", wrappers.Retry(3*time.Minute, time.Second, time.Minute))},
 			func(n *night) events {
-				n.answers["team"] = []int{429, 429}
+				n.responses["team"] = []int{429, 429}
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
 			}, "19:59 team fails, 07:00 team fails, 07:01 team hears Overdue",
 		},
@@ -294,7 +294,7 @@ func TestQuietHours(t *testing.T) {
 			t.Parallel()
 			n := newNight(t, tc.providers...)
 			n.until(evening.Add(17*time.Hour), tc.events(n))
-			if got := strings.Join(n.heard, ", "); got != tc.want {
+			if got := strings.Join(n.delivered, ", "); got != tc.want {
 				t.Errorf("%s\nwant %s", got, tc.want)
 			}
 			for name, writes := range n.writes {
@@ -306,7 +306,7 @@ func TestQuietHours(t *testing.T) {
 	}
 }
 
-func TestQuietHours_SayUntilWhen(t *testing.T) {
+func TestQuietHours_MessageShowsEndTime(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		quiet wrappers.ProviderChange

@@ -48,12 +48,12 @@ func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.
 	if !res.Apart || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
 		return res
 	}
-	who := string(to)
+	subject := string(to)
 	if item != nil && provider.Spec.Recipients[item.Spec.Assignee] == to {
-		who += ", the recipient for the assignee " + strconv.Quote(item.Spec.Assignee) + ","
+		subject += ", the recipient for the assignee " + strconv.Quote(item.Spec.Assignee) + ","
 	}
 	res.Follow, res.Reason = outcome.FollowRetry, outcome.ReasonRecipientRefused
-	res.Message = who + " was refused, and the usual recipient is told instead. Correct spec.recipients of the provider " +
+	res.Message = subject + " was refused, and the usual recipient is told instead. Correct spec.recipients of the provider " +
 		provider.Name + ", or the service: " + res.Message
 	return res
 }

@@ -73,7 +73,7 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	expect("after a correction", "#money")
 }
 
-func TestOnlyAFinalRefusalOfTheRecipientIsRerouted(t *testing.T) {
+func TestOnlyPermanentRecipientRejectionIsRerouted(t *testing.T) {
 	t.Parallel()
 	for name, res := range map[string]outcome.Result{
 		"the usual recipient": gone(false),
@@ -88,7 +88,7 @@ func TestOnlyAFinalRefusalOfTheRecipientIsRerouted(t *testing.T) {
 }
 
 // A Cleared must go to the recipient of its trigger.
-func TestWhoWasTold(t *testing.T) {
+func TestDeliveredTo(t *testing.T) {
 	t.Parallel()
 	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
 	f := addressed()

@@ -52,7 +52,7 @@ func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 	if st.FirstAttemptTime == nil {
 		st.FirstAttemptTime = apiutil.Timestamp(now)
 	}
-	countRetries(&st, now)
+	runRetryDeadline(&st, now)
 	start := RunningAttempt{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
 	st.Attempts = start.Number
 	st.Phase = v1alpha1.OutboxPending
@@ -63,8 +63,8 @@ func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 	return st, start
 }
 
-// countRetries starts the retry deadline at the first attempt, and resumes it if it is paused.
-func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
+// runRetryDeadline starts the retry deadline at the first attempt, and resumes it if it is paused.
+func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.RetryStartTime == nil {
 		st.RetryStartTime = apiutil.Timestamp(now)
 		st.ExcusedSeconds = 0
@@ -80,16 +80,16 @@ func countRetries(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 // before sending. From then on, every attempt is counted by a status write.
 func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
-	const words = "the process that made this attempt did not record its outcome"
+	const message = "the process that made this attempt did not record its outcome"
 	switch {
 	case st.LastAttempt != nil && st.LastAttempt.Outcome == "":
 		a := *st.LastAttempt
-		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, words
+		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, message
 		appendHistory(&st, a)
 	case st.Attempts == 0 && lost != nil && st.NextAttemptTime == nil:
 		a := v1alpha1.Attempt{
 			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
-			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: words,
+			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: message,
 		}
 		st.Attempts = 1
 		if lost.Since != nil {
@@ -119,17 +119,17 @@ func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 // After an ambiguous outcome, the next attempt is not scheduled before it.
 func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
-	borrowed := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
-	if borrowed {
+	isCrossNamespace := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
+	if isCrossNamespace {
 		res = redactForOtherNamespace(res)
 	}
 	res = stopIfProgressIsLost(&st, res)
-	recordProgress(&st, res, borrowed)
+	recordProgress(&st, res, isCrossNamespace)
 	if st.FirstAttemptTime == nil {
 		st.FirstAttemptTime = apiutil.Timestamp(start.At)
 	}
 	if st.RetryStartTime == nil {
-		countRetries(&st, start.At)
+		runRetryDeadline(&st, start.At)
 	}
 	st.Attempts = start.Number
 	st.NextAttemptTime = nil
@@ -138,34 +138,34 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	// the provider still knew the key.
 	st.Guarantee = GuaranteeNow(&st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
-	words := apiutil.Truncate(res.Message, 1024)
+	message := apiutil.Truncate(res.Message, 1024)
 	switch {
 	case res.IsComplete():
 		st.SentTime, st.Receipt = apiutil.Timestamp(now), apiutil.Truncate(res.Receipt, 1024)
 		finish(&st, v1alpha1.OutboxSent, provider, now)
-		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, message, ob.Generation, now)
 	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
 		st.Phase = v1alpha1.OutboxPending // The provider may be at fault; checkDeadline decides later.
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, words+endAdvice(ob, res), ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, message+rejectionAdvice(ob, res), ob.Generation, now)
 	case res.Follow == outcome.FollowHold:
 		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, message, ob.Generation, now)
 	case res.Follow == outcome.FollowDeadLetter:
 		finish(&st, v1alpha1.OutboxDeadLettered, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, words+endAdvice(ob, res), ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, message+rejectionAdvice(ob, res), ob.Generation, now)
 	case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
 		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAmbiguousOutcome, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAmbiguousOutcome, message, ob.Generation, now)
 	case hasReachedDuplicateLimit(&st, provider):
 		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message, ob.Generation, now)
 	default:
 		st.Phase = v1alpha1.OutboxPending
-		schedule(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
-		if providerhealth.TimedOut(res) && !borrowed {
-			words += slowAdvice(provider)
+		scheduleRetry(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
+		if providerhealth.TimedOut(res) && !isCrossNamespace {
+			message += timeoutAdvice(provider)
 		}
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, words, ob.Generation, now)
+		setDelivered(&st, metav1.ConditionFalse, res.Reason, message, ob.Generation, now)
 	}
 	return st
 }
@@ -223,11 +223,11 @@ func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, p
 func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	finish(&st, d.Phase, provider, now)
-	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message.String(), endMessages[d.Reason]), ob.Generation, now)
+	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message.String(), finishMessages[d.Reason]), ob.Generation, now)
 	return st
 }
 
-var endMessages = map[string]string{
+var finishMessages = map[string]string{
 	v1alpha1.ReasonDeadlineExceeded:  "the retry deadline passed; to send the notification again, annotate the outbox with workitem.dev/decision=Replay",
 	v1alpha1.ReasonAmbiguousOutcome:  "the provider may or may not have accepted the last attempt; to decide, annotate the outbox with workitem.dev/decision=Replay, MarkSent or Abandon",
 	v1alpha1.ReasonWorkItemCompleted: "the WorkItem was completed",
@@ -251,7 +251,7 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 		case pausesDeadline(d.Reason) && st.ExcusedSince == nil:
 			st.ExcusedSince = apiutil.Timestamp(now)
 		case !pausesDeadline(d.Reason) && st.RetryStartTime != nil:
-			countRetries(&st, now)
+			runRetryDeadline(&st, now)
 		}
 	}
 	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), d.Reason, ob.Generation)
@@ -274,9 +274,9 @@ func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.Condition
 	}
 	meta.SetStatusCondition(&st.Conditions, c)
 	c.Status = metav1.ConditionTrue
-	waits := waitsFor(st.Phase, reason)
+	progressType := progressConditionType(st.Phase, reason)
 	for _, c.Type = range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
-		if c.Type == waits {
+		if c.Type == progressType {
 			meta.SetStatusCondition(&st.Conditions, c)
 		} else {
 			meta.RemoveStatusCondition(&st.Conditions, c.Type)
@@ -284,9 +284,9 @@ func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.Condition
 	}
 }
 
-// waitsFor returns Reconciling for an outbox that makes progress on its own, Stalled for one that needs manual action,
+// progressConditionType returns Reconciling for an outbox that makes progress on its own, Stalled for one that needs manual action,
 // and "" for one that is done.
-func waitsFor(phase v1alpha1.OutboxPhase, reason string) string {
+func progressConditionType(phase v1alpha1.OutboxPhase, reason string) string {
 	switch {
 	case phase == v1alpha1.OutboxDeadLettered || phase == v1alpha1.OutboxHeld || reason == v1alpha1.ReasonNotRequested:
 		return v1alpha1.ConditionStalled
@@ -322,7 +322,7 @@ func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1
 	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
 		st.NextAttemptTime = apiutil.Timestamp(now) // The attempt was only waiting for the provider.
 	}
-	countRetries(&st, now)
+	runRetryDeadline(&st, now)
 	return st, true
 }
 

@@ -53,7 +53,7 @@ func secondsUntil(t *metav1.Time) float64 {
 	return t.Sub(noon).Seconds()
 }
 
-func TestSettle(t *testing.T) {
+func TestRecordOutcome(t *testing.T) {
 	t.Parallel()
 	claimEnds := noon.Add(time.Minute)
 	with := httpcall.FromAnswer
@@ -173,7 +173,7 @@ func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 }
 
 // Strings are truncated to the limits of the CRD and remain valid UTF-8. An invalid HTTP status is omitted.
-func TestSettleStaysWithinAdmission(t *testing.T) {
+func TestRecordOutcomeRespectsSchemaLimits(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	for _, words := range []string{strings.Repeat("€", 5000), strings.Repeat("x", 5000), ""} {
@@ -271,7 +271,7 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 
 // A pause before the first attempt does not extend the retry deadline, which starts at that attempt even if only the
 // Lease records it. The deadline is then paused until the takeover, because the outbox may have been blocked again.
-func TestExcusedBeforeTheFirstAttemptIsNotExcusedAfter(t *testing.T) {
+func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}
@@ -326,7 +326,7 @@ func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 }
 
 // Time spent without a Secret or with a paused provider is added to the deadline exactly once.
-func TestExcusedTimeAddsUp(t *testing.T) {
+func TestPausedTimeAccumulates(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	ob, start := running(provider, 1)
@@ -373,7 +373,7 @@ func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 }
 
 // I9: finishing without an attempt always records a reason, and counts a lost attempt.
-func TestI9_EndedSaysWhy(t *testing.T) {
+func TestI9_FinishRecordsReason(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	for reason, phase := range map[string]v1alpha1.OutboxPhase{
@@ -403,7 +403,7 @@ func TestI9_EndedSaysWhy(t *testing.T) {
 }
 
 // I6: only the current attempt may record its outcome.
-func TestI6_Standing(t *testing.T) {
+func TestI6_StateOfAttempt(t *testing.T) {
 	t.Parallel()
 	first := outbox.RunningAttempt{Number: 1, Holder: "a", At: noon}
 	second := outbox.RunningAttempt{Number: 2, Holder: "a", At: noon}
@@ -445,7 +445,7 @@ func TestI6_Standing(t *testing.T) {
 }
 
 // I10: the TTL starts when the result becomes visible.
-func TestI10_AnEndIsKeptFromWhenItIsRecorded(t *testing.T) {
+func TestI10_TTLStartsWhenResultIsRecorded(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	later := noon.Add(time.Hour) // The API server was unavailable.
@@ -469,7 +469,7 @@ func TestI10_AnEndIsKeptFromWhenItIsRecorded(t *testing.T) {
 
 // A long outage causes more rejections than the history keeps. The outbox is still known to be undelivered, unless a
 // dropped attempt was ambiguous or was dropped by a version that did not count rejections.
-func TestArrivedKnowsForgottenAttempts(t *testing.T) {
+func TestMayHaveArrivedCountsDroppedHistory(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		first   outcome.Result

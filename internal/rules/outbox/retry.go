@@ -15,13 +15,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
-// schedule sets nextAttemptTime after a failed attempt, and pauses the retry deadline if the provider needs a fix.
-func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider, res outcome.Result, now, claimEnds time.Time) {
+// scheduleRetry sets nextAttemptTime after a failed attempt, and pauses the retry deadline if the provider needs a fix.
+func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider, res outcome.Result, now, claimEnds time.Time) {
 	policy := provider.Spec.Retry
 	delay := Backoff(policy, key, st.Attempts)
 	switch {
 	case providerhealth.TimedOut(res):
-		delay = max(delay, slowBackoff(policy, st.History))
+		delay = max(delay, timeoutBackoff(policy, st.History))
 		if res.Follow == outcome.FollowPark {
 			st.ExcusedSince = apiutil.Timestamp(now)
 		}
@@ -41,9 +41,9 @@ func schedule(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alp
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
 }
 
-// slowBackoff returns the minimum delay after consecutive timeouts, which quadruples with each one. A receiver that
+// timeoutBackoff returns the minimum delay after consecutive timeouts, which quadruples with each one. A receiver that
 // processes a request but responds too late repeats its work on every retry.
-func slowBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
+func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
 	delay := providerhealth.FirstPatience
 	for i := len(history) - 2; i >= 0 && history[i].Reason == outcome.ReasonTimeout; i-- {
 		delay *= 4
@@ -68,11 +68,11 @@ func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Durati
 	if span <= 0 {
 		return min(low, high)
 	}
-	return low + time.Duration(fraction(key, attempt)*float64(span))
+	return low + time.Duration(jitterFraction(key, attempt)*float64(span))
 }
 
-// fraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.
-func fraction(key string, attempt int32) float64 {
+// jitterFraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.
+func jitterFraction(key string, attempt int32) float64 {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(key + "#" + strconv.Itoa(int(attempt))))
 	x := h.Sum64()
@@ -85,8 +85,8 @@ func fraction(key string, attempt int32) float64 {
 	return float64(x>>11) / (1 << 53)
 }
 
-// maxExcused caps excusedSeconds at a hundred years, which fits in a time.Duration.
-const maxExcused = 100 * 365 * 24 * 3600
+// maxPausedSeconds caps excusedSeconds at a hundred years, which fits in a time.Duration.
+const maxPausedSeconds = 100 * 365 * 24 * 3600
 
 // Deadline returns the retry deadline of an outbox, extended by the time for which it was paused. ok is false before
 // the first attempt, which starts it.
@@ -94,7 +94,7 @@ func Deadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy
 	if st.RetryStartTime == nil {
 		return time.Time{}, false
 	}
-	excused := time.Duration(min(max(st.ExcusedSeconds, 0), maxExcused)) * time.Second
+	excused := time.Duration(min(max(st.ExcusedSeconds, 0), maxPausedSeconds)) * time.Second
 	if st.ExcusedSince != nil {
 		excused += max(now.Sub(st.ExcusedSince.Time), 0)
 	}

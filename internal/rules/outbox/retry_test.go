@@ -155,7 +155,7 @@ func TestRetryAfterIsObeyedWithinReason(t *testing.T) {
 	}
 }
 
-func TestDeadlineLeavesOutWhatIsExcused(t *testing.T) {
+func TestDeadlineExcludesPausedTime(t *testing.T) {
 	t.Parallel()
 	ago := func(d time.Duration) *metav1.Time { return stampOf(noon.Add(-d)) }
 	for name, tc := range map[string]struct {
@@ -211,7 +211,7 @@ func TestI11_GuaranteeHoldsWithinTheWindow(t *testing.T) {
 }
 
 // I11: if the response comes after the window, the provider may already have forgotten the key.
-func TestI11_AnAnswerAfterTheWindowIsNotEffectivelyOnce(t *testing.T) {
+func TestI11_ResponseAfterWindowIsNotEffectivelyOnce(t *testing.T) {
 	t.Parallel()
 	provider := hook().Keyed(time.Hour).Obj()
 	for name, tc := range map[string]struct {
@@ -282,7 +282,7 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 }
 
 // The retry deadline resumes when the outbox only waits for its backoff, and keeps the earlier extension.
-func TestResumedCountsAgain(t *testing.T) {
+func TestResumeDeadline(t *testing.T) {
 	t.Parallel()
 	_, _, ob := pair(hook().Obj())
 	if _, changed := outbox.ResumeDeadline(ob, noon); changed {

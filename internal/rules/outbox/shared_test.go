@@ -28,7 +28,7 @@ func TestProviderKey(t *testing.T) {
 	}
 }
 
-func TestShares(t *testing.T) {
+func TestIsSharedWith(t *testing.T) {
 	t.Parallel()
 	product := map[string]string{"tier": "product", "kubernetes.io/metadata.name": "team-a"}
 	must := func(key string, operator metav1.LabelSelectorOperator, values ...v1alpha1.LabelValue) *v1alpha1.Selector {

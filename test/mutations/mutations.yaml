@@ -126,7 +126,7 @@ mutations:
     file: internal/rules/intent/identity.go
     old: sum := sha256.Sum256([]byte(id.Key()))
     new: sum := sha256.Sum256([]byte(id.Key() + time.Now().String()))
-    package: ./internal/rules/outbox
+    package: ./internal/rules/intent
     tests: ^TestI3_NameAndKeyAreDerived$
 
   - name: squatter-of-another-owner
@@ -488,7 +488,7 @@ mutations:
     protects: [I6]
     mechanism: the outcome of an attempt that was overtaken is not recorded
     change: a late outcome is recorded whoever has the outbox now
-    file: internal/rules/outbox/record.go
+    file: internal/rules/outbox/attempt.go
     old: |-
       return StillRunning
       	}
@@ -586,7 +586,7 @@ mutations:
     protects: [I12]
     mechanism: with onAmbiguous Hold nothing is sent until a person decides
     change: an ambiguous outcome is retried whatever the policy
-    file: internal/rules/outbox/record.go
+    file: internal/rules/outbox/attempt.go
     old: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
     new: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == "":'
     package: ./internal/rules/outbox
@@ -596,7 +596,7 @@ mutations:
     protects: [I11]
     mechanism: EffectivelyOnce ends with the window for which the provider keeps the key
     change: a Keyed provider is EffectivelyOnce for ever
-    file: internal/rules/outbox/retry.go
+    file: internal/rules/outbox/guarantee.go
     old: ok && !now.Before(end) {
     new: ok && now.IsZero() && !now.Before(end) {
     package: ./internal/rules/outbox
@@ -606,7 +606,7 @@ mutations:
     protects: [I11]
     mechanism: only an answer within the window shows that the key was still known
     change: what is recorded with an outcome is the guarantee that held when the attempt was begun
-    file: internal/rules/outbox/record.go
+    file: internal/rules/outbox/attempt.go
     old: |-
       st.Guarantee = GuaranteeNow(&st, provider, now)
       	appendHistory(
@@ -789,7 +789,7 @@ mutations:
     file: internal/rules/intent/identity.go
     old: return string(id.Transition) + "-" + id.Detail
     new: return string(id.Transition)
-    package: ./internal/rules/outbox
+    package: ./internal/rules/intent
     tests: ^TestI3_RemindersAndRepeatsHaveDistinctKeys$
 
   - name: all-reminders-wait
@@ -918,7 +918,7 @@ mutations:
     protects: [I9]
     mechanism: an e-mail is Sent only when every recipient was accepted
     change: one accepted recipient is enough
-    file: internal/rules/outbox/record.go
+    file: internal/rules/outbox/attempt.go
     old: 'case res.IsComplete():'
     new: 'case res.Class == outcome.Accepted:'
     package: ./internal/rules/outbox

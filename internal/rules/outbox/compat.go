@@ -9,6 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
 // revivalDelay slows a write loop during a rolling update from fcd4b56, which can see a completed item where this
@@ -27,3 +28,12 @@ func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
 // wasGivenUp reports whether the item records a notification as GivenUp, which is final. 0e26efe also did that for
 // notifications that never arrived. Remove it when objects stored by 0e26efe are no longer supported.
 func wasGivenUp(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonGivenUp }
+
+// TransitionTime returns when an outbox's transition was committed. Earlier versions stored that only in the body. ok
+// is false if neither the spec nor the body has it.
+func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
+	if ob.Spec.TransitionTime != nil {
+		return ob.Spec.TransitionTime.Time, true
+	}
+	return message.TimeIn(ob.Spec.Payload.Body)
+}

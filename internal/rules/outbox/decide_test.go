@@ -12,12 +12,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -376,111 +374,6 @@ func TestI5_Finished(t *testing.T) {
 	} {
 		if got := apiutil.IsFinished(&v1alpha1.NotificationOutboxStatus{Phase: phase}); got != want {
 			t.Errorf("%q: %t, want %t", phase, got, want)
-		}
-	}
-}
-
-func TestPauseAfterResult(t *testing.T) {
-	t.Parallel()
-	provider := hook().Generation(3).Obj()
-	at := func(d time.Duration) *metav1.Time { return stampOf(noon.Add(d)) }
-	after := httpcall.FromAnswer
-	cases := map[string]struct {
-		res  outcome.Result
-		want *v1alpha1.ProviderPause
-	}{
-		"accepted":                         {after(204, time.Minute), nil},
-		"401 parks until the longest":      {after(401, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnauthorized, Until: at(10 * time.Minute)}},
-		"403":                              {after(403, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden, Until: at(10 * time.Minute)}},
-		"404":                              {after(404, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointNotFound, Until: at(10 * time.Minute)}},
-		"a redirect":                       {after(308, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonRedirected, Until: at(10 * time.Minute)}},
-		"410 has no end":                   {after(410, time.Second), &v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}},
-		"429 with a wish":                  {after(429, 7*time.Second), &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: at(7 * time.Second)}},
-		"429 without one":                  {after(429, 0), nil},
-		"429 with a senseless one":         {after(429, -time.Second), nil},
-		"429 with one for ever":            {after(429, httpcall.MaxRetryAfter), &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: at(10 * time.Minute)}},
-		"503 with a wish below a second":   {after(503, time.Millisecond), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnavailable, Until: at(time.Second)}},
-		"an unclear answer pauses nobody":  {after(500, time.Minute), nil},
-		"a refusal for good pauses nobody": {after(422, time.Minute), nil},
-		"a lost connection pauses nobody":  {outcome.Unanswered(outcome.ReasonConnectionLost, "x"), nil},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			got := providerhealth.PauseAfter(tc.res, provider, "s@1", noon)
-			if tc.want != nil {
-				tc.want.Generation, tc.want.Since, tc.want.Secrets = 3, at(0), "s@1"
-			}
-			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(v1alpha1.ProviderPause{}, "Message")); diff != "" {
-				t.Errorf("pause (-want +got):\n%s", diff)
-			}
-		})
-	}
-	pause := &v1alpha1.ProviderPause{Generation: 3, Until: at(time.Second)}
-	for name, tc := range map[string]struct {
-		pause *v1alpha1.ProviderPause
-		now   time.Time
-		want  bool
-	}{
-		"none": {nil, noon, false}, "in force": {pause, noon, true}, "over": {pause, noon.Add(time.Second), false},
-		"of another spec": {&v1alpha1.ProviderPause{Generation: 2}, noon, false}, "without end": {&v1alpha1.ProviderPause{Generation: 3}, noon.Add(1e6 * time.Hour), true},
-	} {
-		if got := providerhealth.IsPauseInForce(tc.pause, provider, tc.now); got != tc.want {
-			t.Errorf("%s: in force %t, want %t", name, got, tc.want)
-		}
-	}
-}
-
-// Responses can arrive out of order, so the same pause must win in either order.
-func TestStrongerPause(t *testing.T) {
-	t.Parallel()
-	until := func(reason string, generation int64, d time.Duration) *v1alpha1.ProviderPause {
-		p := &v1alpha1.ProviderPause{Reason: reason, Generation: generation}
-		if d != 0 {
-			p.Until = stampOf(noon.Add(d))
-		}
-		return p
-	}
-	for name, tc := range map[string]struct{ strong, weak *v1alpha1.ProviderPause }{
-		"something before nothing":         {until(outcome.ReasonRateLimited, 1, time.Second), nil},
-		"the newer spec":                   {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonEndpointGone, 1, 0)},
-		"gone before parked":               {until(outcome.ReasonEndpointGone, 1, 0), until(outcome.ReasonUnauthorized, 1, time.Hour)},
-		"parked before limited":            {until(outcome.ReasonEndpointNotFound, 1, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
-		"of two of a kind the longer one":  {until(outcome.ReasonUnavailable, 1, time.Hour), until(outcome.ReasonRateLimited, 1, time.Minute)},
-		"of two parked ones the longer":    {until(outcome.ReasonForbidden, 1, time.Hour), until(outcome.ReasonUnauthorized, 1, time.Minute)},
-		"nothing before nothing":           {nil, nil},
-		"a newer spec before a longer one": {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
-	} {
-		if got := providerhealth.StrongerPause(tc.strong, tc.weak); got != tc.strong {
-			t.Errorf("%s: %+v", name, got)
-		}
-		if got := providerhealth.StrongerPause(tc.weak, tc.strong); got != tc.strong {
-			t.Errorf("%s, the other way round: %+v", name, got)
-		}
-	}
-}
-
-// An accepted attempt clears a configuration pause only if it started after the response that caused the pause. The API
-// stores that time in whole seconds.
-func TestClearsPause(t *testing.T) {
-	t.Parallel()
-	answered := noon.Add(900 * time.Millisecond)
-	parked := providerhealth.PauseAfter(httpcall.FromStatus(401), hook().Obj(), "", answered)
-	for name, tc := range map[string]struct {
-		pause *v1alpha1.ProviderPause
-		start time.Time
-		want  bool
-	}{
-		"none":                        {nil, noon, false},
-		"begun after it":              {parked, answered.Add(time.Second), true},
-		"begun long before it":        {parked, answered.Add(-time.Second), false},
-		"begun in the second of it":   {parked, answered.Add(-500 * time.Millisecond), false},
-		"a wish to be left alone":     {&v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited}, answered.Add(time.Hour), false},
-		"an endpoint that is gone":    {&v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}, answered.Add(time.Hour), false},
-		"one that does not say since": {&v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden}, noon, true},
-	} {
-		if got := providerhealth.ClearsPause(tc.pause, tc.start); got != tc.want {
-			t.Errorf("%s: %t, want %t", name, got, tc.want)
 		}
 	}
 }

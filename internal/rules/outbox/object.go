@@ -4,14 +4,11 @@
 package outbox
 
 import (
-	"time"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
 // New returns the outbox for an intent. The payload is rendered once, so every attempt sends the same body (I4).
@@ -45,15 +42,6 @@ func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload)
 			PayloadDigest:   apiutil.Digest(payload.Body),
 		},
 	}
-}
-
-// TransitionTime returns when an outbox's transition was committed. Earlier versions stored that only in the body. ok
-// is false if neither the spec nor the body has it.
-func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
-	if ob.Spec.TransitionTime != nil {
-		return ob.Spec.TransitionTime.Time, true
-	}
-	return message.TimeIn(ob.Spec.Payload.Body)
 }
 
 // MatchesIntent reports whether an outbox belongs to an intent (I3): it is well-formed and has the item's UID and the

@@ -5,7 +5,6 @@ package outbox
 
 import (
 	"cmp"
-	"math"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -13,178 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
-
-// MaxHistory is the number of finished attempts that an outbox keeps.
-const MaxHistory = 10
-
-// RunningAttempt is a delivery attempt that has started.
-type RunningAttempt struct {
-	// Number is the number of the attempt, counted from 1.
-	Number int32
-	// Holder is the identity of the process that makes the attempt.
-	Holder string
-	// Recipient is the result of CurrentRecipient.
-	Recipient v1alpha1.Recipient
-	// At is when the attempt started.
-	At time.Time
-}
-
-// LostAttempt describes an attempt whose holder never recorded an outcome, as found when its claim is taken over.
-type LostAttempt struct {
-	// Holder is the former holder of the claim.
-	Holder string
-	// Recipient is the presumed recipient of the attempt.
-	Recipient v1alpha1.Recipient
-	// Since is when the Lease was created, which precedes any request. It is nil if unknown.
-	Since *metav1.Time
-}
-
-// BeginAttempt returns the status that counts an attempt, which must be written before the request (I8). The first
-// attempt skips that write, because creating the Lease records it.
-//
-// An earlier attempt without an outcome is recorded as Ambiguous, since its holder is gone. lost is set if the Lease
-// had a holder that the status does not show.
-func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
-	st := RecordLostAttempt(ob, lost)
-	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = apiutil.Timestamp(now)
-	}
-	runRetryDeadline(&st, now)
-	start := RunningAttempt{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
-	st.Attempts = start.Number
-	st.Phase = v1alpha1.OutboxPending
-	st.NextAttemptTime = nil
-	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: apiutil.Timestamp(now)}
-	st.Guarantee = GuaranteeNow(&st, provider, now)
-	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAttemptRunning, "an attempt is in flight", ob.Generation, now)
-	return st, start
-}
-
-// runRetryDeadline starts the retry deadline at the first attempt, and resumes it if it is paused.
-func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
-	if st.RetryStartTime == nil {
-		st.RetryStartTime = apiutil.Timestamp(now)
-		st.ExcusedSeconds = 0
-	} else if st.ExcusedSince != nil {
-		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
-	}
-	st.ExcusedSince = nil
-}
-
-// RecordLostAttempt returns the status with a lost attempt, if there is one, recorded as Ambiguous.
-//
-// An outbox with a nextAttemptTime but no attempts has not lost one: it was revived, or its first attempt was aborted
-// before sending. From then on, every attempt is counted by a status write.
-func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
-	st := *ob.Status.DeepCopy()
-	const message = "the process that made this attempt did not record its outcome"
-	switch {
-	case st.LastAttempt != nil && st.LastAttempt.Outcome == "":
-		a := *st.LastAttempt
-		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, message
-		appendHistory(&st, a)
-	case st.Attempts == 0 && lost != nil && st.NextAttemptTime == nil:
-		a := v1alpha1.Attempt{
-			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
-			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: message,
-		}
-		st.Attempts = 1
-		if lost.Since != nil {
-			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time), 0
-			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
-				// The outbox was blocked before that attempt, and may have been blocked again since.
-				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)
-			}
-		}
-		appendHistory(&st, a)
-	}
-	return st
-}
-
-func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
-	st.LastAttempt = &a
-	st.History = append(st.History, a)
-	for len(st.History) > MaxHistory {
-		if st.History[0].Outcome == v1alpha1.OutcomeRejected {
-			st.EarlierRejections++
-		}
-		st.History = st.History[1:]
-	}
-}
-
-// RecordOutcome returns the status that records the outcome of an attempt. claimEnds is the latest expiry of the claim.
-// After an ambiguous outcome, the next attempt is not scheduled before it.
-func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
-	st := *ob.Status.DeepCopy()
-	isCrossNamespace := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
-	if isCrossNamespace {
-		res = redactForOtherNamespace(res)
-	}
-	res = stopIfProgressIsLost(&st, res)
-	recordProgress(&st, res, isCrossNamespace)
-	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = apiutil.Timestamp(start.At)
-	}
-	if st.RetryStartTime == nil {
-		runRetryDeadline(&st, start.At)
-	}
-	st.Attempts = start.Number
-	st.NextAttemptTime = nil
-	st.ObservedCorrectionTime = providerhealth.LastCorrection(provider)
-	// The request may have arrived after the idempotency window ended. Only a response within the window proves that
-	// the provider still knew the key.
-	st.Guarantee = GuaranteeNow(&st, provider, now)
-	appendHistory(&st, attemptOf(start, res, now))
-	message := apiutil.Truncate(res.Message, 1024)
-	switch {
-	case res.IsComplete():
-		st.SentTime, st.Receipt = apiutil.Timestamp(now), apiutil.Truncate(res.Receipt, 1024)
-		finish(&st, v1alpha1.OutboxSent, provider, now)
-		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, message, ob.Generation, now)
-	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
-		st.Phase = v1alpha1.OutboxPending // The provider may be at fault; checkDeadline decides later.
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message+rejectionAdvice(ob, res), ob.Generation, now)
-	case res.Follow == outcome.FollowHold:
-		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message, ob.Generation, now)
-	case res.Follow == outcome.FollowDeadLetter:
-		finish(&st, v1alpha1.OutboxDeadLettered, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message+rejectionAdvice(ob, res), ob.Generation, now)
-	case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
-		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAmbiguousOutcome, message, ob.Generation, now)
-	case hasReachedDuplicateLimit(&st, provider):
-		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message, ob.Generation, now)
-	default:
-		st.Phase = v1alpha1.OutboxPending
-		scheduleRetry(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
-		if providerhealth.TimedOut(res) && !isCrossNamespace {
-			message += timeoutAdvice(provider)
-		}
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message, ob.Generation, now)
-	}
-	return st
-}
-
-// RecordAbort returns the status after an attempt was aborted before sending, so that the next claim holder does not
-// treat it as ambiguous. The notification stays due.
-//
-// A first attempt is not counted, which nextAttemptTime marks as it does after a revival. An attempt that was already
-// counted is recorded as Rejected.
-func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
-	res := outcome.NotSent(outcome.ReasonCancelled, "the call was cancelled before it was made")
-	st := *ob.Status.DeepCopy()
-	if st.Attempts > 0 {
-		st = RecordOutcome(ob, provider, start, res, now, now)
-	}
-	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.Timestamp(now)
-	setDelivered(&st, metav1.ConditionFalse, res.Reason, res.Message, ob.Generation, now)
-	return st
-}
 
 // RestampFinish sets the finishedTime of a finished status to the time of the write. The TTL starts when others can see
 // the result, however long ago the provider responded.
@@ -193,18 +21,6 @@ func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1
 		st.FinishedTime = apiutil.Timestamp(now)
 	}
 	return st
-}
-
-// attemptOf returns the history entry for a completed attempt.
-func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
-	a := v1alpha1.Attempt{
-		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
-		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
-	}
-	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
-		a.HTTPStatus = int32(res.HTTPStatus)
-	}
-	return a
 }
 
 // finish moves an outbox to a terminal phase. It also sets the guarantee, which is still empty if the only attempt was
@@ -259,11 +75,6 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	return st
 }
 
-// pausesDeadline reports whether the retry deadline is paused while an outbox is blocked for this reason.
-func pausesDeadline(reason string) bool {
-	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
-}
-
 // setDelivered sets the Delivered condition and derives Reconciling and Stalled from it. It changes only what differs,
 // so the same facts never cause a second write.
 func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time) {
@@ -294,63 +105,4 @@ func progressConditionType(phase v1alpha1.OutboxPhase, reason string) string {
 		return v1alpha1.ConditionReconciling
 	}
 	return ""
-}
-
-// RefreshGuarantee returns the status with the current guarantee, and whether that changed. An outbox has a guarantee
-// from its first attempt on (I11).
-func RefreshGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
-	open := !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld
-	if !open || ob.Status.Guarantee == "" || provider == nil {
-		return ob.Status, false
-	}
-	guarantee := GuaranteeNow(&ob.Status, provider, now)
-	if guarantee == ob.Status.Guarantee {
-		return ob.Status, false
-	}
-	st = *ob.Status.DeepCopy()
-	st.Guarantee = guarantee
-	return st, true
-}
-
-// ResumeDeadline returns the status with the retry deadline running again, for an outbox that is no longer blocked.
-// changed is false if the deadline was not paused.
-func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
-	if ob.Status.ExcusedSince == nil || ob.Status.RetryStartTime == nil {
-		return ob.Status, false
-	}
-	st = *ob.Status.DeepCopy()
-	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
-		st.NextAttemptTime = apiutil.Timestamp(now) // The attempt was only waiting for the provider.
-	}
-	runRetryDeadline(&st, now)
-	return st, true
-}
-
-// AttemptState is the state of an attempt according to the current outbox.
-type AttemptState int
-
-const (
-	// StillRunning means that the attempt is the latest one and has no outcome yet, so its outcome may be recorded.
-	StillRunning AttemptState = iota + 1
-	// AlreadyRecorded means that the outcome is stored: the write succeeded, but its response was lost.
-	AlreadyRecorded
-	// TooLate means that another holder has taken over the outbox, or that the outbox has finished.
-	TooLate
-)
-
-// StateOfAttempt returns the state of an attempt. Unlike later attempts, the first does not appear in the status until
-// it has an outcome.
-func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
-	last := ob.Status.LastAttempt
-	switch {
-	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost:
-		return AlreadyRecorded
-	case apiutil.IsFinished(&ob.Status):
-		return TooLate
-	case last == nil && ob.Status.Attempts == 0 && start.Number == 1:
-		return StillRunning
-	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome == "":
-		return StillRunning
-	}
-	return TooLate
 }

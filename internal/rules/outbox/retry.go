@@ -101,40 +101,32 @@ func Deadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy
 	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
 }
 
-// GuaranteeNow returns the current guarantee of an outbox (I11). It is EffectivelyOnce only within the idempotency
-// window that the first attempt opened.
-func GuaranteeNow(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time) v1alpha1.Guarantee {
-	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
-		return v1alpha1.GuaranteeAtLeastOnce
+// runRetryDeadline starts the retry deadline at the first attempt, and resumes it if it is paused.
+func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
+	if st.RetryStartTime == nil {
+		st.RetryStartTime = apiutil.Timestamp(now)
+		st.ExcusedSeconds = 0
+	} else if st.ExcusedSince != nil {
+		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
 	}
-	if end, ok := WindowEnd(st, provider); ok && !now.Before(end) {
-		return v1alpha1.GuaranteeAtLeastOnce
-	}
-	return v1alpha1.GuaranteeEffectivelyOnce
+	st.ExcusedSince = nil
 }
 
-// WindowEnd returns the end of an outbox's idempotency window. ok is false before the first attempt, and if the
-// provider does not support idempotency keys.
-func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) (at time.Time, ok bool) {
-	if st.FirstAttemptTime == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
-		return time.Time{}, false
-	}
-	return st.FirstAttemptTime.Add(provider.Spec.Idempotency.Window.Duration), true
+// pausesDeadline reports whether the retry deadline is paused while an outbox is blocked for this reason.
+func pausesDeadline(reason string) bool {
+	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
 }
 
-// SoonerWindowEnd returns at, or the end of the idempotency window if that is sooner, because the guarantee changes
-// then. A zero time means never.
-func SoonerWindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, at, now time.Time) time.Time {
-	if provider == nil {
-		return at
+// ResumeDeadline returns the status with the retry deadline running again, for an outbox that is no longer blocked.
+// changed is false if the deadline was not paused.
+func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
+	if ob.Status.ExcusedSince == nil || ob.Status.RetryStartTime == nil {
+		return ob.Status, false
 	}
-	if end, has := WindowEnd(st, provider); has && now.Before(end) && (at.IsZero() || end.Before(at)) {
-		return end
+	st = *ob.Status.DeepCopy()
+	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
+		st.NextAttemptTime = apiutil.Timestamp(now) // The attempt was only waiting for the provider.
 	}
-	return at
-}
-
-// ProviderGuarantee returns the guarantee of a first attempt at a provider.
-func ProviderGuarantee(provider *v1alpha1.NotificationProvider) v1alpha1.Guarantee {
-	return GuaranteeNow(&v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
+	runRetryDeadline(&st, now)
+	return st, true
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox_test
+package apiutil_test
 
 import (
 	"testing"
@@ -11,7 +11,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -55,18 +54,5 @@ func TestIsSharedWith(t *testing.T) {
 		if got := apiutil.IsSharedWith(p, product); got != tc.want {
 			t.Errorf("shared %s: %t, want %t", name, got, tc.want)
 		}
-	}
-}
-
-// The longest key of a shared provider must fit every header and field that carries it.
-func TestTheLongestKeyOfASharedProvider(t *testing.T) {
-	t.Parallel()
-	label := "x23456789012345678901234567890123456789012345678901234567890123"
-	id := intent.Identity{
-		WorkItemUID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10", Transition: v1alpha1.TransitionReminder, Detail: "314496000-253402300799",
-		Occurrence: 2147483647, Provider: label + "/" + label,
-	}
-	if n := len(id.Key()); n != 224 {
-		t.Errorf("the longest key has %d characters, want 224", n)
 	}
 }

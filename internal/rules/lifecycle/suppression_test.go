@@ -4,13 +4,10 @@
 package lifecycle_test
 
 import (
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-cmp/cmp/cmpopts"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -103,76 +100,6 @@ func TestNotifyChangesApplyWhileOverdue(t *testing.T) {
 	w.item.Spec.Notify = targets("b", "c")
 	w.settle(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Open", "c": "Sent"})
-}
-
-// Steps are identified by position. Removing one renumbers the others, which may or may not have fired.
-func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
-	t.Parallel()
-	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-3*time.Hour)).Notify("a").
-		Escalate(time.Hour, "team").Escalate(2*time.Hour, "boss").Escalate(4*time.Hour, "ceo").Obj(), "a", "team", "boss", "ceo", "ops")
-	w.reconcile(t)
-	w.send("team")
-	w.settle(t)
-	steps := w.item.Spec.Escalations
-	w.item.Spec.Escalations = steps[1:]
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Open"})
-	if d := lifecycle.Evaluate(w.item, nil, w.now); !d.NextAdded.Equal(noon.Add(time.Hour)) {
-		t.Errorf("somebody is told next at %s, want when the last step is due", d.NextAdded)
-	}
-	w.send("boss")
-	w.settle(t)
-	w.item.Spec.Escalations = steps
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent"})
-
-	w.item.Spec.Escalations[0].Notify = targets("team", "ops")
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Open"})
-	w.item.Spec.Escalations = steps[1:]
-	w.now = noon.Add(time.Hour)
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Superseded NoLongerNotified", "ceo": "Open"})
-}
-
-// Inserting a step moves the later ones to positions that have not fired.
-func TestInsertedStepCausesNoDuplicate(t *testing.T) {
-	t.Parallel()
-	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-5*time.Hour)).
-		Escalate(time.Hour, "lead").Escalate(4*time.Hour, "boss").Obj(), "ops", "lead", "boss")
-	w.reconcile(t)
-	w.send("lead")
-	w.send("boss")
-	w.settle(t)
-	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: targets("ops")})
-	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 6 * time.Hour}, Notify: targets("boss")})
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Sent", "ops": "Open"})
-	if n := len(w.item.Status.Notifications); n != 3 {
-		t.Errorf("%d notifications of three steps: %v", n, names(w.item.Status))
-	}
-	// Another step for the same provider notifies it again.
-	w.now = noon.Add(time.Hour)
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Open", "ops": "Open"})
-	if n := len(w.item.Status.Notifications); n != 4 {
-		t.Errorf("%d notifications of four steps: %v", n, names(w.item.Status))
-	}
-}
-
-// A provider that was removed from a step before anything arrived is still notified of a later step.
-func TestUndeliveredEscalationDoesNotSuppressNextStep(t *testing.T) {
-	t.Parallel()
-	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-2*time.Hour)).Escalate(time.Hour, "boss").Obj(), "lead", "boss")
-	w.reconcile(t)
-	w.recordAmbiguous("boss")
-	w.item.Spec.Escalations[0].Notify = targets("lead")
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Superseded GivenUp"})
-	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 3 * time.Hour}, Notify: targets("boss")})
-	w.now = noon.Add(time.Hour)
-	w.settle(t)
-	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Open"})
 }
 
 // recordAmbiguous records an ambiguous attempt for a provider.
@@ -426,19 +353,6 @@ func TestCompletionReasonIsKeptAfterAttempt(t *testing.T) {
 	w.collect()
 	if len(w.outboxes) != 0 {
 		t.Errorf("%d outboxes are left although all is reported", len(w.outboxes))
-	}
-}
-
-func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
-	t.Parallel()
-	obj := item().Due(noon.Add(-72*time.Hour)).Escalate(time.Hour, "boss").Obj()
-	obj.Spec.SnoozedUntil = stampOf(noon)
-	d := lifecycle.Evaluate(obj, nil, noon)
-	if diff := cmp.Diff([]lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue, Notify: targets("hook")}}, d.Fired, cmpopts.EquateEmpty()); diff != "" {
-		t.Errorf("fired (-want +got):\n%s", diff)
-	}
-	if want := noon.Add(time.Hour); !d.NextCheck.Equal(want) {
-		t.Errorf("the step fires at %s, want %s", d.NextCheck, want)
 	}
 }
 

@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+const day = 1440
+
+// remindedWorld returns a world whose item is due on day 40 and has sent its 30-day reminder.
+func remindedWorld(t *testing.T, notify string) *world {
+	t.Helper()
+	w := reminderWorld(notify)
+	checkSent(t, w.runDay(t, 12, due(40)), notify+": Reminder-43200:1")
+	return w
+}
+
+func reminderWorld(notify string) *world {
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Notify(notify).Obj(), notify)
+	w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
+	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "1d"}}
+	return w
+}
+
+// due, state and retitled are spec changes.
+func due(n int) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.DueTime = stampOf(minute(n * day)) }
+}
+
+func state(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.State = state }
+}
+
+func retitled(s *v1alpha1.WorkItemSpec) { s.Title += " soon" }
+
+// runDay applies a change on day n and returns the notifications sent. It also deletes all collectable outboxes.
+func (w *world) runDay(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec)) []string {
+	t.Helper()
+	w.now = minute(n * day)
+	w.item = w.item.DeepCopy()
+	w.item.Generation++
+	change(&w.item.Spec)
+	var out []string
+	said, _ := w.runUntilIdle(t)
+	for _, m := range said {
+		out = append(out, m.provider+": "+m.what)
+	}
+	w.collect()
+	slices.Sort(out)
+	return out
+}
+
+func checkSent(t *testing.T, got []string, want ...string) {
+	t.Helper()
+	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
+		t.Errorf("people hear (-want +got):\n%s", diff)
+	}
+}
+
+func TestReminder_NotRepeatedWhenDueTimeIsRestored(t *testing.T) {
+	t.Parallel()
+	cases := map[string]struct {
+		away, back func(*v1alpha1.WorkItemSpec)
+		said       []string
+		// next is the next reminder.
+		next string
+	}{
+		"moved":       {away: due(41), back: due(40), next: "Reminder-1440:1"},
+		"a slip":      {away: due(11), back: due(40), said: []string{"team: Overdue:1"}, next: "Reminder-1440:2"},
+		"no due time": {away: func(s *v1alpha1.WorkItemSpec) { s.DueTime = nil }, back: due(40), next: "Reminder-1440:1"},
+		"completed":   {away: state(v1alpha1.StateCompleted), back: state(v1alpha1.StateActive), next: "Reminder-1440:1"},
+		"put off": {
+			away: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = stampOf(minute(50 * day)) },
+			back: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = nil }, next: "Reminder-1440:1",
+		},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := remindedWorld(t, "team")
+			checkSent(t, w.runDay(t, 13, c.away), c.said...)
+			checkSent(t, w.runDay(t, 14, retitled))
+			checkSent(t, w.runDay(t, 15, c.back))
+			checkSent(t, w.runDay(t, 39, retitled), "team: "+c.next)
+		})
+	}
+}
+
+// A pending reminder is revived if the due time moves away and back. It is cleared only when the due time moves again.
+func TestReminder_RevivedWhenDueTimeIsRestored(t *testing.T) {
+	t.Parallel()
+	w := reminderWorld(pager)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 12, due(40)))
+	checkSent(t, w.runDay(t, 13, due(90)))
+	checkSent(t, w.runDay(t, 14, retitled))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 15, due(40)), pager+": Reminder-43200:1")
+	checkSent(t, w.runDay(t, 16, retitled))
+	checkSent(t, w.runDay(t, 17, state(v1alpha1.StateCompleted)), pager+": Cleared-1:1")
+}
+
+// Sequence numbers continue if the next occurrence starts immediately. Reusing one would leave an incident open.
+func TestCleared_SequenceContinuesIntoNextOccurrence(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, pager)
+	checkSent(t, w.runDay(t, 13, due(14)), pager+": Cleared-1:1")
+	checkSent(t, w.runDay(t, 14, retitled), pager+": Overdue:1")
+	checkSent(t, w.runDay(t, 20, due(19)), pager+": Cleared-2:1", pager+": Overdue:2")
+}
+
+// While a provider is down, only the newest reminder stays pending.
+func TestReminder_OnlyTheNewestWaits(t *testing.T) {
+	t.Parallel()
+	w := reminderWorld("team")
+	w.isDown = true
+	checkSent(t, w.runDay(t, 12, due(40)))
+	checkSent(t, w.runDay(t, 39, retitled))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 39, retitled), "team: Reminder-1440:1")
+}
+
+// A cleared reminder is not sent, because nothing would clear it again.
+func TestReminder_NotSentAfterItsCleared(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, "team")
+	w.capabilities = lifecycle.Providers{"team": chatCapabilities}
+	w.isDown = true
+	checkSent(t, w.runDay(t, 39, retitled))
+	checkSent(t, w.runDay(t, 39, due(90)))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 39, retitled), "team: Cleared-1:1")
+	checkSent(t, w.runDay(t, 39, due(40)))
+}

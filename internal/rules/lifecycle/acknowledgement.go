@@ -20,7 +20,7 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if d.Phase == v1alpha1.PhaseOpen {
 		occurrence++
 	}
-	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || ack.UID != "" && ack.UID != item.UID {
+	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || (ack.UID != "" && ack.UID != item.UID) {
 		return
 	}
 	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.Spec.DueTime) {

@@ -56,3 +56,9 @@ func hideOvertaken(in *v1alpha1.Intent) {
 func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest
 }
+
+// wasCompletedWithoutDueTime reports whether the status records a completion but no completedDueTime, which earlier
+// versions did not store. The field then stays empty.
+func wasCompletedWithoutDueTime(st *v1alpha1.WorkItemStatus) bool {
+	return st.Phase == v1alpha1.PhaseCompleted && st.CompletedDueTime == nil
+}

@@ -142,7 +142,7 @@ func IsActive(item *v1alpha1.WorkItem) bool {
 // created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
 	due := item.Spec.DueAt()
-	if due == nil || now.Before(due.Time) || !IsActive(item) || item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item) {
+	if due == nil || now.Before(due.Time) || !IsActive(item) || (item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item)) {
 		return time.Time{}, false
 	}
 	return intent.DueSince(item, due.Time), true

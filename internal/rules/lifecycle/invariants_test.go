@@ -201,7 +201,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 func (w *world) checkPruned(t fataler, in v1alpha1.Intent, after v1alpha1.WorkItemStatus) {
 	t.Helper()
 	bounded := in.Transition != v1alpha1.TransitionOverdue && in.Transition != v1alpha1.TransitionEscalated
-	if lifecycle.IsPending(in.Phase) || in.Occurrence >= after.Occurrence && !bounded {
+	if lifecycle.IsPending(in.Phase) || (in.Occurrence >= after.Occurrence && !bounded) {
 		t.Fatalf("I9: %s leaves as %s of occurrence %d, now is %d", in.OutboxName, in.Phase, in.Occurrence, after.Occurrence)
 	}
 	if ob := w.outboxes[in.OutboxName]; ob != nil && string(ob.Status.Phase) != string(in.Phase) {

@@ -130,8 +130,9 @@ func (p *model) sendDelayed(now, dueAt int) {
 		p.waits = nil // The next occurrence notifies again.
 		return
 	}
-	if w.remindsOf != 0 && (p.done || p.due != w.remindsOf || dueAt != p.due || now < p.snoozed || p.isAcked(now) && !p.overdue) ||
-		w.again && (!p.overdue || w.occurrence != p.occurrence || p.isAcked(now)) || isNight(now) {
+	isReminderSuppressed := w.remindsOf != 0 && (p.done || p.due != w.remindsOf || dueAt != p.due || now < p.snoozed || (p.isAcked(now) && !p.overdue))
+	isRepeatSuppressed := w.again && (!p.overdue || w.occurrence != p.occurrence || p.isAcked(now))
+	if isReminderSuppressed || isRepeatSuppressed || isNight(now) {
 		return
 	}
 	p.waits = nil
@@ -203,7 +204,7 @@ func (p *model) remind(now int) {
 			nearest = before
 		}
 	}
-	if now < p.snoozed || nearest == 0 || p.isAcked(now) || p.reminded[p.due] != 0 && p.reminded[p.due] <= nearest {
+	if now < p.snoozed || nearest == 0 || p.isAcked(now) || (p.reminded[p.due] != 0 && p.reminded[p.due] <= nearest) {
 		return
 	}
 	p.reminded[p.due] = nearest
@@ -235,7 +236,7 @@ func (p *model) clear(now int, overdue, begins bool, dueAt int) {
 	var open []incident
 	for _, in := range p.incidents {
 		current := in.occurrence == p.occurrence && overdue && !begins
-		toCome := in.occurrence == p.occurrence+1 && !p.done && (begins || in.due == p.due && dueAt == p.due)
+		toCome := in.occurrence == p.occurrence+1 && !p.done && (begins || (in.due == p.due && dueAt == p.due))
 		if current || toCome {
 			open = append(open, in)
 			continue

@@ -96,7 +96,7 @@ func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, story []s
 			continue
 		}
 		p.evaluate(now)
-		if wake >= 0 && now >= wake || now == downUntil {
+		if (wake >= 0 && now >= wake) || now == downUntil {
 			w.now = minute(now)
 			delivered, next := w.runUntilIdle(t)
 			for _, m := range delivered {

@@ -84,7 +84,9 @@ func findReportTime(f Facts) (at time.Time, hasResults bool) {
 		if IsPending(phase) {
 			hasPending = true
 		}
-		if phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob) || (IsPending(phase) && IsPending(in.Phase)) {
+		isUpToDate := phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob)
+		staysPending := IsPending(phase) && IsPending(in.Phase)
+		if isUpToDate || staysPending {
 			continue
 		}
 		if due := reportDeadline(ob, f.Now); !hasResults || due.Before(at) {
@@ -153,12 +155,9 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	return st
 }
 
-// completedDueTime returns the dueTime of a completed item, and nil for any other item.
+// completedDueTime returns the desired status.completedDueTime, which only a completed item has.
 func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
-	switch {
-	case d.Phase != v1alpha1.PhaseCompleted:
-		return nil
-	case item.Status.Phase == v1alpha1.PhaseCompleted && item.Status.CompletedDueTime == nil:
+	if d.Phase != v1alpha1.PhaseCompleted || wasCompletedWithoutDueTime(&item.Status) {
 		return nil
 	}
 	return item.Spec.DueTime

@@ -35,7 +35,8 @@ func awaitsClearing(f Facts) bool {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	return in != nil && intent.Applies(f.Item, in) || slices.ContainsFunc(intent.ClearingsOf(f.Item.Status.Notifications, f.Outbox.Name), intent.MayLeaveIncidentOpen)
+	stillApplies := in != nil && intent.Applies(f.Item, in)
+	return stillApplies || slices.ContainsFunc(intent.ClearingsOf(f.Item.Status.Notifications, f.Outbox.Name), intent.MayLeaveIncidentOpen)
 }
 
 // decideCollection decides whether a finished outbox may be deleted. The item's status must show its result, and its
@@ -78,5 +79,5 @@ const MinTTL = 10 * time.Minute
 // isReported reports whether the item's status needs no further update from a finished outbox.
 func isReported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
 	in := item.Status.Notification(ob.Name)
-	return in == nil || in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !intent.IsGivenUp(&item.Status, in, ob)
+	return in == nil || (in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !intent.IsGivenUp(&item.Status, in, ob))
 }

@@ -34,7 +34,7 @@ func TestAcknowledgement_AppliesToItsOccurrenceAndPhase(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := reminderWorld("team")
+			w := upcomingWorld("team")
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 			checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
 			var want []string
@@ -53,7 +53,7 @@ func TestAcknowledgement_WithoutPhaseBindsToCurrentPhase(t *testing.T) {
 	ack := func(by string, occurrence int32) func(*v1alpha1.WorkItemSpec) {
 		return acknowledged(v1alpha1.Acknowledgement{By: by, Occurrence: occurrence})
 	}
-	w := reminderWorld("team")
+	w := upcomingWorld("team")
 	w.item.Spec.RepeatEvery = "1d"
 	checkSent(t, w.runDay(t, 9, due(40)))
 	checkSent(t, w.runDay(t, 12, ack("ada", 1)))
@@ -79,7 +79,7 @@ func TestAcknowledgement_WithoutPhaseStaysBound(t *testing.T) {
 	for name, change := range between {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := reminderWorld("team")
+			w := upcomingWorld("team")
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 			checkSent(t, w.runDay(t, 12, due(40)))
 			checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) {
@@ -95,7 +95,7 @@ func TestAcknowledgement_WithoutPhaseStaysBound(t *testing.T) {
 // An earlier version stored the phase without a digest. It applies to the item's current acknowledgement.
 func TestAcknowledgement_WithoutDigestKeepsItsPhase(t *testing.T) {
 	t.Parallel()
-	w := reminderWorld("team")
+	w := upcomingWorld("team")
 	w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 	checkSent(t, w.runDay(t, 12, func(s *v1alpha1.WorkItemSpec) {
 		due(40)(s)
@@ -109,7 +109,7 @@ func TestAcknowledgement_WithoutDigestKeepsItsPhase(t *testing.T) {
 // A pending escalation is suppressed until the acknowledgement ends.
 func TestAcknowledgement_SuppressesPendingEscalation(t *testing.T) {
 	t.Parallel()
-	w := reminderWorld("team")
+	w := upcomingWorld("team")
 	w.item.Spec.Reminders = nil
 	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: time.Hour}, Notify: targets("team")}}
 	checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")

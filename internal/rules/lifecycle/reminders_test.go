@@ -20,12 +20,12 @@ const day = 1440
 // remindedWorld returns a world whose item is due on day 40 and has sent its 30-day reminder.
 func remindedWorld(t *testing.T, notify string) *world {
 	t.Helper()
-	w := reminderWorld(notify)
+	w := upcomingWorld(notify)
 	checkSent(t, w.runDay(t, 12, due(40)), notify+": Reminder-43200:1")
 	return w
 }
 
-func reminderWorld(notify string) *world {
+func upcomingWorld(notify string) *world {
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Notify(notify).Obj(), notify)
 	w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
 	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "1d"}}
@@ -99,7 +99,7 @@ func TestReminder_NotRepeatedWhenDueTimeIsRestored(t *testing.T) {
 // A pending reminder is revived if the due time moves away and back. It is cleared only when the due time moves again.
 func TestReminder_RevivedWhenDueTimeIsRestored(t *testing.T) {
 	t.Parallel()
-	w := reminderWorld(pager)
+	w := upcomingWorld(pager)
 	w.isDown = true
 	checkSent(t, w.runDay(t, 12, due(40)))
 	checkSent(t, w.runDay(t, 13, due(90)))
@@ -122,7 +122,7 @@ func TestCleared_SequenceContinuesIntoNextOccurrence(t *testing.T) {
 // While a provider is down, only the newest reminder stays pending.
 func TestReminder_OnlyTheNewestWaits(t *testing.T) {
 	t.Parallel()
-	w := reminderWorld("team")
+	w := upcomingWorld("team")
 	w.isDown = true
 	checkSent(t, w.runDay(t, 12, due(40)))
 	checkSent(t, w.runDay(t, 39, retitled))

@@ -13,7 +13,7 @@ import (
 // After ten days of downtime, one repeat is sent.
 func TestRepeated_MissedRepeatsAreCombined(t *testing.T) {
 	t.Parallel()
-	w := reminderWorld("team")
+	w := upcomingWorld("team")
 	w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 	checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
 	checkSent(t, w.runDay(t, 50, retitled), "team: Repeated-1:1")
@@ -26,7 +26,7 @@ func TestRepeated_MissedRepeatsAreCombined(t *testing.T) {
 func TestRepeated_OpensIncidentAfterAcknowledgementEnds(t *testing.T) {
 	t.Parallel()
 	for name, hearing := range map[string]intent.Capabilities{"hears of the end": pagerCapabilities, "does not": neverResolvedIncident} {
-		w := reminderWorld(pager)
+		w := upcomingWorld(pager)
 		w.capabilities[pager] = hearing
 		w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 		checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
@@ -64,7 +64,7 @@ func TestRepeated_OpensIncidentIfNoneWasDelivered(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := reminderWorld(pager)
+			w := upcomingWorld(pager)
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 			checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
 			in := &w.item.Status.Notifications[0]

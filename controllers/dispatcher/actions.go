@@ -29,15 +29,23 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	}
 	updated.Status, changed = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
 	if changed || counts {
-		if wait := r.versionSkewDelay(f); wait > 0 {
-			return requeueError{wait}
-		}
-		if err := r.updateStatus(ctx, updated); err != nil {
+		if err := r.writeWaiting(ctx, f, updated); err != nil {
 			return err
 		}
-		r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
 	}
 	return requeueAt(d.At, f.Now)
+}
+
+// writeWaiting writes the status of an outbox that keeps waiting. Every replica makes these writes without a claim.
+func (r *Reconciler) writeWaiting(ctx context.Context, f outbox.Facts, updated *v1alpha1.NotificationOutbox) error {
+	if wait := r.versionSkewDelay(f); wait > 0 {
+		return requeueError{wait}
+	}
+	if err := r.updateStatus(ctx, updated); err != nil {
+		return err
+	}
+	r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
+	return nil
 }
 
 // reportRateLimitAfter is the shortest wait for a rate limit that is worth a write.
@@ -50,10 +58,9 @@ func (r *Reconciler) waitForSlot(ctx context.Context, f outbox.Facts, d outbox.D
 	}
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.MarkRateLimited(f.Outbox, f.Now)
-	if err := r.updateStatus(ctx, updated); err != nil {
+	if err := r.writeWaiting(ctx, f, updated); err != nil {
 		return err
 	}
-	r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
 	r.emitRateLimited(f.Provider)
 	return requeueAt(d.At, f.Now)
 }
@@ -81,13 +88,9 @@ func (r *Reconciler) block(ctx context.Context, f outbox.Facts, d outbox.Decisio
 	updated := f.Outbox.DeepCopy()
 	updated.Status = outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now)
 	if !equality.Semantic.DeepEqual(updated.Status, f.Outbox.Status) {
-		if wait := r.versionSkewDelay(f); wait > 0 {
-			return requeueError{wait}
-		}
-		if err := r.updateStatus(ctx, updated); err != nil {
+		if err := r.writeWaiting(ctx, f, updated); err != nil {
 			return err
 		}
-		r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
 		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
 		r.emitBlocked(updated, f.Item, d)
 	}

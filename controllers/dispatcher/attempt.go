@@ -123,12 +123,8 @@ func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration)
 func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
 	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.PassTimeout)
 	detach := context.AfterFunc(ctx, func() {
-		timer := r.Clock.NewTimer(shutdownRequestGrace)
-		defer timer.Stop()
-		select {
-		case <-timer.C():
+		if kube.Sleep(r.Clock, shutdownRequestGrace, carried.Done()) {
 			cancel()
-		case <-carried.Done():
 		}
 	})
 	return carried, func() {

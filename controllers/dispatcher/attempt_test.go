@@ -29,7 +29,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -241,7 +240,7 @@ func TestI10_WaitingForAProbeWritesNothing(t *testing.T) {
 		if err := w.Status().Update(t.Context(), f.Outbox); err != nil {
 			t.Fatal(err)
 		}
-		f.Provider.Status.Pause = providerhealth.PauseAfter(res, f.Provider, "", f.Now)
+		f.Provider.Status.Pause = wrappers.PauseAfter(res, f.Provider, "", f.Now)
 		time.Sleep(time.Until(f.Provider.Status.Pause.Until.Time))
 		f.Now = time.Now()
 		if probe, _ := r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: client.ObjectKey{Namespace: "ops", Name: "probe"}}, 1, time.Time{}); probe == nil {

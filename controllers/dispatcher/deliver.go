@@ -254,7 +254,7 @@ func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once f
 		default:
 			r.log(j).V(1).Info("Could not record the outcome of an attempt yet", "cause", err.Error())
 		}
-		if r.workers.waitForClose(r.workers.halt, retry) {
+		if !kube.Sleep(r.Clock, retry, r.workers.halt) {
 			r.log(j).Error(err, "Outcome of an attempt is not recorded because the process stops; the next holder records it as Ambiguous", "outcome", what)
 			return
 		}

@@ -38,8 +38,8 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 		j.admitted = time.Now()
 		j.slot, _ = r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
 		r.abortAttempt(t.Context(), j)
-		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Phase != providerhealth.Probing {
-			t.Errorf("got %+v, want Probing", a)
+		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Concurrency != 1 || !a.NotBefore.IsZero() {
+			t.Errorf("got %+v, want one probe", a)
 		}
 		if s, _ := r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{}); s == nil {
 			t.Error("the slot for the probe is still in use")

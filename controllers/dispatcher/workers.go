@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 // RecordGrace is how long a graceful shutdown waits for the outcomes of cancelled requests to be recorded.
@@ -128,9 +129,9 @@ func (p *workerPool) Start(ctx context.Context) error {
 		p.jobs.Wait()
 		close(finished)
 	}()
-	if !p.waitForClose(finished, p.grace) {
+	if kube.Sleep(p.clock, p.grace, finished) {
 		p.cancelAll()
-		if !p.waitForClose(finished, RecordGrace) {
+		if kube.Sleep(p.clock, RecordGrace, finished) {
 			close(p.halt)
 			return nil
 		}
@@ -146,18 +147,6 @@ func (p *workerPool) cancelAll() {
 	p.cancelled = true
 	for _, cancel := range p.cancel {
 		cancel(errStopping)
-	}
-}
-
-// waitForClose reports whether a channel is closed within d.
-func (p *workerPool) waitForClose(closed <-chan struct{}, d time.Duration) bool {
-	timer := p.clock.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-closed:
-		return true
-	case <-timer.C():
-		return false
 	}
 }
 

@@ -91,7 +91,7 @@ func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 // createOutbox creates the outbox for an intent unless it already exists.
 func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) error {
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: in.OutboxName}
-	if p.created.isRecent(key, p.now) {
+	if _, isRecent := p.created.Get(key); isRecent {
 		p.requeueBy(p.now.Add(createdTTL))
 		return nil // This process created it, but it is not in the cache yet.
 	}
@@ -131,7 +131,7 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 	switch {
 	case err == nil:
 		recordSpan()
-		p.created.add(key, p.now)
+		p.created.Set(key, nil, createdTTL)
 		p.facts.Outboxes[in.OutboxName] = ob
 		logf.FromContext(ctx).Info("Recorded NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", in.ProviderName)
 		return nil

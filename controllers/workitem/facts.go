@@ -72,7 +72,7 @@ func (p *reconciliation) observeOutbox(ctx context.Context, reader client.Reader
 	case err != nil:
 		return fmt.Errorf("looking for outbox %s: %w", key.Name, err)
 	}
-	p.created.forget(key)
+	p.created.Delete(key)
 	p.classifyOutbox(ob, in)
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,6 +27,8 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 
 const (
+	// createdTTL is how long a new outbox may take to appear in the cache.
+	createdTTL = 30 * time.Second
 	// maxRequeueDelay caps the requeue delay of an item that waits for a future time, so that the controller recovers
 	// from clock jumps.
 	maxRequeueDelay = time.Hour
@@ -45,9 +48,10 @@ type Reconciler struct {
 	clock  clock.WithTicker
 	events kube.Recorder
 	// providers resolves the provider references of items.
-	providers  *sharing.Providers
-	versions   kube.Versions
-	created    createdOutboxes
+	providers *sharing.Providers
+	versions  kube.Versions
+	// created has the keys of new outboxes that may not be in the cache yet. It saves a read and a failing create.
+	created    *cache.Expiring
 	rejections kube.Refusals
 	missing    missingProviders
 	locks      itemLocks
@@ -58,7 +62,7 @@ type Reconciler struct {
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a stale object would be unsafe.
 func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube.Recorder, providers *sharing.Providers) *Reconciler {
-	return &Reconciler{client: c, api: api, clock: clk, events: recorder, providers: providers}
+	return &Reconciler{client: c, api: api, clock: clk, events: recorder, providers: providers, created: cache.NewExpiringWithClock(clk)}
 }
 
 // LinkTo sets the URL of the action page that messages link to. Call it before the first reconciliation.

@@ -194,7 +194,7 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 			}
 		}
 		pending = stillPending
-		if len(pending) == 0 || !r.sleep(ctx, awaitPollInterval) {
+		if len(pending) == 0 || !kube.Sleep(r.clock, awaitPollInterval, ctx.Done()) {
 			break
 		}
 	}
@@ -203,18 +203,6 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 	}
 	slices.SortFunc(failed, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
 	return failed
-}
-
-// sleep waits for d. It returns false if ctx is done first.
-func (r *Reconciler) sleep(ctx context.Context, d time.Duration) bool {
-	timer := r.clock.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C():
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // checkFinished reports, based on the cache, whether all notifications of a transition have finished and whether all

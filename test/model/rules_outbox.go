@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // boxInfo is what the model needs to know of the content of an outbox.
@@ -335,7 +336,7 @@ func (r *rules) pauseAfter(known id, res result, k int, start, now instant, skew
 		before = nil
 	}
 	pause := before
-	if after := providerhealth.PauseAfter(out, r.providers[k], "", t); after != nil {
+	if after := wrappers.PauseAfter(out, r.providers[k], "", t); after != nil {
 		pause = providerhealth.StrongerPause(before, after)
 	} else if out.Class == outcome.Accepted && providerhealth.ClearsPause(before, local(start, skew)) {
 		pause = nil

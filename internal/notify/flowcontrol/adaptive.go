@@ -7,9 +7,8 @@ import (
 	"context"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
@@ -58,10 +57,7 @@ func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool
 		return at, ok
 	}
 	claimAt, ok := pl.rateLimit.findClaimTime(max(pl.lead, minLead))
-	if claimAt.After(at) {
-		at = claimAt
-	}
-	return at, ok
+	return datetime.Later(at, claimAt), ok
 }
 
 // findPacedTime is findPrepareTime for the adaptive limit. ever is false while a request probes the provider.
@@ -130,9 +126,8 @@ func (l *Limiter) limitOffers(pl *providerLimiter, n int) int {
 	}
 	pl.timer = time.AfterFunc(at.Sub(now), func() {
 		l.mu.Lock()
-		next := l.offerSlots(pl, 1)
-		l.mu.Unlock()
-		l.enqueueAll(next)
+		l.offerSlots(pl, 1)
+		l.unlock()
 	})
 	return 0
 }
@@ -171,27 +166,22 @@ func (l *Limiter) sleep(ctx context.Context, d time.Duration, interrupt <-chan s
 // scheduleRequest takes the next start time, and enqueues the next outbox to prepare its request.
 func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
 	s.limiter.mu.Lock()
+	defer s.limiter.unlock()
 	if s.isRevoked() {
-		s.limiter.mu.Unlock()
 		return at, false
 	}
 	at = s.limiter.clock.Now()
 	ready := at.Sub(s.granted)
-	if next := s.pace.Next(); next.After(at) {
-		at = next
-	}
+	at = datetime.Later(at, s.pace.Next())
 	s.pace.Call(at)
 	s.hasStarted, s.start = true, at
-	var next []types.NamespacedName
 	if s.owner.pace == s.pace {
 		s.owner.preparing--
 		if s.owner.isLimited() {
 			s.owner.updateLead(ready)
-			next = s.limiter.offerSlots(s.owner, 1)
+			s.limiter.offerSlots(s.owner, 1)
 		}
 	}
-	s.limiter.mu.Unlock()
-	s.limiter.enqueueAll(next)
 	return at, true
 }
 

@@ -37,6 +37,8 @@ type Limiter struct {
 	providers map[types.UID]*providerLimiter
 	// offers has the outboxes that were offered a slot and have not called Acquire yet.
 	offers map[types.NamespacedName]*providerLimiter
+	// toEnqueue has the new offers, which unlock passes to enqueue.
+	toEnqueue []types.NamespacedName
 	// rateLimits is separate from providers, because a rate limit must outlive an idle providerLimiter.
 	rateLimits map[types.UID]*rateLimit
 }
@@ -83,7 +85,6 @@ func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 	ahead := pl.countOffersAhead(c)
 	offer, wasOffered := l.takeOffer(c.Key)
 	c.sequence = offer.sequence // Without a slot it returns to its position in the queue.
-	var next []types.NamespacedName
 	now := l.clock.Now()
 	isPaused := now.Before(notBefore)
 	switch {
@@ -94,7 +95,7 @@ func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 	case !wasOffered && pl.queue.hasBefore(c):
 		wait = pl.addToQueue(c)
 		if len(pl.offered) == 0 {
-			next = l.offerSlots(pl, 1)
+			l.offerSlots(pl, 1)
 		}
 	case pl.inFlight+ahead >= concurrency: // The free slots were offered to other outboxes.
 		wait = pl.addToQueue(c)
@@ -108,10 +109,9 @@ func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 		pl.queue.restoreTurn(offer)
 	}
 	if pl.isLimited() && !isPaused {
-		next = append(next, l.offerSlots(pl, 1)...)
+		l.offerSlots(pl, 1)
 	}
-	l.mu.Unlock()
-	l.enqueueAll(next)
+	l.unlock()
 	return s, wait
 }
 
@@ -209,26 +209,28 @@ func (pl *providerLimiter) pollInterval() time.Duration {
 	return max(minPollInterval, time.Duration(pl.queue.len())*time.Second/PollsPerSecond)
 }
 
-// offerSlots removes up to n outboxes from the queue that may prepare their request now. The caller holds the mutex,
-// and enqueues them after releasing it.
-func (l *Limiter) offerSlots(pl *providerLimiter, n int) []types.NamespacedName {
+// offerSlots removes up to n outboxes from the queue that may prepare their request now. The caller holds the mutex
+// and releases it with unlock.
+func (l *Limiter) offerSlots(pl *providerLimiter, n int) {
 	if pl.isLimited() {
 		n = l.limitOffers(pl, n)
 	}
 	if n == 0 {
-		return nil
+		return
 	}
-	var out []types.NamespacedName
 	for _, c := range pl.queue.pop(n) {
 		l.takeOffer(c.Key) // It may have an offer from an earlier provider with the same name.
 		l.offers[c.Key] = pl
 		pl.offered = append(pl.offered, c)
-		out = append(out, c.Key)
+		l.toEnqueue = append(l.toEnqueue, c.Key)
 	}
-	return out
 }
 
-func (l *Limiter) enqueueAll(keys []types.NamespacedName) {
+// unlock releases the mutex and then enqueues the outboxes that were offered a slot, because enqueue may block.
+func (l *Limiter) unlock() {
+	keys := l.toEnqueue
+	l.toEnqueue = nil
+	l.mu.Unlock()
 	for _, key := range keys {
 		l.enqueue(key)
 	}
@@ -239,13 +241,11 @@ func (l *Limiter) enqueueAll(keys []types.NamespacedName) {
 func (l *Limiter) EndReconcile(key types.NamespacedName) {
 	l.mu.Lock()
 	pl := l.offers[key]
-	var next []types.NamespacedName
 	if offer, wasOffered := l.takeOffer(key); wasOffered {
 		pl.queue.restoreTurn(offer)
-		next = l.offerSlots(pl, 1)
+		l.offerSlots(pl, 1)
 	}
-	l.mu.Unlock()
-	l.enqueueAll(next)
+	l.unlock()
 }
 
 // Release frees the slot after its request, and offers it to the next outboxes.
@@ -263,9 +263,8 @@ func (s *Slot) releaseOnce(observe func()) {
 		s.Reservation.release()
 		observe()
 		// Make one offer more than there are slots, because the first outbox may no longer need one.
-		next := s.limiter.offerSlots(s.owner, 2)
-		s.limiter.mu.Unlock()
+		s.limiter.offerSlots(s.owner, 2)
 		metrics.InFlight(s.provider.Namespace, s.provider.Name, -1)
-		s.limiter.enqueueAll(next)
+		s.limiter.unlock()
 	})
 }

@@ -120,9 +120,8 @@ func (s *Slot) awaitReservation(ctx context.Context) bool {
 	r.confirm(l.clock.Now())
 	wait := max(r.sendAt.Sub(l.clock.Now()), 0)
 	s.granted = s.granted.Add(wait) // The wait is not part of the time that preparing a request takes.
-	next := l.offerSlots(s.owner, 1)
-	l.mu.Unlock()
-	l.enqueueAll(next)
+	l.offerSlots(s.owner, 1)
+	l.unlock()
 	return r.isGranted && (wait == 0 || l.sleep(ctx, wait, nil))
 }
 

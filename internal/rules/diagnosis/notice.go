@@ -91,20 +91,12 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 
 // noticeOf returns the notice for one notification.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
-	phase := in.Phase
-	if ob != nil && lifecycle.IsPending(phase) && apiutil.IsFinished(&ob.Status) {
-		phase = v1alpha1.NotificationPhase(ob.Status.Phase) // The item's status lags behind the outbox.
+	// The notices of finished notifications are named after their phases. The item's status can lag behind the outbox.
+	if !lifecycle.IsPending(in.Phase) {
+		return Notice(in.Phase)
 	}
-	switch phase {
-	case v1alpha1.NotificationSent:
-		return NoticeSent
-	case v1alpha1.NotificationDeadLettered:
-		return NoticeDeadLettered
-	case v1alpha1.NotificationHeld:
-		return NoticeHeld
-	case v1alpha1.NotificationSuperseded:
-		return NoticeSuperseded
-	case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
+	if phase := lifecycle.PhaseOf(in, ob); !lifecycle.IsPending(phase) {
+		return Notice(phase)
 	}
 	if ob != nil {
 		return pendingNotice(ob)

@@ -50,26 +50,15 @@ func RefersTo(in, earlier *v1alpha1.Intent) bool {
 	return in.Cleared == nil || in.Cleared.OutboxName == "" || in.Cleared.OutboxName == earlier.OutboxName
 }
 
-// ClearingsOf returns the Cleared intents that refer to the notification with this outbox name.
-func ClearingsOf(all []v1alpha1.Intent, outboxName string) []*v1alpha1.Intent {
-	var (
-		out []*v1alpha1.Intent
-		in  *v1alpha1.Intent
-	)
-	for i := range all {
-		switch later := &all[i]; {
-		case later.OutboxName == outboxName:
-			in = later
-		case in != nil && later.Transition == v1alpha1.TransitionCleared && RefersTo(later, in):
-			out = append(out, later)
-		}
-	}
-	return out
+// HasClearing reports whether the notification with this outbox name has a Cleared that matches.
+func HasClearing(all []v1alpha1.Intent, outboxName string, matches func(*v1alpha1.Intent) bool) bool {
+	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == outboxName })
+	return own >= 0 && slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
+		return later.Transition == v1alpha1.TransitionCleared && RefersTo(&later, &all[own]) && matches(&later)
+	})
 }
 
 // IsCleared reports whether a notification has a Cleared that is not superseded.
 func IsCleared(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
-	return slices.ContainsFunc(ClearingsOf(all, in.OutboxName), func(c *v1alpha1.Intent) bool {
-		return c.Phase != v1alpha1.NotificationSuperseded
-	})
+	return HasClearing(all, in.OutboxName, func(c *v1alpha1.Intent) bool { return c.Phase != v1alpha1.NotificationSuperseded })
 }

@@ -16,10 +16,7 @@ import (
 // applyAcknowledgement sets d.IsAcknowledged. An acknowledgement is valid only in the occurrence and phase that it
 // names. Before the due time it names the upcoming occurrence, and it lapses if dueTime changes.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
-	ack, occurrence := item.Spec.Acknowledgement, d.Occurrence
-	if d.Phase == v1alpha1.PhaseOpen {
-		occurrence++
-	}
+	ack, occurrence := item.Spec.Acknowledgement, PeriodOf(d.Phase, d.Occurrence).Occurrence
 	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || (ack.UID != "" && ack.UID != item.UID) {
 		return
 	}

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
@@ -27,15 +26,14 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 	if !due.Equal(d.ReminderDueTime) {
 		if d.ReminderDueTime != nil {
-			d.ReminderStartTime = &metav1.Time{Time: now.UTC().Truncate(time.Second)}
+			d.ReminderStartTime = apiutil.Timestamp(now)
 		}
 		d.ReminderDueTime = due
 	}
 	if d.Phase != v1alpha1.PhaseOpen {
 		return
 	}
-	reminder, before, next := findDueReminder(item, d, now)
-	d.checkAgainAt(next)
+	reminder, before := findDueReminder(item, d, now)
 	if until := item.Spec.SnoozedUntil; until != nil && now.Before(until.Time) {
 		d.checkAgainAt(until.Time)
 		return
@@ -50,9 +48,9 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 }
 
-// findDueReminder returns the latest reminder that is due, or nil, and its lead time. next is when the following
-// reminder is due, or zero if there is none.
-func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration, next time.Time) {
+// findDueReminder returns the latest reminder that is due, or nil, and its lead time. It schedules a check for the
+// later ones.
+func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration) {
 	for i := range item.Spec.Reminders {
 		leadTime, err := period.Of(item.Spec.Reminders[i].Before)
 		if err != nil {
@@ -60,15 +58,13 @@ func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (remin
 		}
 		switch at := d.ReminderDueTime.Add(-leadTime); {
 		case now.Before(at):
-			if next.IsZero() || at.Before(next) {
-				next = at
-			}
+			d.checkAgainAt(at)
 		case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):
 		case reminder == nil || leadTime < before:
 			reminder, before = &item.Spec.Reminders[i], leadTime
 		}
 	}
-	return reminder, before, next
+	return reminder, before
 }
 
 // wasReminded reports whether a reminder for the same due time is recorded with this lead time or a shorter one.

@@ -240,23 +240,13 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 // syncWithOutbox copies the phase and the final reason of an outbox to its intent. An intent that stays pending keeps
 // its reason, which applySuppression owns.
 func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
-	phase := PhaseOf(in, ob)
-	if phase == in.Phase {
+	before := in.Phase
+	in.Phase = PhaseOf(in, ob)
+	if in.Phase == before || (IsPending(before) && IsPending(in.Phase)) {
 		return
 	}
-	staysPending := IsPending(in.Phase) && IsPending(phase)
-	in.Phase = phase
-	if staysPending {
-		return
-	}
-	in.Reason = ""
-	if IsPending(phase) {
-		return
-	}
-	for _, c := range ob.Status.Conditions {
-		if c.Type == v1alpha1.ConditionDelivered && c.Reason != v1alpha1.ReasonSent {
-			in.Reason = c.Reason
-		}
+	if in.Reason = apiutil.DeliveredCondition(&ob.Status).Reason; IsPending(in.Phase) || in.Reason == v1alpha1.ReasonSent {
+		in.Reason = ""
 	}
 }
 

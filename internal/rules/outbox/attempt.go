@@ -125,35 +125,32 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	// the provider still knew the key.
 	st.Guarantee = GuaranteeNow(&st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
-	message := apiutil.Truncate(res.Message, 1024)
+	phase, delivered := v1alpha1.OutboxPending, metav1.ConditionFalse
+	reason, message := res.Reason, apiutil.Truncate(res.Message, 1024)
 	switch {
 	case res.IsComplete():
+		phase, delivered, reason = v1alpha1.OutboxSent, metav1.ConditionTrue, v1alpha1.ReasonSent
 		st.SentTime, st.Receipt = apiutil.Timestamp(now), apiutil.Truncate(res.Receipt, 1024)
-		finish(&st, v1alpha1.OutboxSent, provider, now)
-		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, message, ob.Generation, now)
 	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
-		st.Phase = v1alpha1.OutboxPending // The provider may be at fault; checkDeadline decides later.
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message+rejectionAdvice(ob, res), ob.Generation, now)
+		message += rejectionAdvice(ob, res) // The provider may be at fault; checkDeadline decides later.
 	case res.Follow == outcome.FollowHold:
-		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message, ob.Generation, now)
+		phase = v1alpha1.OutboxHeld
 	case res.Follow == outcome.FollowDeadLetter:
-		finish(&st, v1alpha1.OutboxDeadLettered, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message+rejectionAdvice(ob, res), ob.Generation, now)
+		phase, message = v1alpha1.OutboxDeadLettered, message+rejectionAdvice(ob, res)
 	case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
-		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAmbiguousOutcome, message, ob.Generation, now)
+		phase, reason = v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome
 	case hasReachedDuplicateLimit(&st, provider):
-		finish(&st, v1alpha1.OutboxHeld, provider, now)
-		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message, ob.Generation, now)
+		phase, reason, message = v1alpha1.OutboxHeld, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message
 	default:
-		st.Phase = v1alpha1.OutboxPending
 		scheduleRetry(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
 		if providerhealth.TimedOut(res) && !isCrossNamespace {
 			message += timeoutAdvice(provider)
 		}
-		setDelivered(&st, metav1.ConditionFalse, res.Reason, message, ob.Generation, now)
 	}
+	if st.Phase = phase; phase != v1alpha1.OutboxPending {
+		finish(&st, phase, provider, now)
+	}
+	setDelivered(&st, delivered, reason, message, ob.Generation, now)
 	return st
 }
 

@@ -4,7 +4,6 @@
 package outbox
 
 import (
-	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -36,7 +35,7 @@ func awaitsClearing(f Facts) bool {
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
 	stillApplies := in != nil && intent.Applies(f.Item, in)
-	return stillApplies || slices.ContainsFunc(intent.ClearingsOf(f.Item.Status.Notifications, f.Outbox.Name), intent.MayLeaveIncidentOpen)
+	return stillApplies || intent.HasClearing(f.Item.Status.Notifications, f.Outbox.Name, intent.MayLeaveIncidentOpen)
 }
 
 // decideCollection decides whether a finished outbox may be deleted. The item's status must show its result, and its

@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -130,7 +129,7 @@ func TestReplayProbesPausedProvider(t *testing.T) {
 	decide := func(pause *v1alpha1.ProviderPause) outbox.Decision {
 		return outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon})
 	}
-	before := providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(-time.Minute))
+	before := wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(-time.Minute))
 	ob.Status = outbox.RecordBlocked(ob, provider, decide(before), noon)
 	if got, why := outbox.ValidateDecision(ob, asked); got != outbox.DecisionValid {
 		t.Fatalf("verdict %d (%s), want to carry it out", got, why)
@@ -141,9 +140,9 @@ func TestReplayProbesPausedProvider(t *testing.T) {
 		want  outbox.Action
 	}{
 		"parked before": {before, outbox.Attempt},
-		"parked since":  {providerhealth.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
-		"gone":          {providerhealth.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
-		"a limit":       {providerhealth.PauseAfter(httpcall.FromAnswer(429, time.Minute), provider, "", noon), outbox.Wait},
+		"parked since":  {wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
+		"gone":          {wrappers.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
+		"a limit":       {wrappers.PauseAfter(httpcall.FromAnswer(429, time.Minute), provider, "", noon), outbox.Wait},
 	} {
 		if d := decide(tc.pause); d.Action != tc.want {
 			t.Errorf("%s: %+v, want action %d", name, d, tc.want)

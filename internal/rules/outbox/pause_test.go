@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestPauseAfterResult(t *testing.T) {
@@ -44,7 +45,7 @@ func TestPauseAfterResult(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := providerhealth.PauseAfter(tc.res, provider, "s@1", noon)
+			got := wrappers.PauseAfter(tc.res, provider, "s@1", noon)
 			if tc.want != nil {
 				tc.want.Generation, tc.want.Since, tc.want.Secrets = 3, at(0), "s@1"
 			}
@@ -102,7 +103,7 @@ func TestStrongerPause(t *testing.T) {
 func TestClearsPause(t *testing.T) {
 	t.Parallel()
 	answered := noon.Add(900 * time.Millisecond)
-	parked := providerhealth.PauseAfter(httpcall.FromStatus(401), hook().Obj(), "", answered)
+	parked := wrappers.PauseAfter(httpcall.FromStatus(401), hook().Obj(), "", answered)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
 		start time.Time

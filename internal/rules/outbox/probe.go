@@ -4,6 +4,7 @@
 package outbox
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -30,17 +31,8 @@ func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 // wasAttemptedBefore reports whether the last attempt of a was earlier than that of b. Ties go to the older outbox, so
 // that all replicas choose the same one.
 func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
-	at := func(ob *v1alpha1.NotificationOutbox) time.Time {
-		if last := ob.Status.LastAttempt; last != nil && last.StartTime != nil {
-			return last.StartTime.Time
-		}
-		return time.Time{}
+	lastStart := func(ob *v1alpha1.NotificationOutbox) time.Time {
+		return apiutil.TimeOf(cmp.Or(ob.Status.LastAttempt, &v1alpha1.Attempt{}).StartTime)
 	}
-	if one, other := at(a), at(b); !one.Equal(other) {
-		return one.Before(other)
-	}
-	if !a.CreationTimestamp.Equal(&b.CreationTimestamp) {
-		return a.CreationTimestamp.Before(&b.CreationTimestamp)
-	}
-	return a.Name < b.Name
+	return cmp.Or(lastStart(a).Compare(lastStart(b)), a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name)) < 0
 }

@@ -66,7 +66,7 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 		t.Errorf("got %+v", res)
 	}
 	if st := &f.Outbox.Status; apiutil.IsFinished(st) || providerhealth.Suspect(st) || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||
-		providerhealth.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.Refusal(res, 2) != "" {
+		wrappers.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.Refusal(res, 2) != "" {
 		t.Errorf("the notification or the provider is at fault: %+v", st)
 	}
 	f.Provider.Spec.Recipients["payments"] = "#money"

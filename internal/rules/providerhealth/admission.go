@@ -9,21 +9,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Phase summarizes the health of a provider.
-type Phase int
-
-const (
-	// Healthy means that requests are sent up to spec.maxInFlight.
-	Healthy Phase = iota
-	// Paused means that a published pause is in force or the circuit breaker is open.
-	Paused
-	// Probing means that the pause has expired, and one request at a time tests whether the provider has recovered.
-	Probing
-)
-
-// Admission specifies which requests a replica may send to a provider.
+// Admission specifies which requests a replica may send to a provider. A healthy provider gets up to
+// spec.maxInFlight at a time. A paused one has Pause or NotBefore set. After the pause it is probed with one request at a
+// time until it recovers.
 type Admission struct {
-	Phase Phase
 	// Pause is the published pause that is in force, or nil. outbox.Decide enforces it, because it depends on the
 	// notification: a manual replay ignores some pauses.
 	Pause *v1alpha1.ProviderPause
@@ -42,13 +31,13 @@ func (s State) Admission(provider *v1alpha1.NotificationProvider, now time.Time)
 	a := Admission{Concurrency: int(provider.Spec.MaxInFlight)}
 	a.NeedsFix = s.Pause != nil && s.Pause.Generation == provider.Generation && NeedsFix(s.Pause)
 	if a.NeedsFix || s.IsBreakerOpen() {
-		a.Phase, a.Concurrency = Probing, 1
+		a.Concurrency = 1
 	}
 	if IsPauseInForce(s.Pause, provider, now) {
-		a.Phase, a.Pause = Paused, s.Pause
+		a.Pause = s.Pause
 	}
 	if now.Before(s.breakerUntil) {
-		a.Phase, a.NotBefore = Paused, s.breakerUntil
+		a.NotBefore = s.breakerUntil
 	}
 	return a
 }

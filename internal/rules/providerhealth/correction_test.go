@@ -52,11 +52,11 @@ func TestConfigurationChangeEndsAPause(t *testing.T) {
 	before := corrected(noon.Add(-time.Hour), time.Time{})
 	after := corrected(noon.Add(-time.Hour), noon.Add(time.Second))
 	for _, status := range []int{401, 410} {
-		pause := providerhealth.PauseAfter(httpcall.FromStatus(status), before, "", noon)
+		pause := wrappers.PauseAfter(httpcall.FromStatus(status), before, "", noon)
 		if !providerhealth.IsPauseInForce(pause, before, noon) || providerhealth.IsPauseInForce(pause, after, noon) {
 			t.Errorf("%d: a correction does not end the pause", status)
 		}
-		late := providerhealth.PauseAfter(httpcall.FromStatus(status), after, "", noon)
+		late := wrappers.PauseAfter(httpcall.FromStatus(status), after, "", noon)
 		if !providerhealth.IsPauseInForce(late, after, noon) {
 			t.Errorf("%d: a pause ends for a correction that it knew", status)
 		}

@@ -30,17 +30,6 @@ func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.Notificati
 	return pause != nil && !IsPauseOutdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
 }
 
-// PauseAfter returns the pause that a result causes on its own, without regard to earlier results; nil if there is
-// none.
-func PauseAfter(res outcome.Result, provider *v1alpha1.NotificationProvider, secrets string, now time.Time) *v1alpha1.ProviderPause {
-	class := classify(res)
-	if class == classNone || class == classRejected || class == classTimeout {
-		return nil
-	}
-	length := policies[class].backoff(provider.Spec.Retry, res, 0)
-	return newPause(class, Observation{Provider: provider, Secrets: secrets, Result: res, Now: now}, length)
-}
-
 func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1.ProviderPause {
 	pause := &v1alpha1.ProviderPause{
 		Reason:  cmp.Or(policies[class].reason, o.Result.Reason),
@@ -60,26 +49,15 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 // arrive out of order. A pause for a newer configuration wins. Then the reason decides: EndpointGone, then any other
 // fault that needs a fix, then a pause that the provider asked for. Of two otherwise equal pauses, the later end wins.
 func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
-	switch {
-	case a == nil:
-		return b
-	case b == nil:
-		return a
-	case a.Generation != b.Generation:
-		if b.Generation > a.Generation {
-			return b
-		}
-		return a
-	case apiutil.TimeOf(a.ObservedCorrectionTime).Before(apiutil.TimeOf(b.ObservedCorrectionTime)):
-		return b
-	case apiutil.TimeOf(b.ObservedCorrectionTime).Before(apiutil.TimeOf(a.ObservedCorrectionTime)):
-		return a
-	case severity(a) != severity(b):
-		if severity(b) > severity(a) {
-			return b
-		}
-		return a
-	case a.Until != nil && b.Until != nil && b.Until.After(a.Until.Time):
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	order := cmp.Or(
+		cmp.Compare(b.Generation, a.Generation),
+		apiutil.TimeOf(b.ObservedCorrectionTime).Compare(apiutil.TimeOf(a.ObservedCorrectionTime)),
+		cmp.Compare(severity(b), severity(a)),
+	)
+	if order > 0 || (order == 0 && a.Until.Before(b.Until)) {
 		return b
 	}
 	return a

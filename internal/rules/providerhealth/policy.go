@@ -4,11 +4,11 @@
 package providerhealth
 
 import (
+	"math"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // failureClass groups the failed requests that count against a provider in the same way.
@@ -38,7 +38,9 @@ const (
 type policy struct {
 	// threshold is the number of consecutive failures that pauses the provider.
 	threshold int
-	backoff   backoff
+	// firstPause is the length of the first pause. Each failed probe doubles it, up to retry.maxBackoff. If it is 0, the
+	// pause lasts as long as Retry-After requests.
+	firstPause time.Duration
 	// reason is the reason of the pause. If it is empty, the reason of the result is used.
 	reason string
 	// isPublished is true if the pause is written to status.pause and applies to all replicas. Otherwise it
@@ -50,18 +52,18 @@ type policy struct {
 var policies = map[failureClass]policy{
 	// These count different notifications that failed in the same way, with no request accepted in between.
 	// For a shared provider, the notifications must also come from minNamespaces namespaces.
-	classMisconfigured: {threshold: 1, backoff: maxBackoff, isPublished: true},
-	classGone:          {threshold: 1, backoff: indefinitely, isPublished: true},
-	classRejected:      {threshold: 3, backoff: doubling(firstRejectionBackoff), reason: v1alpha1.ReasonRefusesAll, isPublished: true},
-	classTimeout:       {threshold: 3, backoff: doubling(FirstPatience), reason: v1alpha1.ReasonTimesOut, isPublished: true},
+	classMisconfigured: {threshold: 1, firstPause: atMaxBackoff, isPublished: true},
+	classGone:          {threshold: 1, firstPause: untilFixed, isPublished: true},
+	classRejected:      {threshold: 3, firstPause: firstRejectionBackoff, reason: v1alpha1.ReasonRefusesAll, isPublished: true},
+	classTimeout:       {threshold: 3, firstPause: FirstPatience, reason: v1alpha1.ReasonTimesOut, isPublished: true},
 
 	// These count responses with Retry-After since the last accepted request. If that was not within
 	// acceptedWindow, the first response pauses the provider.
-	classRateLimited: {threshold: 1, backoff: retryAfter, isPublished: true},
-	classRetryAfter:  {threshold: 3, backoff: retryAfter, isPublished: true},
+	classRateLimited: {threshold: 1, isPublished: true},
+	classRetryAfter:  {threshold: 3, isPublished: true},
 
-	// This counts requests since the last definite response.
-	classUnreachable: {threshold: TripAfter, backoff: breakerBackoff, isPublished: false},
+	// This counts requests since the last definite response. Break returns the length of the pause.
+	classUnreachable: {threshold: TripAfter, isPublished: false},
 }
 
 const (
@@ -107,33 +109,12 @@ func TimedOut(res outcome.Result) bool {
 	return res.Class == outcome.Ambiguous && res.Reason == outcome.ReasonTimeout
 }
 
-// backoff returns the length of a pause. previous is the length of the last pause for the same reason, or 0.
-type backoff func(retry v1alpha1.RetryPolicy, res outcome.Result, previous time.Duration) time.Duration
-
-// untilFixed is the length of a pause that only a configuration change ends.
-const untilFixed time.Duration = -1
-
-func indefinitely(v1alpha1.RetryPolicy, outcome.Result, time.Duration) time.Duration {
-	return untilFixed
-}
-
-func maxBackoff(retry v1alpha1.RetryPolicy, _ outcome.Result, _ time.Duration) time.Duration {
-	return retry.MaxBackoff.Duration
-}
-
-func doubling(first time.Duration) backoff {
-	return func(retry v1alpha1.RetryPolicy, _ outcome.Result, previous time.Duration) time.Duration {
-		return min(max(2*previous, first), retry.MaxBackoff.Duration)
-	}
-}
-
-func retryAfter(retry v1alpha1.RetryPolicy, res outcome.Result, _ time.Duration) time.Duration {
-	return ratelimit.RetryAfter(retry, res.RetryAfter)
-}
-
-func breakerBackoff(retry v1alpha1.RetryPolicy, _ outcome.Result, _ time.Duration) time.Duration {
-	return Break(retry)
-}
+const (
+	// untilFixed is the length of a pause that only a configuration change ends.
+	untilFixed time.Duration = -1
+	// atMaxBackoff is the length of a pause that always lasts for retry.maxBackoff.
+	atMaxBackoff time.Duration = math.MaxInt64
+)
 
 // Break returns how long the circuit breaker stays open before one request probes the provider.
 func Break(retry v1alpha1.RetryPolicy) time.Duration {

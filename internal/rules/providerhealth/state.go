@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
 // State is what one replica knows about the health of one provider. The zero value is a healthy provider.
@@ -128,8 +129,8 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 		if s.retryAfters >= policies[class].threshold || !o.Now.Before(s.availableUntil) {
 			s.pause(class, o)
 		}
-	default:
-		s.publish(PauseAfter(res, o.Provider, o.Secrets, o.Now), o)
+	case class == classMisconfigured || class == classGone: // There was no response, so no tenant is at fault.
+		s.pause(class, o)
 	}
 	return res.Follow
 }
@@ -149,21 +150,24 @@ func (s *State) observeAccepted(o Observation) {
 
 // pause pauses the provider as the policy of the class specifies.
 func (s *State) pause(class failureClass, o Observation) {
-	p := policies[class]
-	length := p.backoff(o.Provider.Spec.Retry, o.Result, s.lastPauseLength(p.reason))
-	if p.isPublished {
-		s.publish(newPause(class, o, length), o)
-	} else {
-		s.breakerUntil = o.Now.Add(length)
+	switch p, retry := policies[class], o.Provider.Spec.Retry; {
+	case !p.isPublished:
+		s.breakerUntil = o.Now.Add(Break(retry))
+	case p.firstPause == 0:
+		s.publish(newPause(class, o, ratelimit.RetryAfter(retry, o.Result.RetryAfter)), o)
+	case p.firstPause == untilFixed:
+		s.publish(newPause(class, o, untilFixed), o)
+	default:
+		s.publish(newPause(class, o, min(max(2*s.lastPauseLength(p.reason), p.firstPause), retry.MaxBackoff.Duration)), o)
 	}
 }
 
-// publish sets the pause, unless it is nil or a stronger one is in force: responses can arrive out of order.
+// publish sets the pause, unless a stronger one is in force: responses can arrive out of order.
 func (s *State) publish(pause *v1alpha1.ProviderPause, o Observation) {
 	if IsPauseInForce(s.Pause, o.Provider, o.Now) {
 		pause = StrongerPause(s.Pause, pause)
 	}
-	s.Pause = cmp.Or(pause, s.Pause)
+	s.Pause = pause
 }
 
 // lastPauseLength returns the length of the last pause if it had the given reason, or else 0.

@@ -101,7 +101,7 @@ func oldSpec(o *providerhealth.Observation) {
 // want is the expected state. until is relative to the end of the steps.
 type want struct {
 	follow outcome.Follow
-	phase  providerhealth.Phase
+	phase  string
 	reason string
 	until  time.Duration
 }
@@ -121,7 +121,7 @@ func run(t *testing.T, cases map[string]testCase) {
 				s(r)
 			}
 			a := r.Admission(r.provider, r.now)
-			got := want{follow: r.follow, phase: a.Phase}
+			got := want{follow: r.follow, phase: phaseOf(a)}
 			if !a.NotBefore.IsZero() {
 				got.until = a.NotBefore.Sub(r.now)
 			}
@@ -137,7 +137,7 @@ func run(t *testing.T, cases map[string]testCase) {
 			if a.NeedsFix != providerhealth.NeedsFixReason(got.reason) {
 				t.Errorf("NeedsFix is %t for the reason %q", a.NeedsFix, got.reason)
 			}
-			if (a.Phase == probing && a.Concurrency != 1) || (a.Phase == healthy && a.Concurrency != int(r.provider.Spec.MaxInFlight)) {
+			if got.phase == healthy && a.Concurrency != int(r.provider.Spec.MaxInFlight) {
 				t.Errorf("wrong concurrency: %+v", a)
 			}
 		})
@@ -145,7 +145,7 @@ func run(t *testing.T, cases map[string]testCase) {
 }
 
 const (
-	healthy, paused, probing = providerhealth.Healthy, providerhealth.Paused, providerhealth.Probing
+	healthy, paused, probing = "healthy", "paused", "probing"
 	none, retry, pause       = outcome.FollowNone, outcome.FollowRetry, outcome.FollowPark
 )
 
@@ -313,4 +313,14 @@ func TestRejectionSignature(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)
 		}
 	}
+}
+
+func phaseOf(a providerhealth.Admission) string {
+	switch {
+	case a.Pause != nil || !a.NotBefore.IsZero():
+		return paused
+	case a.Concurrency == 1:
+		return probing
+	}
+	return healthy
 }

@@ -99,7 +99,7 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 			timeoutResult = resultUnknown
 		}
 		w.log.V(1).Info("Could not write an answer yet", "cause", err.Error())
-		if !w.waitForRetry(ctx) {
+		if !kube.Sleep(w.clock, retryInterval, ctx.Done()) || ctx.Err() != nil {
 			return nil, timeoutResult
 		}
 	}
@@ -121,16 +121,4 @@ func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a ac
 	a.applyTo(updated)
 	err := w.writer.Patch(ctx, updated, client.MergeFromWithOptions(item, client.MergeFromWithOptimisticLock{}), client.FieldOwner(FieldManager), kube.Strict)
 	return updated, kube.DetectOutdatedCRD(err, "workitems")
-}
-
-// waitForRetry waits for retryInterval. It returns false if ctx is done by then.
-func (w itemWriter) waitForRetry(ctx context.Context) bool {
-	timer := w.clock.NewTimer(retryInterval)
-	defer timer.Stop()
-	select {
-	case <-timer.C():
-		return ctx.Err() == nil
-	case <-ctx.Done():
-		return false
-	}
 }

@@ -21,7 +21,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -147,7 +146,7 @@ func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Dur
 	lease := s.Claim(ob)
 	end := lease.Spec.RenewTime.Add(claim.DurationOf(lease, time.Minute))
 	ob.Status = outbox.RecordOutcome(ob, p, started, res, s.Now, end)
-	if pause := providerhealth.PauseAfter(res, p, "", s.Now); pause != nil {
+	if pause := wrappers.PauseAfter(res, p, "", s.Now); pause != nil {
 		p.Status.Pause = pause
 	}
 	return s

@@ -44,7 +44,7 @@ func ManagerOptions(o options.Options) ctrl.Options {
 	}
 	newInformer := kube.NewInformer
 	if len(namespaces) > 1 {
-		newInformer = kube.NewPatientInformer
+		newInformer = kube.NewTolerantInformer
 	}
 	return ctrl.Options{
 		Scheme:         NewScheme(),
@@ -78,7 +78,7 @@ func ManagerOptions(o options.Options) ctrl.Options {
 func metricsOptions(o options.Options) metricsserver.Options {
 	opts := metricsserver.Options{BindAddress: o.MetricsAddress}
 	if o.MetricsSecure {
-		opts.SecureServing, opts.CertDir, opts.FilterProvider = true, o.MetricsCertDir, auth.Metrics
+		opts.SecureServing, opts.CertDir, opts.FilterProvider = true, o.MetricsCertDir, auth.NewMetricsFilter
 		opts.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
 			// Scrapes do not need HTTP/2, whose streams are cheap for a client to open and expensive to serve.
 			c.MinVersion, c.NextProtos = tls.VersionTLS12, []string{"http/1.1"}

@@ -18,28 +18,28 @@ import (
 // Idle returns a collector that counts the cached schedules and sources that are not ready, for the controllers that
 // this process runs. A source whose kind was never installed is not counted, because users apply all of config/sources
 // regardless of what is installed.
-func Idle(reader client.Reader, o options.Options) metrics.Planner {
-	return metrics.Planner{Count: func() map[metrics.Idle]int {
-		ctx, cancel := context.WithTimeout(context.Background(), metrics.CountWithin)
+func Idle(reader client.Reader, o options.Options) metrics.PlannerCollector {
+	return metrics.PlannerCollector{Count: func() map[metrics.NotReadyLabels]int {
+		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		var (
 			schedules v1alpha1.WorkItemScheduleList
 			sources   v1alpha1.WorkItemSourceList
 		)
-		if (o.Runs(options.Schedule) && reader.List(ctx, &schedules, client.UnsafeDisableDeepCopy) != nil) ||
-			(o.Runs(options.Source) && reader.List(ctx, &sources, client.UnsafeDisableDeepCopy) != nil) {
+		if (o.IsEnabled(options.Schedule) && reader.List(ctx, &schedules, client.UnsafeDisableDeepCopy) != nil) ||
+			(o.IsEnabled(options.Source) && reader.List(ctx, &sources, client.UnsafeDisableDeepCopy) != nil) {
 			return nil
 		}
-		counts := map[metrics.Idle]int{}
+		counts := map[metrics.NotReadyLabels]int{}
 		for i := range schedules.Items {
 			if reason := notReadyReason(schedules.Items[i].Status.Conditions); reason != "" {
-				counts[metrics.Idle{Kind: v1alpha1.KindWorkItemSchedule, Namespace: schedules.Items[i].Namespace, Reason: reason}]++
+				counts[metrics.NotReadyLabels{Kind: v1alpha1.KindWorkItemSchedule, Namespace: schedules.Items[i].Namespace, Reason: reason}]++
 			}
 		}
 		for i := range sources.Items {
 			st := &sources.Items[i].Status
 			if reason := notReadyReason(st.Conditions); reason != "" && (reason != v1alpha1.ReasonKindNotInstalled || st.Objects > 0) {
-				counts[metrics.Idle{Kind: v1alpha1.KindWorkItemSource, Reason: reason}]++
+				counts[metrics.NotReadyLabels{Kind: v1alpha1.KindWorkItemSource, Reason: reason}]++
 			}
 		}
 		return counts

@@ -19,7 +19,7 @@ import (
 
 // addTrigger adds the HTTP trigger server if it is enabled.
 func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
-	if !s.Options.Triggers() {
+	if !s.Options.IsTriggerEnabled() {
 		return nil
 	}
 	reviewer, err := auth.NewForConfig(mgr.GetConfig(), mgr.GetHTTPClient())
@@ -28,7 +28,7 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	}
 	server := &trigger.Server{Options: trigger.Options{
 		Address: s.Options.TriggerAddress, CertDir: s.Options.TriggerCertDir, Namespaces: s.Options.WatchNamespaces,
-		Passer: dueProcessor{r}, Reviewer: reviewer, Clock: s.Clock, Log: mgr.GetLogger().WithName("trigger"),
+		Processor: dueProcessor{r}, Reviewer: reviewer, Clock: s.Clock, Log: mgr.GetLogger().WithName("trigger"),
 	}}
 	if err := mgr.AddReadyzCheck("trigger", server.CheckReady); err != nil {
 		return fmt.Errorf("adding the readiness check of the trigger: %w", err)
@@ -42,8 +42,8 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 // dueProcessor serves trigger requests with the same WorkItem reconciler that the controller runs.
 type dueProcessor struct{ reconciler *workitem.Reconciler }
 
-// Pass implements trigger.Passer.
-func (p dueProcessor) Pass(ctx context.Context, namespace string, wait time.Duration) (trigger.Result, error) {
+// ProcessDue implements trigger.Processor.
+func (p dueProcessor) ProcessDue(ctx context.Context, namespace string, wait time.Duration) (trigger.Result, error) {
 	processed, err := p.reconciler.ProcessDue(ctx, namespace)
 	if err != nil {
 		return trigger.Result{}, fmt.Errorf("processing what is due: %w", err)

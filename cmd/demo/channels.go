@@ -102,7 +102,7 @@ func mailbox(server *channels.MailServer) channel {
 		}
 		return all
 	}
-	return channel{name: "e-mail", kind: ".eml", await: server.Await, arrivals: arrivals, effects: func() int { return len(arrivals()) }}
+	return channel{name: "e-mail", kind: ".eml", await: server.WaitForMessages, arrivals: arrivals, effects: func() int { return len(arrivals()) }}
 }
 
 // count adds up what has arrived by some channels: all of it, how much took effect, and how many

@@ -41,7 +41,7 @@ func play(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	defer mailServer.Leave()
+	defer mailServer.Close()
 	ops := webhook(s.receiver.Endpoint("/ops", deliverytest.IETF, nil), "webhook")
 	pager := webhook(s.receiver.Endpoint("/pager", deliverytest.None, nil), "pager")
 	posts, mails := chat(s.receiver), mailbox(mailServer)

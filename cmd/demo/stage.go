@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/controllers"
-	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
@@ -78,7 +78,7 @@ func (s *stage) startManager(ctx context.Context, flags ...string) (err error) {
 		Name: "the manager", Binary: s.managerPath(), Kubeconfig: s.plane.Kubeconfig(), LogFile: s.managerPath() + ".log", Flags: flags,
 		// A Ctrl-C goes to the whole group: the manager would get it beside the signal with
 		// which this program stops it, and a second signal ends it at once.
-		Apart: true,
+		OwnProcessGroup: true,
 	})
 	if err != nil {
 		return err

@@ -26,7 +26,7 @@ func newGuard(ctx context.Context, cfg *rest.Config, opts options.Options) *deli
 	guard := delivery.NewGuard(opts.AllowProviderCIDRs, nil)
 	resolved, first := make(chan struct{}), sync.Once{}
 	logChange := newAddressLogger(ctrl.Log)
-	go servers.Follow(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
+	go servers.Watch(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
 		guard.SetAPIServer(found)
 		logChange(found, err)
 		first.Do(func() { close(resolved) })

@@ -33,18 +33,18 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 		return fmt.Errorf("adding the readiness check of the caches: %w", err)
 	}
 	var components []string
-	for controller, component := range map[string]string{options.WorkItem: auth.PartWorkItem, options.Dispatcher: auth.PartDispatcher, options.Schedule: auth.PartPlanner, options.Source: auth.PartPlanner, options.Answers: auth.PartAnswers} {
-		if o.Runs(controller) && !slices.Contains(components, component) {
+	for controller, component := range map[string]string{options.WorkItem: auth.ComponentWorkItem, options.Dispatcher: auth.ComponentDispatcher, options.Schedule: auth.ComponentPlanner, options.Source: auth.ComponentPlanner, options.Answers: auth.ComponentAnswers} {
+		if o.IsEnabled(controller) && !slices.Contains(components, component) {
 			components = append(components, component)
 		}
 	}
-	namespaced, err := auth.Rights(components...)
+	namespaced, err := auth.RequiredPermissions(components...)
 	if err != nil {
 		return fmt.Errorf("reading which rights are needed: %w", err)
 	}
-	var clusterWide []auth.Right
-	if o.Triggers() || o.MetricsSecure {
-		if clusterWide, err = auth.Rights(auth.PartCallers); err != nil {
+	var clusterWide []auth.Permission
+	if o.IsTriggerEnabled() || o.MetricsSecure {
+		if clusterWide, err = auth.RequiredPermissions(auth.ComponentCallers); err != nil {
 			return fmt.Errorf("reading which rights are needed: %w", err)
 		}
 	}
@@ -52,7 +52,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	if err != nil {
 		return fmt.Errorf("making a client for access reviews: %w", err)
 	}
-	checker := auth.NewOwn(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
+	checker := auth.NewPermissionChecker(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
 	// Do not wait for the caches: a missing permission may be what keeps them from syncing.
 	go checker.Watch(ctx)
 	// Manifests of earlier versions probe /readyz/claims.

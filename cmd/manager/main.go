@@ -11,7 +11,6 @@ import (
 	"os"
 	_ "time/tzdata" // The image has no time zones, which quiet hours need.
 
-	// The image has no root certificates, so the binary brings some for systems without any.
 	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/google/uuid"
 	_ "golang.org/x/crypto/x509roots/fallback"
@@ -89,7 +88,7 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	}
 	defer stop()
 	settings := controllers.Settings{Options: opts, Identity: identity, UserAgent: cfg.UserAgent, Clock: clock.RealClock{}}
-	if opts.Runs(options.Dispatcher) || opts.Runs(options.WorkItem) { // Other controllers lack the RBAC for this.
+	if opts.IsEnabled(options.Dispatcher) || opts.IsEnabled(options.WorkItem) { // Other controllers lack the RBAC for this.
 		settings.Guard = newGuard(ctx, cfg, opts)
 	}
 	if err := controllers.Setup(ctx, mgr, settings); err != nil {

@@ -25,12 +25,12 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 	if err := metrics.Register(crmetrics.Registry); err != nil {
 		return fmt.Errorf("registering metrics: %w", err)
 	}
-	metrics.Runs(o.Controllers)
+	metrics.SetControllers(o.Controllers)
 	collectors := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
-	if o.Runs(options.WorkItem) || o.Runs(options.Dispatcher) {
+	if o.IsEnabled(options.WorkItem) || o.IsEnabled(options.Dispatcher) {
 		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetClient(), clock.RealClock{}))
 	}
-	if o.Runs(options.Source) {
+	if o.IsEnabled(options.Source) {
 		collectors = append(collectors, source.NewCollector(mgr.GetClient()))
 	}
 	for _, collector := range collectors {

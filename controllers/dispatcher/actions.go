@@ -94,7 +94,7 @@ func (r *Reconciler) block(ctx context.Context, f outbox.Facts, d outbox.Decisio
 		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
 		r.emitBlocked(updated, f.Item, d)
 	}
-	return requeueAt(outbox.SoonerWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), f.Now)
+	return requeueAt(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), f.Now)
 }
 
 // finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process

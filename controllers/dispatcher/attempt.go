@@ -54,7 +54,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {
 		// The provider controller finds the same problem and writes it to the provider's status. Until then this
 		// outbox polls.
-		r.Pauses.Check(f.Provider)
+		r.Pauses.Enqueue(f.Provider)
 		return r.block(ctx, f, outbox.Decision{
 			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
 		})
@@ -86,7 +86,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	}
 	// The Secrets may have become too old while the claim was acquired.
 	if ep, err := r.Resolver.Resolve(ctx, f.Provider, endpoint.Recent); err != nil {
-		r.Pauses.Check(f.Provider)
+		r.Pauses.Enqueue(f.Provider)
 		logf.FromContext(ctx).V(1).Info("Provider cannot be called any more since the claim was made", "cause", err.Error())
 	} else {
 		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
@@ -121,7 +121,7 @@ func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration)
 // withShutdownGrace returns a context for API requests that must finish even if shutdown begins: a claim without a
 // request looks like an attempt whose outcome was lost. Shutdown waits at most shutdownRequestGrace for them.
 func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
-	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.PassTimeout)
+	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.ReconcileTimeout)
 	detach := context.AfterFunc(ctx, func() {
 		if kube.Sleep(r.Clock, shutdownRequestGrace, carried.Done()) {
 			cancel()
@@ -165,12 +165,12 @@ func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserve
 
 // acquireClaim claims an outbox. It returns an error unless this process holds the claim.
 func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*heldClaim, error) {
-	if refusal := r.tracker.get(f.Outbox).denial; refusal.Stands(f.Now) {
+	if refusal := r.tracker.get(f.Outbox).denial; refusal.IsActive(f.Now) {
 		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
 	}
 	held, err := r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.getOwnRequests(f.Outbox), reserved)
 	if refused, ok := errors.AsType[deniedError](err); ok {
-		refusal := kube.NewRefusal(refused, f.Now.Add(deniedClaimRetry))
+		refusal := kube.NewRejection(refused, f.Now.Add(deniedClaimRetry))
 		r.tracker.update(f.Outbox, func(known *record) { known.denial = refusal })
 		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
 	}
@@ -187,9 +187,9 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 }
 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
-func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, refusal kube.Refusal) error {
+func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, refusal kube.Rejection) error {
 	return r.block(ctx, f, outbox.Decision{
-		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Words), At: refusal.Until,
+		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Message), At: refusal.Until,
 	})
 }
 
@@ -237,7 +237,7 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *held
 	withLostAttempt := live.DeepCopy()
 	if !r.hasUnsentAttempt(live) {
 		withLostAttempt.Status = outbox.RecordLostAttempt(live, held.lost)
-		tracing.Abandoned(live, withLostAttempt)
+		tracing.RecordAbandonedAttempt(live, withLostAttempt)
 	}
 	facts := f
 	facts.Outbox = withLostAttempt

@@ -86,14 +86,14 @@ func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	recorded := r.observeResult(j, res, now)
 	j.slot.Release(res)
 	r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
-	j.attempt.Recorded()
+	j.attempt.End()
 }
 
 // keepClaimRenewed renews a claim until ctx ends. If it cannot, it cancels the request shortly before the claim
 // expires (I6). It continues while the outcome is recorded: no replica may send again while the API server accepts
 // renewals but not the outcome.
 func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel context.CancelCauseFunc) {
-	next := j.held.currentTerm().RenewEvery()
+	next := j.held.currentTerm().RenewInterval()
 	for {
 		left := j.held.currentTerm().TrustedUntil().Sub(r.Clock.Now())
 		if left <= 0 {
@@ -113,13 +113,13 @@ func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel contex
 		bounded, stop := context.WithTimeout(ctx, left)
 		err := r.claims.renew(bounded, j.held, j.outbox)
 		stop()
-		next = j.held.currentTerm().RenewEvery()
+		next = j.held.currentTerm().RenewInterval()
 		if errors.Is(err, errPreempted) {
 			cancel(errPreempted)
 			return
 		}
 		if err != nil {
-			next = j.held.currentTerm().RetryRenewAfter()
+			next = j.held.currentTerm().RenewRetryDelay()
 		}
 	}
 }
@@ -133,15 +133,15 @@ func (r *Reconciler) sendRequest(ctx context.Context, j *job) (res outcome.Resul
 	r.tracker.update(j.outbox, func(known *record) { known.lastSentAttempt = j.start.Number })
 	due, known := outbox.DueTime(j.item, j.outbox)
 	if known && j.start.Number == 1 {
-		metrics.Called(j.outbox.Namespace, j.outbox.Spec.ProviderName, r.Clock.Since(due))
+		metrics.ObserveDueToFirstAttempt(j.outbox.Namespace, j.outbox.Spec.ProviderName, r.Clock.Since(due))
 	}
 	timed, stop := context.WithTimeout(ctx, j.timeout)
 	defer stop()
-	timed, j.attempt = tracing.Begin(timed, j.outbox, j.start.Number, j.began, j.claimed)
+	timed, j.attempt = tracing.StartAttempt(timed, j.outbox, j.start.Number, j.began, j.claimed)
 	res = redactSignature(j.outbox, send(timed, j))
-	j.attempt.Answered(res)
+	j.attempt.EndRequest(res)
 	if known && res.IsComplete() {
-		metrics.Accepted(j.outbox.Namespace, j.outbox.Spec.ProviderName, r.Clock.Since(due))
+		metrics.ObserveDueToAccepted(j.outbox.Namespace, j.outbox.Spec.ProviderName, r.Clock.Since(due))
 	}
 	return res, true
 }
@@ -152,7 +152,7 @@ func send(ctx context.Context, j *job) (res outcome.Result) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			logf.Log.WithName("dispatcher").Error(fmt.Errorf("panic: %T", cause), "Provider's implementation failed", "stack", string(debug.Stack()))
-			res = outcome.Unanswered(outcome.ReasonConnectionLost, "the provider's implementation failed; this is a bug of the operator")
+			res = outcome.NoResponse(outcome.ReasonConnectionLost, "the provider's implementation failed; this is a bug of the operator")
 		}
 	}()
 	return j.sender.Send(ctx, j.message)
@@ -198,7 +198,7 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 		r.reportOutcome(j, live, res)
 	case outbox.TooLate:
 		r.trackVersion(live)
-		metrics.LateResult()
+		metrics.RecordLateResult()
 		r.log(j).Info("Outcome came too late to be recorded", "outcome", res.Class, "reason", res.Reason, "httpStatus", res.HTTPStatus)
 		r.emitLateResult(live, j, res)
 	}
@@ -248,7 +248,7 @@ func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once f
 			return // Recorded, fenced or deleted.
 		case err == nil:
 			base = next
-		case kube.Refused(err):
+		case kube.IsPermanentRejection(err):
 			r.log(j).Error(err, "API server refuses the outcome of an attempt, trying again", "outcome", what)
 			retry = lastRecordRetry
 		default:

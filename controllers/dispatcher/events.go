@@ -27,10 +27,10 @@ const (
 func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res outcome.Result) {
 	r.log(j).Info("Recorded outcome of attempt", "attempt", j.start.Number, "outcome", res.Class, "reason", res.Reason,
 		"httpStatus", res.HTTPStatus, "phase", ob.Status.Phase, "guarantee", ob.Status.Guarantee, "provider", j.provider.Name)
-	metrics.Attempt(ob.Namespace, ob.Spec.ProviderName, string(res.Class), res.Reason)
+	metrics.RecordAttempt(ob.Namespace, ob.Spec.ProviderName, string(res.Class), res.Reason)
 	if res.Class == outcome.Accepted && ob.Status.SentTime != nil {
 		if at, known := outbox.TransitionTime(ob); known {
-			metrics.Sent(ob.Namespace, ob.Spec.ProviderName, ob.Status.SentTime.Sub(at))
+			metrics.ObserveTransitionToSent(ob.Namespace, ob.Spec.ProviderName, ob.Status.SentTime.Sub(at))
 		}
 	}
 	isCrossNamespaceFailure := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
@@ -53,7 +53,7 @@ func isRepeatedReason(history []v1alpha1.Attempt) bool {
 // reportFinished reports that an outbox has finished. It does nothing if it has not.
 func (r *Reconciler) reportFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem) {
 	if apiutil.IsFinished(&ob.Status) {
-		metrics.Finished(ob.Namespace, ob.Spec.ProviderName, string(ob.Status.Phase))
+		metrics.RecordFinished(ob.Namespace, ob.Spec.ProviderName, string(ob.Status.Phase))
 		r.emitFinished(ob, item)
 	}
 }
@@ -115,22 +115,22 @@ func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decis
 }
 
 // Outboxes counts the outboxes that a cache shows, by provider and phase.
-func Outboxes(reader client.Reader) metrics.Outboxes {
-	return metrics.Outboxes{Count: func() map[metrics.Depth]int {
-		ctx, cancel := context.WithTimeout(context.Background(), metrics.CountWithin)
+func Outboxes(reader client.Reader) metrics.OutboxCollector {
+	return metrics.OutboxCollector{Count: func() map[metrics.OutboxLabels]int {
+		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		list := &v1alpha1.NotificationOutboxList{}
 		if err := reader.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
 			return nil
 		}
-		counts := map[metrics.Depth]int{}
+		counts := map[metrics.OutboxLabels]int{}
 		for i := range list.Items {
 			ob := &list.Items[i]
 			phase := ob.Status.Phase
 			if !apiutil.IsFinished(&ob.Status) {
 				phase = v1alpha1.OutboxPending
 			}
-			counts[metrics.Depth{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Phase: string(phase)}]++
+			counts[metrics.OutboxLabels{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Phase: string(phase)}]++
 		}
 		return counts
 	}}

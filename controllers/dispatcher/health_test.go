@@ -17,7 +17,7 @@ import (
 
 // openBreaker records as many failed requests as open the circuit breaker.
 func openBreaker(r *Reconciler, f outbox.Facts) {
-	for range providerhealth.TripAfter {
+	for range providerhealth.BreakerThreshold {
 		r.observeResult(&job{outbox: f.Outbox, provider: f.Provider, admitted: time.Now()}, httpcall.FromStatus(500), time.Now())
 	}
 }
@@ -30,7 +30,7 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 		r := w.newReplica("a")
 		f := w.facts(t, r)
 		openBreaker(r, f)
-		time.Sleep(providerhealth.Break(f.Provider.Spec.Retry))
+		time.Sleep(providerhealth.BreakDuration(f.Provider.Spec.Retry))
 		j, err := r.prepareAttempt(t.Context(), w.facts(t, r), nil)
 		if err != nil {
 			t.Fatal(err)
@@ -58,7 +58,7 @@ func TestWaitingForTheBreakerCountsTowardsTheDeadline(t *testing.T) {
 			t.Fatalf("the deadline is not paused: %v", err)
 		}
 		openBreaker(r, f)
-		if err := r.attempt(t.Context(), f); !errors.Is(err, requeueError{providerhealth.Break(f.Provider.Spec.Retry)}) {
+		if err := r.attempt(t.Context(), f); !errors.Is(err, requeueError{providerhealth.BreakDuration(f.Provider.Spec.Retry)}) {
 			t.Errorf("got %v, want to wait for the end of the break", err)
 		}
 		if st := w.facts(t, r).Outbox.Status; st.ExcusedSince != nil || st.Attempts != 1 {

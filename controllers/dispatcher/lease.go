@@ -69,7 +69,7 @@ func (h *heldClaim) currentTerm() claim.Term {
 	return h.term
 }
 
-func (h *heldClaim) isTrusted(now time.Time) bool { return h.currentTerm().Trusted(now) }
+func (h *heldClaim) isTrusted(now time.Time) bool { return h.currentTerm().IsTrusted(now) }
 
 func (h *heldClaim) endsAt() time.Time {
 	h.mu.Lock()
@@ -107,7 +107,7 @@ func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d
 		seen = c.tracker.observeLease(lease, now)
 	}
 	decision := claim.Decide(claim.Facts{
-		Lease: lease, Self: c.self, OutboxUID: ob.UID, Duration: d, Now: now, ObservedAt: seen, MayGoOn: own.areSettled,
+		Lease: lease, Self: c.self, OutboxUID: ob.UID, Duration: d, Now: now, ObservedAt: seen, CanRenew: own.areSettled,
 	})
 	switch decision.Action {
 	case claim.Wait:
@@ -143,11 +143,11 @@ func (c *claims) read(ctx context.Context, ob *v1alpha1.NotificationOutbox) (*co
 // holder, unless that is this process and it sent no request. An earlier takeover does not change this, because it may
 // have failed before the outbox was written.
 func (c *claims) findLostAttempt(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox, own ownRequests) *outbox.LostAttempt {
-	if !claim.Owns(lease, ob.UID) {
+	if !claim.IsForOutbox(lease, ob.UID) {
 		return nil
 	}
 	who := claim.Holder(lease)
-	if claim.HeldBy(lease, c.self, ob.UID) && !own.hasSent {
+	if claim.IsHeldBy(lease, c.self, ob.UID) && !own.hasSent {
 		if t := lease.Spec.LeaseTransitions; t == nil || *t == 0 {
 			return nil // This process created the Lease and has sent no request.
 		}
@@ -177,13 +177,13 @@ func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d 
 	err := c.client.Create(ctx, lease)
 	switch {
 	case err == nil:
-		metrics.Claim("created")
+		metrics.RecordClaim("created")
 		return h, nil
 	case apierrors.IsAlreadyExists(err):
-		metrics.Claim("lost")
+		metrics.RecordClaim("lost")
 		c.tracker.update(ob, func(known *record) { known.hasUncachedLease = true })
 		return nil, requeueError{leaseRetry}
-	case kube.Refused(err) && !apierrors.IsNotFound(err):
+	case kube.IsPermanentRejection(err) && !apierrors.IsNotFound(err):
 		return nil, deniedError{err}
 	}
 	return nil, fmt.Errorf("creating Lease %s: %w", lease.Name, err)
@@ -199,18 +199,18 @@ func (c *claims) update(ctx context.Context, lease *coordinationv1.Lease, d time
 	switch {
 	case err == nil:
 		if h.from != "" {
-			metrics.Claim("takenOver")
+			metrics.RecordClaim("takenOver")
 		} else {
-			metrics.Claim("renewed")
+			metrics.RecordClaim("renewed")
 		}
 		h.lease = lease
 		return h, nil
 	case apierrors.IsConflict(err):
-		metrics.Claim("lost")
+		metrics.RecordClaim("lost")
 		return nil, requeueError{leaseRetry}
 	case apierrors.IsNotFound(err):
 		return nil, requeueError{leaseRetry} // Deleted; the watch event will follow.
-	case kube.Refused(err):
+	case kube.IsPermanentRejection(err):
 		return nil, deniedError{err}
 	}
 	return nil, fmt.Errorf("updating Lease %s: %w", lease.Name, err)
@@ -230,8 +230,8 @@ func (c *claims) renew(ctx context.Context, h *heldClaim, ob *v1alpha1.Notificat
 		if err := c.api.Get(ctx, client.ObjectKeyFromObject(h.lease), live); err != nil {
 			return err
 		}
-		if !claim.HeldBy(live, c.self, ob.UID) {
-			metrics.Claim("preempted")
+		if !claim.IsHeldBy(live, c.self, ob.UID) {
+			metrics.RecordClaim("preempted")
 			return errPreempted
 		}
 		h.lease = live // Another client changed it, or an earlier renewal had succeeded.
@@ -240,7 +240,7 @@ func (c *claims) renew(ctx context.Context, h *heldClaim, ob *v1alpha1.Notificat
 	}
 	switch {
 	case apierrors.IsNotFound(err):
-		metrics.Claim("preempted")
+		metrics.RecordClaim("preempted")
 		return errPreempted
 	case err != nil:
 		return err
@@ -282,13 +282,13 @@ func (r *Reconciler) canHandOver(ob *v1alpha1.NotificationOutbox) bool {
 // handOverOne shortens the claim on an outbox, if this process holds it.
 func (r *Reconciler) handOverOne(ctx context.Context, ob *v1alpha1.NotificationOutbox) bool {
 	lease := &coordinationv1.Lease{}
-	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(ob), lease); err != nil || !claim.HeldBy(lease, r.Identity, ob.UID) {
+	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(ob), lease); err != nil || !claim.IsHeldBy(lease, r.Identity, ob.UID) {
 		return false
 	}
 	if start, ok := r.findUnsentAttempt(ob, r.claims.findLostAttempt(lease, ob, r.getOwnRequests(ob))); ok && r.recordUnsentAttempt(ctx, ob, start) != nil {
 		return false
 	}
-	return r.Client.Update(ctx, claim.Renewed(lease, claim.Shortest, r.Clock.Now())) == nil
+	return r.Client.Update(ctx, claim.Renewed(lease, claim.MinDuration, r.Clock.Now())) == nil
 }
 
 // recordUnsentAttempt records that a claim led to no request, before the claim is handed over. Otherwise the next

@@ -16,7 +16,7 @@ import (
 // Without a key the message is sent anyway, because the notification matters more than the link.
 func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
 	body := []byte(ob.Spec.Payload.Body)
-	g, ok := signedlink.OfOutbox(ob)
+	g, ok := signedlink.GrantForOutbox(ob)
 	if !ok || r.LinkKeys == nil {
 		return body
 	}
@@ -33,10 +33,10 @@ func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
 // redactSignature removes the link's signature from a result, in case the receiver echoed it. Any user who can read
 // the outbox could otherwise use the link.
 func redactSignature(ob *v1alpha1.NotificationOutbox, res outcome.Result) outcome.Result {
-	if g, ok := signedlink.OfOutbox(ob); ok {
-		res.Message = g.Hide(res.Message)
+	if g, ok := signedlink.GrantForOutbox(ob); ok {
+		res.Message = g.Redact(res.Message)
 		for i := range res.Recipients {
-			res.Recipients[i].Message = g.Hide(res.Recipients[i].Message)
+			res.Recipients[i].Message = g.Redact(res.Recipients[i].Message)
 		}
 	}
 	return res

@@ -82,7 +82,7 @@ func (p *probes) getOrReset(provider types.UID, since *metav1.Time) *probe {
 func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) {
 	p.chosen, p.at = "", f.Now
 	var waiting []v1alpha1.NotificationOutbox
-	for _, options := range sharing.Named(f.Provider, indexProvider) {
+	for _, options := range sharing.ListOptionsFor(f.Provider, indexProvider) {
 		list := &v1alpha1.NotificationOutboxList{}
 		if err := r.Client.List(ctx, list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
 			logf.FromContext(ctx).V(1).Info("Could not choose the notification that tries the provider", "cause", err.Error())
@@ -95,7 +95,7 @@ func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) 
 		to, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
 		return p.tried[ob.UID] || err != nil || to == nil
 	}
-	next := outbox.Probe(waiting, f.Provider, f.Now, shouldSkip)
+	next := outbox.ChooseProbe(waiting, f.Provider, f.Now, shouldSkip)
 	if next == nil {
 		clear(p.tried)
 		return

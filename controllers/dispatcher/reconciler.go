@@ -36,14 +36,14 @@ import (
 
 const (
 	// staleRetry is the requeue delay after a reconcile has read a stale outbox.
-	staleRetry = kube.ConflictFor
+	staleRetry = kube.ConflictTTL
 	// confirmAfter is how long the cache may take to show the WorkItem of an outbox before it is read from the API
 	// server.
 	confirmAfter = 2 * time.Second
 	// collectAfter is the minimum time between the WorkItem's report of a finished outbox and the deletion of the
 	// outbox. A reconcile that read the WorkItem before the report would create the outbox again; after this time it
 	// has ended.
-	collectAfter = 2 * kube.PassTimeout
+	collectAfter = 2 * kube.ReconcileTimeout
 	// maxRequeueAfter is the longest time between two reconciles. A timer does not notice a change of the system
 	// clock, which may bring its target time much closer.
 	maxRequeueAfter = time.Hour
@@ -140,7 +140,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	r.observePeerAttempt(facts)
 	if facts.Provider != nil {
-		r.Pauses.NoteFailure(facts.Provider, ob)
+		r.Pauses.RecordExpressionFailure(facts.Provider, ob)
 	}
 	decision := outbox.Decide(facts)
 	r.trackRetry(facts, decision)
@@ -150,8 +150,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case err == nil || waits:
 		return withPriority(ctrl.Result{RequeueAfter: wait.after}, facts.Item), nil
 	case apierrors.IsConflict(err):
-		metrics.Conflict(v1alpha1.KindNotificationOutbox)
-		r.tracker.update(ob, func(known *record) { known.version.Outdated(ob, r.Clock.Now()) })
+		metrics.RecordConflict(v1alpha1.KindNotificationOutbox)
+		r.tracker.update(ob, func(known *record) { known.version.RecordConflict(ob, r.Clock.Now()) })
 		logf.FromContext(ctx).V(1).Info("NotificationOutbox changed meanwhile, deciding again")
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	case apierrors.IsNotFound(err):
@@ -180,13 +180,13 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		return f, err
 	}
 	if provider == nil || provider.DeletionTimestamp != nil {
-		f.CannotReadNamespaces = apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) && r.Providers.Unreadable(ob.Namespace)
+		f.CannotReadNamespaces = apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) && r.Providers.IsUnreadable(ob.Namespace)
 		return f, nil
 	}
 	f.Provider = provider
 	health := r.Pauses.Health(provider)
 	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
-	f.RefusesAll = health.RejectsAll()
+	f.RejectsAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))
 	f.IsOutboxMissing = func(name string) bool {
 		return apierrors.IsNotFound(r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, &v1alpha1.NotificationOutbox{}))
@@ -285,13 +285,13 @@ func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
 
 // isStale reports whether the cache shows an older version of an outbox than this process has seen.
 func (r *Reconciler) isStale(ob *v1alpha1.NotificationOutbox) (older bool) {
-	r.tracker.update(ob, func(known *record) { older = known.version.Behind(ob, r.Clock.Now()) })
+	r.tracker.update(ob, func(known *record) { older = known.version.IsStale(ob, r.Clock.Now()) })
 	return older
 }
 
 // trackVersion records the version of an outbox that the API server returned. No reconcile uses an older one.
 func (r *Reconciler) trackVersion(ob *v1alpha1.NotificationOutbox) {
-	r.tracker.update(ob, func(known *record) { known.version.Wrote(ob, r.Clock.Now()) })
+	r.tracker.update(ob, func(known *record) { known.version.Observe(ob, r.Clock.Now()) })
 }
 
 // updateStatus writes the status of an outbox. The resourceVersion that was read is the
@@ -307,7 +307,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.Notification
 // urgencyOf returns the urgency of a WorkItem's notifications; Normal if there is no item.
 func urgencyOf(item *v1alpha1.WorkItem) int {
 	if item == nil {
-		return kube.Urgency(v1alpha1.PriorityNormal)
+		return kube.QueuePriority(v1alpha1.PriorityNormal)
 	}
-	return kube.Urgency(item.Spec.Priority)
+	return kube.QueuePriority(item.Spec.Priority)
 }

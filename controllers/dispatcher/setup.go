@@ -72,10 +72,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 			},
 		}).
 		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(r.outboxesBy(indexItem)), builder.WithPredicates(affectsOutboxes)).
-		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.Users(newOutboxes, indexProvider))).
-		WatchesRawSource(r.Providers.Borrowers(newOutboxes, indexProvider)).
-		WatchesRawSource(source.Channel(r.workers.requeues, kube.Awaited[*v1alpha1.NotificationOutbox]())).
-		WithOptions(kube.EveryReplica(kube.ControllerOptions(maxConcurrentReconciles))).
+		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider))).
+		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
+		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).
+		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(maxConcurrentReconciles))).
 		Complete(r)
 }
 
@@ -101,7 +101,7 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
 		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
-			kube.Ask(q, ob, r.getUrgency(ctx, ob))
+			kube.EnqueueWithPriority(q, ob, r.getUrgency(ctx, ob))
 		}
 	}}
 }
@@ -157,7 +157,7 @@ func indexByItem(obj client.Object) []string {
 
 func indexUnfinishedByProvider(obj client.Object) []string {
 	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
-		return sharing.Indexed([]string{ob.Spec.ProviderName})
+		return sharing.IndexValues([]string{ob.Spec.ProviderName})
 	}
 	return nil
 }
@@ -166,5 +166,5 @@ func newOutboxes() client.ObjectList { return &v1alpha1.NotificationOutboxList{}
 
 // outboxesBy maps an object to the outboxes that an index lists under its name.
 func (r *Reconciler) outboxesBy(index string) handler.MapFunc {
-	return kube.ByIndex(r.Client, newOutboxes, index)
+	return kube.MapByIndex(r.Client, newOutboxes, index)
 }

@@ -45,7 +45,7 @@ type record struct {
 	// rateLimited is since when the rate limit has delayed the next attempt; zero if it has not.
 	rateLimited time.Time
 	// denial is the API server's last denial of a claim.
-	denial kube.Refusal
+	denial kube.Rejection
 	// lease is the outbox's Lease as it was last seen.
 	lease observedLease
 	// hasUncachedLease is true if a Lease exists that the cache does not show, because the cache is stale or the Lease

@@ -86,7 +86,7 @@ func TestTrackerCountsRetries(t *testing.T) {
 			m := newTracker(providerstate.NewStore())
 			tc.steps(m)
 			for _, provider := range []types.UID{signed.UID, other.UID, plain.UID} {
-				if got := m.providers.Retrying(provider); got != (provider == tc.want) {
+				if got := m.providers.HasRetries(provider); got != (provider == tc.want) {
 					t.Errorf("somebody waits at %s: %t", provider, got)
 				}
 			}

@@ -29,7 +29,7 @@ func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 	// Secrets that the receiver has already rejected do not count as a fix.
 	isAlreadyRejected := f.Pause != nil && f.Pause.Generation == observed.Generation && f.Pause.Secrets == observed.Secrets
 	if observed.Generation != last.Generation || observed.RetryNow != last.RetryNow || (observed.Secrets != last.Secrets && !isAlreadyRejected) {
-		observed.Time = providerhealth.NextCorrection(f.Provider, f.Now)
+		observed.Time = providerhealth.NextConfigChange(f.Provider, f.Now)
 	}
 	return observed
 }

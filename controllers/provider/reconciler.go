@@ -47,7 +47,7 @@ const (
 	// slowSecretPollAfter is how long the controller polls at secretPollInterval.
 	slowSecretPollAfter = 10 * time.Minute
 	// staleRetry is the requeue delay when the cached provider is stale.
-	staleRetry = kube.ConflictFor
+	staleRetry = kube.ConflictTTL
 	workers    = 4
 )
 
@@ -86,7 +86,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		For(&v1alpha1.NotificationProvider{}).
 		WatchesRawSource(source.Channel(r.pauses.Changes(), &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
 		WatchesRawSource(source.Channel(r.backlog.changes, &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
-		WithOptions(kube.EveryReplica(kube.ControllerOptions(workers))).
+		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(workers))).
 		Complete(r)
 }
 
@@ -102,7 +102,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if provider.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.versions.Behind(provider, r.clock.Now()) {
+	if r.versions.IsStale(provider, r.clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
 	r.trackUID(req.NamespacedName, provider.UID)
@@ -112,14 +112,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil && !errors.As(err, &problem) {
 		return ctrl.Result{}, fmt.Errorf("reconciling NotificationProvider: %w", err)
 	}
-	if err := providers.Check(provider); err != nil && problem == nil {
+	if err := providers.Validate(provider); err != nil && problem == nil {
 		// Outboxes that are already rendered do not need the expression and are still sent.
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
-	learned := r.pauses.Known(provider)
+	learned := r.pauses.LastPause(provider)
 	facts := Facts{
 		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
-		Failed: r.pauses.Failure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
+		Failed: r.pauses.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
@@ -134,7 +134,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, learned *v1alpha1.ProviderPause) error {
 	if equality.Semantic.DeepEqual(status, provider.Status) {
-		r.pauses.Written(provider, learned)
+		r.pauses.MarkWritten(provider, learned)
 		return nil
 	}
 	updated := provider.DeepCopy()
@@ -142,10 +142,10 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 	if err := r.client.Status().Update(ctx, updated); err != nil {
 		return err
 	}
-	r.versions.Wrote(updated, r.clock.Now())
+	r.versions.Observe(updated, r.clock.Now())
 	r.skew.recordWrite(updated, r.clock.Now())
 	r.messages.Wrote(provider.UID, status.Conditions)
-	r.pauses.Written(updated, learned)
+	r.pauses.MarkWritten(updated, learned)
 	ready := readyCondition(status)
 	logf.FromContext(ctx).Info("Committed status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
 	return nil
@@ -156,8 +156,8 @@ func (r *Reconciler) handleWriteError(ctx context.Context, provider *v1alpha1.No
 	case apierrors.IsNotFound(err):
 		return ctrl.Result{}, nil
 	case apierrors.IsConflict(err):
-		metrics.Conflict(v1alpha1.KindNotificationProvider)
-		r.versions.Outdated(provider, r.clock.Now())
+		metrics.RecordConflict(v1alpha1.KindNotificationProvider)
+		r.versions.RecordConflict(provider, r.clock.Now())
 		logf.FromContext(ctx).V(1).Info("NotificationProvider changed meanwhile, deciding again")
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
@@ -170,7 +170,7 @@ func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, fact
 	pause, result := status.Pause, ctrl.Result{}
 	needsFix := pause != nil && providerhealth.NeedsFix(pause)
 	hasSecretProblem := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
-	if hasSecretProblem || (endpoint.HasSecrets(provider) && (needsFix || r.pauses.Retrying(provider.UID))) {
+	if hasSecretProblem || (endpoint.HasSecrets(provider) && (needsFix || r.pauses.HasRetries(provider.UID))) {
 		result.RequeueAfter = r.nextSecretPoll(provider.UID, facts.Now)
 	} else {
 		r.mu.Lock()
@@ -218,7 +218,7 @@ func (r *Reconciler) forgetProvider(key types.NamespacedName) {
 	r.mu.Unlock()
 	if ok {
 		r.forgetUID(uid)
-		metrics.ForgetProvider(key.Namespace, key.Name)
+		metrics.DeleteProviderSeries(key.Namespace, key.Name)
 	}
 }
 

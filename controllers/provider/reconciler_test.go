@@ -62,7 +62,7 @@ func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	reconcile()
-	if known := pauses.Known(old); known != nil {
+	if known := pauses.LastPause(old); known != nil {
 		t.Errorf("it still knows %+v", known)
 	}
 }

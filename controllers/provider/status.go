@@ -131,7 +131,7 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 // quietHoursCondition returns the QuietHoursInvalid condition and whether it applies to the provider.
 func quietHoursCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
-	hours, err := quiethours.Read(f.Provider.Spec.Quiet)
+	hours, err := quiethours.Parse(f.Provider.Spec.Quiet)
 	if until, isQuiet := hours.At(f.Now); isQuiet && until.IsZero() {
 		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless, "spec.quiet never ends, so nothing is sent: leave some time, or set spec.suspend instead"
 		return c, true

@@ -25,13 +25,13 @@ import (
 func (p *reconciliation) listItems(ctx context.Context) error {
 	var list v1alpha1.WorkItemList
 	err := p.client.List(ctx, &list, client.InNamespace(p.schedule.Namespace),
-		client.MatchingLabels{v1alpha1.LabelSchedule: recurrence.LabelOf(p.schedule.Name)}, client.UnsafeDisableDeepCopy)
+		client.MatchingLabels{v1alpha1.LabelSchedule: recurrence.LabelValue(p.schedule.Name)}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return fmt.Errorf("listing WorkItems: %w", err)
 	}
 	p.items = make(map[string]*v1alpha1.WorkItem, len(list.Items))
 	for i := range list.Items {
-		if item := &list.Items[i]; recurrence.Made(p.schedule, item) {
+		if item := &list.Items[i]; recurrence.BelongsToSchedule(p.schedule, item) {
 			p.items[item.Name] = item
 		}
 	}
@@ -61,8 +61,8 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 
 // createItemsForDueTime creates the missing items of one due time. missing lists the entries whose items were rejected.
 func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Time) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
-	for _, entry := range recurrence.Owed(p.schedule, due) {
-		item := recurrence.Item(p.schedule, entry, due)
+	for _, entry := range recurrence.PendingEntries(p.schedule, due) {
+		item := recurrence.NewItem(p.schedule, entry, due)
 		p.uncommitted[item.Name] = true
 		if p.items[item.Name] != nil {
 			continue
@@ -101,7 +101,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		return true, nil
 	case apierrors.IsAlreadyExists(err):
 		return false, p.resolveNameConflict(ctx, item)
-	case kube.Refused(err):
+	case kube.IsPermanentRejection(err):
 		p.recordRejection(item, "be made", err)
 		return false, nil
 	}
@@ -119,19 +119,19 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 		return nil
 	case err != nil:
 		return fmt.Errorf("looking for WorkItem %s: %w", item.Name, err)
-	case recurrence.Made(p.schedule, live):
+	case recurrence.BelongsToSchedule(p.schedule, live):
 		p.items[item.Name] = live
 		return nil
 	}
 	p.recordRejection(item, "be made", fmt.Errorf("there is one of this name without the label %s=%s: delete it, or add the label",
-		v1alpha1.LabelSchedule, recurrence.LabelOf(p.schedule.Name)))
+		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name)))
 	return nil
 }
 
 // deleteExpired deletes finished items whose retention (spec.keepFinished) has expired.
 func (p *reconciliation) deleteExpired(ctx context.Context) error {
 	for _, item := range p.items {
-		expires := recurrence.Expires(p.schedule, item)
+		expires := recurrence.ExpiryTime(p.schedule, item)
 		if expires.IsZero() || expires.After(p.now) {
 			p.requeueBy(expires)
 			continue
@@ -149,7 +149,7 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 		case err == nil:
 			logf.FromContext(ctx).Info("Deleted WorkItem, which was kept long enough", "workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
 		case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
-		case kube.Refused(err):
+		case kube.IsPermanentRejection(err):
 			p.recordRejection(item, "be deleted", err)
 		default:
 			return fmt.Errorf("deleting WorkItem %s: %w", item.Name, err)
@@ -162,13 +162,13 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 func (p *reconciliation) recordRejection(item *v1alpha1.WorkItem, action string, err error) {
 	until := p.now.Add(rejectionBackoff)
 	p.requeueBy(until)
-	p.reportRejection(p.rejections.Note(p.rejectionKey(item), fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err), until))
+	p.reportRejection(p.rejections.Record(p.rejectionKey(item), fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err), until))
 }
 
 // isBackingOff reports whether it is too early to retry a rejected item. If so, it keeps the rejection in the status
 // and schedules the retry.
 func (p *reconciliation) isBackingOff(item *v1alpha1.WorkItem) bool {
-	message, until, isActive := p.rejections.Standing(p.rejectionKey(item), p.now)
+	message, until, isActive := p.rejections.Lookup(p.rejectionKey(item), p.now)
 	if isActive {
 		p.requeueBy(until)
 		p.reportRejection(message)

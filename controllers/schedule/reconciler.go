@@ -31,7 +31,7 @@ const (
 	// rejectionBackoff is the delay before retrying a rejected create or delete.
 	rejectionBackoff = time.Minute
 	// staleCacheDelay is the requeue delay while the cache lacks the latest version of a schedule.
-	staleCacheDelay = kube.ConflictFor
+	staleCacheDelay = kube.ConflictTTL
 )
 
 // Reconciler reconciles WorkItemSchedules.
@@ -41,7 +41,7 @@ type Reconciler struct {
 	clock      clock.WithTicker
 	events     kube.Recorder
 	versions   kube.Versions
-	rejections kube.Refusals
+	rejections kube.Rejections
 	messages   kube.MessageGuard
 }
 
@@ -59,7 +59,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if s.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.versions.Behind(s, r.clock.Now()) {
+	if r.versions.IsStale(s, r.clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
 	p := &reconciliation{Reconciler: r, schedule: s, now: r.clock.Now(), uncommitted: map[string]bool{}}
@@ -69,8 +69,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	case apierrors.IsConflict(err):
 		logf.FromContext(ctx).V(1).Info("WorkItemSchedule changed meanwhile, deciding again")
-		metrics.Conflict(v1alpha1.KindWorkItemSchedule)
-		r.versions.Outdated(p.schedule, r.clock.Now())
+		metrics.RecordConflict(v1alpha1.KindWorkItemSchedule)
+		r.versions.RecordConflict(p.schedule, r.clock.Now())
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("reconciling WorkItemSchedule: %w", err)
@@ -133,7 +133,7 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.schedule), live); err != nil {
 		return err
 	}
-	p.versions.Wrote(live, p.now)
+	p.versions.Observe(live, p.now)
 	p.schedule = live
 	p.decision, p.invalid = recurrence.Decide(live, p.now)
 	return nil
@@ -141,7 +141,7 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 
 // requeueResult returns the result that schedules the next reconcile, if one is needed.
 func (p *reconciliation) requeueResult() ctrl.Result {
-	p.requeueBy(p.decision.Wake)
+	p.requeueBy(p.decision.RequeueAt)
 	if p.requeueAt.IsZero() {
 		return ctrl.Result{}
 	}

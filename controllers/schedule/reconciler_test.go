@@ -128,7 +128,7 @@ func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.KeepFinished = "1w" })
 	l.accepts = quota(1)
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
-	old := recurrence.Item(s, v1alpha1.ScheduledFor{}, noon.AddDate(0, 0, -30).Add(-3*time.Hour))
+	old := recurrence.NewItem(s, v1alpha1.ScheduledFor{}, noon.AddDate(0, 0, -30).Add(-3*time.Hour))
 	old.Spec.State = v1alpha1.StateCompleted
 	old.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCompleted, TransitionTime: &metav1.Time{Time: noon.AddDate(0, 0, -20)}}
 	if err := l.client.Create(t.Context(), old); err != nil {

@@ -47,7 +47,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, elect
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.EachTerm(r.listAllRequests)).Complete(election.Only(r))
+	return controller.WatchesRawSource(election.ResyncSource(r.listAllRequests)).Complete(election.LeaderOnly(r))
 }
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -59,7 +59,7 @@ func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, 
 		return
 	}
 	for _, req := range r.listRequests(ctx, client.InNamespace(item.GetNamespace())) {
-		if recurrence.LabelOf(req.Name) == label {
+		if recurrence.LabelValue(req.Name) == label {
 			q.AddAfter(req, debounceDelay)
 		}
 	}

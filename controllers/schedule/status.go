@@ -46,7 +46,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 		return err
 	}
 	p.messages.Wrote(after.UID, after.Status.Conditions)
-	p.versions.Wrote(after, p.clock.Now())
+	p.versions.Observe(after, p.clock.Now())
 	logf.FromContext(ctx).V(1).Info("Committed status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes} {
 		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
@@ -61,8 +61,8 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
-	if last, ok := p.decision.Reached(p.reached); ok {
-		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.decision.Followed, toAPITime(p.decision.Start), toAPITime(last)
+	if last, ok := p.decision.LastDueTimeAfter(p.reached); ok {
+		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.decision.ObservedSchedule, toAPITime(p.decision.Start), toAPITime(last)
 	}
 	st.StartedDueTimes = p.startedDueTimes()
 	st.NextDueTime = toAPITime(p.decision.Next)
@@ -127,10 +127,10 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection
 	case p.schedule.Spec.Suspend:
 		return metav1.ConditionTrue, v1alpha1.ReasonSuspended, "spec.suspend is set: no items are made, and what is due meanwhile is not made up for"
-	case p.decision.Wake.IsZero():
+	case p.decision.RequeueAt.IsZero():
 		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "no due time is left"
 	}
-	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items are made at " + p.decision.Wake.UTC().Format(time.RFC3339)
+	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items are made at " + p.decision.RequeueAt.UTC().Format(time.RFC3339)
 }
 
 // describeMissedTimes lists the due times that passed without items, or returns "" if there are none. It checks the
@@ -138,7 +138,7 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 func (p *reconciliation) describeMissedTimes() string {
 	var times []string
 	for _, due := range p.decision.Missed {
-		if slices.ContainsFunc(recurrence.Owed(p.schedule, due), func(entry v1alpha1.ScheduledFor) bool {
+		if slices.ContainsFunc(recurrence.PendingEntries(p.schedule, due), func(entry v1alpha1.ScheduledFor) bool {
 			return p.items[recurrence.ItemName(p.schedule.Name, entry.Name, due)] == nil
 		}) {
 			times = append(times, due.UTC().Format(time.RFC3339))

@@ -29,7 +29,7 @@ func (s *objectSync) createItem(ctx context.Context) error {
 		taken[item.Name] = true
 	}
 	for {
-		item := s.state.rules.Item(s.object, s.task, s.namespace, func(name string) bool { return taken[name] })
+		item := s.state.rules.NewItem(s.object, s.task, s.namespace, func(name string) bool { return taken[name] })
 		if fits, err := s.reserveCapacity(ctx, item); !fits {
 			return cmp.Or(err, errLimitReached)
 		}

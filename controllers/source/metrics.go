@@ -14,9 +14,9 @@ import (
 )
 
 // NewCollector returns the metrics of the sources and items in a cache.
-func NewCollector(reader client.Reader) metrics.Sources {
+func NewCollector(reader client.Reader) metrics.SourceCollector {
 	return func() map[string]metrics.SourceProblems {
-		ctx, cancel := context.WithTimeout(context.Background(), metrics.CountWithin)
+		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		var sources v1alpha1.WorkItemSourceList
 		var items v1alpha1.WorkItemList

@@ -82,7 +82,7 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 		}
 	}
 	switch {
-	case kube.Refused(err):
+	case kube.IsPermanentRejection(err):
 		s.requeueWithin(rejectionBackoff)
 	case err != nil && !errors.Is(err, errLimitReached): // The source enqueues the object when there is room.
 		return ctrl.Result{}, err
@@ -102,7 +102,7 @@ func (s *objectSync) evaluateObject() (shouldSync bool) {
 	}
 	if s.result.isSelected = s.state.rules.Selects(s.object); s.result.isSelected {
 		var err error
-		switch s.task, err = s.state.rules.TaskOf(s.object); {
+		switch s.task, err = s.state.rules.Evaluate(s.object); {
 		case errors.Is(err, datesource.ErrNoDate):
 			s.result.noDate = err
 		case s.namespace == "":
@@ -119,13 +119,13 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 	if err := s.loadItems(ctx); err != nil {
 		return err
 	}
-	steps := s.state.rules.Next(s.object, s.task, s.items, s.clock.Now())
+	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
 	for _, change := range steps.Change {
 		patch := client.MergeFromWithOptions(change.From, client.MergeFromWithOptimisticLock{})
 		if err := s.client.Patch(ctx, change.To, patch); err != nil {
 			return s.classifyError(change.From, err)
 		}
-		s.versions.Wrote(change.To, s.clock.Now())
+		s.versions.Observe(change.To, s.clock.Now())
 		if lifecycle.IsActive(change.From) && s.task == nil {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or has no date", s.object.Name)
@@ -151,7 +151,7 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 	s.state.markCached(items)
 	s.items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return item.DeletionTimestamp != nil })
 	for i, item := range s.items {
-		if s.versions.Behind(item, s.clock.Now()) {
+		if s.versions.IsStale(item, s.clock.Now()) {
 			return errStaleCache
 		}
 		if s.task == nil || !datesource.NeedsManagedFields(item) {
@@ -187,8 +187,8 @@ func (s *objectSync) deleteItems(ctx context.Context, items []*v1alpha1.WorkItem
 func (s *objectSync) classifyError(item *v1alpha1.WorkItem, err error) error {
 	switch {
 	case apierrors.IsConflict(err):
-		metrics.Conflict(v1alpha1.KindWorkItem)
-		s.versions.Outdated(item, s.clock.Now())
+		metrics.RecordConflict(v1alpha1.KindWorkItem)
+		s.versions.RecordConflict(item, s.clock.Now())
 		return errStaleCache
 	case apierrors.IsNotFound(err):
 		return errStaleCache

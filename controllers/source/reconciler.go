@@ -38,7 +38,7 @@ import (
 
 const (
 	// staleCacheDelay is the requeue delay while the cache lacks the latest version of an item.
-	staleCacheDelay = kube.ConflictFor
+	staleCacheDelay = kube.ConflictTTL
 	// rejectionBackoff is the delay before retrying a write that the API server rejected.
 	rejectionBackoff = time.Minute
 )
@@ -195,7 +195,7 @@ func (r *Reconciler) startSource(ctx context.Context, state *sourceState) error 
 
 func (r *Reconciler) enqueueAll(requests map[types.NamespacedName]struct{}) {
 	for request := range requests {
-		kube.AskLater(r.queue, ctrl.Request{NamespacedName: request})
+		kube.EnqueueLowestPriority(r.queue, ctrl.Request{NamespacedName: request})
 	}
 }
 

@@ -66,7 +66,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.EachTerm(r.resyncSources)).Complete(election.Only(r))
+	return controller.WatchesRawSource(election.ResyncSource(r.resyncSources)).Complete(election.LeaderOnly(r))
 }
 
 // startFeeds connects the feeds to the controller's queue and starts them.
@@ -86,11 +86,11 @@ func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVers
 		return // The source enqueues all objects when it starts.
 	}
 	if kind == state.objects.kind {
-		kube.AskLater(r.queue, state.objectRequest(object))
+		kube.EnqueueLowestPriority(r.queue, state.objectRequest(object))
 	}
 	if kind == namespaces {
 		for _, member := range state.listObjects(object.GetName()) {
-			kube.AskLater(r.queue, state.objectRequest(member))
+			kube.EnqueueLowestPriority(r.queue, state.objectRequest(member))
 		}
 	}
 }

@@ -67,7 +67,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
 	if err := r.client.Status().Update(ctx, updated); apierrors.IsConflict(err) {
-		metrics.Conflict(v1alpha1.KindWorkItemSource)
+		metrics.RecordConflict(v1alpha1.KindWorkItemSource)
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	} else if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)

@@ -40,10 +40,10 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	if err := p.client.Status().Update(ctx, item); err != nil {
 		return err
 	}
-	p.versions.Wrote(item, p.clock.Now())
+	p.versions.Observe(item, p.clock.Now())
 	p.item, p.committed = item, true
 	p.recordFiredIntents(before)
-	tracing.Committed(ctx, before, p.fired[firedBefore:], p.now, requestedAt)
+	tracing.RecordCommit(ctx, before, p.fired[firedBefore:], p.now, requestedAt)
 	p.reportCommit(ctx, before, p.decision)
 	p.facts.Item = item
 	p.decision = lifecycle.Evaluate(item, p.facts.Providers, p.now)
@@ -68,8 +68,8 @@ func isLostRace(err error) bool { return apierrors.IsConflict(err) || apierrors.
 func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem, err error) {
 	logf.FromContext(ctx).V(1).Info("WorkItem changed meanwhile, deciding again", "cause", err.Error())
 	if apierrors.IsConflict(err) {
-		metrics.Conflict(v1alpha1.KindWorkItem)
-		r.versions.Outdated(item, r.clock.Now())
+		metrics.RecordConflict(v1alpha1.KindWorkItem)
+		r.versions.RecordConflict(item, r.clock.Now())
 	}
 }
 
@@ -95,20 +95,20 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		p.requeueBy(p.now.Add(createdTTL))
 		return nil // This process created it, but it is not in the cache yet.
 	}
-	if rejection, until, isRejected := p.rejections.Standing(key, p.now); isRejected {
+	if rejection, until, isRejected := p.rejections.Lookup(key, p.now); isRejected {
 		p.facts.CreateErrors[in.OutboxName] = rejection
 		p.requeueBy(until)
 		return nil
 	}
 	target, err := p.providers.Find(ctx, key.Namespace, in.ProviderName)
-	if errors.Is(err, sharing.ErrNotYet) {
+	if errors.Is(err, sharing.ErrNotSynced) {
 		p.requeueBy(p.now.Add(sharingRetry))
 		return nil
 	}
 	if err != nil || target == nil {
 		return err
 	}
-	if provider.Check(target) != nil {
+	if provider.Validate(target) != nil {
 		// A replica whose version supports the provider type creates the outbox, or this one does once the expression
 		// is fixed (see providerAvailabilityChanged). Until then, avoid reading from the API server.
 		p.requeueBy(p.now.Add(rejectedRetry))
@@ -119,14 +119,14 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		return err
 	}
 	event, replyTo, recipient := p.buildEvent(source, &in)
-	payload, err := provider.Payload(target, event)
+	payload, err := provider.RenderPayload(target, event)
 	if err != nil {
 		return fmt.Errorf("rendering outbox %s: %w", key.Name, err)
 	}
 	payload.ReplyTo, payload.Recipient = replyTo, recipient
 	ob := outbox.New(source, &in, payload)
 	isCommittedHere := slices.ContainsFunc(p.fired, func(fired v1alpha1.Intent) bool { return fired.OutboxName == in.OutboxName })
-	recordSpan := tracing.Outbox(ctx, ob, isCommittedHere)
+	recordSpan := tracing.StartOutbox(ctx, ob, isCommittedHere)
 	err = p.client.Create(ctx, ob)
 	switch {
 	case err == nil:
@@ -139,9 +139,9 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		return p.observeOutbox(ctx, p.api, &in)
 	case apierrors.IsNotFound(err):
 		return nil // The namespace is gone.
-	case kube.Refused(err):
+	case kube.IsPermanentRejection(err):
 		until := p.now.Add(rejectedRetry)
-		p.facts.CreateErrors[in.OutboxName] = p.rejections.Note(key, err, until)
+		p.facts.CreateErrors[in.OutboxName] = p.rejections.Record(key, err, until)
 		p.requeueBy(until)
 		return nil
 	}
@@ -151,10 +151,10 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 // buildEvent returns the event for an intent. For a follow-up, recipient is the recipient of the most recent message
 // that it refers to, and replyTo is the provider's ID for the first of those messages that went to that recipient.
 func (p *reconciliation) buildEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, recipient v1alpha1.Recipient) {
-	event = message.Of(item, in)
+	event = message.NewEvent(item, in)
 	if !intent.IsFollowUp(in.Transition) {
-		if grant, ok := signedlink.OfIntent(item, in); ok && p.answerURL != "" {
-			event.Data.AnswerURL = grant.Frozen(p.answerURL)
+		if grant, ok := signedlink.GrantForIntent(item, in); ok && p.answerURL != "" {
+			event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
 		}
 		return event, "", ""
 	}
@@ -210,11 +210,11 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 			"notifications", len(after.Status.Notifications), "resourceVersion", after.ResourceVersion)
 	}
 	if hasPhaseChanged && after.Status.Phase != v1alpha1.PhaseOverdue {
-		metrics.Transition(string(after.Status.Phase))
+		metrics.RecordTransition(string(after.Status.Phase))
 		p.recordPhaseEvent(after)
 	}
 	for _, fired := range d.Fired {
-		metrics.Transition(string(fired.Transition))
+		metrics.RecordTransition(string(fired.Transition))
 	}
 	p.recordTransitionEvents(after, d.Fired)
 	p.recordAcknowledgementEvent(before, after)

@@ -73,7 +73,7 @@ func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.Work
 	wasAcknowledged, isAcknowledged := intent.IsAcknowledged(before), intent.IsAcknowledged(after)
 	switch {
 	case isAcknowledged && !wasAcknowledged:
-		metrics.Transition(string(v1alpha1.TransitionAcknowledged))
+		metrics.RecordTransition(string(v1alpha1.TransitionAcknowledged))
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
 	case wasAcknowledged && !isAcknowledged && lifecycle.IsActive(after):

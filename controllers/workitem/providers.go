@@ -29,12 +29,12 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 	for name := range isNeeded {
 		found, err := p.providers.Find(ctx, p.item.Namespace, name)
 		switch {
-		case errors.Is(err, sharing.ErrNotYet):
+		case errors.Is(err, sharing.ErrNotSynced):
 			p.requeueBy(p.now.Add(sharingRetry)) // The other providers are notified in the meantime.
 			found, err = p.findFormerlyShared(ctx, name)
 		case err == nil && found == nil && isNeeded[name]:
 			p.facts.MissingProviders[name] = true
-			if apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.Unreadable(p.item.Namespace) {
+			if apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.IsUnreadable(p.item.Namespace) {
 				p.facts.CannotReadNamespaces = true
 			}
 		}
@@ -65,7 +65,7 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 func (p *reconciliation) findFormerlyShared(ctx context.Context, name string) (*v1alpha1.NotificationProvider, error) {
 	for _, in := range p.item.Status.Notifications {
 		if in.ProviderName == name && (in.Phase != v1alpha1.NotificationRecorded || p.facts.Outboxes[in.OutboxName] != nil) {
-			return p.providers.Lent(ctx, p.item.Namespace, name)
+			return p.providers.FindIgnoringSharing(ctx, p.item.Namespace, name)
 		}
 	}
 	return nil, nil

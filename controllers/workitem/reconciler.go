@@ -38,7 +38,7 @@ const (
 	sharingRetry = 5 * time.Second
 	// staleRetry is the requeue delay when the cached item is stale. The watch event for the newer version normally
 	// arrives first.
-	staleRetry = kube.ConflictFor
+	staleRetry = kube.ConflictTTL
 )
 
 // Reconciler reconciles WorkItems.
@@ -52,7 +52,7 @@ type Reconciler struct {
 	versions  kube.Versions
 	// created has the keys of new outboxes that may not be in the cache yet. It saves a read and a failing create.
 	created    *cache.Expiring
-	rejections kube.Refusals
+	rejections kube.Rejections
 	missing    missingProviders
 	locks      itemLocks
 	reports    reportLimiter
@@ -85,7 +85,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if item.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.versions.Behind(item, r.clock.Now()) {
+	if r.versions.IsStale(item, r.clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
 	p := &reconciliation{Reconciler: r, item: item, now: r.clock.Now()}
@@ -129,7 +129,7 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 		return ctrl.Result{}, err
 	}
 	if p.decision.IsUrgent(p.item) {
-		if plan := lifecycle.NextStatus(p.facts, p.decision); plan.Write {
+		if plan := lifecycle.NextStatus(p.facts, p.decision); plan.ShouldWrite {
 			if err := p.commitStatus(ctx, plan); err != nil {
 				return ctrl.Result{}, err
 			}
@@ -139,7 +139,7 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 		return ctrl.Result{}, err
 	}
 	plan := lifecycle.NextStatus(p.facts, p.decision)
-	if plan.Write {
+	if plan.ShouldWrite {
 		if err := p.commitOrDefer(ctx, plan); err != nil {
 			return ctrl.Result{}, err
 		}
@@ -150,7 +150,7 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 // commitOrDefer commits a plan. If the plan only reports notification results and the report limiter is full, it
 // requeues the item instead.
 func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan) error {
-	if plan.Report {
+	if plan.IsResultsOnly {
 		if wait := p.reports.tryAcquire(p.now); wait > 0 {
 			p.requeueBy(p.now.Add(wait))
 			return nil
@@ -167,7 +167,7 @@ func (p *reconciliation) requeueResult(plan lifecycle.Plan) ctrl.Result {
 		p.requeueBy(next)
 		p.requeueBy(p.now.Add(maxRequeueDelay))
 		// The next reconciliation may commit a transition, so queue it with the item's priority.
-		urgency := kube.Urgency(p.facts.Item.Spec.Priority)
+		urgency := kube.QueuePriority(p.facts.Item.Spec.Priority)
 		result.Priority = &urgency
 	}
 	p.requeueBy(p.decision.NextAdded)

@@ -51,16 +51,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
-		Watches(&v1alpha1.NotificationOutbox{}, kube.Later(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
+		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
 			builder.WithPredicates(outboxPhaseChanged)).
-		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.Users(newItemList, indexProviderName)),
+		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
 			builder.WithPredicates(providerAvailabilityChanged)).
-		WatchesRawSource(r.providers.Borrowers(newItemList, indexProviderName)).
+		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
 		WithOptions(kube.ControllerOptions(workers))
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.EachTerm(r.listAllRequests)).Complete(election.Only(r))
+	return controller.WatchesRawSource(election.ResyncSource(r.listAllRequests)).Complete(election.LeaderOnly(r))
 }
 
 // listAllRequests returns a request for every cached item. Items that became due while there was no leader come first.
@@ -92,7 +92,7 @@ var providerAvailabilityChanged = predicate.Funcs{
 		now, also := e.ObjectNew.(*v1alpha1.NotificationProvider)
 		changed := ok && also && (old.UID != now.UID || old.Generation != now.Generation)
 		return changed && (!equality.Semantic.DeepEqual(old.Spec.SharedWith, now.Spec.SharedWith) ||
-			(provider.Check(old) != nil && provider.Check(now) == nil))
+			(provider.Validate(old) != nil && provider.Validate(now) == nil))
 	},
 }
 
@@ -131,12 +131,12 @@ func providerNames(obj client.Object) []string {
 			names = append(names, in.ProviderName)
 		}
 	}
-	return sharing.Indexed(names)
+	return sharing.IndexValues(names)
 }
 
 func newItemList() client.ObjectList { return &v1alpha1.WorkItemList{} }
 
 // mapToItems maps an object to the items that are indexed under its name.
 func (r *Reconciler) mapToItems(index string) handler.MapFunc {
-	return kube.ByIndex(r.client, newItemList, index)
+	return kube.MapByIndex(r.client, newItemList, index)
 }

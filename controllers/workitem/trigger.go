@@ -129,13 +129,13 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 	}
 	defer unlock()
 	// Start the timeout after acquiring the lock, so that items do not fail merely because many callers are waiting.
-	ctx, stop := context.WithTimeout(ctx, kube.PassTimeout)
+	ctx, stop := context.WithTimeout(ctx, kube.ReconcileTimeout)
 	defer stop()
 	item := &v1alpha1.WorkItem{}
 	if err := r.client.Get(ctx, key, item); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if r.versions.Behind(item, r.clock.Now()) {
+	if r.versions.IsStale(item, r.clock.Now()) {
 		return nil, nil // This process has just written it, or lost a race for it.
 	}
 	for attempt := 1; ; attempt++ {

@@ -21,15 +21,15 @@ import (
 
 // Untold returns the collector for the metrics on undelivered notifications and on how long notifications have been
 // waiting. It reads from the cache on every replica, so the metrics are available even when there is no leader.
-func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
-	return metrics.Untold{Look: func() metrics.Silence {
-		ctx, cancel := context.WithTimeout(context.Background(), metrics.CountWithin)
+func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCollector {
+	return metrics.UndeliveredCollector{Stats: func() metrics.UndeliveredStats {
+		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		var items v1alpha1.WorkItemList
 		if err := reader.List(ctx, &items, client.UnsafeDisableDeepCopy); err != nil {
-			return metrics.Silence{}
+			return metrics.UndeliveredStats{}
 		}
-		out := metrics.Silence{MissingProvider: map[string]int{}, Items: map[metrics.Unheard]int{}, Oldest: map[metrics.Waiting]time.Duration{}}
+		out := metrics.UndeliveredStats{MissingProvider: map[string]int{}, Items: map[metrics.UndeliveredLabels]int{}, Oldest: map[metrics.WaitingLabels]time.Duration{}}
 		related := relatedObjects{reader: reader}
 		now := clk.Now()
 		for i := range items.Items {
@@ -40,15 +40,15 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.Untold {
 			}
 			diagnosed := diagnosis.Diagnose(item, related.lookupFor(ctx, item), now)
 			if diagnosed.Undelivered != "" {
-				out.Items[metrics.Unheard{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(diagnosed.Undelivered)}]++
+				out.Items[metrics.UndeliveredLabels{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(diagnosed.Undelivered)}]++
 			}
 			for _, wait := range diagnosed.Waits {
-				key := metrics.Waiting{Namespace: item.Namespace, Provider: wait.Provider, Reason: string(wait.Obstacle)}
+				key := metrics.WaitingLabels{Namespace: item.Namespace, Provider: wait.Provider, Reason: string(wait.Obstacle)}
 				out.Oldest[key] = max(out.Oldest[key], now.Sub(wait.Since))
 			}
 		}
 		if related.err != nil {
-			return metrics.Silence{} // Without the list, every provider would appear to be missing.
+			return metrics.UndeliveredStats{} // Without the list, every provider would appear to be missing.
 		}
 		return out
 	}}

@@ -120,10 +120,10 @@ func photograph(window *browser.Browser, url, name string) (map[string]image.Ima
 	shots := map[string]image.Image{}
 	for how, view := range views {
 		view.Zone = "Europe/Berlin"
-		if err := errors.Join(window.Look(view), window.Open(url)); err != nil {
+		if err := errors.Join(window.SetView(view), window.Open(url)); err != nil {
 			return nil, err
 		}
-		raw, err := window.Picture()
+		raw, err := window.Screenshot()
 		if err != nil {
 			return nil, err
 		}

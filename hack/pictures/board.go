@@ -113,7 +113,7 @@ func (s *scene) open(ctx context.Context) (err error) {
 func (s *scene) objects(now time.Time) []client.Object {
 	out := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}}
 	for _, name := range []string{"pager", "chat"} {
-		out = append(out, wrappers.DraftProvider(name, team, s.receiver.URL()+"/"+name, wrappers.KeepsKeys(v1alpha1.DialectIETF), wrappers.LeaseDuration(5*time.Second)))
+		out = append(out, wrappers.DraftProvider(name, team, s.receiver.URL()+"/"+name, wrappers.KeyedIdempotency(v1alpha1.DialectIETF), wrappers.LeaseDuration(5*time.Second)))
 	}
 	item := func(name, title, assignee string, due time.Duration, priority v1alpha1.WorkItemPriority, changes ...wrappers.ItemChange) {
 		it := wrappers.DraftWorkItem(name, team, append(changes, wrappers.Due(now.Add(due)))...)
@@ -133,7 +133,7 @@ func (s *scene) objects(now time.Time) []client.Object {
 // play has the item told, by a process that dies in its call, and by one that takes over.
 func (s *scene) play(ctx context.Context) error {
 	held := make(chan struct{})
-	s.pager.SetScript(deliverytest.Sequence(deliverytest.Answer{Hold: held}))
+	s.pager.SetScript(deliverytest.Sequence(deliverytest.Response{Hold: held}))
 	for _, obj := range s.objects(time.Now()) { //nolint:forbidigo // The API server has this time, too.
 		if err := s.client.Create(ctx, obj); err != nil {
 			return fmt.Errorf("creating %s: %w", obj.GetName(), err)

@@ -74,9 +74,9 @@ func APIServerAddresses(ctx context.Context, cfg *rest.Config) ([]netip.AddrPort
 	return s.collectAddresses(ctx, published, err)
 }
 
-// Follow calls onUpdate with all addresses, immediately and then whenever they may have changed, until ctx is done. If
+// Watch calls onUpdate with all addresses, immediately and then whenever they may have changed, until ctx is done. If
 // a lookup fails, the list keeps the last known addresses and the error describes the failure.
-func (s *APIServers) Follow(ctx context.Context, clk clock.Clock, onUpdate func([]netip.AddrPort, error)) {
+func (s *APIServers) Watch(ctx context.Context, clk clock.Clock, onUpdate func([]netip.AddrPort, error)) {
 	for ctx.Err() == nil {
 		resolveCtx, stop := context.WithTimeout(ctx, resolveTimeout)
 		published, version, err := s.listEndpoints(resolveCtx)

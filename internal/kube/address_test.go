@@ -51,12 +51,12 @@ func TestAPIServerAddressFormats(t *testing.T) {
 	}
 }
 
-// resolveOnce returns the first result that Follow reports.
+// resolveOnce returns the first result that Watch reports.
 func resolveOnce(t *testing.T, cfg *rest.Config) (found []netip.AddrPort, err error) {
 	t.Helper()
 	servers := kube.NewAPIServers(cfg, lookupIPLiteral)
 	ctx, stop := context.WithCancel(t.Context())
-	servers.Follow(ctx, clock.RealClock{}, func(all []netip.AddrPort, problem error) {
+	servers.Watch(ctx, clock.RealClock{}, func(all []netip.AddrPort, problem error) {
 		found, err = all, problem
 		stop()
 	})
@@ -166,7 +166,7 @@ func TestAPIServerAddressesTrackEndpointSlice(t *testing.T) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		servers.Follow(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
+		servers.Watch(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
 			select {
 			case updates <- look{found, err}:
 			case <-ctx.Done():

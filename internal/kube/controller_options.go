@@ -16,8 +16,8 @@ const (
 	// minutes, which would delay overdue transitions by that much after an API server outage.
 	minRetryDelay = 5 * time.Millisecond
 	maxRetryDelay = 10 * time.Second
-	// PassTimeout limits one reconcile, so that an unresponsive API server cannot block the workers.
-	PassTimeout = 30 * time.Second
+	// ReconcileTimeout limits one reconcile, so that an unresponsive API server cannot block the workers.
+	ReconcileTimeout = 30 * time.Second
 )
 
 // ControllerOptions returns the options shared by all controllers.
@@ -25,12 +25,12 @@ func ControllerOptions(workers int) controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: workers,
 		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
-		ReconciliationTimeout:   PassTimeout,
+		ReconciliationTimeout:   ReconcileTimeout,
 	}
 }
 
-// EveryReplica makes a controller run in every replica, leader or not.
-func EveryReplica(o controller.Options) controller.Options {
+// WithoutLeaderElection makes a controller run in every replica, leader or not.
+func WithoutLeaderElection(o controller.Options) controller.Options {
 	needLeaderElection := false
 	o.NeedLeaderElection = &needLeaderElection
 	return o

@@ -14,16 +14,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// ByIndex maps an object to the objects in its namespace that are indexed under its name. newList returns an empty list
+// MapByIndex maps an object to the objects in its namespace that are indexed under its name. newList returns an empty list
 // of their kind.
-func ByIndex(reader client.Reader, newList func() client.ObjectList, index string) handler.MapFunc {
+func MapByIndex(reader client.Reader, newList func() client.ObjectList, index string) handler.MapFunc {
 	return func(ctx context.Context, obj client.Object) []reconcile.Request {
-		return Listed(ctx, reader, newList(), client.InNamespace(obj.GetNamespace()), client.MatchingFields{index: obj.GetName()})
+		return ListRequests(ctx, reader, newList(), client.InNamespace(obj.GetNamespace()), client.MatchingFields{index: obj.GetName()})
 	}
 }
 
-// Listed returns a reconcile request for each listed object. The cache must have the indexes that the options use.
-func Listed(ctx context.Context, reader client.Reader, list client.ObjectList, options ...client.ListOption) []reconcile.Request {
+// ListRequests returns a reconcile request for each listed object. The cache must have the indexes that the options use.
+func ListRequests(ctx context.Context, reader client.Reader, list client.ObjectList, options ...client.ListOption) []reconcile.Request {
 	var out []reconcile.Request
 	// Only names are read, so nothing needs to be copied.
 	err := reader.List(ctx, list, append(options, client.UnsafeDisableDeepCopy)...)

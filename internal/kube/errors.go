@@ -10,9 +10,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// Refused reports whether the API server rejected a request for a reason that persists until the cluster changes, such
+// IsPermanentRejection reports whether the API server rejected a request for a reason that persists until the cluster changes, such
 // as a quota, an admission policy, RBAC or a terminating namespace. Retrying such a request immediately does not help.
-func Refused(err error) bool {
+func IsPermanentRejection(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return false

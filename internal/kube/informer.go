@@ -63,10 +63,10 @@ func paginateList(list cache.ListWithContextFunc) cache.ListWithContextFunc {
 	}
 }
 
-// NewPatientInformer is like NewInformer, for use when several namespaces are watched. Controllers wait for every
+// NewTolerantInformer is like NewInformer, for use when several namespaces are watched. Controllers wait for every
 // informer to sync, so if listing a namespace is forbidden (for example because it does not exist), the informer
 // reports itself synced and empty. It relists as soon as the namespace becomes readable.
-func NewPatientInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
+func NewTolerantInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
 	return NewInformer(&tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw), retryInterval: forbiddenRetryInterval}, example, resync, indexers)
 }
 

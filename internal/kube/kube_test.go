@@ -34,31 +34,37 @@ func TestVersionsDetectStaleCache(t *testing.T) {
 		after time.Duration
 		want  bool
 	}{
-		"nothing is known":                           {func(*kube.Versions) {}, "5", 0, false},
-		"older than what was written":                {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "5", 0, true},
-		"older, and shorter":                         {func(v *kube.Versions) { v.Wrote(itemWithVersion("10"), noon) }, "9", 0, true},
-		"what was written":                           {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "9", 0, false},
-		"newer than what was written":                {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "12", 0, false},
-		"the version that conflicted":                {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "5", 0, true},
-		"newer than the version that conflicted":     {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "6", 0, false},
-		"written, then conflicted":                   {func(v *kube.Versions) { v.Wrote(itemWithVersion("5"), noon); v.Outdated(itemWithVersion("5"), noon) }, "5", 0, true},
-		"conflicted, then older than what is known":  {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon); v.Outdated(itemWithVersion("9"), noon) }, "7", 0, true},
-		"of another object":                          {func(v *kube.Versions) { v.Wrote(wrappers.MakeWorkItem("b", "ops").ResourceVersion("9").Obj(), noon) }, "5", 0, false},
-		"versions that cannot be compared":           {func(v *kube.Versions) { v.Wrote(itemWithVersion("abc"), noon) }, "5", 0, false},
-		"no version at all":                          {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "", 0, false},
-		"seen, and so no longer remembered":          {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon); v.Behind(itemWithVersion("9"), noon) }, "5", 0, false},
-		"a write is waited for":                      {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "5", kube.WrittenFor - 1, true},
-		"a write is not waited for without end":      {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon) }, "5", kube.WrittenFor, false},
-		"a conflict is waited for":                   {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "5", kube.ConflictFor - 1, true},
-		"a conflict is not waited for without end":   {func(v *kube.Versions) { v.Outdated(itemWithVersion("5"), noon) }, "5", kube.ConflictFor, false},
-		"an older write that is noted after a newer": {func(v *kube.Versions) { v.Wrote(itemWithVersion("9"), noon); v.Wrote(itemWithVersion("7"), noon) }, "8", 0, true},
+		"nothing is known":                       {func(*kube.Versions) {}, "5", 0, false},
+		"older than what was written":            {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", 0, true},
+		"older, and shorter":                     {func(v *kube.Versions) { v.Observe(itemWithVersion("10"), noon) }, "9", 0, true},
+		"what was written":                       {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "9", 0, false},
+		"newer than what was written":            {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "12", 0, false},
+		"the version that conflicted":            {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", 0, true},
+		"newer than the version that conflicted": {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "6", 0, false},
+		"written, then conflicted": {func(v *kube.Versions) {
+			v.Observe(itemWithVersion("5"), noon)
+			v.RecordConflict(itemWithVersion("5"), noon)
+		}, "5", 0, true},
+		"conflicted, then older than what is known": {func(v *kube.Versions) {
+			v.Observe(itemWithVersion("9"), noon)
+			v.RecordConflict(itemWithVersion("9"), noon)
+		}, "7", 0, true},
+		"of another object":                          {func(v *kube.Versions) { v.Observe(wrappers.MakeWorkItem("b", "ops").ResourceVersion("9").Obj(), noon) }, "5", 0, false},
+		"versions that cannot be compared":           {func(v *kube.Versions) { v.Observe(itemWithVersion("abc"), noon) }, "5", 0, false},
+		"no version at all":                          {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "", 0, false},
+		"seen, and so no longer remembered":          {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon); v.IsStale(itemWithVersion("9"), noon) }, "5", 0, false},
+		"a write is waited for":                      {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", kube.WriteTTL - 1, true},
+		"a write is not waited for without end":      {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", kube.WriteTTL, false},
+		"a conflict is waited for":                   {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", kube.ConflictTTL - 1, true},
+		"a conflict is not waited for without end":   {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", kube.ConflictTTL, false},
+		"an older write that is noted after a newer": {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon); v.Observe(itemWithVersion("7"), noon) }, "8", 0, true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var v kube.Versions
 			tc.known(&v)
-			if got := v.Behind(itemWithVersion(tc.rv), noon.Add(tc.after)); got != tc.want {
+			if got := v.IsStale(itemWithVersion(tc.rv), noon.Add(tc.after)); got != tc.want {
 				t.Errorf("behind: %t, want %t", got, tc.want)
 			}
 		})
@@ -73,9 +79,9 @@ func TestVersionsAreSafeForConcurrentUse(t *testing.T) {
 		wg.Go(func() {
 			for n := range 100 {
 				obj := itemWithVersion(fmt.Sprint(i*100 + n + 1))
-				v.Wrote(obj, noon)
-				v.Outdated(obj, noon)
-				v.Behind(obj, noon)
+				v.Observe(obj, noon)
+				v.RecordConflict(obj, noon)
+				v.IsStale(obj, noon)
 			}
 		})
 	}
@@ -112,7 +118,7 @@ func TestPermanentRejectionClassification(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := kube.Refused(tc.err); got != tc.want {
+			if got := kube.IsPermanentRejection(tc.err); got != tc.want {
 				t.Errorf("refused: %t, want %t", got, tc.want)
 			}
 		})

@@ -20,11 +20,11 @@ import (
 // controller's initial list.
 const backgroundPriority = 2 * handler.LowPriority
 
-// reservedSlotPriority is for requests that have a slot reserved. It is above every Urgency.
+// reservedSlotPriority is for requests that have a slot reserved. It is above every QueuePriority.
 const reservedSlotPriority = 10
 
-// Urgency maps a WorkItem priority to a workqueue priority. Higher values are dequeued first.
-func Urgency(priority v1alpha1.WorkItemPriority) int {
+// QueuePriority maps a WorkItem priority to a workqueue priority. Higher values are dequeued first.
+func QueuePriority(priority v1alpha1.WorkItemPriority) int {
 	switch priority {
 	case v1alpha1.PriorityCritical:
 		return 2
@@ -39,9 +39,9 @@ func Urgency(priority v1alpha1.WorkItemPriority) int {
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// Later wraps h to enqueue with the lowest priority, except for deletions, after which the object may have to be
+// WithLowestPriority wraps h to enqueue with the lowest priority, except for deletions, after which the object may have to be
 // recreated. A request that is also queued for another reason keeps its higher priority.
-func Later(h handler.EventHandler) handler.EventHandler {
+func WithLowestPriority(h handler.EventHandler) handler.EventHandler {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
 			h.Create(ctx, e, withBackgroundPriority(q))
@@ -56,23 +56,23 @@ func Later(h handler.EventHandler) handler.EventHandler {
 	}
 }
 
-// Awaited returns a handler that enqueues objects from a channel source with the highest priority, because a slot is
+// EnqueueReserved returns a handler that enqueues objects from a channel source with the highest priority, because a slot is
 // reserved for them.
-func Awaited[T client.Object]() handler.TypedEventHandler[T, reconcile.Request] {
+func EnqueueReserved[T client.Object]() handler.TypedEventHandler[T, reconcile.Request] {
 	return handler.TypedFuncs[T, reconcile.Request]{
 		GenericFunc: func(_ context.Context, e event.TypedGenericEvent[T], q requestQueue) {
-			Ask(q, e.Object, reservedSlotPriority)
+			EnqueueWithPriority(q, e.Object, reservedSlotPriority)
 		},
 	}
 }
 
-// Ask enqueues obj with the given priority. If it is already queued, the higher priority applies.
-func Ask(q requestQueue, obj client.Object, priority int) {
+// EnqueueWithPriority enqueues obj with the given priority. If it is already queued, the higher priority applies.
+func EnqueueWithPriority(q requestQueue, obj client.Object, priority int) {
 	withPriority(q, priority).Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 }
 
-// AskLater enqueues req with the lowest priority.
-func AskLater(q requestQueue, req reconcile.Request) { withBackgroundPriority(q).Add(req) }
+// EnqueueLowestPriority enqueues req with the lowest priority.
+func EnqueueLowestPriority(q requestQueue, req reconcile.Request) { withBackgroundPriority(q).Add(req) }
 
 func withBackgroundPriority(q requestQueue) requestQueue { return withPriority(q, backgroundPriority) }
 

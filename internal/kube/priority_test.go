@@ -26,7 +26,7 @@ func TestBackgroundRequestsFollowInitialList(t *testing.T) {
 		return event.CreateEvent{Object: wrappers.MakeWorkItem(name, "ops").Obj(), IsInInitialList: true}
 	}
 	own := &handler.EnqueueRequestForObject{}
-	kube.Later(own).Update(t.Context(), event.UpdateEvent{
+	kube.WithLowestPriority(own).Update(t.Context(), event.UpdateEvent{
 		ObjectOld: wrappers.MakeWorkItem("reported", "ops").ResourceVersion("1").Obj(),
 		ObjectNew: wrappers.MakeWorkItem("reported", "ops").ResourceVersion("2").Obj(),
 	}, q)
@@ -48,9 +48,9 @@ func TestReservedSlotOutranksItemPriority(t *testing.T) {
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
 	for _, priority := range []v1alpha1.WorkItemPriority{"", v1alpha1.PriorityLow, v1alpha1.PriorityNormal, v1alpha1.PriorityHigh, v1alpha1.PriorityCritical} {
-		kube.Ask(q, wrappers.MakeWorkItem("a-"+string(priority), "ops").Obj(), kube.Urgency(priority))
+		kube.EnqueueWithPriority(q, wrappers.MakeWorkItem("a-"+string(priority), "ops").Obj(), kube.QueuePriority(priority))
 	}
-	kube.Awaited[*v1alpha1.WorkItem]().Generic(t.Context(), event.TypedGenericEvent[*v1alpha1.WorkItem]{Object: wrappers.MakeWorkItem("awaited", "ops").Obj()}, q)
+	kube.EnqueueReserved[*v1alpha1.WorkItem]().Generic(t.Context(), event.TypedGenericEvent[*v1alpha1.WorkItem]{Object: wrappers.MakeWorkItem("awaited", "ops").Obj()}, q)
 	var got []string
 	for range 6 {
 		req, _ := q.Get()

@@ -20,12 +20,12 @@ import (
 )
 
 const (
-	// ConflictFor is how long a resourceVersion is considered stale after a write based on it conflicted. It is short
+	// ConflictTTL is how long a resourceVersion is considered stale after a write based on it conflicted. It is short
 	// because a conflict can have other causes, in which case no newer version arrives.
-	ConflictFor = 2 * time.Second
-	// WrittenFor is how long to wait for the cache to observe a write by this process. Waiting longer does not help,
+	ConflictTTL = 2 * time.Second
+	// WriteTTL is how long to wait for the cache to observe a write by this process. Waiting longer does not help,
 	// for example after etcd was restored from a backup.
-	WrittenFor = time.Minute
+	WriteTTL = time.Minute
 )
 
 // Version tracks the latest known resourceVersion of one object, which the cache may not have observed yet. The zero
@@ -39,26 +39,26 @@ type Version struct {
 	conflictedAt time.Time
 }
 
-// Wrote records a resourceVersion that the API server returned for a write or a read.
-func (v *Version) Wrote(obj client.Object, now time.Time) {
-	if !Older(obj.GetResourceVersion(), v.written) {
+// Observe records a resourceVersion that the API server returned for a write or a read.
+func (v *Version) Observe(obj client.Object, now time.Time) {
+	if !IsOlder(obj.GetResourceVersion(), v.written) {
 		v.written, v.writtenAt = obj.GetResourceVersion(), now
 	}
 }
 
-// Outdated records that a write based on obj's resourceVersion conflicted.
-func (v *Version) Outdated(obj client.Object, now time.Time) {
+// RecordConflict records that a write based on obj's resourceVersion conflicted.
+func (v *Version) RecordConflict(obj client.Object, now time.Time) {
 	v.conflicted, v.conflictedAt = obj.GetResourceVersion(), now
 }
 
-// Behind reports whether a cached object is stale. The cache normally catches up quickly. If it does not, Behind
-// returns false again after ConflictFor or WrittenFor.
-func (v *Version) Behind(obj client.Object, now time.Time) bool {
+// IsStale reports whether a cached object is stale. The cache normally catches up quickly. If it does not, IsStale
+// returns false again after ConflictTTL or WriteTTL.
+func (v *Version) IsStale(obj client.Object, now time.Time) bool {
 	rv := obj.GetResourceVersion()
-	if Older(rv, v.written) && now.Sub(v.writtenAt) < WrittenFor {
+	if IsOlder(rv, v.written) && now.Sub(v.writtenAt) < WriteTTL {
 		return true
 	}
-	if rv == v.conflicted && now.Sub(v.conflictedAt) < ConflictFor {
+	if rv == v.conflicted && now.Sub(v.conflictedAt) < ConflictTTL {
 		return true
 	}
 	*v = Version{}
@@ -73,14 +73,14 @@ type Versions struct {
 	sweepAt int
 }
 
-// Wrote is Version.Wrote for the object.
-func (v *Versions) Wrote(obj client.Object, now time.Time) {
-	v.update(obj.GetUID(), func(known *Version) { known.Wrote(obj, now) })
+// Observe is Version.Observe for the object.
+func (v *Versions) Observe(obj client.Object, now time.Time) {
+	v.update(obj.GetUID(), func(known *Version) { known.Observe(obj, now) })
 }
 
-// Outdated is Version.Outdated for the object.
-func (v *Versions) Outdated(obj client.Object, now time.Time) {
-	v.update(obj.GetUID(), func(known *Version) { known.Outdated(obj, now) })
+// RecordConflict is Version.RecordConflict for the object.
+func (v *Versions) RecordConflict(obj client.Object, now time.Time) {
+	v.update(obj.GetUID(), func(known *Version) { known.RecordConflict(obj, now) })
 }
 
 func (v *Versions) update(uid types.UID, change func(*Version)) {
@@ -103,27 +103,27 @@ const minSweepSize = 4096
 
 func (v *Versions) sweep(now time.Time) {
 	for uid, known := range v.byUID {
-		if now.Sub(datetime.Later(known.writtenAt, known.conflictedAt)) > WrittenFor {
+		if now.Sub(datetime.Later(known.writtenAt, known.conflictedAt)) > WriteTTL {
 			delete(v.byUID, uid)
 		}
 	}
 }
 
-// Behind is Version.Behind for the object.
-func (v *Versions) Behind(obj client.Object, now time.Time) bool {
+// IsStale is Version.IsStale for the object.
+func (v *Versions) IsStale(obj client.Object, now time.Time) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	known, ok := v.byUID[obj.GetUID()]
-	if ok && known.Behind(obj, now) {
+	if ok && known.IsStale(obj, now) {
 		return true
 	}
 	delete(v.byUID, obj.GetUID())
 	return false
 }
 
-// Older reports whether resourceVersion a is older than b. It returns false if they are not comparable, which leaves
+// IsOlder reports whether resourceVersion a is older than b. It returns false if they are not comparable, which leaves
 // the decision to the write's precondition.
-func Older(a, b string) bool {
+func IsOlder(a, b string) bool {
 	if b == "" {
 		return false
 	}

@@ -155,7 +155,7 @@ func TestRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o.Runs(options.WorkItem) || !o.Runs(options.Dispatcher) {
+	if o.IsEnabled(options.WorkItem) || !o.IsEnabled(options.Dispatcher) {
 		t.Errorf("runs %v", o.Controllers)
 	}
 }

@@ -30,7 +30,7 @@ type field struct {
 
 // provider makes a provider that leads to a path of the receiver.
 func (f *field) provider(ctx context.Context, name, url string, changes ...wrappers.ProviderChange) (*v1alpha1.NotificationProvider, error) {
-	p := wrappers.DraftProvider(name, f.namespace, url, append([]wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF)}, changes...)...)
+	p := wrappers.DraftProvider(name, f.namespace, url, append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, changes...)...)
 	if err := f.client.Create(ctx, p); err != nil {
 		return nil, fmt.Errorf("creating a provider: %w", err)
 	}

@@ -61,7 +61,7 @@ func (w *world) quiet(limit time.Duration) []string {
 	w.mu.Lock()
 	names := slices.Clone(w.items)
 	w.mu.Unlock()
-	return w.Unsent(names, limit)
+	return w.AwaitAllSent(names, limit)
 }
 
 // judged is the world as package invariants wants it.

@@ -45,7 +45,7 @@ func TestFrozenWithAnUnsentOutbox(t *testing.T) {
 	w.item("report")
 	stale := held.victim()
 	thaw := w.freeze(stale, "notificationoutboxes", "leases", "workitems")
-	w.Reported("report", v1alpha1.NotificationSent, 1)
+	w.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	held.arrive(stale)
 	// It waits the claim out, takes it over, and reads before it would call.
 	w.Await("the takeover", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 1, succeeded(updateLease)))
@@ -113,7 +113,7 @@ func TestFrozenWithAnUnsentOutboxAndAnItemThatReportsSent(t *testing.T) {
 	s := w.settle()
 	w.shown(stale, "workitems", w.GetItem("report"))
 	reported := w.GetItem("report").ResourceVersion
-	w.Stays("what is reported stays", 3*time.Second, func() error {
+	w.Consistently("what is reported stays", 3*time.Second, func() error {
 		if now := w.GetItem("report"); now.ResourceVersion != reported {
 			return fmt.Errorf("it was version %s and is now %+v", reported, now.Status.Notifications)
 		}

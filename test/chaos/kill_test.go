@@ -58,7 +58,7 @@ func killAtAWrite(t *testing.T, p point, s side) {
 	gate := w.gate()
 	switch {
 	case p.rejected:
-		w.receive(first(deliverytest.Answer{Status: 425}))
+		w.receive(first(deliverytest.Response{Status: 425}))
 	case p.orphaned:
 		w.receive(futile(gate))
 	default:

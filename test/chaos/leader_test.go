@@ -26,7 +26,7 @@ func (w *world) elected() []string {
 // live fails the test if a manager ends within a time.
 func (w *world) live(d time.Duration) {
 	w.t.Helper()
-	w.Stays("all managers live", d, func() error {
+	w.Consistently("all managers live", d, func() error {
 		for _, p := range w.places {
 			select {
 			case <-p.current().Ended():

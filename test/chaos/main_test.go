@@ -24,8 +24,8 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	code := framework.Proof(m, "make test-chaos")
-	if framework.Full() {
+	code := framework.MainSlow(m, "make test-chaos")
+	if framework.IsFullRun() {
 		results.print(os.Stdout)
 	}
 	os.Exit(code) //nolint:forbidigo // TestMain is the main of the test binary.

@@ -49,7 +49,7 @@ func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API
 			}
 			calling.left() // It cannot renew, and gives up its call.
 			gate.Open()
-			waiting.Stays("nobody is told while the API server is away", time.Until(due.Add(time.Second)), func() error {
+			waiting.Consistently("nobody is told while the API server is away", time.Until(due.Add(time.Second)), func() error {
 				if n := len(waiting.endpoint.Calls()); n != 0 {
 					return fmt.Errorf("there are %d calls", n)
 				}

@@ -56,7 +56,7 @@ func (w *world) receive(script deliverytest.Script, options ...wrappers.Provider
 	}
 	go func() { _ = door.Serve(listener) }()
 	w.t.Cleanup(func() { _ = door.Close() })
-	options = append([]wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF)}, options...)
+	options = append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)
 	p := w.NewProvider(providerName, options...)
 	p.Spec.Webhook.URL = "http://" + listener.Addr().String() + "/"
 	w.Create(p)
@@ -105,8 +105,8 @@ func (w *world) called(n int) *framework.Process {
 var acceptAll deliverytest.Script
 
 // first gives the first call of each key one answer, and accepts all that follow.
-func first(answer deliverytest.Answer) deliverytest.Script {
-	return deliverytest.Sequence(answer, deliverytest.Answer{})
+func first(answer deliverytest.Response) deliverytest.Script {
+	return deliverytest.Sequence(answer, deliverytest.Response{})
 }
 
 // script says what becomes of calls while a gate is closed, and afterwards.
@@ -114,7 +114,7 @@ type script func(gate *wire.Gate) deliverytest.Script
 
 // answered holds calls until the gate is open, and accepts them then.
 func answered(gate *wire.Gate) deliverytest.Script {
-	return deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()})
+	return deliverytest.Always(deliverytest.Response{Hold: gate.Opened()})
 }
 
 // effective lets calls have their effect, and holds them until the gate is open without
@@ -125,12 +125,12 @@ func effective(gate *wire.Gate) deliverytest.Script { return unanswered(gate, tr
 func futile(gate *wire.Gate) deliverytest.Script { return unanswered(gate, false) }
 
 func unanswered(gate *wire.Gate, effect bool) deliverytest.Script {
-	return func(deliverytest.Call) deliverytest.Answer {
+	return func(deliverytest.Call) deliverytest.Response {
 		select {
 		case <-gate.Opened():
-			return deliverytest.Answer{}
+			return deliverytest.Response{}
 		default:
-			return deliverytest.Answer{Effect: effect, Drop: true, Hold: gate.Opened()}
+			return deliverytest.Response{Effect: effect, Drop: true, Hold: gate.Opened()}
 		}
 	}
 }

@@ -82,7 +82,7 @@ func dueTimes(w *world, skew time.Duration) {
 		w.item("early", wrappers.DueIn(skew/2))
 	}
 	for _, name := range w.items {
-		w.Reported(name, v1alpha1.NotificationSent, 1)
+		w.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	}
 }
 
@@ -97,7 +97,7 @@ func orphans(w *world, right, wrong *place, skew time.Duration) {
 		w.kill(p.current())
 		w.left()
 		gate.Open()
-		w.Reported(name, v1alpha1.NotificationSent, 1)
+		w.AwaitReported(name, v1alpha1.NotificationSent, 1)
 		w.run(p)
 		w.skews[wrong.current().Name()] = skew
 	}

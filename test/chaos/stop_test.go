@@ -24,7 +24,7 @@ const onlyItem = "report"
 // settle notes the versions of the item, its outbox and its claim.
 func (w *world) settle() settled {
 	w.t.Helper()
-	w.Reported(onlyItem, v1alpha1.NotificationSent, 1)
+	w.AwaitReported(onlyItem, v1alpha1.NotificationSent, 1)
 	s := settled{world: w}
 	s.before = s.versions()
 	return s
@@ -82,7 +82,7 @@ func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	held.gate.Open() // The answer waits in the process's socket.
 	s := w.settle()
 	resume()
-	w.Eventually("the claim is found to be too old", framework.Soon, victim.Says("Claim ran out before the call"))
+	w.Eventually("the claim is found to be too old", framework.Soon, victim.HasLogged("Claim ran out before the call"))
 	s.same()
 	w.finish("SIGSTOP between the claim and the call")
 	w.wantCalls(1)

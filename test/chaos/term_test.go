@@ -71,7 +71,7 @@ func TestTermTwice(t *testing.T) {
 	w, victim, gate := inCall(t, 2, futile, "--grace-period=1m")
 	over := w.terminate(victim)
 	// The second signal may come only when the first one was heard.
-	w.Eventually("the stop has begun", framework.Soon, victim.Says("Stopping and waiting"))
+	w.Eventually("the stop has begun", framework.Soon, victim.HasLogged("Stopping and waiting"))
 	w.terminate(victim)
 	if err := victim.Wait(framework.Soon); err == nil {
 		t.Error("the process ended with 0, want a failure: it did not wait for its call")

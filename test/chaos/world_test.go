@@ -50,7 +50,7 @@ type place struct {
 
 // sharedRecorder records the API server of the test package.
 var sharedRecorder = sync.OnceValues(func() (*invariants.Recorder, error) {
-	ctx, stop := framework.Afterwards()
+	ctx, stop := framework.CleanupContext()
 	defer stop()
 	recorder, err := invariants.Watch(ctx, framework.Config())
 	if err == nil {
@@ -190,7 +190,7 @@ const (
 
 // happens notes that a fault begins, and returns what notes its end.
 func (w *world) happens(kind, process string) (over func()) {
-	in := &invariants.Incident{Kind: kind, Process: process, From: time.Now(), Orderly: kind == terminated}
+	in := &invariants.Incident{Kind: kind, Process: process, From: time.Now(), Graceful: kind == terminated}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.incidents = append(w.incidents, in)
@@ -223,7 +223,7 @@ func (w *world) stop(p *framework.Process) (resume func()) {
 // part keeps all requests of a place until heal is called.
 func (w *world) part(p *place) (heal func()) {
 	over := w.happens(parted, p.current().Name())
-	healed := p.proxy.Wire.Part()
+	healed := p.proxy.Wire.Partition()
 	return func() {
 		healed()
 		over()

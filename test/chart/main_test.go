@@ -38,7 +38,7 @@ var write = flag.Bool("write", false, "write the golden file and the table in do
 
 func TestMain(m *testing.M) {
 	flag.Parse()
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		fmt.Println("left out: make test-chart runs these tests") //nolint:forbidigo // There is no test to tell it.
 		return
 	}

@@ -25,7 +25,7 @@ const root = "../.."
 var record = flag.String("record", "", "record the working tree as the baseline of this `release`")
 
 func TestMain(m *testing.M) {
-	os.Exit(framework.Proof(m, "make verify-compatibility")) //nolint:forbidigo // TestMain is the main of the test binary.
+	os.Exit(framework.MainSlow(m, "make verify-compatibility")) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
 func TestReleasedSurfaceIsKept(t *testing.T) {

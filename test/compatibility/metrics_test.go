@@ -30,7 +30,7 @@ func listCollectors(t *testing.T) []prometheus.Collector {
 	if err := metrics.Register(list); err != nil {
 		t.Fatal(err)
 	}
-	return append(list.collectors, metrics.Outboxes{}, metrics.Planner{}, metrics.Sources(nil), metrics.Untold{})
+	return append(list.collectors, metrics.OutboxCollector{}, metrics.PlannerCollector{}, metrics.SourceCollector(nil), metrics.UndeliveredCollector{})
 }
 
 // descriptor parses prometheus.Desc.String; the type has no accessors.

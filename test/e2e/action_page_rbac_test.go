@@ -83,7 +83,7 @@ func (w *world) pageMayOnlyAnswer(page client.Client, meta metav1.ObjectMeta) {
 	item.ObjectMeta = meta
 	w.Create(item)
 	w.T.Cleanup(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		if err := w.Client.Delete(ctx, item); client.IgnoreNotFound(err) != nil {
 			w.T.Error(err)

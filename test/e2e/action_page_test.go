@@ -46,7 +46,7 @@ func deployedWithAnswers(t *testing.T) {
 		t.Fatalf("docs/answers.md has no overlay: %v", err)
 	}
 	t.Cleanup(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		for _, part := range []string{"deployment", "network", "rbac"} {
 			if _, err := command(ctx, "", os.Getenv("KUBECTL"), "delete", "--ignore-not-found", "--wait=false", "-k", "config/answers/"+part); err != nil {
@@ -73,7 +73,7 @@ func makeLinkKeys(t *testing.T) {
 func (w *world) linkTo(item string) string {
 	w.T.Helper()
 	key := w.OutboxOf(item, provider).Spec.IdempotencyKey
-	w.Reported(item, v1alpha1.NotificationSent, 1)
+	w.AwaitReported(item, v1alpha1.NotificationSent, 1)
 	for _, call := range w.endpoint.ledger().Calls {
 		if call.Key != key {
 			continue

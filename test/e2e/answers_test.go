@@ -60,7 +60,7 @@ func (w *world) answerOnce() {
 	for _, name := range items {
 		w.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.Escalations[0].After.Duration = time.Second })
 	}
-	w.Reported("unanswered", v1alpha1.NotificationSent, 2)
+	w.AwaitReported("unanswered", v1alpha1.NotificationSent, 2)
 	item := w.EventuallyItem("approve", "is looked at", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.ObservedGeneration == item.Generation })
 	if has := framework.Condition(item, v1alpha1.ConditionAcknowledged); has.Status != metav1.ConditionTrue || has.Message != "link:ops has it" || len(item.Status.Notifications) != 1 {
 		w.T.Errorf("somebody has the item, and its status has %+v and the notifications %+v", has, item.Status.Notifications)

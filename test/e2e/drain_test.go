@@ -32,7 +32,7 @@ func TestNodeDrained(t *testing.T) {
 	}
 	name := before[0].Spec.NodeName
 	t.Cleanup(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		if _, err := command(ctx, "", os.Getenv("KUBECTL"), "uncordon", name); err != nil {
 			t.Error(err)

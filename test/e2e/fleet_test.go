@@ -127,7 +127,7 @@ func (f *fleet) note(ctx context.Context, pod *corev1.Pod) {
 	if at := pod.DeletionTimestamp; at != nil && !f.removed[pod.UID] {
 		f.removed[pod.UID] = true
 		from := at.Add(-time.Duration(*pod.DeletionGracePeriodSeconds) * time.Second)
-		f.incidents = append(f.incidents, &invariants.Incident{Kind: deleted, Process: pod.Name, From: from, Orderly: true})
+		f.incidents = append(f.incidents, &invariants.Incident{Kind: deleted, Process: pod.Name, From: from, Graceful: true})
 	}
 	for i := range pod.Status.ContainerStatuses {
 		status := &pod.Status.ContainerStatuses[i]

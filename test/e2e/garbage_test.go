@@ -59,7 +59,7 @@ func TestNamespaceDeletion(t *testing.T) {
 	for n := range 10 {
 		inside.Item(fmt.Sprintf("item-%d", n), wrappers.Notify(provider))
 	}
-	inside.Reported("item-0", v1alpha1.NotificationSent, 1)
+	inside.AwaitReported("item-0", v1alpha1.NotificationSent, 1)
 	w.deleteNamespace(system, "namespace with items and the manager deleted")
 }
 

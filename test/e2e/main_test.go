@@ -81,7 +81,7 @@ func run(m *testing.M) (int, error) {
 
 // recorder records every object from the first installation on.
 var recorder = sync.OnceValues(func() (*invariants.Recorder, error) {
-	ctx, stop := framework.Afterwards()
+	ctx, stop := framework.CleanupContext()
 	defer stop()
 	return invariants.Watch(ctx, cluster.config)
 })

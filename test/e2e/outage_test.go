@@ -21,7 +21,7 @@ import (
 
 // rate is how many items a second become due while something goes wrong.
 func rate() int {
-	if framework.Full() {
+	if framework.IsFullRun() {
 		return 50
 	}
 	return 10
@@ -150,7 +150,7 @@ func (w *world) cut(client, server string, port int) (heal func()) {
 	}
 	node(w.T, table+"\n}\n", "enter", "nft", "-f", "-")
 	heal = sync.OnceFunc(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		if _, err := command(ctx, "", clusterScript, "enter", "nft", "delete", "table", "inet", "e2e"); err != nil {
 			w.T.Error(err)

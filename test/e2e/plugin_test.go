@@ -22,7 +22,7 @@ func TestPluginThroughTheAPIServer(t *testing.T) {
 	for _, account := range []string{"outsider", "importer"} {
 		w.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: account}})
 	}
-	w.MayProcess("importer")
+	w.GrantTrigger("importer")
 	w.create(3, w.began)
 	process := func(account string) (string, error) {
 		return command(t.Context(), "", os.Getenv("PLUGIN"), "process", "--namespace", w.Namespace, "--service-account", account, "--wait=30s")

@@ -56,7 +56,7 @@ func TestInstallFromRelease(t *testing.T) {
 			}
 			helm(t.Context(), "install", "workitem", chart, "--create-namespace", "--take-ownership", "--set", "allowProviderCidrs={"+receiverAddress(t)+"/32}", "--wait")
 			t.Cleanup(func() {
-				ctx, stop := framework.Afterwards()
+				ctx, stop := framework.CleanupContext()
 				defer stop()
 				helm(ctx, "uninstall", "workitem", "--wait")
 			})

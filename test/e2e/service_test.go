@@ -29,7 +29,7 @@ func TestTriggerThroughItsService(t *testing.T) {
 	for _, account := range []string{"outsider", "importer"} {
 		w.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: account}})
 	}
-	w.MayProcess("importer")
+	w.GrantTrigger("importer")
 	w.create(3, w.began)
 	url := "https://workitem-operator-trigger." + system + ".svc" + trigger.Path + "?wait=30s&namespace=" + w.Namespace
 	for account, want := range map[string]int{"": http.StatusUnauthorized, "outsider": http.StatusForbidden, "importer": http.StatusOK} {
@@ -46,11 +46,11 @@ func TestTriggerThroughItsService(t *testing.T) {
 
 // TestTriggerRespondsDuringARollout opens new connections to the Service while every pod is replaced.
 func TestTriggerRespondsDuringARollout(t *testing.T) {
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		t.Skipf("it needs a node that updates its routes within the preStop sleep: %s=1 runs it", framework.FullVariable)
 	}
 	w := newWorld(t, 2, 0)
-	const path = "/trigger" + trigger.ContractPath
+	const path = "/trigger" + trigger.OpenAPIPath
 	w.Eventually("the Service has endpoints", framework.Soon, func() error {
 		if status, _ := w.visit(path, nil); status != http.StatusOK {
 			return fmt.Errorf("got the status %d", status)

@@ -23,7 +23,7 @@ import (
 func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 	team, stranger := framework.In(t, cluster.config), framework.In(t, cluster.config)
 	t.Cleanup(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		for _, env := range []*framework.Env{team, stranger} {
 			if err := env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.Namespace}}); err != nil {
@@ -40,7 +40,7 @@ func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 	for _, env := range []*framework.Env{team, stranger} {
 		env.Item("report", wrappers.Notify(name))
 	}
-	key := team.Reported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].IdempotencyKey
+	key := team.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].IdempotencyKey
 	stranger.EventuallyItem("report", "it says that nobody is told", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
 		return c != nil && c.Reason == v1alpha1.ReasonNotTold && strings.Contains(c.Message, name)

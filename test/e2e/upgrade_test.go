@@ -23,7 +23,7 @@ import (
 // TestUpgrade goes from the previous commit's installation to this one and back, as
 // docs/upgrade.md says, with items and notifications in every phase.
 func TestUpgrade(t *testing.T) {
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		t.Skip("left out: " + framework.FullVariable + "=1 builds the previous commit, too")
 	}
 	content, err := os.ReadFile(filepath.Join(cluster.root, "bin", "e2e-previous-source", "dist", "install.yaml"))
@@ -53,7 +53,7 @@ func TestUpgrade(t *testing.T) {
 // TestUpgradeOfAnInstallation goes from all that the previous commit installs, its definitions too, to this one. What it has
 // stored is taken over, and nobody is told anew.
 func TestUpgradeOfAnInstallation(t *testing.T) {
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		t.Skip("left out: " + framework.FullVariable + "=1 builds the previous commit, too")
 	}
 	content, err := os.ReadFile(filepath.Join(cluster.root, "bin", "e2e-previous-source", "dist", "install.yaml"))
@@ -69,7 +69,7 @@ func TestUpgradeOfAnInstallation(t *testing.T) {
 	told := attempts(env)
 	deployed(t, 2)
 	env.Item("new", wrappers.Notify("accepting"))
-	env.Reported("new", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("new", v1alpha1.NotificationSent, 1)
 	before["new"] = "Overdue Sent"
 	same(env, before)
 	for name, n := range attempts(env) {

@@ -60,7 +60,7 @@ func worldOf(t *testing.T, delay time.Duration, options ...wrappers.ProviderChan
 			w.tellLogs()
 		}
 		history.Forget(w.Namespace)
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.Namespace}}
 		if err := w.Client.Delete(ctx, ns); err != nil && !apierrors.IsNotFound(err) {
@@ -82,14 +82,14 @@ func worldOf(t *testing.T, delay time.Duration, options ...wrappers.ProviderChan
 func (w *world) provide(delay time.Duration, options ...wrappers.ProviderChange) {
 	w.T.Helper()
 	w.endpoint = openEndpoint(w.Env, w.Namespace, deliverytest.IETF, delay)
-	p := w.NewProvider(provider, append([]wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF)}, options...)...)
+	p := w.NewProvider(provider, append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)...)
 	p.Spec.Webhook.URL = w.endpoint.url()
 	w.Create(p)
 }
 
 // tellLogs prints the last lines of every manager.
 func (w *world) tellLogs() {
-	ctx, stop := framework.Afterwards()
+	ctx, stop := framework.CleanupContext()
 	defer stop()
 	pods, err := cluster.kube.CoreV1().Pods(system).List(ctx, metav1.ListOptions{LabelSelector: selector})
 	if err != nil {
@@ -172,7 +172,7 @@ func (w *world) load(rate int) (stop func()) {
 func (w *world) finish(scenario string) result {
 	w.T.Helper()
 	r := result{scenario: scenario, items: len(w.items), causes: invariants.Causes{}}
-	for _, what := range w.Unsent(w.items, 2*framework.Later) {
+	for _, what := range w.AwaitAllSent(w.items, 2*framework.Later) {
 		r.lost++
 		w.T.Errorf("lost: %s", what)
 	}

@@ -63,7 +63,7 @@ func firstDraft(name string, setup func(ctrl.Manager, string) error, entrant fun
 	return design{
 		name: name,
 		start: func(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager {
-			return env.StartOther(setup, opts...)
+			return env.StartCustomManager(setup, opts...)
 		},
 		between:  commit,
 		notified: func(env *framework.Env, item string) { awaitOverdue(env, item) },
@@ -93,13 +93,13 @@ func product() design {
 		},
 		between: wire.Is("create", "notificationoutboxes"),
 		notified: func(env *framework.Env, item string) {
-			env.Reported(item, v1alpha1.NotificationSent, 1)
+			env.AwaitReported(item, v1alpha1.NotificationSent, 1)
 		},
 		considered: func(env *framework.Env, first *framework.Manager, _ *deliverytest.Endpoint) {
 			env.Await("renewals", first.Wire.WaitFor(env.Within(framework.Later), renewals, accepted(wire.Is("update", "leases"))))
 		},
 		held: func(env *framework.Env, outbox string) {
-			env.EventuallyOutbox(outbox, "it waits", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+			env.EventuallyOutbox(outbox, "it waits", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 		},
 		looked: wire.Is("get", "notificationoutboxes"), // The read that follows the claim.
 		entrant: func(m *framework.Manager) reconcile.Reconciler {
@@ -107,7 +107,7 @@ func product() design {
 		},
 		trigger: func(env *framework.Env, m *framework.Manager) (url, token string) {
 			token = env.Token("caller")
-			env.MayProcess("caller")
+			env.GrantTrigger("caller")
 			return m.TriggerURL(), token
 		},
 	}

@@ -14,12 +14,12 @@ import (
 )
 
 // firstOnly gives an answer to the first call, and 200 to all others.
-func firstOnly(answer deliverytest.Answer) deliverytest.Script {
-	return func(call deliverytest.Call) deliverytest.Answer {
+func firstOnly(answer deliverytest.Response) deliverytest.Script {
+	return func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth == 1 {
 			return answer
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}
 }
 
@@ -35,7 +35,7 @@ const (
 // one's call is held.
 func twoDispatchers(env *framework.Env, d design) cell {
 	gate := heldGate(env)
-	provider := env.Provider(ops, deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()}), keyed, claimFor(renewedClaim))
+	provider := env.Provider(ops, deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), keyed, claimFor(renewedClaim))
 	ob := recorded(env)
 	a := d.start(env)
 	env.AwaitCalls(provider, 1)
@@ -58,7 +58,7 @@ func twoDispatchers(env *framework.Env, d design) cell {
 // if it has one, because it cannot renew it; its write comes when all is over.
 func stalledHolder(env *framework.Env, d design) cell {
 	gate, late := heldGate(env), heldGate(env)
-	provider := env.Provider(ops, firstOnly(deliverytest.Answer{Hold: gate.Opened()}), keyed, claimFor(stalledClaim))
+	provider := env.Provider(ops, firstOnly(deliverytest.Response{Hold: gate.Opened()}), keyed, claimFor(stalledClaim))
 	ob := recorded(env)
 	a := d.start(env, framework.OnWire(func(w *wire.Wire) {
 		w.Inject(wire.Is("update", "leases"), 0, wire.Unreachable())
@@ -97,7 +97,7 @@ func stalledHolder(env *framework.Env, d design) cell {
 // lostAcknowledgement is W4: the provider accepts, and its answer is lost.
 func lostAcknowledgement(options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
-		provider := env.Provider(ops, firstOnly(deliverytest.Answer{Effect: true, Drop: true}), options...)
+		provider := env.Provider(ops, firstOnly(deliverytest.Response{Effect: true, Drop: true}), options...)
 		ob := recorded(env)
 		m := d.start(env)
 		ob = awaitSent(env, ob.Name)

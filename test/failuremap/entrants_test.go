@@ -29,7 +29,7 @@ func scheduled(env *framework.Env, d design, opts ...framework.ManagerOption) (m
 // called is the entrance of a process that makes a pass when it is asked to, over HTTP, and
 // then only: another replica leads.
 func called(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, look func()) {
-	m = d.start(env, append(opts, framework.Following(), framework.Triggered())...)
+	m = d.start(env, append(opts, framework.AsFollower(), framework.WithTrigger())...)
 	url, token := d.trigger(env, m)
 	return m, func() {
 		m.AwaitCached(&v1alpha1.WorkItem{}, report) // The pass is over what the cache shows.
@@ -44,7 +44,7 @@ func twoEntrants(one, other entrance) func(*framework.Env, design) cell {
 		provider := env.Provider(ops, nil, keyed, patient)
 		openItem(env)
 		barrier := wire.NewBarrier(2)
-		meet := framework.OnWire(func(w *wire.Wire) { w.Inject(commit, 1, wire.Meet(barrier)) })
+		meet := framework.OnWire(func(w *wire.Wire) { w.Inject(commit, 1, wire.HoldAtBarrier(barrier)) })
 		a, lookA := one(env, d, meet)
 		b, lookB := other(env, d, meet)
 		fallDue(env)
@@ -88,7 +88,7 @@ func staleItem(env *framework.Env, d design) cell {
 	provider := env.Provider(ops, nil, keyed, patient)
 	openItem(env)
 	fallDue(env)
-	stale := env.StartOther(watchesOnly(env.T.Context()))
+	stale := env.StartCustomManager(watchesOnly(env.T.Context()))
 	for name, obj := range map[string]client.Object{report: &v1alpha1.WorkItem{}, ops: &v1alpha1.NotificationProvider{}} {
 		stale.AwaitCached(obj, name)
 	}

@@ -38,7 +38,7 @@ func run(m *testing.M, out io.Writer) int {
 		return 1
 	}
 	flag.Parse()
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		return m.Run() // What is left needs no API server.
 	}
 	code := framework.Main(m)

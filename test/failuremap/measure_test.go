@@ -22,14 +22,14 @@ import (
 var (
 	// commit says that an item is Overdue.
 	commit wire.Match = func(r *wire.Request) bool {
-		return r.Resource == "workitems/status" && r.Write() && wire.BodyHas(`"phase":"Overdue"`)(r)
+		return r.Resource == "workitems/status" && r.IsWrite() && wire.BodyHas(`"phase":"Overdue"`)(r)
 	}
 	// record says something of an outbox.
 	record wire.Match = func(r *wire.Request) bool {
-		return r.Resource == "notificationoutboxes/status" && r.Write()
+		return r.Resource == "notificationoutboxes/status" && r.IsWrite()
 	}
 	// claimed creates, renews or takes over a claim.
-	claimed wire.Match = func(r *wire.Request) bool { return r.Resource == "leases" && r.Write() }
+	claimed wire.Match = func(r *wire.Request) bool { return r.Resource == "leases" && r.IsWrite() }
 )
 
 // accepted narrows a match to requests that the API server carried out.

@@ -25,17 +25,17 @@ const (
 func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Manager, options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
 		first, second := heldGate(env), heldGate(env)
-		provider := env.Provider(ops, func(call deliverytest.Call) deliverytest.Answer {
+		provider := env.Provider(ops, func(call deliverytest.Call) deliverytest.Response {
 			switch call.Nth {
 			case 1:
-				return deliverytest.Answer{Status: 503, Hold: first.Opened()}
+				return deliverytest.Response{Status: 503, Hold: first.Opened()}
 			case 2:
-				return deliverytest.Answer{Hold: second.Opened()}
+				return deliverytest.Response{Hold: second.Opened()}
 			}
-			return deliverytest.Answer{}
+			return deliverytest.Response{}
 		}, append(options, keyed)...)
 		ob := recorded(env)
-		a := d.start(env, framework.Grace(0))
+		a := d.start(env, framework.WithGracePeriod(0))
 		env.AwaitCalls(provider, 1)
 		m := end(env, d, a)
 		env.AwaitDisconnect(provider)

@@ -103,7 +103,7 @@ func header() line {
 
 func TestFailureMap(t *testing.T) {
 	t.Parallel()
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		t.Skip("make failure-map measures the windows")
 	}
 	for _, w := range windows() {

@@ -29,7 +29,7 @@ const (
 )
 
 // keyed is a provider that keeps keys, which is the best that a design can hope for.
-var keyed = wrappers.KeepsKeys(v1alpha1.DialectIETF)
+var keyed = wrappers.KeyedIdempotency(v1alpha1.DialectIETF)
 
 // claimFor is how long a claim lasts. The shortest one is the default; a window in
 // which something has to happen before a claim runs out takes a longer one, so that a

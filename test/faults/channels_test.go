@@ -81,7 +81,7 @@ func email() *scenario {
 	return &scenario{
 		name: "email",
 		setup: func(w *world) {
-			start(w, deliverytest.Sequence(lostWithEffect, deliverytest.Answer{}), func(p *v1alpha1.NotificationProvider) {
+			start(w, deliverytest.Sequence(lostWithEffect, deliverytest.Response{}), func(p *v1alpha1.NotificationProvider) {
 				p.Spec.Type = v1alpha1.ProviderEmail
 				p.Spec.Email = &v1alpha1.EmailProvider{
 					TLS: &v1alpha1.EmailTLS{Mode: v1alpha1.EmailNoTLS}, From: "work@example.com", To: []v1alpha1.EmailAddress{"ops@example.com"},

@@ -46,7 +46,7 @@ func run(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, "setting GOGC:", err)
 		return 1
 	}
-	code := framework.Proof(m, "make test-faults")
+	code := framework.MainSlow(m, "make test-faults")
 	total.print(os.Stdout)
 	return code
 }

@@ -36,7 +36,7 @@ const (
 )
 
 // lostWithEffect is a provider that does what it is told, and whose answer is lost.
-var lostWithEffect = deliverytest.Answer{Effect: true, Drop: true}
+var lostWithEffect = deliverytest.Response{Effect: true, Drop: true}
 
 // toldOnce is the end of a scenario in which one provider hears once that the item is
 // overdue.
@@ -108,7 +108,7 @@ func leader() *scenario {
 func slow() *scenario {
 	return &scenario{
 		name:  "slow",
-		setup: func(w *world) { start(w, deliverytest.Always(deliverytest.Answer{Hold: w.gate.Opened()})) },
+		setup: func(w *world) { start(w, deliverytest.Always(deliverytest.Response{Hold: w.gate.Opened()})) },
 		acts: []act{{
 			what: "let the provider answer",
 			when: renewed,
@@ -147,7 +147,7 @@ func isRenewed(lease *coordinationv1.Lease) bool {
 
 // editing edits the title of the item during the first call, before it is answered.
 func editing(w *world, script deliverytest.Script) deliverytest.Script {
-	return func(call deliverytest.Call) deliverytest.Answer {
+	return func(call deliverytest.Call) deliverytest.Response {
 		if call.NthForKey == 1 {
 			if err := w.changeItem(`{"title":"Do something else"}`); err != nil {
 				w.t.Error("editing the title:", err)
@@ -163,7 +163,7 @@ func rejected() *scenario {
 		name:     "rejected",
 		optional: []string{writeOverduePending},
 		setup: func(w *world) {
-			start(w, editing(w, deliverytest.Sequence(deliverytest.Answer{Status: http.StatusTooEarly}, deliverytest.Answer{})))
+			start(w, editing(w, deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly}, deliverytest.Response{})))
 		},
 		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 1},
 		events: []string{"create.events.Overdue", "create.events.Sent"}, renews: true,
@@ -176,7 +176,7 @@ func ambiguous() *scenario {
 	return &scenario{
 		name: "ambiguous",
 		setup: func(w *world) {
-			start(w, editing(w, deliverytest.Sequence(lostWithEffect, deliverytest.Answer{})))
+			start(w, editing(w, deliverytest.Sequence(lostWithEffect, deliverytest.Response{})))
 		},
 		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
 		events: []string{"create.events.Overdue", "create.events.Sent"},
@@ -187,7 +187,7 @@ func ambiguous() *scenario {
 func takeover() *scenario {
 	return &scenario{
 		name:  "takeover",
-		setup: func(w *world) { w.Create(w.provider("ops", deliverytest.Always(deliverytest.Answer{}))) },
+		setup: func(w *world) { w.Create(w.provider("ops", deliverytest.Always(deliverytest.Response{}))) },
 		before: func(w *world) {
 			trap := points.NewTrap(callOverdue1, points.CrashAfter)
 			m := w.Begin(trap)
@@ -283,11 +283,11 @@ func completedMeanwhile() *scenario {
 		name:     "completed-meanwhile",
 		optional: []string{writeCompletedPending, "create.leases.job-overdue-1.2", "get.leases.job-overdue-1"},
 		setup: func(w *world) {
-			start(w, func(deliverytest.Call) deliverytest.Answer {
+			start(w, func(deliverytest.Call) deliverytest.Response {
 				if err := w.changeItem(`{"state":"Completed"}`); err != nil {
 					w.t.Error("completing the item:", err)
 				}
-				return deliverytest.Answer{Status: http.StatusTooEarly}
+				return deliverytest.Response{Status: http.StatusTooEarly}
 			})
 		},
 		end: supersededEnd(false), calls: map[string]int{callOverdue1: 1}, effects: map[string]int{},
@@ -301,12 +301,12 @@ func deadLetter() *scenario {
 		name:     "dead-letter",
 		optional: []string{writeOverduePending, "get.notificationoutboxes.job-overdue-1.3"},
 		setup: func(w *world) {
-			start(w, func(deliverytest.Call) deliverytest.Answer {
+			start(w, func(deliverytest.Call) deliverytest.Response {
 				select {
 				case <-w.gate.Opened():
-					return deliverytest.Answer{}
+					return deliverytest.Response{}
 				default:
-					return deliverytest.Answer{Status: http.StatusBadRequest}
+					return deliverytest.Response{Status: http.StatusBadRequest}
 				}
 			})
 		},
@@ -328,7 +328,7 @@ func held() *scenario {
 	return &scenario{
 		name: "held",
 		setup: func(w *world) {
-			start(w, deliverytest.Sequence(lostWithEffect, deliverytest.Answer{}), wrappers.HoldAmbiguous)
+			start(w, deliverytest.Sequence(lostWithEffect, deliverytest.Response{}), wrappers.HoldAmbiguous)
 		},
 		acts: []act{{
 			what: "mark it as sent",

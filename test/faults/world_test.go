@@ -86,9 +86,9 @@ func (w *world) provider(name string, script deliverytest.Script, options ...wra
 	w.endpoints[name] = w.Endpoint(path, w.dialect, script)
 	switch w.dialect {
 	case deliverytest.IETF, deliverytest.SilentReplay:
-		wrappers.KeepsKeys(v1alpha1.DialectIETF)(p)
+		wrappers.KeyedIdempotency(v1alpha1.DialectIETF)(p)
 	case deliverytest.Raw:
-		wrappers.KeepsKeys(v1alpha1.DialectRaw)(p)
+		wrappers.KeyedIdempotency(v1alpha1.DialectRaw)(p)
 	case deliverytest.None:
 	}
 	wrappers.Retry(time.Hour, time.Second, time.Second)(p)
@@ -108,7 +108,7 @@ func (w *world) patch(obj client.Object, name, patch string) error {
 	obj.SetNamespace(w.Namespace)
 	obj.SetName(name)
 	// People do not end with the test of a script that is still running.
-	ctx, stop := framework.Afterwards()
+	ctx, stop := framework.CleanupContext()
 	defer stop()
 	return w.Client.Patch(ctx, obj, client.RawPatch("application/merge-patch+json", []byte(patch)))
 }
@@ -169,7 +169,7 @@ func (w *world) live(trap *points.Trap) (*points.Manager, error) {
 	}
 	var options []framework.ManagerOption
 	if w.scenario.elected {
-		options = append(options, framework.Elected(w.Env))
+		options = append(options, framework.WithLeaderElection(w.Env))
 	}
 	subject := w.Begin(trap, options...)
 	acting := make(chan error, 1)

@@ -16,7 +16,7 @@ const (
 	toReport
 )
 
-// pass is where an entrant stands with one item. It mirrors pass
+// pass is where an entrant stands with one item. It mirrors reconciliation
 // (controllers/workitem/reconciler.go).
 type pass struct {
 	pc uint8
@@ -46,8 +46,8 @@ type lookedAt struct {
 	lease uint8
 }
 
-// lookItem begins a pass: Reconcile and the first half of gather
-// (controllers/workitem/reconciler.go, gather.go). Everything is read from the cache,
+// lookItem begins a pass: Reconcile and the first half of gatherFacts
+// (controllers/workitem/reconciler.go, facts.go). Everything is read from the cache,
 // in the versions that at says.
 func (m *model) lookItem(s *state, e, i int, at lookedAt) {
 	p := &s.entrants[e].p[i]
@@ -87,7 +87,7 @@ func (m *model) observeNext(s *state, e, i int) {
 	m.materialise(s, e, i, 0)
 }
 
-// materialise mirrors materialise and source (controllers/workitem/commit.go), from a
+// materialise mirrors createMissingOutboxes and getCurrentItem (controllers/workitem/commit.go), from a
 // slot on, and then what run does after it.
 func (m *model) materialise(s *state, e, i, from int) {
 	p := &s.entrants[e].p[i]
@@ -135,7 +135,7 @@ func (m *model) stepItem(s *state, e, i int, fate fate) {
 	}
 }
 
-// commit mirrors commit and lostRace (controllers/workitem/commit.go).
+// commit mirrors commitStatus and isLostRace (controllers/workitem/commit.go).
 func (m *model) commit(s *state, e, i int, fate fate) {
 	p := &s.entrants[e].p[i]
 	plan := m.planOf(p, e)
@@ -167,7 +167,7 @@ func (p *pass) fail() {
 	p.dirty = true
 }
 
-// readSource mirrors source (controllers/workitem/commit.go).
+// readSource mirrors getCurrentItem (controllers/workitem/commit.go).
 func (m *model) readSource(s *state, e, i int) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
@@ -179,7 +179,7 @@ func (m *model) readSource(s *state, e, i int) {
 	p.pc, p.source = toCreate, s.items[i].cur
 }
 
-// createBox mirrors create (controllers/workitem/commit.go). What a process remembers
+// createBox mirrors createOutbox (controllers/workitem/commit.go). What a process remembers
 // of outboxes that it created is left out: it only saves requests.
 func (m *model) createBox(s *state, e, i int, fate fate) {
 	p := &s.entrants[e].p[i]

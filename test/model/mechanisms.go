@@ -80,7 +80,7 @@ func (m *model) sentWords(s *state, p *delivery, k int) id {
 	}
 	if m.off == frozenBody {
 		item := s.items[m.slots[k].item].cur
-		return m.words.put(m.boxes.get(p.box.c).Spec.IdempotencyKey + " " + message.Of(m.items.get(item), &m.itemInfo[item].intent[k]).JSON())
+		return m.words.put(m.boxes.get(p.box.c).Spec.IdempotencyKey + " " + message.NewEvent(m.items.get(item), &m.itemInfo[item].intent[k]).JSON())
 	}
 	return m.boxInfo[p.box.c].words
 }

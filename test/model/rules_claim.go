@@ -43,7 +43,7 @@ func (r *rules) normalLease(lease *coordinationv1.Lease) *coordinationv1.Lease {
 func (r *rules) claimDecision(lease id, holder who, slot int, seen, now instant, skew int, mayGoOn bool) (claim.Action, instant) {
 	f := claim.Facts{
 		Lease: r.leases.get(lease), Self: holderNames[holder], OutboxUID: outboxUID(slot), Duration: r.providers[slot].Spec.LeaseDuration.Duration,
-		ObservedAt: local(seen, skew), Now: local(now, skew), MayGoOn: mayGoOn,
+		ObservedAt: local(seen, skew), Now: local(now, skew), CanRenew: mayGoOn,
 	}
 	if r.off == observed && f.Lease != nil {
 		f.ObservedAt = f.Lease.Spec.RenewTime.Time
@@ -94,13 +94,13 @@ func (r *rules) term(start instant, slot int) claim.Term {
 
 // trusted tells whether a holder may still act on such a claim.
 func (r *rules) trusted(start, now instant, slot int) bool {
-	return r.term(start, slot).Trusted(local(now, 0))
+	return r.term(start, slot).IsTrusted(local(now, 0))
 }
 
 // renewable tells whether it is time to renew such a claim.
 func (r *rules) renewable(start, now instant, slot int) bool {
 	t := r.term(start, slot)
-	return t.Trusted(local(now, 0)) && !local(now, 0).Before(t.Start.Add(t.RenewEvery()))
+	return t.IsTrusted(local(now, 0)) && !local(now, 0).Before(t.Start.Add(t.RenewInterval()))
 }
 
 // renameKey is a content, and what happens to the identities in it.

@@ -155,7 +155,7 @@ func (r *rules) plan(q planKey) plan {
 	}
 	d := lifecycle.Evaluate(item, f.Providers, now)
 	next := lifecycle.NextStatus(f, d)
-	p := plan{changed: d.IsUrgent(item) && next.Write, write: next.Write, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
+	p := plan{changed: d.IsUrgent(item) && next.ShouldWrite, write: next.ShouldWrite, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
 	for _, in := range lifecycle.FindUnverified(item, d) {
 		if k := r.slotOf(in.OutboxName); q.boxes[k] == 0 {
 			p.unneeded |= 1 << k
@@ -167,7 +167,7 @@ func (r *rules) plan(q planKey) plan {
 			p.begins = d.Occurrence
 		}
 	}
-	if next.Write {
+	if next.ShouldWrite {
 		put := item.DeepCopy()
 		put.Status = next.Status
 		if r.off == sameWrite && p.begins > 0 {
@@ -179,7 +179,7 @@ func (r *rules) plan(q planKey) plan {
 	return p
 }
 
-// admit mirrors admit (controllers/workitem/facts.go).
+// admit mirrors classifyOutbox (controllers/workitem/facts.go).
 func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	if box == 0 {
 		return
@@ -191,7 +191,7 @@ func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	f.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
 }
 
-// wanted mirrors materialise and wanted (controllers/workitem/commit.go).
+// wanted mirrors createMissingOutboxes (controllers/workitem/commit.go).
 func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
 		if !lifecycle.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
@@ -205,7 +205,7 @@ func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	return mask
 }
 
-// wake mirrors wake (controllers/workitem/reconciler.go).
+// wake mirrors requeueResult (controllers/workitem/reconciler.go).
 func (r *rules) wake(d lifecycle.Decision, next lifecycle.Plan, now time.Time, skew int) instant {
 	at := next.ReportAt
 	for _, t := range []time.Time{d.NextCheck, now.Add(time.Hour)} {

@@ -129,9 +129,9 @@ func (r *rules) outcome(res result) outcome.Result {
 	case r.off == doubt && (res == lostAnswer || res == cancelled):
 		return outcome.NotSent(outcome.ReasonConnectionLost, "no answer")
 	case res == lostAnswer:
-		return outcome.Unanswered(outcome.ReasonConnectionLost, "no answer")
+		return outcome.NoResponse(outcome.ReasonConnectionLost, "no answer")
 	case res == cancelled:
-		return outcome.Unanswered(outcome.ReasonCancelled, "cancelled")
+		return outcome.NoResponse(outcome.ReasonCancelled, "cancelled")
 	case res == accepted:
 		return httpcall.FromStatus(200)
 	}
@@ -195,7 +195,7 @@ func (r *rules) verdict(q verdictKey) verdict {
 	switch d.Action {
 	case outbox.Block:
 		v.put = r.differs(f.Outbox, outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now))
-		v.at = global(outbox.SoonerWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
+		v.at = global(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
 	case outbox.Wait:
 		v.put = r.differs(f.Outbox, r.waits(f, d))
 	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:

@@ -394,7 +394,7 @@ func (m *model) nextWorld(s *state, emit func(step, *state)) {
 }
 
 // timesOut ends the passes that were under way before a long time: the product bounds
-// each (kube.PassTimeout). What carries a call has bounds of its own.
+// each (kube.ReconcileTimeout). What carries a call has bounds of its own.
 func (m *model) timesOut(s *state) {
 	for e := range s.entrants {
 		for i := range m.itemCount {

@@ -76,8 +76,8 @@ mutations:
     mechanism: the status of a WorkItem is written only if it differs
     change: every pass over an item writes its status
     file: controllers/workitem/reconciler.go
-    old: if plan.Write {
-    new: if plan.Write || p.requeueAt.IsZero() {
+    old: if plan.ShouldWrite {
+    new: if plan.ShouldWrite || p.requeueAt.IsZero() {
     package: ./test/integration/delivery
     tests: ^TestI10_SecondReconcileSendsAndWritesNothing$
 
@@ -107,11 +107,11 @@ mutations:
     change: every look at a provider writes its status and comes back a second later
     file: controllers/provider/reconciler.go
     old: |-
-      r.pauses.Written(provider, learned)
+      r.pauses.MarkWritten(provider, learned)
       		return nil
       	}
     new: |-
-      r.pauses.Written(provider, learned)
+      r.pauses.MarkWritten(provider, learned)
       		r.pauses.Check(provider)
       	}
     package: ./test/integration/delivery
@@ -263,7 +263,7 @@ mutations:
     change: a Lease that exists already is taken for one that was created
     file: controllers/dispatcher/lease.go
     old: |-
-      metrics.Claim("lost")
+      metrics.RecordClaim("lost")
       		c.tracker.update(
     new: |-
       if start.After(now.Add(-1)) {
@@ -376,8 +376,8 @@ mutations:
     mechanism: a claim whose answer was lost is known to be one's own
     change: the own Lease without a call is taken for the attempt of another process
     file: controllers/dispatcher/lease.go
-    old: if claim.HeldBy(lease, c.self, ob.UID) && !own.hasSent {
-    new: if claim.HeldBy(lease, c.self, ob.UID) && own.hasSent {
+    old: if claim.IsHeldBy(lease, c.self, ob.UID) && !own.hasSent {
+    new: if claim.IsHeldBy(lease, c.self, ob.UID) && own.hasSent {
     package: ./test/integration/delivery
     tests: ^TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate$/^claim_
 
@@ -721,8 +721,8 @@ mutations:
     mechanism: an outbox is collected when nobody can still act on an item from before the report
     change: an outbox is collected as soon as its end is reported
     file: controllers/dispatcher/reconciler.go
-    old: collectAfter = 2 * kube.PassTimeout
-    new: collectAfter = 0 * kube.PassTimeout
+    old: collectAfter = 2 * kube.ReconcileTimeout
+    new: collectAfter = 0 * kube.ReconcileTimeout
     package: ./controllers/dispatcher
     tests: ^TestI10_CollectionWaitsUntilAllReplicasSawTheReport$
 

@@ -42,7 +42,7 @@ type group struct {
 // left out.
 func program(t *testing.T, name string) string {
 	t.Helper()
-	if !framework.Full() {
+	if !framework.IsFullRun() {
 		t.Skip("make test-observability runs this test")
 	}
 	path := filepath.Join(root(t), "bin", name)

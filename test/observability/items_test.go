@@ -35,7 +35,7 @@ func startKubeStateMetrics(env *framework.Env) (address string) {
 		{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"workitems"}, Verbs: read},
 		{APIGroups: []string{"apiextensions.k8s.io"}, Resources: []string{"customresourcedefinitions"}, Verbs: read},
 	}})
-	env.BindEverywhere(name, name)
+	env.BindClusterWide(name, name)
 	kubeconfig := filepath.Join(env.T.TempDir(), "kubeconfig")
 	env.WriteKubeconfig(kubeconfig, env.Account(env.Namespace, name))
 

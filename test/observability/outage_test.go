@@ -29,9 +29,9 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 
 	var repaired atomic.Bool
 	env.Provider("ops", deliverytest.Sequence())
-	env.Provider("dead", func(deliverytest.Call) deliverytest.Answer {
+	env.Provider("dead", func(deliverytest.Call) deliverytest.Response {
 		if repaired.Load() {
-			return deliverytest.Answer{}
+			return deliverytest.Response{}
 		}
 		return deliverytest.Unavailable()
 	})
@@ -45,7 +45,7 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	book.follow("WorkItemProviderMissing", "ghost", "dead", "report")
 	env.Provider("ghost", deliverytest.Sequence())
 	prometheus.awaitAlerts()
-	env.Reported("report", v1alpha1.NotificationSent, 3)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 3)
 
 	manager.Kill()
 	env.Item("late", wrappers.DueIn(time.Second), wrappers.Notify("ops"))
@@ -53,7 +53,7 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	book.follow("WorkItemOperatorAbsent", "", "No resources found")
 	env.StartProcess(flags...)
 	prometheus.awaitAlerts()
-	env.Reported("late", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("late", v1alpha1.NotificationSent, 1)
 }
 
 // watched starts a manager that serves metrics as in a cluster, and a Prometheus that may read them.
@@ -62,7 +62,7 @@ func watched(env *framework.Env, faster time.Duration) (manager *framework.Proce
 	if out, err := env.Kubectl("", "apply", "--server-side", "-k", filepath.Join(root(env.T), "config", "rbac", "users")); err != nil {
 		env.T.Fatalf("applying the roles: %v\n%s", err, out)
 	}
-	env.BindEverywhere("workitem-metrics-reader", "prometheus")
+	env.BindClusterWide("workitem-metrics-reader", "prometheus")
 	address := env.FreeAddress()
 	flags = []string{"--metrics-bind-address=" + address, "--metrics-secure", "--leader-elect", "--leader-election-namespace=" + env.Namespace}
 	return env.StartProcess(flags...), flags, startPrometheus(env, address, faster)

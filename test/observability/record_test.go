@@ -58,11 +58,11 @@ func TestRecordAnOutage(t *testing.T) {
 	_, _, prometheus := watched(env, 1)
 	var away atomic.Bool
 	env.Provider("pager", deliverytest.Sequence())
-	env.Provider("team-chat", func(deliverytest.Call) deliverytest.Answer {
+	env.Provider("team-chat", func(deliverytest.Call) deliverytest.Response {
 		if away.Load() {
 			return deliverytest.Unavailable()
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	})
 	var out recording
 	const usual = 2 * time.Minute

@@ -73,7 +73,7 @@ func come(env *framework.Env, round string, n int) {
 		env.Item(name, wrappers.Notify("ops"))
 		names = append(names, name)
 	}
-	if left := env.Unsent(names, framework.Later); len(left) > 0 {
+	if left := env.AwaitAllSent(names, framework.Later); len(left) > 0 {
 		env.T.Fatalf("%d of %d items were not told, for example %s", len(left), n, left[0])
 	}
 	for _, kind := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &coordinationv1.Lease{}} {

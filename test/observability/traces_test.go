@@ -38,7 +38,7 @@ func TestOneTraceHasTheAttemptsOfTwoProcesses(t *testing.T) {
 	env := framework.New(t)
 	traces := startCollector(env)
 	gate := make(chan struct{})
-	endpoint := env.Provider("ops", deliverytest.Sequence(deliverytest.Answer{Drop: true, Hold: gate}, deliverytest.Answer{}))
+	endpoint := env.Provider("ops", deliverytest.Sequence(deliverytest.Response{Drop: true, Hold: gate}, deliverytest.Response{}))
 	first := env.StartProcessWith(launch.Options{Env: traces.variables})
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(endpoint, 1)
@@ -48,7 +48,7 @@ func TestOneTraceHasTheAttemptsOfTwoProcesses(t *testing.T) {
 
 	env.StartProcessWith(launch.Options{Env: traces.variables})
 	calls := env.AwaitCalls(endpoint, 2)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	transition := traces.await("transition", "")
 	below(t, transition, traces.await("schedule", ""))
 	below(t, outbox, transition)
@@ -94,7 +94,7 @@ func TestTheTriggerContinuesTheTraceOfItsCaller(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	env.MayProcess("caller")
+	env.GrantTrigger("caller")
 	caller := span{TraceID: "0af7651916cd43dd8448eb211c80319c", SpanID: "b7ad6b7169203331", Name: "caller"}
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, process.TriggerURL()+"?namespace="+env.Namespace, http.NoBody)
 	if err != nil {

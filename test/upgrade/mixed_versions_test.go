@@ -39,11 +39,11 @@ func TestRunsAlongsideTheReleasedManager(t *testing.T) {
 func checkSideBySide(t *testing.T, binary string) {
 	t.Helper()
 	env := framework.New(t)
-	accepting := env.Provider("accepting", nil, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	accepting := env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	plain := env.Provider("plain", nil)
 	// It is left alone for maxBackoff, which is longer than the test.
 	env.Provider("forbidden", deliverytest.AlwaysStatus(http.StatusForbidden), wrappers.Retry(time.Hour, 100*time.Millisecond, time.Hour))
-	env.Provider("busy", deliverytest.Sequence(deliverytest.Unavailable(), deliverytest.Answer{}))
+	env.Provider("busy", deliverytest.Sequence(deliverytest.Unavailable(), deliverytest.Response{}))
 	env.Provider("suspended", nil, wrappers.Suspended)
 	old := env.Proxy("released")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
@@ -64,9 +64,9 @@ func checkSideBySide(t *testing.T, binary string) {
 	env.StartProcessWith(launch.Options{Name: "present", Proxy: present})
 	create(items/2, items)
 	for i := range items {
-		env.Reported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 2)
+		env.AwaitReported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 2)
 	}
-	env.Reported("waits-for-busy", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("waits-for-busy", v1alpha1.NotificationSent, 1)
 	env.EventuallyOutbox(env.OutboxOf("waits-for-forbidden", "forbidden").Name, "refused", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeRejected
 	})
@@ -86,7 +86,7 @@ func checkCalm(t *testing.T, env *framework.Env, old, present *launch.Proxy) {
 	t.Helper()
 	marks := map[*launch.Proxy]int{old: old.Wire.Mark(), present: present.Wire.Mark()}
 	env.Item("one-more", wrappers.Notify("accepting"), wrappers.DueIn(2*time.Second))
-	env.Reported("one-more", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("one-more", v1alpha1.NotificationSent, 1)
 	var writes []string
 	for proxy, mark := range marks {
 		for _, r := range proxy.Wire.Since(mark, wire.AnyWrite) {
@@ -109,13 +109,13 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)
 	env := framework.New(t)
-	pager := env.Endpoint("pager", deliverytest.None, deliverytest.Always(deliverytest.Answer{Status: http.StatusAccepted, Body: `{"status":"success"}`}))
+	pager := env.Endpoint("pager", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}))
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"}})
 	env.Create(env.NewProvider("pager", func(p *v1alpha1.NotificationProvider) {
 		key := v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "pager", Key: "key"}}
 		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key, URL: pager.URL()}
 	}))
-	env.Provider("accepting", nil, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	old, present := env.Proxy("released"), env.Proxy("present")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
 	env.StartProcessWith(launch.Options{Name: "present", Proxy: present})
@@ -127,7 +127,7 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 	}
 	for i := range items {
 		name := fmt.Sprintf("item-%02d", i)
-		env.Reported(name, v1alpha1.NotificationSent, 1)
+		env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	}
 	env.Eventually("each incident is resolved", framework.Later, func() error {

@@ -25,7 +25,7 @@ func (r *recorder) recordUserActions() {
 	r.Item("reminded", notify, wrappers.DueIn(48*time.Hour), func(item *v1alpha1.WorkItem) {
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "7d"}, {Before: "1d"}}
 	})
-	r.Reported("reminded", v1alpha1.NotificationSent, 1)
+	r.AwaitReported("reminded", v1alpha1.NotificationSent, 1)
 	// Repeats count from the due time, so the first one follows in 15 seconds and the next in a day.
 	r.Item("repeated", notify, wrappers.DueIn(15*time.Second-24*time.Hour), func(item *v1alpha1.WorkItem) { item.Spec.RepeatEvery = "1d" })
 	for name, args := range map[string][]string{
@@ -36,11 +36,11 @@ func (r *recorder) recordUserActions() {
 		"plugin-cancelled":    {"cancel", "--yes"},
 	} {
 		r.Item(name, notify)
-		r.Reported(name, v1alpha1.NotificationSent, 1)
+		r.AwaitReported(name, v1alpha1.NotificationSent, 1)
 		r.runPlugin(append(args, name)...)
 		r.EventuallyItem(name, "reconciled", framework.Soon, isReconciled)
 	}
-	r.Reported("repeated", v1alpha1.NotificationSent, 2)
+	r.AwaitReported("repeated", v1alpha1.NotificationSent, 2)
 	r.EventuallyItem("plugin-ack-expired", "no longer acknowledged", framework.Soon, func(item *v1alpha1.WorkItem) bool { return !isAcknowledged(item) })
 }
 
@@ -65,12 +65,12 @@ func (r *recorder) recordChannels() {
 		r.Create(&v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec})
 	}
 	r.Item("channels-sent", wrappers.Notify(channelProviders...))
-	r.Reported("channels-sent", v1alpha1.NotificationSent, len(channelProviders))
+	r.AwaitReported("channels-sent", v1alpha1.NotificationSent, len(channelProviders))
 	for name, command := range map[string]string{"incident-acknowledged": "ack", "incident-resolved": "complete"} {
 		r.Item(name, wrappers.Notify("pager"))
-		r.Reported(name, v1alpha1.NotificationSent, 1)
+		r.AwaitReported(name, v1alpha1.NotificationSent, 1)
 		r.runPlugin(command, name)
-		r.Reported(name, v1alpha1.NotificationSent, 2)
+		r.AwaitReported(name, v1alpha1.NotificationSent, 2)
 	}
 	for _, name := range channelProviders {
 		r.suspendProvider(name)

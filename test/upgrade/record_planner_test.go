@@ -63,7 +63,7 @@ func (r *recorder) recordSchedules() {
 	}
 	r.runPlugin("schedule", "run-now", "run-early")
 	for _, stem := range []string{"missed", "started-open", "started-completed", "started-deleted"} {
-		r.Reported(awaitPlannedItem(r.Env, stem), v1alpha1.NotificationSent, 1)
+		r.AwaitReported(awaitPlannedItem(r.Env, stem), v1alpha1.NotificationSent, 1)
 	}
 	r.runPlugin("complete", awaitPlannedItem(r.Env, "started-completed"))
 	r.deleteObject(r.GetItem(awaitPlannedItem(r.Env, "started-deleted")))
@@ -97,7 +97,7 @@ func (r *recorder) recordSourceItems() {
 	}
 	createOverdue := func(name string) string {
 		createConfigMap(r.Env, mainSource, name, date(-time.Hour))
-		return r.Reported(awaitPlannedItem(r.Env, name), v1alpha1.NotificationSent, 1).Name
+		return r.AwaitReported(awaitPlannedItem(r.Env, name), v1alpha1.NotificationSent, 1).Name
 	}
 	r.createSource(mainSource)
 	createOpen("cm-earlier-template-open")
@@ -112,7 +112,7 @@ func (r *recorder) recordSourceItems() {
 	createOpen("cm-open")
 	createOverdue("cm-overdue")
 	createConfigMap(r.Env, mainSource, "cm-reminded", time.Now().Add(3*day).Format(time.DateOnly))
-	r.Reported(awaitPlannedItem(r.Env, "cm-reminded"), v1alpha1.NotificationSent, 1)
+	r.AwaitReported(awaitPlannedItem(r.Env, "cm-reminded"), v1alpha1.NotificationSent, 1)
 	createConfigMap(r.Env, mainSource, "cm-failing", "soon")
 	createConfigMap(r.Env, mainSource, "cm-undated", "")
 	r.runPlugin("ack", createOverdue("cm-acknowledged"))
@@ -129,7 +129,7 @@ func (r *recorder) recordSourceItems() {
 		annotateConfigMap(r.Env, name, "expires", date(90*day))
 	}
 	for _, name := range []string{"cm-snoozed", "cm-completed", "cm-cancelled", "cm-moved", "cm-moved-completed"} {
-		r.Reported(awaitPlannedItem(r.Env, name), v1alpha1.NotificationSent, 2)
+		r.AwaitReported(awaitPlannedItem(r.Env, name), v1alpha1.NotificationSent, 2)
 	}
 	r.runPlugin("complete", awaitPlannedItem(r.Env, "cm-moved-completed"))
 

@@ -40,14 +40,14 @@ type receiver struct {
 // tried again are so within seconds, before and after the takeover.
 func receivers() map[string]receiver {
 	soon := wrappers.Retry(time.Hour, 100*time.Millisecond, 5*time.Second)
-	limited := deliverytest.Answer{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"3600"}}}
+	limited := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"3600"}}}
 	return map[string]receiver{
-		"accepting":    {options: []wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF)}},
+		"accepting":    {options: []wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}},
 		"plain":        {},
 		"tracker":      {options: []wrappers.ProviderChange{func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }}},
 		"failing":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{soon}},
 		"limited":      {script: deliverytest.Always(limited), options: []wrappers.ProviderChange{soon}},
-		"silent":       {script: deliverytest.Always(deliverytest.Answer{Hold: make(chan struct{})}), options: []wrappers.ProviderChange{wrappers.MaxInFlight(1)}},
+		"silent":       {script: deliverytest.Always(deliverytest.Response{Hold: make(chan struct{})}), options: []wrappers.ProviderChange{wrappers.MaxInFlight(1)}},
 		"refusing":     {script: deliverytest.AlwaysStatus(http.StatusBadRequest)},
 		"rejecting":    {script: deliverytest.AlwaysStatus(http.StatusBadRequest)},
 		"holding":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{wrappers.HoldAmbiguous}},
@@ -185,10 +185,10 @@ func live(env *framework.Env) {
 	for _, name := range []string{"snoozed", "snoozed-twice", "completed", "cancelled", "reopened"} {
 		env.Item(name, told)
 	}
-	env.Reported("overdue", v1alpha1.NotificationSent, 2)
-	env.Reported("escalated", v1alpha1.NotificationSent, 3)
+	env.AwaitReported("overdue", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("escalated", v1alpha1.NotificationSent, 3)
 	for _, name := range []string{"snoozed", "snoozed-twice", "completed", "cancelled", "reopened"} {
-		env.Reported(name, v1alpha1.NotificationSent, 2)
+		env.AwaitReported(name, v1alpha1.NotificationSent, 2)
 	}
 	// A snooze is a later due time.
 	later := func(d time.Duration) func(*v1alpha1.WorkItem) {
@@ -257,9 +257,9 @@ func fail(env *framework.Env, endpoints map[string]*deliverytest.Endpoint) {
 	env.Item("completed-unheard", wrappers.Notify("suspended"))
 	env.OutboxOf("completed-unheard", "suspended")
 	env.ChangeItem("completed-unheard", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
-	env.Reported("completed-unheard", v1alpha1.NotificationSuperseded, 1)
-	env.Reported("waits-for-refusing", v1alpha1.NotificationDeadLettered, 1)
-	env.Reported("waits-for-holding", v1alpha1.NotificationHeld, 1)
+	env.AwaitReported("completed-unheard", v1alpha1.NotificationSuperseded, 1)
+	env.AwaitReported("waits-for-refusing", v1alpha1.NotificationDeadLettered, 1)
+	env.AwaitReported("waits-for-holding", v1alpha1.NotificationHeld, 1)
 	for provider, attempts := range map[string]int32{"limited": 1, "failing": 2} {
 		env.EventuallyOutbox(outboxes[provider], "tried", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts >= attempts })
 	}
@@ -276,8 +276,8 @@ func decide(env *framework.Env) {
 		"abandoned": {v1alpha1.DecisionAbandon, v1alpha1.NotificationSuperseded},
 	} {
 		env.Item(name, wrappers.Notify("rejecting")) // A third rejection in a row would pause "refusing".
-		env.Reported(name, v1alpha1.NotificationDeadLettered, 1)
+		env.AwaitReported(name, v1alpha1.NotificationDeadLettered, 1)
 		env.Decide(env.OutboxOf(name, "rejecting").Name, c.action, "They were called.", "ada")
-		env.Reported(name, c.phase, 1)
+		env.AwaitReported(name, c.phase, 1)
 	}
 }

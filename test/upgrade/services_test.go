@@ -38,9 +38,9 @@ func startServices(env *framework.Env) *services {
 	env.T.Cleanup(server.Close)
 	scripts := map[string]deliverytest.Script{
 		"missing": nil,
-		"slack":   deliverytest.Always(deliverytest.Answer{Body: "ok"}),
+		"slack":   deliverytest.Always(deliverytest.Response{Body: "ok"}),
 		"teams":   deliverytest.AlwaysStatus(http.StatusAccepted),
-		"pager":   deliverytest.Always(deliverytest.Answer{Status: http.StatusAccepted, Body: `{"status":"success"}`}),
+		"pager":   deliverytest.Always(deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}),
 	}
 	for name := range receivers() {
 		scripts[name] = nil
@@ -52,7 +52,7 @@ func startServices(env *framework.Env) *services {
 	if s.mail, err = channels.StartMailServer(env.T.Context(), channels.NoTLS); err != nil {
 		env.T.Fatal(err)
 	}
-	env.T.Cleanup(s.mail.Leave)
+	env.T.Cleanup(s.mail.Close)
 	_, address, _ := strings.Cut(s.mail.Target().URL, "://")
 	s.mailPort = int32(netip.MustParseAddrPort(address).Port())
 	env.Create(&corev1.Secret{

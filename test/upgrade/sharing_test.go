@@ -30,7 +30,7 @@ func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	}
 	pager := platform.Provider("pager", nil, shared)
 	platform.Provider("suspended", nil, shared, wrappers.Suspended)
-	env.Provider("accepting", nil, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	both := "--watch-namespaces=" + env.Namespace + "," + platform.Namespace
 	old, present := env.Proxy("released"), env.Proxy("present")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old, Controllers: 2, Flags: []string{both, "--controllers=dispatcher"}})
@@ -42,7 +42,7 @@ func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	waits := platform.Namespace + "/suspended"
 	env.Item("waits", wrappers.Notify(waits))
 	for i := range items {
-		env.Reported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 1)
 	}
 	if calls, keys := len(pager.Calls()), len(pager.EffectsByKey()); calls != items || keys != items {
 		t.Errorf("the provider was called %d times with %d keys, want %d and %d", calls, keys, items, items)
@@ -55,5 +55,5 @@ func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 		t.Errorf("what waits has ended as %s", ob.Status.Phase)
 	}
 	platform.ChangeProvider("suspended", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	env.Reported("waits", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("waits", v1alpha1.NotificationSent, 1)
 }

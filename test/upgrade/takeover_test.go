@@ -43,7 +43,7 @@ func checkTakeover(t *testing.T, commit string) {
 	before, waiting, suspended := itemsByName(env), untold(env), listSuspendedProviders(env)
 	hasSources := commit != firstRelease
 	start := func() *framework.Manager {
-		m := env.StartManager(framework.Run(allControllers...), framework.Everywhere, framework.WithClock(clk))
+		m := env.StartManager(framework.Run(allControllers...), framework.WatchAllNamespaces, framework.WithClock(clk))
 		if hasSources {
 			awaitSourceObjects(env, m)
 		}
@@ -104,7 +104,7 @@ func listSuspendedProviders(env *framework.Env) (names []string) {
 
 // refused matches writes that the API server does not let through. Losing a race is none.
 func refused(r *wire.Request) bool {
-	return r.Write() && r.Code >= http.StatusBadRequest && r.Code != http.StatusConflict && r.Code != http.StatusNotFound
+	return r.IsWrite() && r.Code >= http.StatusBadRequest && r.Code != http.StatusConflict && r.Code != http.StatusNotFound
 }
 
 // told waits until every notification that was waiting is Sent, and its item says so.

@@ -32,7 +32,7 @@ func MakeAcknowledgedItem(by string, change func(*v1alpha1.Acknowledgement)) *v1
 // NewOverdueStage returns a stage whose item has just become overdue.
 func NewOverdueStage(provider *wrappers.Provider) *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").UID("5d0c").Due(Now).Notify("hook").Obj()
-	return stage.New(Now.Add(-time.Hour), item, provider.Obj()).Pass().Wait(time.Hour).Pass()
+	return stage.New(Now.Add(-time.Hour), item, provider.Obj()).Reconcile().AdvanceTime(time.Hour).Reconcile()
 }
 
 // SampleItems returns items in several phases and with different due times. One is in another namespace.

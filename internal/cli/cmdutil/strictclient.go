@@ -31,7 +31,7 @@ func (c strictClient) Patch(ctx context.Context, obj client.Object, patch client
 }
 
 func (c strictClient) detectOutdatedCRD(obj client.Object, err error) error {
-	if !kube.Refused(err) {
+	if !kube.IsPermanentRejection(err) {
 		return err
 	}
 	kind, lookupErr := c.GroupVersionKindFor(obj)

@@ -32,9 +32,9 @@ const colourCount = 4
 
 // builder builds the diagram of one item.
 type builder struct {
-	*snapshot.Dossier
+	*snapshot.Snapshot
 	intents   map[string]*v1alpha1.Intent
-	findings  map[string]*explain.Answer
+	findings  map[string]*explain.Finding
 	processes []ui.Process
 }
 
@@ -47,7 +47,7 @@ type strip struct {
 	attempts []*timeline.Fact
 	notes    []string
 	// result is the last phase or reason in the timeline.
-	result timeline.What
+	result timeline.FactType
 	end    time.Time
 }
 
@@ -56,23 +56,23 @@ type hold struct {
 	from   time.Time
 }
 
-// Of builds the diagram of an item. more is the number of older transitions that were omitted.
-func Of(d *snapshot.Dossier, explained *explain.Explanation) (steps []ui.Step, processes []ui.Process, more int) {
-	m := &builder{Dossier: d, intents: map[string]*v1alpha1.Intent{}, findings: map[string]*explain.Answer{}}
+// Build builds the diagram of an item. more is the number of older transitions that were omitted.
+func Build(d *snapshot.Snapshot, explained *explain.Explanation) (steps []ui.Step, processes []ui.Process, more int) {
+	m := &builder{Snapshot: d, intents: map[string]*v1alpha1.Intent{}, findings: map[string]*explain.Finding{}}
 	for i := range d.Outboxes {
 		spec := &d.Outboxes[i].Spec
-		m.intents[snapshot.Label(spec.IdempotencyKey)] = &v1alpha1.Intent{
+		m.intents[snapshot.NotificationLabel(spec.IdempotencyKey)] = &v1alpha1.Intent{
 			IdempotencyKey: spec.IdempotencyKey, ProviderName: spec.ProviderName, Transition: spec.Transition, Occurrence: spec.Occurrence,
 		}
 	}
 	for i := range d.Item.Status.Notifications {
 		in := &d.Item.Status.Notifications[i]
-		m.intents[snapshot.Label(in.IdempotencyKey)] = in
+		m.intents[snapshot.NotificationLabel(in.IdempotencyKey)] = in
 	}
-	for i := range explained.Answers {
-		m.findings[explained.Answers[i].Notification] = &explained.Answers[i]
+	for i := range explained.Findings {
+		m.findings[explained.Findings[i].Notification] = &explained.Findings[i]
 	}
-	groups := m.groupByTransition(timeline.Of(d).Facts)
+	groups := m.groupByTransition(timeline.Build(d).Facts)
 	more = max(len(groups)-maxSteps, 0)
 	for _, strips := range groups[:len(groups)-more] {
 		steps = append(steps, m.buildStep(strips))
@@ -151,7 +151,7 @@ func finishTime(f *timeline.Fact) time.Time {
 
 // ensureProcess returns the legend entry for a holder, assigning a letter and colour on first use.
 func (m *builder) ensureProcess(holder string) ui.Process {
-	name := cmp.Or(snapshot.Replica(holder), "not recorded")
+	name := cmp.Or(snapshot.ShortReplicaName(holder), "not recorded")
 	for _, p := range m.processes {
 		if p.Name == name {
 			return p
@@ -182,7 +182,7 @@ func describeTransition(in *v1alpha1.Intent) string {
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
 		if before, _, ok := intent.ParseReminder(in); ok {
-			return "Reminder " + snapshot.Length(before) + " before"
+			return "Reminder " + snapshot.FormatPeriod(before) + " before"
 		}
 	case v1alpha1.TransitionEscalated:
 		_, level, _ := strings.Cut(in.IdempotencyKey, string(in.Transition)+"-")
@@ -202,16 +202,16 @@ func describeTransition(in *v1alpha1.Intent) string {
 	return name
 }
 
-func (m *builder) buildStrip(s *strip, scale scale) ui.Strip {
-	out := ui.Strip{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.result), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
+func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
+	out := ui.Timeline{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.result), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
 	a := m.findings[s.label]
 	if a != nil {
 		out.State = string(a.State)
 		if a.State != explain.State(v1alpha1.OutboxSent) && a.State != explain.State(v1alpha1.OutboxSuperseded) {
-			out.Advice = Advice(a)
+			out.Advice = NewAdvice(a)
 		}
 	}
-	if out.Kind = styleForState(out.State); out.Kind == "open" && a != nil && a.NeedsSomebody() {
+	if out.Kind = styleForState(out.State); out.Kind == "open" && a != nil && a.NeedsUserAction() {
 		out.Kind = "unsure"
 	}
 	for i, f := range s.attempts {
@@ -223,7 +223,7 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Strip {
 		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Kind: kind, Sign: sign})
 		_, detail, _ := strings.Cut(f.Detail, " ")
 		_, detail, _ = strings.Cut(detail, " ") // Drop "number N": the list order shows it.
-		out.Calls = append(out.Calls, ui.Call{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: detail})
+		out.Calls = append(out.Calls, ui.Attempt{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: detail})
 		if i > 0 {
 			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
 		}
@@ -237,7 +237,7 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Strip {
 		if i+1 < len(s.holds) {
 			to = scale.position(s.holds[i+1].from, stageClaimed)
 		}
-		out.Holds = append(out.Holds, ui.Hold{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
+		out.Holds = append(out.Holds, ui.Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
 	}
 	out.Repeated, out.Taken = len(s.attempts) > 1, len(s.holds) > 1
 	out.Says = m.summarizeStrip(s)
@@ -265,8 +265,8 @@ func (m *builder) summarizeStrip(s *strip) string {
 	return text
 }
 
-// Advice converts a finding of package explain to its view model.
-func Advice(a *explain.Answer) *ui.Advice {
+// NewAdvice converts a finding of package explain to its view model.
+func NewAdvice(a *explain.Finding) *ui.Advice {
 	return &ui.Advice{Why: a.Why, Next: a.Next, Do: a.Do, Command: a.Command}
 }
 

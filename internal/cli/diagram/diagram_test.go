@@ -36,14 +36,14 @@ func newOverdueStage() *stage.Stage {
 	provider := func(name string) *v1alpha1.NotificationProvider {
 		return wrappers.MakeProvider(name, "ops").Keyed(24 * time.Hour).Obj()
 	}
-	return stage.New(noon.Add(-time.Hour), item, provider("hook"), provider("mail")).Pass().Wait(time.Hour).Pass()
+	return stage.New(noon.Add(-time.Hour), item, provider("hook"), provider("mail")).Reconcile().AdvanceTime(time.Hour).Reconcile()
 }
 
 // draw builds the diagram of a stage, and checks that it runs from left to right and stays within its frame.
 func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 	t.Helper()
-	explained := explain.Of(&s.Dossier)
-	steps, processes, more := diagram.Of(&s.Dossier, &explained)
+	explained := explain.Build(&s.Snapshot)
+	steps, processes, more := diagram.Build(&s.Snapshot, &explained)
 	if more != 0 {
 		t.Errorf("%d steps are left out", more)
 	}
@@ -78,7 +78,7 @@ func parsePercent(t *testing.T, percent string) float64 {
 }
 
 // summarize returns a compact text form of a strip.
-func summarize(s ui.Strip) string {
+func summarize(s ui.Timeline) string {
 	var marks, holds, gaps []string
 	for _, m := range s.Marks {
 		marks = append(marks, m.Sign)
@@ -95,9 +95,9 @@ func summarize(s ui.Strip) string {
 func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage()
-	s.Call(here, "mail", httpcall.FromStatus(200), 0)
-	s.Begin(here, "hook")
-	s.Wait(70*time.Second).Call(there, "hook", httpcall.FromStatus(200), 0).Pass()
+	s.RunAttempt(here, "mail", httpcall.FromStatus(200), 0)
+	s.BeginAttempt(here, "hook")
+	s.AdvanceTime(70*time.Second).RunAttempt(there, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	steps, processes := draw(t, s)
 	if len(steps) != 1 || steps[0].Name != "Overdue" || len(steps[0].Strips) != 2 {
 		t.Fatalf("got the steps %+v", steps)
@@ -125,14 +125,14 @@ func TestEveryStateOfADeliveryIsDrawn(t *testing.T) {
 		want string
 	}{
 		"a lost answer": {func(s *stage.Stage) {
-			s.Call(here, "hook", outcome.Unanswered(outcome.ReasonConnectionLost, "no answer came"), 3*time.Second)
-			s.Wait(time.Minute).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+			s.RunAttempt(here, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "no answer came"), 3*time.Second)
+			s.AdvanceTime(time.Minute).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
 		}, "hook Sent [? ✓] [A] [63s] again=true taken=false"},
-		"a refusal":   {func(s *stage.Stage) { s.Call(here, "hook", httpcall.FromStatus(400), 0).Pass() }, "hook DeadLettered [✕] [A] [] again=false taken=false"},
-		"a call":      {func(s *stage.Stage) { s.Begin(here, "hook"); s.Wait(time.Second) }, "hook Claimed […] [A] [] again=false taken=false"},
+		"a refusal":   {func(s *stage.Stage) { s.RunAttempt(here, "hook", httpcall.FromStatus(400), 0).Reconcile() }, "hook DeadLettered [✕] [A] [] again=false taken=false"},
+		"a call":      {func(s *stage.Stage) { s.BeginAttempt(here, "hook"); s.AdvanceTime(time.Second) }, "hook Claimed […] [A] [] again=false taken=false"},
 		"nothing yet": {func(*stage.Stage) {}, "hook Expected [] [] [] again=false taken=false"},
 		"its outbox gone": {func(s *stage.Stage) {
-			s.Call(here, "mail", httpcall.FromStatus(200), 0).Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Second).Pass().Collect()
+			s.RunAttempt(here, "mail", httpcall.FromStatus(200), 0).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().DeleteOutboxes()
 		}, "hook Sent [] [] [] again=false taken=false"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -141,7 +141,7 @@ func TestEveryStateOfADeliveryIsDrawn(t *testing.T) {
 			c.play(s)
 			steps, _ := draw(t, s)
 			strips := steps[0].Strips
-			at := slices.IndexFunc(strips, func(s ui.Strip) bool { return s.Provider == "hook" })
+			at := slices.IndexFunc(strips, func(s ui.Timeline) bool { return s.Provider == "hook" })
 			if got := summarize(strips[at]); got != c.want {
 				t.Errorf("got  %s\nwant %s", got, c.want)
 			}
@@ -153,12 +153,12 @@ func TestOnlyTheLatestRepeatsAreDrawn(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()
 	item.Spec.RepeatEvery = "1h"
-	s := stage.New(noon, item, wrappers.MakeProvider("hook", "ops").Obj()).Pass()
+	s := stage.New(noon, item, wrappers.MakeProvider("hook", "ops").Obj()).Reconcile()
 	for range 14 {
-		s.Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Hour).Pass()
+		s.RunAttempt(here, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Hour).Reconcile()
 	}
-	explained := explain.Of(&s.Dossier)
-	steps, _, more := diagram.Of(&s.Dossier, &explained)
+	explained := explain.Build(&s.Snapshot)
+	steps, _, more := diagram.Build(&s.Snapshot, &explained)
 	if len(steps) != 10 || more != 5 || steps[0].Name != "Told again, repetition 14" {
 		t.Errorf("got %d steps and %d more, the first is %q", len(steps), more, steps[0].Name)
 	}

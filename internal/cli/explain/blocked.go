@@ -25,9 +25,9 @@ func formatSentence(message string) string {
 }
 
 // explainBlocked returns the finding for a notification that is blocked from being sent.
-func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Answer {
+func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 	name := f.Outbox.Spec.ProviderName
-	finding := Answer{
+	finding := Finding{
 		State:   State(d.Reason),
 		Why:     formatSentence(d.Message.String()),
 		Next:    "It is sent as soon as that is put right. The wait does not count towards its deadline.",
@@ -66,8 +66,8 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Answer {
 
 // explainOutdated returns the finding for a notification that was delayed by quiet hours and is to be superseded by a
 // later one.
-func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Answer {
-	return Answer{
+func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Finding {
+	return Finding{
 		State: State(v1alpha1.ReasonOutdated), Why: "Quiet hours delayed it, and a later notification tells " + ob.Spec.ProviderName + " more by now.",
 		Next: "It ends without a call once the later one is sent. If that one is given up, this one is sent.",
 		Do:   "Nothing, or look at the later one.", Command: e.timelineCommand(),
@@ -76,9 +76,9 @@ func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Answer {
 
 // explainPaused returns the finding for a provider that is paused because its responses indicate a problem that must be
 // fixed.
-func (e explainer) explainPaused(f outbox.Facts) Answer {
+func (e explainer) explainPaused(f outbox.Facts) Finding {
 	p := f.Provider
-	finding := Answer{
+	finding := Finding{
 		State: State(v1alpha1.ReasonProviderNotReady),
 		Why:   p.Name + " is not called (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
 		Next:  "It is sent by itself once the provider or its Secret is corrected.",
@@ -94,19 +94,19 @@ func (e explainer) explainPaused(f outbox.Facts) Answer {
 }
 
 // explainWaiting returns the finding for a notification that is waiting for its next attempt.
-func (e explainer) explainWaiting(f outbox.Facts) Answer {
+func (e explainer) explainWaiting(f outbox.Facts) Finding {
 	st, name, at := &f.Outbox.Status, f.Provider.Name, outbox.NextAttempt(f)
 	if f.Pause != nil && providerhealth.NeedsFix(f.Pause) {
 		return e.explainPaused(f)
 	}
 	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is made at "+e.formatTime(at)+", with the same key.", at
-	switch end, counting := outbox.Deadline(st, f.Provider.Spec.Retry, e.Now); {
+	switch end, counting := outbox.RetryDeadline(st, f.Provider.Spec.Retry, e.Now); {
 	case counting && end.Before(at):
 		next, then = "No further attempt is made: the operator gives up at "+e.formatTime(end)+".", end
 	case counting:
 		next += " The operator gives up at " + e.formatTime(end) + "."
 	}
-	finding := Answer{State: BackingOff, Next: next, Do: "Put the receiver right, and test it.", Command: e.testProviderCommand(name)}
+	finding := Finding{State: BackingOff, Next: next, Do: "Put the receiver right, and test it.", Command: e.testProviderCommand(name)}
 	if f.Pause != nil && !at.After(f.Pause.Until.Time) {
 		finding.State, finding.Why = Throttled, name+" asked to be left alone until "+e.formatTime(at)+" ("+f.Pause.Reason+", Retry-After), for all notifications."
 		finding.Do, finding.Command = "Nothing, or ask whoever runs the receiver to allow more calls.", e.describeProviderCommand(name)

@@ -19,7 +19,7 @@ func (e explainer) isSnoozedByDueTime() bool {
 		return e.Item.Spec.DueTime.After(missed.Time)
 	}
 	moved, ok := snapshot.LastWrite(e.Item, "spec", "dueTime")
-	return ok && moved.By == "kubectl-workitem"
+	return ok && moved.Manager == "kubectl-workitem"
 }
 
 // normalizeLegacyReason treats a key conflict as a plain rejection if the provider does not use idempotency keys.

@@ -18,15 +18,15 @@ import (
 )
 
 // explainOutbox returns the finding for a notification that has an outbox.
-func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Answer {
+func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Finding {
 	finding := e.explainNextAction(ob)
 	finding.Why += describeRecipients(&ob.Status)
-	finding.Notification = snapshot.Label(ob.Spec.IdempotencyKey)
+	finding.Notification = snapshot.NotificationLabel(ob.Spec.IdempotencyKey)
 	return finding
 }
 
 // explainNextAction returns the finding for what the dispatcher would do with the outbox now.
-func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Answer {
+func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	f := outbox.Facts{Outbox: ob, Item: e.Item, IsItemLive: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
 	f.Quiet = outbox.QuietHours(e.Item, f.Provider, e.Provider)
 	if p := f.Provider; p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, e.Now) {
@@ -38,19 +38,19 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Answer {
 	if lease := e.Claim(ob); e.isCrossNamespace(ob.Spec.ProviderName) && (lease == nil || !isAttemptInFlight(ob)) {
 		return e.explainCrossNamespace(ob)
 	}
-	if why := e.WhyUnread(v1alpha1.KindNotificationProvider); f.Provider == nil && why != "" {
+	if why := e.UnreadCause(v1alpha1.KindNotificationProvider); f.Provider == nil && why != "" {
 		return e.explainFromStatus(ob, ", which could not be read: "+why)
 	}
 	d := outbox.Decide(f)
-	if why := e.WhyUnread(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
-		return Answer{
+	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
+		return Finding{
 			State: Unknown, Why: "Whether a replica is at it stands in a Lease, which could not be read: " + why + ".",
 			Next: "That depends on the claim.", Do: "Ask for the permission, or ask somebody who has it.",
 		}
 	}
 	switch d.Action {
 	case outbox.Ignore:
-		return Answer{State: Deleting, Why: "The outbox is being deleted.", Next: "It is not sent.", Do: "Nothing."}
+		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "It is not sent.", Do: "Nothing."}
 	case outbox.ApplyDecision:
 		return e.explainPendingDecision(ob)
 	case outbox.Block:
@@ -71,7 +71,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Answer {
 
 // explainFinishing returns the finding for a notification that is about to finish without another attempt. A replica
 // must hold the claim to record that.
-func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Answer {
+func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
 	lease, end := e.Claim(f.Outbox), "It ends as "+string(d.Phase)+" ("+d.Reason+") "
 	if lease != nil && isAttemptInFlight(f.Outbox) {
 		finding := e.explainInFlight(f, lease)
@@ -89,9 +89,9 @@ func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Answer {
 }
 
 // explainFinished returns the finding for a finished outbox.
-func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Answer {
+func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Finding {
 	st, name := &ob.Status, ob.Spec.ProviderName
-	finding := Answer{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timelineCommand()}
+	finding := Finding{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
 		message = last.Message // Unlike the condition, this omits the advice, which goes into Do.
@@ -139,7 +139,7 @@ func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Answer {
 // describeLastRecipient names the recipient of the last attempt if the provider has more than one.
 func (e explainer) describeLastRecipient(ob *v1alpha1.NotificationOutbox) string {
 	if last := ob.Status.LastAttempt; last != nil {
-		if recipient := e.Recipient(ob.Spec.ProviderName, last); recipient != "" {
+		if recipient := e.DescribeRecipient(ob.Spec.ProviderName, last); recipient != "" {
 			return " for " + recipient
 		}
 	}
@@ -154,8 +154,8 @@ func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message st
 
 // explainFromStatus returns a finding based only on the outbox status, for when the provider cannot be read. why is a
 // clause that gives the cause.
-func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string) Answer {
-	finding := Answer{
+func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string) Finding {
+	finding := Finding{
 		State: Unknown,
 		Next:  "That depends on the NotificationProvider " + ob.Spec.ProviderName + why + ".",
 		Do:    "Ask for the permission, or ask somebody who has it.", Why: "The operator has recorded nothing about it yet.",
@@ -170,9 +170,9 @@ func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string
 	return finding
 }
 
-func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Answer {
+func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Finding {
 	decision := outbox.ReadDecision(ob)
-	finding := Answer{
+	finding := Finding{
 		State: Deciding, Why: decision.By + " decided " + string(decision.Action) + ", and the operator has not carried it out yet.",
 		Next: "It does, or refuses with an Event that says why, as soon as a replica has the claim.",
 		Do:   "If this stays so, look for the operator.", Command: operatorPodsCommand,

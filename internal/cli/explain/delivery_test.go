@@ -27,7 +27,7 @@ func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
 	t.Parallel()
 	unclear := newOverdueStage(makeWebhookProvider().Obj())
 	for range 3 {
-		unclear.Call(replicaA, "hook", outcome.Unanswered(outcome.ReasonUnclearAnswer, "HTML"), 0)
+		unclear.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonUnclearAnswer, "HTML"), 0)
 	}
 	relay := makeWebhookProvider().Type(v1alpha1.ProviderEmail).Obj()
 	relay.Spec.Email = &v1alpha1.EmailProvider{Auth: &v1alpha1.EmailAuth{Username: "work"}}
@@ -36,20 +36,20 @@ func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
 		why, do, history string
 	}{
 		"deferred recipient": {
-			newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", stage.PartialResult(outcome.RecipientDeferred), 0),
+			newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", stage.PartialResult(outcome.RecipientDeferred), 0),
 			"Accepted: ada@x.test. Deferred: bob@x.test.", "only the deferred", "only some recipients (RecipientsDeferred)",
 		},
 		"rejected recipient": {
-			newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", stage.PartialResult(outcome.RecipientRejected), 0),
+			newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", stage.PartialResult(outcome.RecipientRejected), 0),
 			"Rejected: bob@x.test.", "spec.email.to", "only some recipients (PartiallyDelivered)",
 		},
 		"duplicate limit":   {unclear, "does not deduplicate", "mark it as sent", "DuplicateLimitReached"},
-		"password rejected": {newOverdueStage(relay).Call(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
+		"password rejected": {newOverdueStage(relay).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
 	} {
-		if got := getFinding(t, explain.Of(&tc.stage.Dossier), firstNotification); !strings.Contains(got.Why, tc.why) || !strings.Contains(got.Do, tc.do) {
+		if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Why, tc.why) || !strings.Contains(got.Do, tc.do) {
 			t.Errorf("%s: got %+v", name, got)
 		}
-		if got := fmt.Sprint(timeline.Of(&tc.stage.Dossier)); !strings.Contains(got, tc.history) {
+		if got := fmt.Sprint(timeline.Build(&tc.stage.Snapshot)); !strings.Contains(got, tc.history) {
 			t.Errorf("%s: the timeline is %s", name, got)
 		}
 	}
@@ -61,16 +61,16 @@ func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
 		v1alpha1.ReasonWaitingForRateLimit: newOverdueStage(makeWebhookProvider().Obj()),
 		v1alpha1.ReasonQuietHours:          newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "13:00")).Obj()).Dispatch("hook"),
 	} {
-		s.Wait(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}}
-		ob := s.To("hook")
+		s.AdvanceTime(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}}
+		ob := s.LastOutboxFor("hook")
 		ob.Status = outbox.MarkRateLimited(ob, s.Now)
 		if got := apiutil.DeliveredCondition(&ob.Status).Reason; got != reason {
 			t.Errorf("Delivered has the reason %s, want %s", got, reason)
 		}
-		if got := getFinding(t, explain.Of(&s.Dossier), firstNotification); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {
+		if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {
 			t.Errorf("%s: got %+v", reason, got)
 		}
-		if got := fmt.Sprint(timeline.Of(&s.Dossier)); !strings.Contains(got, v1alpha1.ReasonWaitingForRateLimit) {
+		if got := fmt.Sprint(timeline.Build(&s.Snapshot)); !strings.Contains(got, v1alpha1.ReasonWaitingForRateLimit) {
 			t.Errorf("%s: the timeline is %s", reason, got)
 		}
 		if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticePending {

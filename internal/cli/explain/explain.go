@@ -64,8 +64,8 @@ const (
 	Unknown State = "Unknown"
 )
 
-// Answer describes the state of the item or of one of its notifications, and what to do about it.
-type Answer struct {
+// Finding describes the state of the item or of one of its notifications, and what to do about it.
+type Finding struct {
 	// Notification identifies the notification, such as ops-webhook/overdue-1. It is empty for the item itself.
 	Notification string `json:"notification,omitempty"`
 	// State summarizes the finding in one word.
@@ -80,27 +80,27 @@ type Answer struct {
 	Command string `json:"command,omitempty"`
 }
 
-// NeedsSomebody reports whether the finding recommends that the user do something.
-func (a *Answer) NeedsSomebody() bool { return !strings.HasPrefix(a.Do, "Nothing") }
+// NeedsUserAction reports whether the finding recommends that the user do something.
+func (f *Finding) NeedsUserAction() bool { return !strings.HasPrefix(f.Do, "Nothing") }
 
 // Explanation holds the findings for one item.
 type Explanation struct {
 	// Namespace and Name identify the item.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Answers holds the finding for the item, followed by one for each notification.
-	Answers []Answer `json:"answers"`
+	// Findings holds the finding for the item, followed by one for each notification.
+	Findings []Finding `json:"answers"`
 	// Unread lists the kinds that could not be read. The findings may be incomplete if it is not empty.
 	Unread []snapshot.Unread `json:"unread,omitempty"`
 }
 
 // explainer derives findings from a snapshot.
-type explainer struct{ *snapshot.Dossier }
+type explainer struct{ *snapshot.Snapshot }
 
-// Of returns the explanation for the item in a snapshot.
-func Of(d *snapshot.Dossier) Explanation {
+// Build returns the explanation for the item in a snapshot.
+func Build(d *snapshot.Snapshot) Explanation {
 	e := explainer{d}
-	findings := []Answer{e.explainItem()}
+	findings := []Finding{e.explainItem()}
 	hasIntent := map[string]bool{}
 	for i := range d.Item.Status.Notifications {
 		in := &d.Item.Status.Notifications[i]
@@ -113,14 +113,14 @@ func Of(d *snapshot.Dossier) Explanation {
 			findings = append(findings, e.explainOutbox(ob))
 		}
 	}
-	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Answers: findings, Unread: d.Unread}
+	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Findings: findings, Unread: d.Unread}
 }
 
-// NeedsOthers reports whether the explanation could be more specific if the snapshot included the outboxes of other
+// NeedsOtherOutboxes reports whether the explanation could be more specific if the snapshot included the outboxes of other
 // items.
-func (x *Explanation) NeedsOthers() bool {
-	for _, a := range x.Answers {
-		if a.Notification != "" && (a.State == Expected || a.State == NotWatched || a.State == State(v1alpha1.OutboxDeadLettered)) {
+func (x *Explanation) NeedsOtherOutboxes() bool {
+	for _, finding := range x.Findings {
+		if finding.Notification != "" && (finding.State == Expected || finding.State == NotWatched || finding.State == State(v1alpha1.OutboxDeadLettered)) {
 			return true
 		}
 	}
@@ -139,9 +139,9 @@ func (e explainer) formatTime(t time.Time) string {
 	return text + ", " + duration.HumanDuration(e.Now.Sub(t)) + " ago"
 }
 
-func (a Answer) withTime(t time.Time) Answer {
-	a.Time = &metav1.Time{Time: t.UTC()}
-	return a
+func (f Finding) withTime(t time.Time) Finding {
+	f.Time = &metav1.Time{Time: t.UTC()}
+	return f
 }
 
 // reconcileGracePeriod is how long a reconciliation may be outstanding before the state becomes NotWatched. The
@@ -150,14 +150,14 @@ const reconcileGracePeriod = 15 * time.Second
 
 // explainAwaitingOperator returns the finding for work that has been waiting for the operator since the given time:
 // Expected within reconcileGracePeriod, and NotWatched after it.
-func (e explainer) explainAwaitingOperator(what string, since time.Time) Answer {
+func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding {
 	if e.Now.Sub(since) < reconcileGracePeriod {
-		return Answer{
+		return Finding{
 			State: Expected, Why: what + " since " + e.formatTime(since) + ".",
 			Next: "The operator does it, normally within a second.", Do: "Nothing; look again in a moment.",
 		}
 	}
-	return Answer{
+	return Finding{
 		State:   NotWatched,
 		Why:     what + " since " + e.formatTime(since) + ": no operator runs, or none watches the namespace " + e.Item.Namespace + ".",
 		Next:    "Nothing happens until an operator runs and watches the namespace. It then catches up, and nothing is lost.",

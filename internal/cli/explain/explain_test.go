@@ -38,17 +38,17 @@ func makeItem() *wrappers.WorkItem {
 
 // newOverdueStage returns a stage whose item has just become overdue.
 func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
-	return stage.New(noon.Add(-time.Hour), makeItem().Obj(), providers...).Pass().Wait(time.Hour).Pass()
+	return stage.New(noon.Add(-time.Hour), makeItem().Obj(), providers...).Reconcile().AdvanceTime(time.Hour).Reconcile()
 }
 
-func unavailableResult(after time.Duration) outcome.Result { return httpcall.FromAnswer(503, after) }
+func unavailableResult(after time.Duration) outcome.Result { return httpcall.FromResponse(503, after) }
 
 // addOtherOutbox adds the outbox of another item to the stage, with its claim if it has one.
 func addOtherOutbox(s *stage.Stage, name string, call func(*stage.Stage)) {
 	other := stage.New(s.Now.Add(-time.Minute), wrappers.MakeWorkItem(name, "ops").Due(s.Now.Add(-time.Minute)).Notify("hook").Obj(), makeWebhookProvider().Obj())
-	other.Pass()
+	other.Reconcile()
 	call(other)
-	s.Others = append(s.Others, *other.To("hook"))
+	s.Others = append(s.Others, *other.LastOutboxFor("hook"))
 	s.Leases = append(s.Leases, other.Leases...)
 }
 
@@ -69,15 +69,15 @@ func TestEachStateIsExplained(t *testing.T) {
 		says string
 	}{
 		"no due time": {
-			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Obj()).Pass(),
+			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Obj()).Reconcile(),
 			want:  explain.NoDueTime, at: -1, says: "kubectl workitem -n ops snooze renew",
 		},
 		"not yet due": {
-			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass(),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile(),
 			want:  explain.NotDue, says: "due at 2026-12-01T12:00:00Z, in 60m. It becomes overdue then; hook will be notified.",
 		},
 		"not yet due, and the name of a later one is misspelt": {
-			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Pass(),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
 			want:  explain.NotDue, says: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
 		"just created, and a name is misspelt": {
@@ -85,54 +85,54 @@ func TestEachStateIsExplained(t *testing.T) {
 			want:  explain.Expected, at: -1, says: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
 		"no due time, and a name is misspelt": {
-			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Pass(),
+			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
 			want:  explain.NoDueTime, at: -1, says: "There is one called pager.",
 		},
 		"no operator looks, and a name is misspelt": {
-			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Wait(30 * time.Minute),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).AdvanceTime(30 * time.Minute),
 			want:  explain.NotWatched, at: -1, says: "There is one called pager.",
 		},
 		"overdue, and the name of a later one is misspelt": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).
-				Pass().Wait(time.Hour).Pass(),
+				Reconcile().AdvanceTime(time.Hour).Reconcile(),
 			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, says: "There is one called pager.",
 		},
 		"overdue, without escalations": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, says: "Nothing, until somebody answers.",
 		},
 		"not yet due, and the provider does not exist": {
-			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Pass(),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Reconcile(),
 			want:  explain.NotDue, says: "as soon as the NotificationProvider exists: hook",
 		},
 		"due earlier than before": {
 			stage: func() *stage.Stage {
-				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Wait(time.Minute)
-				s.Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(-30 * time.Minute)} })
+				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(time.Minute)
+				s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(-30 * time.Minute)} })
 				s.Item.ManagedFields[0].FieldsV1 = metav1.NewFieldsV1(`{"f:spec":{"f:title":{}}}`)
-				s.Wrote(s.Item, "kubectl-patch", "", `{"f:spec":{"f:dueTime":{}}}`)
-				return s.Pass()
+				s.RecordWrite(s.Item, "kubectl-patch", "", `{"f:spec":{"f:dueTime":{}}}`)
+				return s.Reconcile()
 			}(),
 			want: explain.NotDue, at: -30 * time.Minute, says: "The item is due at 2026-12-01T11:30:00Z",
 		},
 		"snoozed when it was overdue": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Reconcile(),
 			want:  explain.Snoozed, at: time.Hour, says: "moved to 2026-12-01T13:00:00Z",
 		},
 		"snoozed by an earlier version of the plugin": {
 			stage: func() *stage.Stage {
-				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Wait(time.Minute)
-				s.Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
-				s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{}}}`)
-				return s.Pass()
+				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(time.Minute)
+				s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
+				s.RecordWrite(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{}}}`)
+				return s.Reconcile()
 			}(),
 			want: explain.Snoozed, at: time.Hour, says: "moved to 2026-12-01T13:00:00Z",
 		},
 		"put off": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Change(snoozeItem).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(snoozeItem).Reconcile(),
 			want:  explain.Snoozed, at: time.Hour, says: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
 		},
 		"put off before there was an outbox": {
-			stage: newOverdueStage().Change(snoozeItem), about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "The item was put off",
+			stage: newOverdueStage().UpdateSpec(snoozeItem), about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "The item was put off",
 		},
 		"the provider's expression does not compile": {
 			stage: func() *stage.Stage {
@@ -147,31 +147,31 @@ func TestEachStateIsExplained(t *testing.T) {
 			about: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, says: "Spec.text cannot be used: undefined field 'titel'.",
 		},
 		"taken out of the item before there was an outbox": {
-			stage: newOverdueStage().Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
+			stage: newOverdueStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
 			about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "does not name hook any more",
 		},
 		"completed": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
 			want:  explain.State(v1alpha1.PhaseCompleted), at: -1, says: "kubectl workitem -n ops reopen renew",
 		},
 		"overdue, and escalated later": {
-			stage: stage.New(noon, makeItem().Escalate(2*time.Hour, "pager").Obj(), makeWebhookProvider().Obj()).Pass(),
+			stage: stage.New(noon, makeItem().Escalate(2*time.Hour, "pager").Obj(), makeWebhookProvider().Obj()).Reconcile(),
 			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, says: "It escalates at 2026-12-01T14:00:00Z",
 		},
 		"overdue, and nobody to notify": {
-			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Pass(),
+			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Reconcile(),
 			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, says: "names nobody to notify",
 		},
 		"just created": {
-			stage: stage.New(noon, makeItem().Obj(), makeWebhookProvider().Obj()).Wait(time.Second),
+			stage: stage.New(noon, makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Second),
 			want:  explain.Expected, at: -1,
 		},
 		"the namespace is not watched": {
-			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Wait(time.Minute),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Minute),
 			want:  explain.NotWatched, at: -1, says: "since 2026-12-01T11:00:00Z, 60s ago: no operator runs, or none watches the namespace ops",
 		},
 		"the operator stopped before the item was due": {
-			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Wait(2 * time.Hour),
+			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(2 * time.Hour),
 			want:  explain.NotWatched, at: -1, says: "since 2026-12-01T12:00:00Z, 60m ago",
 		},
 
@@ -206,25 +206,25 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"quiet hours are over, and there is newer news": {
 			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook").
-				Change(wrappers.Escalate(time.Hour, "hook")).Wait(time.Hour).Pass().Wait(time.Hour),
+				UpdateSpec(wrappers.Escalate(time.Hour, "hook")).AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Hour),
 			about: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, says: "a later notification tells hook more by now",
 		},
 		"the credential is wrong": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(401), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
 			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, says: "hook is not called (Unauthorized)",
 		},
 		"completed after a lost answer": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(500), 0).Wait(30 * time.Second).
-				Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).AdvanceTime(30 * time.Second).
+				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
 			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "without another call",
 		},
 		"given up, and completed": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0).
-				Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).
+				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "it would not be sent again",
 		},
 		"the deadline comes before the next attempt": {
-			stage: newOverdueStage(makeWebhookProvider().Retry(time.Second, time.Hour, time.Hour).Obj()).Call(replicaA, "hook", unavailableResult(0), 0),
+			stage: newOverdueStage(makeWebhookProvider().Retry(time.Second, time.Hour, time.Hour).Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0),
 			about: firstNotification, want: explain.BackingOff, at: time.Second, says: "No further attempt is made",
 		},
 		"claims cannot be read": {
@@ -236,18 +236,18 @@ func TestEachStateIsExplained(t *testing.T) {
 			about: firstNotification, want: explain.Unknown, at: -1, says: "you lack a permission",
 		},
 		"the endpoint is gone": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(410), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(410), 0),
 			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, says: "once the provider or its Secret is corrected",
 		},
 		"throttled by Retry-After": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", unavailableResult(5*time.Minute), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", unavailableResult(5*time.Minute), 0),
 			about: firstNotification, want: explain.Throttled, at: 5 * time.Minute, says: "hook asked to be left alone until 2026-12-01T12:05:00Z",
 		},
 		"throttled by maxInFlight": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().MaxInFlight(2).Obj())
 				for _, other := range []string{"a", "b"} {
-					addOtherOutbox(s, other, func(o *stage.Stage) { o.Wait(time.Minute).Begin(replicaA, "hook") })
+					addOtherOutbox(s, other, func(o *stage.Stage) { o.AdvanceTime(time.Minute).BeginAttempt(replicaA, "hook") })
 				}
 				return s
 			}(),
@@ -257,7 +257,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				for n := range 10 {
-					addOtherOutbox(s, string(rune('a'+n)), func(o *stage.Stage) { o.Call(replicaA, "hook", httpcall.FromStatus(500), time.Minute) })
+					addOtherOutbox(s, string(rune('a'+n)), func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(500), time.Minute) })
 				}
 				return s
 			}(),
@@ -267,69 +267,69 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				for n := range 9 {
-					addOtherOutbox(s, string(rune('a'+n)), func(o *stage.Stage) { o.Call(replicaA, "hook", httpcall.FromStatus(500), time.Minute) })
+					addOtherOutbox(s, string(rune('a'+n)), func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(500), time.Minute) })
 				}
 				return s
 			}(),
 			about: firstNotification, want: explain.Expected, at: -1,
 		},
 		"backing off": {
-			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).Call(replicaA, "hook", httpcall.FromStatus(425), 0),
+			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 0),
 			about: firstNotification, want: explain.BackingOff, at: 30 * time.Second, says: "Attempt 1 was Rejected (TooEarly)",
 		},
 		"claimed by another": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
-				s.Begin(replicaA, "hook")
-				return s.Wait(10 * time.Second)
+				s.BeginAttempt(replicaA, "hook")
+				return s.AdvanceTime(10 * time.Second)
 			}(),
 			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "here_11111111 has the claim",
 		},
 		"claimed by a replica that has stopped": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
-				s.Begin(replicaA, "hook")
-				return s.Wait(2 * time.Minute)
+				s.BeginAttempt(replicaA, "hook")
+				return s.AdvanceTime(2 * time.Minute)
 			}(),
 			about: firstNotification, want: explain.ClaimLeft, at: -1, says: "it has probably stopped in the middle of a call",
 		},
 		"the claim is refused": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
-				s.To("hook").Status = wrappers.MakeOutbox("x", "ops").Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused).Obj().Status
+				s.LastOutboxFor("hook").Status = wrappers.MakeOutbox("x", "ops").Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused).Obj().Status
 				return s
 			}(),
 			about: firstNotification, want: explain.State(v1alpha1.ReasonClaimRefused), at: -1,
 		},
 		"no dispatcher": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Wait(time.Minute), about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute), about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
 		},
 		"no more wanted, and not ended yet": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Wait(time.Minute).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
 			about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been due to end as Superseded (WorkItemCompleted)",
 		},
 		"no more wanted, and being called": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
-				s.Begin(replicaA, "hook")
-				return s.Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
+				s.BeginAttempt(replicaA, "hook")
+				return s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
 			}(),
 			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "unless the call is accepted",
 		},
 		"to be sent in a moment": {stage: newOverdueStage(makeWebhookProvider().Obj()), about: firstNotification, want: explain.Expected, at: -1},
 
 		"held": {
-			stage: newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(replicaA, "hook", outcome.Unanswered(outcome.ReasonTimeout, "late"), 0),
+			stage: newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxHeld), at: -1, says: "kubectl workitem -n ops outbox replay renew-overdue-1-",
 		},
 		"dead-lettered": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "The operator gave up (Refused)",
 		},
 		"a decision is on its way": {
 			stage: func() *stage.Stage {
-				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0)
-				s.To("hook").Annotations = map[string]string{
+				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0)
+				s.LastOutboxFor("hook").Annotations = map[string]string{
 					v1alpha1.AnnotationDecision: "Replay", v1alpha1.AnnotationDecisionReason: "mended", v1alpha1.AnnotationDecisionBy: "anna",
 				}
 				return s
@@ -337,38 +337,38 @@ func TestEachStateIsExplained(t *testing.T) {
 			about: firstNotification, want: explain.Deciding, at: -1, says: "anna decided Replay",
 		},
 		"superseded": {
-			stage: newOverdueStage(makeWebhookProvider().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Reconcile(),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxSuperseded), at: -1, says: "WorkItemCompleted",
 		},
 		"sent": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it at attempt 1",
 		},
 		"sent, to a recipient of the assignee": {
 			stage: func() *stage.Stage {
-				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass()
-				s.To("hook").Status.LastAttempt.Recipient, s.To("hook").Spec.Payload.Format = "U0ADA", v1alpha1.ProviderSlack
+				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
+				s.LastOutboxFor("hook").Status.LastAttempt.Recipient, s.LastOutboxFor("hook").Spec.Payload.Format = "U0ADA", v1alpha1.ProviderSlack
 				return s
 			}(),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it for U0ADA at attempt 1",
 		},
 		"sent to a channel, which has no key to ask for": {
 			stage: func() *stage.Stage {
-				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass()
-				s.To("hook").Spec.Payload.Format = v1alpha1.ProviderSlack
+				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
+				s.LastOutboxFor("hook").Spec.Payload.Format = v1alpha1.ProviderSlack
 				return s
 			}(),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "If nobody saw it, look for it in Slack",
 		},
 		"sent, and collected": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass().Collect(),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().DeleteOutboxes(),
 			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "there is no outbox for it",
 		},
 		"the name is taken": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
-				s.To("hook").Spec.WorkItemRef.UID = "another"
-				return s.Pass()
+				s.LastOutboxFor("hook").Spec.WorkItemRef.UID = "another"
+				return s.Reconcile()
 			}(),
 			about: firstNotification, want: explain.State(v1alpha1.ReasonOutboxNameTaken), at: -1, says: "kubectl -n ops delete notificationoutboxes.workitem.dev renew-overdue-1-",
 		},
@@ -391,7 +391,7 @@ func TestEachStateIsExplained(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := getFinding(t, explain.Of(&tc.stage.Dossier), tc.about)
+			got := getFinding(t, explain.Build(&tc.stage.Snapshot), tc.about)
 			if got.State != tc.want {
 				t.Errorf("the state is %s, want %s: %+v", got.State, tc.want, got)
 			}
@@ -424,26 +424,26 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 		"not before what it takes back": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(provider.Obj())
-				s.Begin(replicaA, "hook")
-				return s.Change(done).Pass()
+				s.BeginAttempt(replicaA, "hook")
+				return s.UpdateSpec(done).Reconcile()
 			}(),
 			want: explain.State(v1alpha1.NotificationPending), says: "It is about hook/overdue-1, and must not come first.",
 		},
 		"to be sent in a moment": {
-			stage: newOverdueStage(provider.Obj()).Call(replicaA, "hook", accepted, 0).Change(done).Pass(), want: explain.Expected, says: "ready to be sent",
+			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile(), want: explain.Expected, says: "ready to be sent",
 		},
 		"dead-lettered": {
-			stage: newOverdueStage(provider.Obj()).Call(replicaA, "hook", accepted, 0).Change(done).Pass().Call(replicaA, "hook", httpcall.FromStatus(413), 0),
+			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
 			want:  explain.State(v1alpha1.OutboxDeadLettered), says: "outbox replay --provider hook",
 		},
 		"an incident that cannot be resolved": {
-			stage: newOverdueStage(provider.Obj()).Call(replicaA, "hook", accepted, 0).Change(done).Pass().Call(replicaA, "hook", gone, 0),
+			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", gone, 0),
 			want:  explain.State(v1alpha1.OutboxHeld), says: "the incident x has another key. Nothing, until a person decides. Resolve it there",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := getFinding(t, explain.Of(&tc.stage.Dossier), "hook/cleared-1-1")
+			got := getFinding(t, explain.Build(&tc.stage.Snapshot), "hook/cleared-1-1")
 			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); got.State != tc.want || !strings.Contains(text, tc.says) {
 				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
 			}
@@ -469,9 +469,9 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 	}
 	boss := wrappers.MakeProvider("boss", "ops").Obj()
 	open := func() *stage.Stage {
-		return stage.New(noon.Add(-time.Hour), makeRepeatingItem(), makeWebhookProvider().Obj(), boss).Pass()
+		return stage.New(noon.Add(-time.Hour), makeRepeatingItem(), makeWebhookProvider().Obj(), boss).Reconcile()
 	}
-	overdue := func() *stage.Stage { return open().Wait(time.Hour).Pass() }
+	overdue := func() *stage.Stage { return open().AdvanceTime(time.Hour).Reconcile() }
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
 		want  explain.State
@@ -483,30 +483,30 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 			open(), explain.NotDue, -30 * time.Minute, v1alpha1.TransitionReminder,
 			"The next reminder is at 2026-12-01T11:30:00Z, in 30m; boss will be notified. It becomes overdue when it is due; hook will be notified.",
 		},
-		"no reminder is left": {open().Wait(30 * time.Minute).Pass(), explain.NotDue, 0, v1alpha1.TransitionOverdue, "It becomes overdue then; hook will be notified."},
+		"no reminder is left": {open().AdvanceTime(30 * time.Minute).Reconcile(), explain.NotDue, 0, v1alpha1.TransitionOverdue, "It becomes overdue then; hook will be notified."},
 		"somebody has it before it is due": {
-			open().Change(acknowledge(0)).Pass(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "ada has it (waiting), so nobody is reminded. It becomes overdue then",
+			open().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "ada has it (waiting), so nobody is reminded. It becomes overdue then",
 		},
 		"a repetition, then a step": {
 			overdue(), "Overdue", time.Hour, v1alpha1.TransitionRepeated,
 			"The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; hook will be notified. It escalates at 2026-12-01T13:30:00Z, in 90m; boss",
 		},
 		"a step, then a repetition": {
-			overdue().Wait(time.Hour).Pass(), "Overdue", 90 * time.Minute, v1alpha1.TransitionEscalated, "It escalates at 2026-12-01T13:30:00Z, in 30m; boss will be notified. The next repetition is at 2026-12-01T14:00:00Z",
+			overdue().AdvanceTime(time.Hour).Reconcile(), "Overdue", 90 * time.Minute, v1alpha1.TransitionEscalated, "It escalates at 2026-12-01T13:30:00Z, in 30m; boss will be notified. The next repetition is at 2026-12-01T14:00:00Z",
 		},
 		"somebody has it for two hours": {
-			overdue().Change(acknowledge(2 * time.Hour)).Pass(), "Acknowledged", 2 * time.Hour, v1alpha1.TransitionEscalated,
+			overdue().UpdateSpec(acknowledge(2 * time.Hour)).Reconcile(), "Acknowledged", 2 * time.Hour, v1alpha1.TransitionEscalated,
 			"ada has it until 2026-12-01T14:00:00Z, in 120m (waiting), so nobody is told again. It escalates at 2026-12-01T14:00:00Z",
 		},
 		"a step that has fired is taken out": {
-			overdue().Wait(100 * time.Minute).Pass().Change(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = nil }).Pass(), "Overdue", 2 * time.Hour,
+			overdue().AdvanceTime(100 * time.Minute).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = nil }).Reconcile(), "Overdue", 2 * time.Hour,
 			v1alpha1.TransitionRepeated, "The next repetition is at 2026-12-01T14:00:00Z",
 		},
-		"somebody has it": {overdue().Change(acknowledge(0)).Pass(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
+		"somebody has it": {overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := getFinding(t, explain.Of(&tc.stage.Dossier), "")
+			got := getFinding(t, explain.Build(&tc.stage.Snapshot), "")
 			if text := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(text, tc.says) {
 				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
 			}
@@ -526,7 +526,7 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 	item.Spec.Reminders, item.Spec.RepeatEvery = []v1alpha1.Reminder{{Before: "30m"}}, "1h"
 	open := func(from, to string) *stage.Stage {
 		boss := wrappers.MakeProvider("boss", "ops").With(wrappers.Quiet(from, to)).Obj()
-		return stage.New(noon.Add(-time.Hour), item.DeepCopy(), makeWebhookProvider().Obj(), boss).Pass()
+		return stage.New(noon.Add(-time.Hour), item.DeepCopy(), makeWebhookProvider().Obj(), boss).Reconcile()
 	}
 	const after = "; hook will be notified; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in "
 	for name, tc := range map[string]struct {
@@ -534,37 +534,37 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 		says  string
 	}{
 		"a reminder":     {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. It becomes overdue when it is due" + after + "7h."},
-		"a repetition":   {open("11:15", "18:00").Wait(time.Hour).Pass(), "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h" + after + "6h."},
-		"an escalation":  {open("13:30", "18:00").Wait(time.Hour).Pass(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
-		"over by then":   {open("11:15", "14:00").Wait(time.Hour).Pass(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
-		"they never end": {open("00:00", "24:00").Wait(time.Hour).Pass(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
+		"a repetition":   {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h" + after + "6h."},
+		"an escalation":  {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
+		"over by then":   {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
+		"they never end": {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := getFinding(t, explain.Of(&tc.stage.Dossier), ""); !strings.Contains(got.Next, tc.says) {
+			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), ""); !strings.Contains(got.Next, tc.says) {
 				t.Errorf("%q is not said: %s", tc.says, got.Next)
 			}
 		})
 	}
 }
 
-func getFinding(t *testing.T, x explain.Explanation, about string) explain.Answer {
+func getFinding(t *testing.T, x explain.Explanation, about string) explain.Finding {
 	t.Helper()
-	for _, a := range x.Answers {
+	for _, a := range x.Findings {
 		if a.Notification == about {
 			return a
 		}
 	}
-	t.Fatalf("there is no answer for %q: %+v", about, x.Answers)
-	return explain.Answer{}
+	t.Fatalf("there is no answer for %q: %+v", about, x.Findings)
+	return explain.Finding{}
 }
 
 func TestEachNotificationHasAFinding(t *testing.T) {
 	t.Parallel()
-	s := stage.New(noon, makeItem().Notify("mail").Escalate(0, "pager").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("mail", "ops").Suspend().Obj()).Pass()
-	s.Call(replicaA, "hook", httpcall.FromStatus(200), 0).Dispatch("mail")
+	s := stage.New(noon, makeItem().Notify("mail").Escalate(0, "pager").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("mail", "ops").Suspend().Obj()).Reconcile()
+	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Dispatch("mail")
 	var got []string
-	for _, a := range explain.Of(&s.Dossier).Answers {
+	for _, a := range explain.Build(&s.Snapshot).Findings {
 		got = append(got, a.Notification+" "+string(a.State))
 	}
 	if want := " Overdue, hook/overdue-1 Sent, mail/overdue-1 ProviderSuspended, pager/escalated-1-1 ProviderNotFound"; strings.Join(got, ", ") != want {
@@ -574,12 +574,12 @@ func TestEachNotificationHasAFinding(t *testing.T) {
 
 func TestExpiredIdleClaimIsNotReportedAsClaimLeft(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(makeWebhookProvider().Retry(time.Hour, 2*time.Minute, 2*time.Minute).Obj()).Call(replicaA, "hook", unavailableResult(0), 0).Wait(2 * time.Minute)
-	if got := getFinding(t, explain.Of(&s.Dossier), firstNotification); got.State != explain.Expected {
+	s := newOverdueStage(makeWebhookProvider().Retry(time.Hour, 2*time.Minute, 2*time.Minute).Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0).AdvanceTime(2 * time.Minute)
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != explain.Expected {
 		t.Errorf("the answer is %+v", got)
 	}
-	s.Leases = []coordinationv1.Lease{*wrappers.MakeLease(s.To("hook").Name, "ops").Owner("x", s.To("hook").UID).Holder(replicaB).Seconds(60).Renewed(s.Now).Obj()}
-	if got := getFinding(t, explain.Of(&s.Dossier), firstNotification); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has the claim since attempt 1") {
+	s.Leases = []coordinationv1.Lease{*wrappers.MakeLease(s.LastOutboxFor("hook").Name, "ops").Owner("x", s.LastOutboxFor("hook").UID).Holder(replicaB).Seconds(60).Renewed(s.Now).Obj()}
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has the claim since attempt 1") {
 		t.Errorf("the answer is %+v", got)
 	}
 }
@@ -589,7 +589,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 	long := makeWebhookProvider().Keyed(time.Hour).Retry(time.Minute, time.Second, time.Second).Obj()
 	repeated := newOverdueStage(long)
 	for range 4 {
-		repeated.Call(replicaA, "hook", httpcall.FromStatus(500), 0).Wait(61 * time.Second)
+		repeated.RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).AdvanceTime(61 * time.Second)
 	}
 	repeated.Dispatch("hook")
 	for name, tc := range map[string]struct {
@@ -599,40 +599,40 @@ func TestAdviceMatchesFailure(t *testing.T) {
 		with string
 	}{
 		"the text is too long": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(413), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
 			do:    "Shorten title or description", with: "snooze renew --for 1m",
 		},
 		"this text alone is refused": {
 			stage: func() *stage.Stage {
-				s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0)
-				addOtherOutbox(s, "other", func(o *stage.Stage) { o.Call(replicaA, "hook", httpcall.FromStatus(200), 0) })
+				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0)
+				addOtherOutbox(s, "other", func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0) })
 				return s
 			}(),
 			do: "hook accepts others", with: "snooze renew --for 1m",
 		},
 		"nothing is known to be accepted": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
 			do:    "Put the receiver right", with: "outbox replay --provider hook",
 		},
 		"a key conflict is stored for a receiver without keys": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(422), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "Put the receiver right", with: "outbox replay",
 		},
 		"the key is known with another text": {
-			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).Call(replicaA, "hook", httpcall.FromStatus(422), 0),
+			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "mark this as sent", with: "outbox resolve renew-overdue-1-",
 		},
 		"a receiver keeps a 500 under the key": {stage: repeated, do: "no replay helps", with: "--mark sent"},
 		"the receiver takes too long": {
-			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, time.Minute, time.Minute).Obj()).Call(replicaA, "hook", outcome.Unanswered(outcome.ReasonTimeout, "late"), 0),
+			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, time.Minute, time.Minute).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
 			do:    "Set spec.timeout of hook (it is 10s)", with: "provider test hook",
 		},
 		"the credential is wrong": {
-			stage: newOverdueStage(makeWebhookProvider().HeaderFrom("Authorization", "keys", "token").Obj()).Call(replicaA, "hook", httpcall.FromStatus(401), 0),
+			stage: newOverdueStage(makeWebhookProvider().HeaderFrom("Authorization", "keys", "token").Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
 			do:    "the key token of the Secret keys (header Authorization)", with: "provider test hook",
 		},
 		"the address is wrong": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(404), 0),
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(404), 0),
 			do:    "Correct the address: spec.webhook.url.", with: "provider test hook",
 		},
 		"the name is misspelt": {
@@ -642,7 +642,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := getFinding(t, explain.Of(&tc.stage.Dossier), firstNotification); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.with) {
+			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.with) {
 				t.Errorf("the answer is %+v", got)
 			}
 		})
@@ -653,18 +653,18 @@ func TestNotifiedSummarizesDeliveryState(t *testing.T) {
 	t.Parallel()
 	for want, s := range map[diagnosis.Notice]*stage.Stage{
 		"":                           stage.New(noon, makeItem().Obj()),
-		diagnosis.NoticeNotDue:       stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass(),
-		diagnosis.NoticeNobody:       stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Pass(),
+		diagnosis.NoticeNotDue:       stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile(),
+		diagnosis.NoticeNobody:       stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Reconcile(),
 		diagnosis.NoticePending:      newOverdueStage(makeWebhookProvider().Obj()),
-		diagnosis.NoticeRetrying:     newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(503), 0),
+		diagnosis.NoticeRetrying:     newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(503), 0),
 		diagnosis.NoticeWaiting:      newOverdueStage(),
 		diagnosis.NoticeQuiet:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
 		diagnosis.NoticeSuspended:    newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook"),
-		diagnosis.NoticeHeld:         newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(replicaA, "hook", httpcall.FromStatus(500), 0).Pass(),
-		diagnosis.NoticeDeadLettered: newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(400), 0),
-		diagnosis.NoticeSent:         newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass(),
-		diagnosis.NoticeSuperseded: newOverdueStage(makeWebhookProvider().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
-			Dispatch("hook").Pass(),
+		diagnosis.NoticeHeld:         newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).Reconcile(),
+		diagnosis.NoticeDeadLettered: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
+		diagnosis.NoticeSent:         newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(),
+		diagnosis.NoticeSuperseded: newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
+			Dispatch("hook").Reconcile(),
 	} {
 		if got := diagnosis.Notified(s.Item, s.Outbox); got != want {
 			t.Errorf("it says %q, want %q", got, want)

@@ -16,10 +16,10 @@ import (
 )
 
 // explainIntent returns the finding for one of the item's intents.
-func (e explainer) explainIntent(in *v1alpha1.Intent) Answer {
+func (e explainer) explainIntent(in *v1alpha1.Intent) Finding {
 	if intent.IsDeferredByAcknowledgement(&e.Item.Status, in) && intent.IsAcknowledged(e.Item) {
-		return Answer{
-			Notification: snapshot.Label(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
+		return Finding{
+			Notification: snapshot.NotificationLabel(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
 			Why:  "The item was acknowledged before its source withdrew and restored it. Its incidents stay resolved for now.",
 			Next: "The notification is sent when the acknowledgement ends.", Do: "Nothing.",
 		}
@@ -29,26 +29,26 @@ func (e explainer) explainIntent(in *v1alpha1.Intent) Answer {
 		return e.explainOutbox(ob)
 	}
 	finding := e.explainMissingOutbox(in, ob)
-	finding.Notification = snapshot.Label(in.IdempotencyKey)
+	finding.Notification = snapshot.NotificationLabel(in.IdempotencyKey)
 	return finding
 }
 
 // explainMissingOutbox returns the finding for an intent without an outbox. conflicting is the unrelated object that
 // has the outbox's name, if any.
-func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alpha1.NotificationOutbox) Answer {
-	why := e.WhyUnread(v1alpha1.KindNotificationOutbox)
+func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alpha1.NotificationOutbox) Finding {
+	why := e.UnreadCause(v1alpha1.KindNotificationOutbox)
 	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
 	switch {
 	case !lifecycle.IsPending(in.Phase):
 		return e.explainFinishedIntent(in, why)
 	case why != "":
-		return Answer{
+		return Finding{
 			State: Unknown,
 			Why:   "The item says " + string(in.Phase) + ". More stands in the outbox, which could not be read: " + why + ".",
 			Next:  "That depends on the outbox.", Do: "Ask for the permission, or ask somebody who has it.",
 		}
 	case conflicting != nil:
-		return Answer{
+		return Finding{
 			State: State(v1alpha1.ReasonOutboxNameTaken),
 			Why: "Another object has the name of the outbox: " + conflicting.Name +
 				". It was not made for this notification, and is never sent.",
@@ -56,7 +56,7 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 			Do:   "Make sure that nobody needs that object, and delete it.", Command: e.kubectlCommand("delete " + outboxesResource + " " + conflicting.Name),
 		}
 	case len(e.listPendingPredecessors(in)) > 0:
-		return Answer{
+		return Finding{
 			State: State(v1alpha1.NotificationPending),
 			Why:   "It is about " + strings.Join(e.listPendingPredecessors(in), ", ") + ", and must not come first.",
 			Next:  "It is sent when that has ended, unless " + in.ProviderName + " never heard of it.", Do: "Nothing.",
@@ -66,13 +66,13 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	case e.isProviderMissing(in.ProviderName):
 		return e.explainMissingProvider(in.ProviderName)
 	case e.findExpressionError(in.ProviderName) != "":
-		return Answer{
+		return Finding{
 			State: State(v1alpha1.ReasonExpressionInvalid), Why: formatSentence(e.findExpressionError(in.ProviderName)),
 			Next: "The notification is made and sent as soon as that is put right.",
 			Do:   "Correct the expression in the provider's spec.", Command: e.describeProviderCommand(in.ProviderName),
 		}
 	case ready != nil && ready.Reason == v1alpha1.ReasonOutboxRefused:
-		return Answer{
+		return Finding{
 			State: State(ready.Reason), Why: "The API server refuses the outbox: " + ready.Message + ".",
 			Next:    "The operator tries again every minute.",
 			Do:      "Put right what the API server names, such as a quota.",
@@ -98,7 +98,7 @@ func (e explainer) listPendingPredecessors(in *v1alpha1.Intent) []string {
 	var names []string
 	for _, earlier := range intent.ReferencedBy(e.Item.Status.Notifications, in) {
 		if lifecycle.IsPending(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
-			names = append(names, snapshot.Label(earlier.IdempotencyKey))
+			names = append(names, snapshot.NotificationLabel(earlier.IdempotencyKey))
 		}
 	}
 	return names
@@ -118,8 +118,8 @@ func (e explainer) findExpressionError(provider string) string {
 }
 
 // explainSuppressed returns the finding for an intent that gets no outbox in the item's current state.
-func (e explainer) explainSuppressed(in *v1alpha1.Intent) Answer {
-	finding := Answer{
+func (e explainer) explainSuppressed(in *v1alpha1.Intent) Finding {
+	finding := Finding{
 		State: State(v1alpha1.NotificationSuperseded), Why: "The item ended before the notification had an outbox.",
 		Next: "The operator records that it is not sent.", Do: "Nothing.",
 	}
@@ -134,12 +134,12 @@ func (e explainer) explainSuppressed(in *v1alpha1.Intent) Answer {
 
 // explainFinishedIntent returns the finding for a finished notification whose outbox was garbage-collected or could not
 // be read. why is the cause of the read failure, if any.
-func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Answer {
+func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Finding {
 	how := string(in.Phase)
 	if in.Reason != "" {
 		how += " (" + in.Reason + ")"
 	}
-	finding := Answer{
+	finding := Finding{
 		State: State(in.Phase), Why: "The notification ended as " + how + ", and there is no outbox for it.",
 		Next: "Nothing.", Do: "Look at what is still known.", Command: e.timelineCommand(),
 	}
@@ -149,11 +149,11 @@ func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Answer
 	return finding
 }
 
-func (e explainer) explainMissingProvider(name string) Answer {
+func (e explainer) explainMissingProvider(name string) Finding {
 	if e.isCrossNamespace(name) {
 		return e.explainNotShared(name)
 	}
-	finding := Answer{
+	finding := Finding{
 		State: State(v1alpha1.ReasonProviderNotFound),
 		Why:   "There is no NotificationProvider " + name + " in the namespace " + e.Item.Namespace + ".",
 		Next:  "The notification is sent as soon as it exists. The wait does not count towards its deadline.",
@@ -163,7 +163,7 @@ func (e explainer) explainMissingProvider(name string) Answer {
 	for i := range e.Providers {
 		names = append(names, e.Providers[i].Name)
 	}
-	if similar := snapshot.Similar(name, names); similar != "" {
+	if similar := snapshot.FindSimilar(name, names); similar != "" {
 		finding.Why += " There is one called " + similar + "."
 		finding.Do, finding.Command = "If you meant that one, correct the name in spec.notify or spec.escalations of the item.", e.kubectlCommand("edit "+workItemsResource+" "+e.Item.Name)
 	}

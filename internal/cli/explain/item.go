@@ -18,10 +18,10 @@ import (
 )
 
 // explainItem returns the finding for the item itself.
-func (e explainer) explainItem() Answer {
+func (e explainer) explainItem() Finding {
 	item := e.Item
 	if item.DeletionTimestamp != nil {
-		return Answer{
+		return Finding{
 			State:   Deleting,
 			Why:     "The item is being deleted, and a finalizer holds it: " + strings.Join(item.Finalizers, ", ") + ".",
 			Next:    "Nobody is notified any more.",
@@ -30,7 +30,7 @@ func (e explainer) explainItem() Answer {
 		}
 	}
 	decision := lifecycle.Evaluate(item, nil, e.Now)
-	if decision.Changed || item.Status.ObservedGeneration != item.Generation {
+	if decision.HasChanged || item.Status.ObservedGeneration != item.Generation {
 		return e.explainUnreconciled()
 	}
 	switch item.Status.Phase {
@@ -41,14 +41,14 @@ func (e explainer) explainItem() Answer {
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
 	}
 	if intent.IsWithdrawnBySource(item) {
-		return Answer{
+		return Finding{
 			State: State(item.Status.Phase),
 			Why:   "The item's source withdrew it: " + item.Annotations[v1alpha1.AnnotationObject] + " was deleted, is no longer selected or has no date.",
 			Next:  "It reopens if the date returns. Otherwise it is deleted within 24 hours.",
 			Do:    "If that is wrong, check the object and the source.", Command: e.kubectlCommand("get workitemsources.workitem.dev"),
 		}
 	}
-	return Answer{
+	return Finding{
 		State: State(item.Status.Phase),
 		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so nobody is told any more that it is late.",
 		Next:  "Nothing.", Do: "If that is wrong, open it again, snoozed for a day.", Command: e.reopenCommand(),
@@ -57,7 +57,7 @@ func (e explainer) explainItem() Answer {
 
 // explainUnreconciled returns the finding for an item that is waiting to be reconciled. It already reports misspelled
 // provider names.
-func (e explainer) explainUnreconciled() Answer {
+func (e explainer) explainUnreconciled() Finding {
 	finding := e.explainAwaitingOperator("The item has waited for the operator", e.unreconciledSince())
 	if !lifecycle.IsActive(e.Item) {
 		return finding
@@ -72,24 +72,24 @@ func (e explainer) explainUnreconciled() Answer {
 // unreconciledSince returns when the item began to need reconciliation: at the last spec change, or at the first
 // time-based transition after it.
 func (e explainer) unreconciledSince() time.Time {
-	written := snapshot.SpecWritten(e.Item)
+	written := snapshot.LastSpecWriteTime(e.Item)
 	then := lifecycle.Evaluate(e.Item, nil, written)
-	if e.Item.Status.ObservedGeneration == e.Item.Generation && !then.Changed && !then.NextCheck.IsZero() {
+	if e.Item.Status.ObservedGeneration == e.Item.Generation && !then.HasChanged && !then.NextCheck.IsZero() {
 		return then.NextCheck
 	}
 	return written
 }
 
 // explainOpen returns the finding for an item that is not yet due.
-func (e explainer) explainOpen(isAcknowledged bool) Answer {
+func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	due := e.Item.Spec.DueAt()
 	if due == nil {
-		finding := Answer{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
+		finding := Finding{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
 		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
 		finding.Do, finding.Command = "Give it a due time.", e.snoozeCommand()
 		return finding
 	}
-	finding := Answer{
+	finding := Finding{
 		State: NotDue,
 		Why:   "The item is due at " + e.formatTime(due.Time) + ".",
 		Next:  "It becomes overdue then; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." + describeEscalations(e.Item.Spec.Escalations),
@@ -141,7 +141,7 @@ func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 		}
 		after := "At once"
 		if step.After.Duration > 0 {
-			after = "After " + snapshot.Length(step.After.Duration)
+			after = "After " + snapshot.FormatPeriod(step.After.Duration)
 		}
 		text.WriteString(" " + after + ": " + strings.Join(names, ", ") + ".")
 	}
@@ -150,7 +150,7 @@ func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 
 // addMissingProviderHints adds the missing providers among notify and steps to a finding, so that the user can fix the
 // names before the notifications are due.
-func (e explainer) addMissingProviderHints(finding Answer, notify []v1alpha1.NotifyTarget, steps []v1alpha1.EscalationStep) Answer {
+func (e explainer) addMissingProviderHints(finding Finding, notify []v1alpha1.NotifyTarget, steps []v1alpha1.EscalationStep) Finding {
 	all := slices.Clone(notify)
 	for _, step := range steps {
 		all = append(all, step.Notify...)
@@ -178,13 +178,13 @@ func (e explainer) listMissingProviders(targets []v1alpha1.NotifyTarget) []strin
 }
 
 // explainOverdue returns the finding for an overdue item. Its notifications have their own findings.
-func (e explainer) explainOverdue(d lifecycle.Decision) Answer {
+func (e explainer) explainOverdue(d lifecycle.Decision) Finding {
 	st := &e.Item.Status
 	missed := "it was due at "
 	if st.OverdueTime.Equal(e.Item.Spec.SnoozedUntil) {
 		missed = "its snooze ended at "
 	}
-	finding := Answer{
+	finding := Finding{
 		State: State(v1alpha1.PhaseOverdue),
 		Why:   "The item is overdue for the " + formatOrdinal(st.Occurrence) + " time: " + missed + e.formatTime(st.OverdueTime.Time) + ".",
 		Next:  "No further step of its escalations follows.", Do: "Complete it, or snooze it.", Command: e.completeCommand(),
@@ -288,7 +288,7 @@ func (e explainer) describeQuietHoursDelay(name string, at time.Time) string {
 	if p == nil {
 		return ""
 	}
-	hours, _ := quiethours.Read(p.Spec.Quiet) // The provider's status reports invalid quiet hours.
+	hours, _ := quiethours.Parse(p.Spec.Quiet) // The provider's status reports invalid quiet hours.
 	switch until, isQuiet := hours.At(at); {
 	case !isQuiet:
 		return ""

@@ -27,18 +27,18 @@ func TestListAndConditionAgree(t *testing.T) {
 		item := makeItem().Obj()
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "2h"}}
 		provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
-		return stage.New(noon.Add(-time.Hour), item, provider.Obj()).Pass().Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass()
+		return stage.New(noon.Add(-time.Hour), item, provider.Obj()).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	}
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
 		want  diagnosis.Notice
 	}{
 		"reminded":                    {reminded(), diagnosis.NoticeNotDue},
-		"reminded, and then done":     {reminded().Change(done).Pass().Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass(), diagnosis.NoticeNobody},
-		"done before it was due":      {stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Pass().Change(done).Pass(), diagnosis.NoticeNobody},
-		"done late":                   {newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0).Pass().Change(done).Pass(), diagnosis.NoticeSent},
-		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), makeWebhookProvider().Obj()).Pass(), diagnosis.NoticeNotDue},
-		"names nobody any more":       {newOverdueStage(makeWebhookProvider().Suspend().Obj()).Change(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Pass(), diagnosis.NoticeNobody},
+		"reminded, and then done":     {reminded().UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(), diagnosis.NoticeNobody},
+		"done before it was due":      {stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().UpdateSpec(done).Reconcile(), diagnosis.NoticeNobody},
+		"done late":                   {newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().UpdateSpec(done).Reconcile(), diagnosis.NoticeSent},
+		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), makeWebhookProvider().Obj()).Reconcile(), diagnosis.NoticeNotDue},
+		"names nobody any more":       {newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Reconcile(), diagnosis.NoticeNobody},
 	} {
 		want := cmp.Or(status[tc.want], metav1.ConditionFalse)
 		got := diagnosis.Notified(tc.stage.Item, tc.stage.Outbox)

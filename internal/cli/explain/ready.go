@@ -22,9 +22,9 @@ import (
 
 // explainReady returns the finding for a notification that is due for an attempt: either the attempt is in flight, or
 // something prevents the replicas from starting it.
-func (e explainer) explainReady(f outbox.Facts) Answer {
+func (e explainer) explainReady(f outbox.Facts) Finding {
 	if reason, message := readDeliveredCondition(f.Outbox); reason == v1alpha1.ReasonClaimRefused {
-		return Answer{
+		return Finding{
 			State: State(reason), Why: formatSentence(message), Next: "The operator tries again every 30s.",
 			Do: "Put right what the API server names, such as a quota for Leases.", Command: e.kubectlCommand("get resourcequota"),
 		}
@@ -59,9 +59,9 @@ func isAttemptInFlight(ob *v1alpha1.NotificationOutbox) bool {
 	return !apiutil.IsFinished(&ob.Status) && (last == nil || last.Outcome == "")
 }
 
-func (e explainer) explainRateLimit(f outbox.Facts) Answer {
+func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 	p, limit := f.Provider, f.Provider.Spec.RateLimit
-	finding := Answer{
+	finding := Finding{
 		State: State(v1alpha1.ReasonWaitingForRateLimit),
 		Why:   fmt.Sprintf("%s is limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
 		Next:  "It is sent when the limit allows, in order of priority and age.",
@@ -78,10 +78,10 @@ func (e explainer) explainRateLimit(f outbox.Facts) Answer {
 
 // explainConcurrencyLimit returns the finding for a provider whose request slots are full or whose circuit breaker is
 // open. It returns false if neither applies.
-func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Answer, bool) {
+func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Finding, bool) {
 	admission := providerhealth.State{Pause: p.Status.Pause}.Admission(p, e.Now)
 	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency {
-		return Answer{
+		return Finding{
 			State: SlotsFull,
 			Why:   replica + " has " + strconv.Itoa(n) + " calls to " + p.Name + " under way, and makes no more at once (maxInFlight).",
 			Next:  "It is sent as soon as one of them has ended, or by another replica.",
@@ -89,10 +89,10 @@ func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (An
 		}, true
 	}
 	replica, until, failures := e.findFailingReplica(p)
-	if failures < providerhealth.TripAfter {
-		return Answer{}, false
+	if failures < providerhealth.BreakerThreshold {
+		return Finding{}, false
 	}
-	return Answer{
+	return Finding{
 		State: BreakerOpen,
 		Why: "The last " + strconv.Itoa(failures) + " calls of " + replica + " to " + p.Name +
 			" failed, so it makes one at a time to see whether " + p.Name + " is well again.",
@@ -109,12 +109,12 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 			since = t
 		}
 	}
-	advanceTo(snapshot.SpecWritten(e.Item))
+	advanceTo(snapshot.LastSpecWriteTime(e.Item))
 	if next := f.Outbox.Status.NextAttemptTime; next != nil {
 		advanceTo(next.Time)
 	}
 	if p := f.Provider; p != nil {
-		advanceTo(snapshot.SpecWritten(p))
+		advanceTo(snapshot.LastSpecWriteTime(p))
 		if pause := p.Status.Pause; pause != nil && pause.Until != nil {
 			advanceTo(pause.Until.Time)
 		}
@@ -136,11 +136,11 @@ func lastRenewTime(lease *coordinationv1.Lease) time.Time {
 }
 
 // explainInFlight returns the finding for an attempt that is in flight, or whose replica stopped during the request.
-func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) Answer {
-	replica, name, d := snapshot.Replica(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.evaluateClaim(lease, f.Outbox)
+func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) Finding {
+	replica, name, d := snapshot.ShortReplicaName(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.evaluateClaim(lease, f.Outbox)
 	if d.Action == claim.Wait {
 		end := e.Now.Add(d.After)
-		return Answer{
+		return Finding{
 			State: Claimed, Why: replica + " has the claim, renewed at " + e.formatTime(lastRenewTime(lease)) + ", and is calling " + name + ".",
 			Next: "The outcome is recorded when the call ends. If " + replica +
 				" stops before, another replica takes the claim over, at " + e.formatTime(end) + " or later.",
@@ -151,7 +151,7 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 	if f.Provider != nil && f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold {
 		again = "leaves the rest to a person, as the provider's onAmbiguous says"
 	}
-	return Answer{
+	return Finding{
 		State: ClaimLeft,
 		Why: replica + " has the claim and has not renewed it since " + e.formatTime(lastRenewTime(lease)) +
 			": it has probably stopped in the middle of a call.",
@@ -162,9 +162,9 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 }
 
 // explainIdleClaim returns the finding for a claim that a replica holds between two attempts.
-func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Answer {
-	replica := snapshot.Replica(claim.Holder(lease))
-	return Answer{
+func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Finding {
+	replica := snapshot.ShortReplicaName(claim.Holder(lease))
+	return Finding{
 		State: Claimed, Why: replica + " has the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
 		Next: "It makes the next attempt itself, or another replica does at " + e.formatTime(end) + " or later.",
 		Do:   "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
@@ -198,7 +198,7 @@ func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica
 			replica, inFlight = holder, n
 		}
 	}
-	return snapshot.Replica(replica), inFlight
+	return snapshot.ShortReplicaName(replica), inFlight
 }
 
 // findFailingReplica returns the replica with the most consecutive failed requests to a provider, the time at which its
@@ -208,28 +208,28 @@ func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica
 	for _, ob := range e.listProviderOutboxes(p) {
 		all = append(all, ob.Status.History...)
 	}
-	since := snapshot.SpecWritten(p) // A spec change closes the circuit breaker.
+	since := snapshot.LastSpecWriteTime(p) // A spec change closes the circuit breaker.
 	all = slices.DeleteFunc(all, func(a v1alpha1.Attempt) bool { return a.FinishTime == nil || a.FinishTime.Time.Before(since) })
 	slices.SortStableFunc(all, func(a, b v1alpha1.Attempt) int { return a.FinishTime.Compare(b.FinishTime.Time) })
 	consecutive, last := map[string]int{}, map[string]time.Time{}
 	for _, a := range all {
 		switch outcome.HealthOf(outcome.Result{Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}) {
-		case outcome.Unjudged:
-		case outcome.Well:
+		case outcome.Inconclusive:
+		case outcome.Reachable:
 			consecutive[a.Holder] = 0
-		case outcome.Unwell:
+		case outcome.Unreachable:
 			consecutive[a.Holder]++
 			last[a.Holder] = a.FinishTime.Time
 		}
 	}
 	_, responseTimeout := p.Spec.AnswerTimeout()
 	for holder, n := range consecutive {
-		if e.Now.Sub(last[holder]) > providerhealth.Break(p.Spec.Retry)+responseTimeout+reconcileGracePeriod {
+		if e.Now.Sub(last[holder]) > providerhealth.BreakDuration(p.Spec.Retry)+responseTimeout+reconcileGracePeriod {
 			continue // The replica has not retried in time, so assume that it is gone.
 		}
 		if n > failures || (n == failures && holder < replica) {
 			replica, failures = holder, n
 		}
 	}
-	return snapshot.Replica(replica), last[replica].Add(providerhealth.Break(p.Spec.Retry)), failures
+	return snapshot.ShortReplicaName(replica), last[replica].Add(providerhealth.BreakDuration(p.Spec.Retry)), failures
 }

@@ -23,7 +23,7 @@ func (e explainer) isCrossNamespace(name string) bool {
 // isProviderMissing reports whether a provider is known not to exist, or not to be shared with the item's namespace.
 func (e explainer) isProviderMissing(name string) bool {
 	if !e.isCrossNamespace(name) {
-		return e.Provider(name) == nil && e.WhyUnread(v1alpha1.KindNotificationProvider) == ""
+		return e.Provider(name) == nil && e.UnreadCause(v1alpha1.KindNotificationProvider) == ""
 	}
 	return slices.ContainsFunc(e.Item.Status.Conditions, func(c metav1.Condition) bool {
 		names := strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
@@ -33,9 +33,9 @@ func (e explainer) isProviderMissing(name string) bool {
 
 // explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The
 // finding is the same whether or not the provider exists.
-func (e explainer) explainNotShared(name string) Answer {
+func (e explainer) explainNotShared(name string) Finding {
 	owner := apiutil.ProviderKey(e.Item.Namespace, name).Namespace
-	return Answer{
+	return Finding{
 		State:   State(v1alpha1.ReasonProviderNotFound),
 		Why:     "No NotificationProvider " + name + " is shared with the namespace " + e.Item.Namespace + ".",
 		Next:    "The notification is sent as soon as one is. The wait does not count towards its deadline.",
@@ -46,7 +46,7 @@ func (e explainer) explainNotShared(name string) Answer {
 
 // explainCrossNamespace returns the finding for a notification whose provider is in another namespace. It relies on the
 // outbox status.
-func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Answer {
+func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Finding {
 	name := ob.Spec.ProviderName
 	finding := e.explainFromStatus(ob, ", which another namespace shares")
 	if finding.State == State(v1alpha1.ReasonProviderNotFound) {

@@ -27,11 +27,11 @@ func TestSharedProviderIsExplained(t *testing.T) {
 		want  explain.State
 		says  string
 	}{
-		"not shared":  {stage.New(noon, item.Obj()).Pass(), explain.State(v1alpha1.ReasonProviderNotFound), "No NotificationProvider platform/pager is shared with the namespace ops."},
-		"sent":        {stage.New(noon, item.Obj(), shared).Pass().Call(replicaA, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted it at attempt 1"},
-		"unavailable": {stage.New(noon, item.Obj(), shared).Pass().Call(replicaA, name, httpcall.FromStatus(503), 0).Wait(time.Millisecond), explain.State("Unavailable"), "ask the people of the namespace platform"},
+		"not shared":  {stage.New(noon, item.Obj()).Reconcile(), explain.State(v1alpha1.ReasonProviderNotFound), "No NotificationProvider platform/pager is shared with the namespace ops."},
+		"sent":        {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted it at attempt 1"},
+		"unavailable": {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(503), 0).AdvanceTime(time.Millisecond), explain.State("Unavailable"), "ask the people of the namespace platform"},
 	} {
-		a := getFinding(t, explain.Of(&tc.stage.Dossier), about)
+		a := getFinding(t, explain.Build(&tc.stage.Snapshot), about)
 		if text := a.Why + a.Next + a.Do; a.State != tc.want || !strings.Contains(text, tc.says) {
 			t.Errorf("%s: %+v, want %s and %q", what, a, tc.want, tc.says)
 		}
@@ -52,11 +52,11 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		}
 		obj := item.Obj()
 		obj.Spec.RepeatEvery = "1h"
-		s := stage.New(noon.Add(-time.Hour), obj, pager).Pass().Wait(time.Hour).Pass()
+		s := stage.New(noon.Add(-time.Hour), obj, pager).Reconcile().AdvanceTime(time.Hour).Reconcile()
 		s.Providers = []v1alpha1.NotificationProvider{*makeWebhookProvider().Obj()} // The pager is in another namespace.
 		return s
 	}
-	acknowledged := overdue().Change(func(item *v1alpha1.WorkItem) {
+	acknowledged := overdue().UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Status.Notifications = append(item.Status.Notifications, v1alpha1.Intent{
 			OutboxName: "renew-acknowledged-1-1", Transition: v1alpha1.TransitionAcknowledged, Occurrence: 1, ProviderName: "platform/pager",
 			IdempotencyKey: "work-item:u:status:Acknowledged-1:1:platform/pager", Phase: v1alpha1.NotificationSent, Acknowledges: item.Status.Notifications[0].OutboxName,
@@ -79,7 +79,7 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 			time.Hour,
 		},
 	} {
-		got := getFinding(t, explain.Of(&tc.stage.Dossier), "")
+		got := getFinding(t, explain.Build(&tc.stage.Snapshot), "")
 		if got.Next != tc.next {
 			t.Errorf("%s: %q, want %q", name, got.Next, tc.next)
 		}

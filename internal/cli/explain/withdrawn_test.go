@@ -21,21 +21,21 @@ import (
 
 func TestWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(makeWebhookProvider().Obj()).Call(replicaA, "hook", httpcall.FromStatus(200), 0)
+	s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
 	until := s.Now.Add(time.Hour)
-	s.Change(func(item *v1alpha1.WorkItem) {
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: &metav1.Time{Time: until}}
 		item.Spec.State, item.Annotations = v1alpha1.StateCancelled, map[string]string{v1alpha1.AnnotationWithdrawnDate: "2026-12-01"}
-	}).Pass()
-	if got := fmt.Sprint(explain.Of(&s.Dossier)); !strings.Contains(got, "reopens if the date returns") {
+	}).Reconcile()
+	if got := fmt.Sprint(explain.Build(&s.Snapshot)); !strings.Contains(got, "reopens if the date returns") {
 		t.Errorf("withdrawn: %s", got)
 	}
 
-	s.Change(func(item *v1alpha1.WorkItem) {
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateActive
 		item.Annotations = map[string]string{v1alpha1.AnnotationResumedOccurrences: intent.FormatResumedOccurrences(item, 1, 2)}
-	}).Pass().Dispatch("hook").Pass()
-	if got := fmt.Sprint(explain.Of(&s.Dossier)); !strings.Contains(got, "sent when the acknowledgement ends") {
+	}).Reconcile().Dispatch("hook").Reconcile()
+	if got := fmt.Sprint(explain.Build(&s.Snapshot)); !strings.Contains(got, "sent when the acknowledgement ends") {
 		t.Errorf("restored: %s", got)
 	}
 	if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticeSuperseded {

@@ -25,7 +25,7 @@ import (
 // recorded in the snapshot, and loading continues.
 type SnapshotLoader struct {
 	client   client.Client
-	Snapshot *snapshot.Dossier
+	Snapshot *snapshot.Snapshot
 	warn     func(consequence string, err error)
 }
 
@@ -41,7 +41,7 @@ func LoadNamedSnapshot(f *cmdutil.Factory, cmd *cobra.Command, args []string) (*
 
 // LoadSnapshot loads all objects related to item that the user may read.
 func LoadSnapshot(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) (*SnapshotLoader, error) {
-	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Dossier{Item: item, CapabilitiesOfType: provider.DefaultCapabilities}, warn: f.Warn}
+	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item, CapabilitiesOfType: provider.DefaultCapabilities}, warn: f.Warn}
 	if err := loader.load(ctx); err != nil {
 		return nil, err
 	}
@@ -142,9 +142,9 @@ func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotL
 
 // Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.
 func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
-	found := explain.Of(l.Snapshot)
-	if found.NeedsOthers() && l.loadOtherOutboxes(ctx) == nil {
-		found = explain.Of(l.Snapshot)
+	found := explain.Build(l.Snapshot)
+	if found.NeedsOtherOutboxes() && l.loadOtherOutboxes(ctx) == nil {
+		found = explain.Build(l.Snapshot)
 	}
 	return found
 }

@@ -14,12 +14,12 @@ import (
 
 // Write describes the last write of a field, according to metadata.managedFields.
 type Write struct {
-	// By is the field manager, which names a client rather than a user.
-	By string
-	// At is the manager's last write to the object. The field was written at or before that time.
-	At time.Time
-	// Besides lists the other fields that the manager owns. If it is empty, At is the time of this field's write.
-	Besides []string
+	// Manager is the field manager, which names a client rather than a user.
+	Manager string
+	// Time is the manager's last write to the object. The field was written at or before that time.
+	Time time.Time
+	// OtherFields lists the other fields that the manager owns. If it is empty, At is the time of this field's write.
+	OtherFields []string
 }
 
 // LastWrite returns the last write of the field at path, such as "spec", "dueTime". ok is false if no manager owns it.
@@ -29,18 +29,18 @@ func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 		if m.Time != nil {
 			at = m.Time.Time
 		}
-		if others, owned := findOwnedField(m.FieldsV1, path); owned && (!ok || at.After(write.At)) {
-			write, ok = Write{By: m.Manager, At: at, Besides: others}, true
+		if others, owned := findOwnedField(m.FieldsV1, path); owned && (!ok || at.After(write.Time)) {
+			write, ok = Write{Manager: m.Manager, Time: at, OtherFields: others}, true
 		}
 	}
 	return write, ok
 }
 
-// SpecWritten returns the time of the last known write to an object's spec, but no earlier than its creation.
-func SpecWritten(obj metav1.Object) time.Time {
+// LastSpecWriteTime returns the time of the last known write to an object's spec, but no earlier than its creation.
+func LastSpecWriteTime(obj metav1.Object) time.Time {
 	at := obj.GetCreationTimestamp().Time
-	if w, ok := LastWrite(obj, "spec"); ok && w.At.After(at) {
-		at = w.At
+	if w, ok := LastWrite(obj, "spec"); ok && w.Time.After(at) {
+		at = w.Time
 	}
 	return at
 }

@@ -3,9 +3,9 @@
 
 package snapshot
 
-// Similar returns the entry of names that is closest to a misspelled name, or "" if none is close. The first wins a
+// FindSimilar returns the entry of names that is closest to a misspelled name, or "" if none is close. The first wins a
 // tie.
-func Similar(name string, names []string) string {
+func FindSimilar(name string, names []string) string {
 	best, closest := "", len(name)/4+1
 	for _, other := range names {
 		if d := editDistance(name, other); d > 0 && (d < closest || (d == closest && best == "")) {

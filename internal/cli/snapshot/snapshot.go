@@ -25,8 +25,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Dossier is a point-in-time view of one item and its related objects.
-type Dossier struct {
+// Snapshot is a point-in-time view of one item and its related objects.
+type Snapshot struct {
 	// Item is the WorkItem that the snapshot describes.
 	Item *v1alpha1.WorkItem
 	// Outboxes are the outboxes that reference the item, plus any others whose name matches one of its intents.
@@ -61,8 +61,8 @@ const (
 	KindEvent = "Event"
 )
 
-// WhyUnread returns why objects of a kind could not be read, or "" if they were read.
-func (d *Dossier) WhyUnread(kind string) string {
+// UnreadCause returns why objects of a kind could not be read, or "" if they were read.
+func (d *Snapshot) UnreadCause(kind string) string {
 	for _, u := range d.Unread {
 		if u.Kind == kind {
 			return u.Cause
@@ -72,7 +72,7 @@ func (d *Dossier) WhyUnread(kind string) string {
 }
 
 // Outbox returns the outbox with this name, even if it belongs to another item, or nil if there is none.
-func (d *Dossier) Outbox(name string) *v1alpha1.NotificationOutbox {
+func (d *Snapshot) Outbox(name string) *v1alpha1.NotificationOutbox {
 	for i := range d.Outboxes {
 		if d.Outboxes[i].Name == name {
 			return &d.Outboxes[i]
@@ -83,7 +83,7 @@ func (d *Dossier) Outbox(name string) *v1alpha1.NotificationOutbox {
 
 // Provider returns the provider that the item references by this name. It returns nil if the provider does not exist,
 // is being deleted, could not be read or is in another namespace.
-func (d *Dossier) Provider(name string) *v1alpha1.NotificationProvider {
+func (d *Snapshot) Provider(name string) *v1alpha1.NotificationProvider {
 	for i := range d.Providers {
 		p := &d.Providers[i]
 		if apiutil.ProviderKey(p.Namespace, name) == (types.NamespacedName{Namespace: p.Namespace, Name: p.Name}) && p.DeletionTimestamp == nil {
@@ -94,9 +94,9 @@ func (d *Dossier) Provider(name string) *v1alpha1.NotificationProvider {
 }
 
 // Claim returns the Lease that claims an outbox, or nil if it does not exist or could not be read.
-func (d *Dossier) Claim(ob *v1alpha1.NotificationOutbox) *coordinationv1.Lease {
+func (d *Snapshot) Claim(ob *v1alpha1.NotificationOutbox) *coordinationv1.Lease {
 	for i := range d.Leases {
-		if d.Leases[i].Name == ob.Name && claim.Owns(&d.Leases[i], ob.UID) {
+		if d.Leases[i].Name == ob.Name && claim.IsForOutbox(&d.Leases[i], ob.UID) {
 			return &d.Leases[i]
 		}
 	}
@@ -106,27 +106,29 @@ func (d *Dossier) Claim(ob *v1alpha1.NotificationOutbox) *coordinationv1.Lease {
 // instanceSuffix matches the part of a holder identity that distinguishes processes on the same host.
 var instanceSuffix = regexp.MustCompile(`_([0-9a-f]{8})-[0-9a-f-]+`)
 
-// Replica shortens a holder identity for display, to the host name and the first eight digits of its unique suffix.
+// ShortReplicaName shortens a holder identity for display, to the host name and the first eight digits of its unique suffix.
 // Identities in other formats are returned unchanged.
-func Replica(identity string) string { return instanceSuffix.ReplaceAllString(identity, "_$1") }
+func ShortReplicaName(identity string) string {
+	return instanceSuffix.ReplaceAllString(identity, "_$1")
+}
 
-// Label converts an idempotency key to a display name that is unique within the item. It consists of the provider and
+// NotificationLabel converts an idempotency key to a display name that is unique within the item. It consists of the provider and
 // the transition, such as ops-webhook/overdue-1, pager/escalated-2-1 or pager/cleared-1-1. Reminders include their due
 // time: ops-webhook/reminder-30d-20270301T0900.
-func Label(key string) string {
+func NotificationLabel(key string) string {
 	parts := strings.SplitN(key, ":", 6)
 	if len(parts) < 6 {
 		return key // The operator never generates such a key.
 	}
 	if before, due, ok := intent.ParseReminder(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
-		return parts[5] + "/reminder-" + Length(before) + "-" + due.Format("20060102T1504")
+		return parts[5] + "/reminder-" + FormatPeriod(before) + "-" + due.Format("20060102T1504")
 	}
 	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]
 }
 
-// Recipient describes the recipient of an attempt for display, including the assignee's name if the recipient is
+// DescribeRecipient describes the recipient of an attempt for display, including the assignee's name if the recipient is
 // currently mapped to the assignee. It returns "" if the provider has only its default recipient.
-func (d *Dossier) Recipient(provider string, a *v1alpha1.Attempt) string {
+func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) string {
 	p := d.Provider(provider)
 	switch {
 	case a.Recipient != "" && p != nil && p.Spec.Recipients[d.Item.Spec.Assignee] == a.Recipient:
@@ -137,8 +139,8 @@ func (d *Dossier) Recipient(provider string, a *v1alpha1.Attempt) string {
 	return string(a.Recipient)
 }
 
-// Length formats a whole number of minutes compactly, such as 30d, 36h or 1h30m.
-func Length(d time.Duration) string {
+// FormatPeriod formats a whole number of minutes compactly, such as 30d, 36h or 1h30m.
+func FormatPeriod(d time.Duration) string {
 	const day = 24 * time.Hour
 	if d%day == 0 {
 		return strconv.Itoa(int(d/day)) + "d"
@@ -150,8 +152,8 @@ func Length(d time.Duration) string {
 	return text
 }
 
-// TimeOf returns when an Event first occurred.
-func TimeOf(ev *corev1.Event) metav1.Time {
+// EventTime returns when an Event first occurred.
+func EventTime(ev *corev1.Event) metav1.Time {
 	switch {
 	case !ev.EventTime.IsZero():
 		return metav1.Time{Time: ev.EventTime.Time}

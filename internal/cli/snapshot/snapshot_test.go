@@ -31,20 +31,20 @@ func TestLastWriteUsesTheFieldOwner(t *testing.T) {
 		{Manager: "empty"},
 	}
 	for field, want := range map[string]string{"title": "kubectl-create", "dueTime": "kubectl-workitem", "state": ""} {
-		if w, ok := snapshot.LastWrite(item, "spec", field); w.By != want || ok != (want != "") {
-			t.Errorf("spec.%s was written by %q, want %q", field, w.By, want)
+		if w, ok := snapshot.LastWrite(item, "spec", field); w.Manager != want || ok != (want != "") {
+			t.Errorf("spec.%s was written by %q, want %q", field, w.Manager, want)
 		}
 	}
-	if w, _ := snapshot.LastWrite(item, "spec", "title"); !slices.Equal(w.Besides, []string{"notify"}) {
-		t.Errorf("who wrote the title also owns %v", w.Besides)
+	if w, _ := snapshot.LastWrite(item, "spec", "title"); !slices.Equal(w.OtherFields, []string{"notify"}) {
+		t.Errorf("who wrote the title also owns %v", w.OtherFields)
 	}
-	if w, _ := snapshot.LastWrite(item, "spec", "dueTime"); len(w.Besides) > 0 {
-		t.Errorf("who wrote the due time also owns %v", w.Besides)
+	if w, _ := snapshot.LastWrite(item, "spec", "dueTime"); len(w.OtherFields) > 0 {
+		t.Errorf("who wrote the due time also owns %v", w.OtherFields)
 	}
-	if w, _ := snapshot.LastWrite(item, "status", "phase"); w.By != "workitem-operator" || !w.At.Equal(at(9).Time) {
+	if w, _ := snapshot.LastWrite(item, "status", "phase"); w.Manager != "workitem-operator" || !w.Time.Equal(at(9).Time) {
 		t.Errorf("status.phase was written by %+v", w)
 	}
-	if got := snapshot.SpecWritten(item); !got.Equal(at(5).Time) {
+	if got := snapshot.LastSpecWriteTime(item); !got.Equal(at(5).Time) {
 		t.Errorf("the spec was written at %s", got)
 	}
 }
@@ -59,7 +59,7 @@ func TestReplicaNameDistinguishesRestarts(t *testing.T) {
 		"manager_1b2c3d4e-0000-0000-0000-000000000000 on here": "manager_1b2c3d4e on here",
 		"john_smithsonian": "john_smithsonian",
 	} {
-		if got := snapshot.Replica(identity); got != want {
+		if got := snapshot.ShortReplicaName(identity); got != want {
 			t.Errorf("%q becomes %q, want %q", identity, got, want)
 		}
 	}
@@ -75,7 +75,7 @@ func TestLabelsAreDistinct(t *testing.T) {
 			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)), Occurrence: 1, Provider: "hook",
 		},
 	} {
-		if got := snapshot.Label(id.Key()); got != want {
+		if got := snapshot.NotificationLabel(id.Key()); got != want {
 			t.Errorf("it is called %q, want %q", got, want)
 		}
 	}
@@ -84,7 +84,7 @@ func TestLabelsAreDistinct(t *testing.T) {
 func TestPeriodsAreFormattedCompactly(t *testing.T) {
 	t.Parallel()
 	for want, d := range map[string]time.Duration{"30d": 720 * time.Hour, "36h": 36 * time.Hour, "1h30m": 90 * time.Minute, "10m": 10 * time.Minute, "10h": 10 * time.Hour} {
-		if got := snapshot.Length(d); got != want {
+		if got := snapshot.FormatPeriod(d); got != want {
 			t.Errorf("%s becomes %s, want %s", d, got, want)
 		}
 	}
@@ -94,7 +94,7 @@ func TestSimilarNameIsSuggested(t *testing.T) {
 	t.Parallel()
 	names := []string{"pager", "ops-webhook", "mail"}
 	for typed, want := range map[string]string{"ops-webhok": "ops-webhook", "opswebhook": "ops-webhook", "pagr": "pager", "chat": "", "mail": ""} {
-		if got := snapshot.Similar(typed, names); got != want {
+		if got := snapshot.FindSimilar(typed, names); got != want {
 			t.Errorf("%s: got %q, want %q", typed, got, want)
 		}
 	}

@@ -63,7 +63,7 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 
 // describeRecipient returns " to RECIPIENT" if the provider has more than one recipient.
 func (t *builder) describeRecipient(ob *v1alpha1.NotificationOutbox, a *v1alpha1.Attempt) string {
-	if recipient := t.Recipient(ob.Spec.ProviderName, a); recipient != "" {
+	if recipient := t.DescribeRecipient(ob.Spec.ProviderName, a); recipient != "" {
 		return " to " + recipient
 	}
 	return ""
@@ -104,7 +104,7 @@ func describeOutcome(a *v1alpha1.Attempt) string {
 // describeResponse returns the provider's response if it has more than the status. This includes accepted attempts,
 // because some receivers return 200 with an error in the body.
 func describeResponse(a *v1alpha1.Attempt) string {
-	status := outcome.StatusWords(int(a.HTTPStatus))
+	status := outcome.StatusMessage(int(a.HTTPStatus))
 	if a.Message == "" || a.Message == status {
 		return ""
 	}

@@ -20,7 +20,7 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	lease := t.Claim(ob)
 	source := Source{Kind: snapshot.KindLease, Name: ob.Name, Field: "spec.holderIdentity"}
 	if lease == nil {
-		if why := t.WhyUnread(snapshot.KindLease); why != "" {
+		if why := t.UnreadCause(snapshot.KindLease); why != "" {
 			t.addFact(Fact{
 				Time: ob.CreationTimestamp, Until: rangeEnd(ob.CreationTimestamp.Time, lastStatusWriteTime(ob)), What: Claimed, Notification: label,
 				Source: source, Detail: "by whom is not told: " + why,
@@ -54,7 +54,7 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 	add := func(next string, at time.Time) {
 		f := Fact{
 			Time: toFactTime(since), Until: rangeEnd(since, at), What: TakenOver, Notification: label, By: next,
-			Source: outboxSource(ob, "status.history"), Detail: "from " + holderOrUnknown(snapshot.Replica(holder)),
+			Source: outboxSource(ob, "status.history"), Detail: "from " + holderOrUnknown(snapshot.ShortReplicaName(holder)),
 		}
 		if next == current && !acquired.Before(since) && acquired.Before(at.Add(time.Second)) {
 			f.Time, f.Until = toFactTime(acquired), nil

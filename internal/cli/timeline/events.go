@@ -26,13 +26,13 @@ func (t *builder) addEvents() {
 		ev := &t.Events[i]
 		label := ""
 		if ob := t.Outbox(ev.InvolvedObject.Name); ob != nil && ob.UID == ev.InvolvedObject.UID {
-			label = snapshot.Label(ob.Spec.IdempotencyKey)
+			label = snapshot.NotificationLabel(ob.Spec.IdempotencyKey)
 		}
 		if t.hasFactForEvent(ev, label) {
 			continue
 		}
 		t.addFact(Fact{
-			Time: snapshot.TimeOf(ev), What: What(ev.Reason), Notification: label, Detail: truncateMessage(ev.Message),
+			Time: snapshot.EventTime(ev), What: FactType(ev.Reason), Notification: label, Detail: truncateMessage(ev.Message),
 			By:     strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-"),
 			Source: Source{Kind: snapshot.KindEvent, Name: ev.Name},
 		})
@@ -42,7 +42,7 @@ func (t *builder) addEvents() {
 // hasFactForEvent reports whether an Event duplicates an existing fact.
 func (t *builder) hasFactForEvent(ev *corev1.Event, label string) bool {
 	for _, f := range t.facts {
-		if f.What == What(ev.Reason) && f.Notification == label && isNear(f.Time, snapshot.TimeOf(ev)) {
+		if f.What == FactType(ev.Reason) && f.Notification == label && isNear(f.Time, snapshot.EventTime(ev)) {
 			return true
 		}
 	}

@@ -40,8 +40,8 @@ func (t *builder) addItemLifecycle() {
 	item := t.Item
 	created := Fact{Time: item.CreationTimestamp, What: Created, Source: t.itemSource("metadata.creationTimestamp")}
 	// The title's manager is known to be the creator only if it has not written since.
-	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.At.Equal(item.CreationTimestamp.Time) {
-		created.By = w.By
+	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.Time.Equal(item.CreationTimestamp.Time) {
+		created.By = w.Manager
 	}
 	t.addFact(created)
 	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.Spec.DueTime) {
@@ -88,7 +88,7 @@ func (t *builder) wasFinishedBefore(at time.Time) bool {
 	}
 	since := t.Item.Status.TransitionTime
 	committed := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
-	return at.After(snapshot.SpecWritten(t.Item)) || (committed && at.After(since.Time))
+	return at.After(snapshot.LastSpecWriteTime(t.Item)) || (committed && at.After(since.Time))
 }
 
 // addUserActions adds the snooze and the completion.
@@ -96,7 +96,7 @@ func (t *builder) addUserActions() {
 	spec := &t.Item.Spec
 	if w, ok := t.findSnoozeWrite(); ok {
 		t.addFact(Fact{
-			Time: toFactTime(w.At), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.By, Detail: "until " + formatTime(spec.SnoozedUntil.Time),
+			Time: toFactTime(w.Time), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.Manager, Detail: "until " + formatTime(spec.SnoozedUntil.Time),
 		})
 	}
 	if done := spec.Completion; done != nil && done.Time != nil {
@@ -115,10 +115,10 @@ func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 		return w, false
 	}
 	w, ok = snapshot.LastWrite(t.Item, "spec", "snoozedUntil")
-	if ok && t.wasReopenedBySnooze() && isNear(toFactTime(w.At), *t.Item.Status.TransitionTime) {
+	if ok && t.wasReopenedBySnooze() && isNear(toFactTime(w.Time), *t.Item.Status.TransitionTime) {
 		return w, true
 	}
-	return w, ok && !w.At.After(t.Item.Spec.SnoozedUntil.Time) && !slices.ContainsFunc(w.Besides, func(field string) bool {
+	return w, ok && !w.Time.After(t.Item.Spec.SnoozedUntil.Time) && !slices.ContainsFunc(w.OtherFields, func(field string) bool {
 		return field != "state" || t.Item.Spec.State != v1alpha1.StateActive
 	})
 }
@@ -133,10 +133,10 @@ func (t *builder) wasReopenedBySnooze() bool {
 // manager that also owns the title may have set both at creation.
 func (t *builder) describeSpecChange(field string) string {
 	w, ok := snapshot.LastWrite(t.Item, "spec", field)
-	if !ok || !w.At.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.Besides, "title") {
+	if !ok || !w.Time.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.OtherFields, "title") {
 		return ""
 	}
-	return "set with " + w.By + ", not later than " + formatTime(w.At)
+	return "set with " + w.Manager + ", not later than " + formatTime(w.Time)
 }
 
 // addPhase adds the current phase unless it is Overdue, which addTransitions covers, and any requested state that the
@@ -145,14 +145,14 @@ func (t *builder) addPhase() {
 	st := &t.Item.Status
 	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
 		t.addFact(Fact{
-			Time: toFactTime(snapshot.SpecWritten(t.Item)), What: What(t.Item.Spec.State), Source: t.itemSource("spec.state"),
+			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(t.Item.Spec.State), Source: t.itemSource("spec.state"),
 			Detail: "asked for, and not committed by the operator yet",
 		})
 	}
 	if st.TransitionTime == nil || st.Phase == v1alpha1.PhaseOverdue {
 		return
 	}
-	f := Fact{Time: *st.TransitionTime, What: What(st.Phase), Source: t.itemSource("status.phase")}
+	f := Fact{Time: *st.TransitionTime, What: FactType(st.Phase), Source: t.itemSource("status.phase")}
 	f.By = t.findStatusWriter("phase", string(st.Phase), f.Time)
 	switch {
 	case st.Phase != v1alpha1.PhaseOpen:
@@ -179,16 +179,16 @@ func (t *builder) findStatusWriter(field, reason string, at metav1.Time) string 
 	}
 	for i := range t.Events {
 		ev := &t.Events[i]
-		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !isNear(snapshot.TimeOf(ev), at) {
+		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !isNear(snapshot.EventTime(ev), at) {
 			continue
 		}
 		host := strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-")
-		if w.By == "" {
-			w.By = ev.ReportingController
+		if w.Manager == "" {
+			w.Manager = ev.ReportingController
 		}
-		return w.By + " on " + host
+		return w.Manager + " on " + host
 	}
-	return w.By
+	return w.Manager
 }
 
 // step identifies an Overdue transition (level 0) or an escalation.
@@ -235,10 +235,10 @@ func (t *builder) addTransitions() {
 
 func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact {
 	st := &t.Item.Status
-	f := Fact{Time: at, What: What(v1alpha1.TransitionOverdue), Source: source, Detail: "occurrence " + strconv.Itoa(int(s.occurrence))}
+	f := Fact{Time: at, What: FactType(v1alpha1.TransitionOverdue), Source: source, Detail: "occurrence " + strconv.Itoa(int(s.occurrence))}
 	field := "occurrenceTime"
 	if s.level > 0 {
-		f.What, field = What(v1alpha1.TransitionEscalated), "escalationLevel"
+		f.What, field = FactType(v1alpha1.TransitionEscalated), "escalationLevel"
 		f.Detail += ", step " + strconv.Itoa(int(s.level))
 	}
 	if s.occurrence != st.Occurrence || (s.level > 0 && s.level != st.EscalationLevel) {

@@ -31,15 +31,15 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 		at = *in.TransitionTime
 	}
 	f := Fact{
-		Time: at, What: Intent, Notification: snapshot.Label(in.IdempotencyKey), Source: t.itemSource("status.notifications"),
+		Time: at, What: Intent, Notification: snapshot.NotificationLabel(in.IdempotencyKey), Source: t.itemSource("status.notifications"),
 		Detail: "committed with the transition; key " + in.IdempotencyKey,
 	}
 	if intent.IsFollowUp(in.Transition) {
 		for _, earlier := range intent.ReferencedBy(t.Item.Status.Notifications, in) {
-			f.Detail += "; about " + snapshot.Label(earlier.IdempotencyKey)
+			f.Detail += "; about " + snapshot.NotificationLabel(earlier.IdempotencyKey)
 		}
 	}
-	ob, why := t.Outbox(in.OutboxName), t.WhyUnread(v1alpha1.KindNotificationOutbox)
+	ob, why := t.Outbox(in.OutboxName), t.UnreadCause(v1alpha1.KindNotificationOutbox)
 	switch {
 	case ob == nil && why == "" && lifecycle.IsPending(in.Phase):
 		f.Detail += "; it has no outbox yet"
@@ -58,20 +58,20 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 	}
 	reported, _ := snapshot.LastWrite(t.Item, "status")
 	t.addFact(Fact{
-		Time: at, Until: rangeEnd(at.Time, reported.At), What: What(in.Phase), Notification: f.Notification, Source: f.Source,
+		Time: at, Until: rangeEnd(at.Time, reported.Time), What: FactType(in.Phase), Notification: f.Notification, Source: f.Source,
 		Detail: joinDetails(in.Reason, how),
 	})
 }
 
 // addOutbox adds all facts about one outbox.
 func (t *builder) addOutbox(ob *v1alpha1.NotificationOutbox) {
-	label := snapshot.Label(ob.Spec.IdempotencyKey)
+	label := snapshot.NotificationLabel(ob.Spec.IdempotencyKey)
 	created := Fact{
 		Time: ob.CreationTimestamp, What: Outbox, Notification: label, Source: outboxSource(ob, "metadata.creationTimestamp"),
 		Detail: ob.Name + " holds key and body for every attempt",
 	}
 	if w, ok := snapshot.LastWrite(ob, "spec"); ok {
-		created.By = w.By
+		created.By = w.Manager
 	}
 	t.addFact(created)
 	t.addClaims(ob, label)
@@ -86,10 +86,10 @@ func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 	if requested := outbox.ReadDecision(ob); requested.Action != "" {
 		at, ok := snapshot.LastWrite(ob, "metadata", "annotations", v1alpha1.AnnotationDecision)
 		if !ok {
-			at.At = ob.CreationTimestamp.Time
+			at.Time = ob.CreationTimestamp.Time
 		}
 		t.addFact(Fact{
-			Time: toFactTime(at.At), What: What(requested.Action), Notification: label, By: requested.By,
+			Time: toFactTime(at.Time), What: FactType(requested.Action), Notification: label, By: requested.By,
 			Detail: joinDetails("asked for, and not carried out yet", requested.Reason), Source: outboxSource(ob, "metadata.annotations"),
 		})
 	}
@@ -98,7 +98,7 @@ func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 		if d.Time != nil {
 			at = *d.Time
 		}
-		t.addFact(Fact{Time: at, What: What(d.Action), Notification: label, By: d.By, Detail: d.Reason, Source: outboxSource(ob, "status.decision")})
+		t.addFact(Fact{Time: at, What: FactType(d.Action), Notification: label, By: d.By, Detail: d.Reason, Source: outboxSource(ob, "status.decision")})
 	}
 }
 
@@ -118,11 +118,11 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 		}
 		// LastTransitionTime dates the first reason since the outbox became pending, so report a range.
 		f.Time, f.Until = c.LastTransitionTime, rangeEnd(c.LastTransitionTime.Time, lastStatusWriteTime(ob))
-		f.What, f.Detail, f.Source.Field = What(c.Reason), c.Message, "status.conditions"
+		f.What, f.Detail, f.Source.Field = FactType(c.Reason), c.Message, "status.conditions"
 	case st.FinishedTime == nil:
 		return
 	default:
-		f.Time, f.What = *st.FinishedTime, What(st.Phase)
+		f.Time, f.What = *st.FinishedTime, FactType(st.Phase)
 		f.Detail = describeAttemptCount(st.Attempts)
 		if c.Reason != "" && c.Reason != v1alpha1.ReasonSent {
 			f.Detail += ", " + c.Reason + ": " + c.Message
@@ -144,7 +144,7 @@ func describeAttemptCount(attempts int32) string {
 // lastStatusWriteTime returns the last known write of an outbox's status, or its creation time.
 func lastStatusWriteTime(ob *v1alpha1.NotificationOutbox) time.Time {
 	if w, ok := snapshot.LastWrite(ob, "status"); ok {
-		return w.At
+		return w.Time
 	}
 	return ob.CreationTimestamp.Time
 }
@@ -176,7 +176,7 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 // explainGuarantee returns the reason for a delivery guarantee.
 func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, guarantee v1alpha1.Guarantee, at time.Time) string {
 	name := ob.Spec.ProviderName
-	switch why := t.WhyUnread(v1alpha1.KindNotificationProvider); {
+	switch why := t.UnreadCause(v1alpha1.KindNotificationProvider); {
 	case provider == nil && why != "":
 		return "as the outbox records it; the provider is not told: " + why
 	case provider == nil:

@@ -26,7 +26,7 @@ func (t *builder) addAcknowledgement() {
 		until = "until " + formatTime(ack.Until.Time)
 	}
 	t.addFact(Fact{
-		Time: *ack.Time, What: What(v1alpha1.ConditionAcknowledged), Source: t.itemSource("spec.acknowledgement"), By: ack.By,
+		Time: *ack.Time, What: FactType(v1alpha1.ConditionAcknowledged), Source: t.itemSource("spec.acknowledgement"), By: ack.By,
 		Detail: joinDetails(ack.Note, until),
 	})
 }
@@ -40,10 +40,10 @@ func (t *builder) addRemindersAndRepeats() {
 			return
 		}
 		seen[key] = true
-		f := Fact{Time: *at, What: What(in.Transition), Source: source}
+		f := Fact{Time: *at, What: FactType(in.Transition), Source: source}
 		switch before, due, reminder := intent.ParseReminder(&in); {
 		case reminder:
-			f.Detail = snapshot.Length(before) + " before the due time " + formatTime(due)
+			f.Detail = snapshot.FormatPeriod(before) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(intent.SequenceNumber(&in))
 		default:

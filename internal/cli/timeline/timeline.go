@@ -20,31 +20,31 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 )
 
-// What is the type of a fact: one of the constants below, a WorkItem or outbox phase, a manual decision, or an Event
+// FactType is the type of a fact: one of the constants below, a WorkItem or outbox phase, a manual decision, or an Event
 // reason.
-type What string
+type FactType string
 
 // Fact types that are not a phase, decision or Event reason.
 const (
-	Created   What = "Created"
-	Due       What = "Due"
-	Snoozed   What = "Snoozed"
-	Done      What = "Done"
-	Intent    What = "Intent"
-	Outbox    What = "Outbox"
-	Claimed   What = "Claimed"
-	TakenOver What = "TakenOver"
-	Attempt   What = "Attempt"
-	Guarantee What = "Guarantee"
+	Created   FactType = "Created"
+	Due       FactType = "Due"
+	Snoozed   FactType = "Snoozed"
+	Done      FactType = "Done"
+	Intent    FactType = "Intent"
+	Outbox    FactType = "Outbox"
+	Claimed   FactType = "Claimed"
+	TakenOver FactType = "TakenOver"
+	Attempt   FactType = "Attempt"
+	Guarantee FactType = "Guarantee"
 )
 
 // tieBreakOrder orders facts within the same second, since most timestamps have no finer resolution. Unlisted types,
 // such as delivery results, sort after attempts.
-var tieBreakOrder = []What{
-	Created, Due, Snoozed, Done, What(v1alpha1.TransitionReminder),
-	What(v1alpha1.PhaseOpen), What(v1alpha1.TransitionOverdue), What(v1alpha1.TransitionEscalated), What(v1alpha1.TransitionRepeated), What(v1alpha1.TransitionAcknowledged),
-	What(v1alpha1.PhaseCompleted), What(v1alpha1.PhaseCancelled),
-	Intent, Outbox, What(v1alpha1.DecisionReplay), Claimed, TakenOver, Attempt,
+var tieBreakOrder = []FactType{
+	Created, Due, Snoozed, Done, FactType(v1alpha1.TransitionReminder),
+	FactType(v1alpha1.PhaseOpen), FactType(v1alpha1.TransitionOverdue), FactType(v1alpha1.TransitionEscalated), FactType(v1alpha1.TransitionRepeated), FactType(v1alpha1.TransitionAcknowledged),
+	FactType(v1alpha1.PhaseCompleted), FactType(v1alpha1.PhaseCancelled),
+	Intent, Outbox, FactType(v1alpha1.DecisionReplay), Claimed, TakenOver, Attempt,
 }
 
 // Source identifies the object that a fact was read from.
@@ -61,7 +61,7 @@ type Fact struct {
 	Time  metav1.Time  `json:"time"`
 	Until *metav1.Time `json:"until,omitempty"`
 	// What is the type of the fact.
-	What What `json:"what"`
+	What FactType `json:"what"`
 	// Notification is the label of the notification, such as ops-webhook/overdue-1. It is empty for facts about the
 	// item itself.
 	Notification string `json:"notification,omitempty"`
@@ -91,13 +91,13 @@ type Timeline struct {
 
 // builder collects facts.
 type builder struct {
-	*snapshot.Dossier
+	*snapshot.Snapshot
 	facts []Fact
 }
 
-// Of builds the timeline of an item.
-func Of(d *snapshot.Dossier) Timeline {
-	t := &builder{Dossier: d}
+// Build builds the timeline of an item.
+func Build(d *snapshot.Snapshot) Timeline {
+	t := &builder{Snapshot: d}
 	t.addItemLifecycle()
 	t.addAcknowledgement()
 	t.addTransitions()
@@ -121,7 +121,7 @@ func (t *builder) addFact(f Fact) { t.facts = append(t.facts, f) }
 // applyCausalOrder sets sortTime so that each fact of a notification follows its causes, despite clock skew between the
 // API server and the replicas.
 func (t *builder) applyCausalOrder() {
-	causes := []What{Intent, Outbox, Claimed}
+	causes := []FactType{Intent, Outbox, Claimed}
 	floor := map[string]time.Time{}
 	for i := range t.facts {
 		t.facts[i].sortTime = t.facts[i].Time.Truncate(time.Second)
@@ -151,7 +151,7 @@ func compareFacts(a, b Fact) int {
 	return cmp.Compare(tieBreakRank(a.What), tieBreakRank(b.What))
 }
 
-func tieBreakRank(w What) int {
+func tieBreakRank(w FactType) int {
 	switch i := slices.Index(tieBreakOrder, w); {
 	case i >= 0:
 		return i

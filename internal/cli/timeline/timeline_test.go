@@ -37,14 +37,14 @@ func newWebhookProvider() *wrappers.Provider {
 // newOverdueStage returns a stage whose item has just become overdue.
 func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()
-	return stage.New(noon.Add(-time.Hour), item, providers...).Pass().Wait(time.Hour).Pass()
+	return stage.New(noon.Add(-time.Hour), item, providers...).Reconcile().AdvanceTime(time.Hour).Reconcile()
 }
 
 // formatFacts returns one line per fact, with placeholders for the UID and the names derived from it.
 func formatFacts(t *testing.T, s *stage.Stage) []string {
 	t.Helper()
 	var out []string
-	for _, f := range timeline.Of(&s.Dossier).Facts {
+	for _, f := range timeline.Build(&s.Snapshot).Facts {
 		at := f.Time.UTC().Format(time.TimeOnly)
 		if f.Until != nil {
 			at += "/" + f.Until.UTC().Format(time.TimeOnly)
@@ -69,15 +69,15 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook", "mail").Obj()
 	item.Spec.Reminders, item.Spec.RepeatEvery = []v1alpha1.Reminder{{Before: "30m"}}, "1h"
-	s := stage.New(noon.Add(-time.Hour), item, newWebhookProvider().Obj()).Pass()
+	s := stage.New(noon.Add(-time.Hour), item, newWebhookProvider().Obj()).Reconcile()
 	for _, later := range []time.Duration{30 * time.Minute, 30 * time.Minute, time.Hour, time.Hour} {
-		s.Wait(later).Pass().Call(here, "hook", httpcall.FromStatus(200), 0)
+		s.AdvanceTime(later).Reconcile().RunAttempt(here, "hook", httpcall.FromStatus(200), 0)
 	}
-	s.Change(func(item *v1alpha1.WorkItem) {
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
 			By: "ada", Time: &metav1.Time{Time: s.Now}, Until: &metav1.Time{Time: s.Now.Add(time.Hour)}, Note: "waiting", UID: item.UID, Occurrence: 1,
 		}
-	}).Pass()
+	}).Reconcile()
 	story := slices.DeleteFunc(formatFacts(t, s), func(line string) bool { return strings.Contains(line, "/") })
 	want := []string{
 		"11:00:00 Created  [kubectl-create]  (WorkItem)",
@@ -96,8 +96,8 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
-	s.Call(here, "hook", outcome.Unanswered(outcome.ReasonConnectionLost, "the connection ended before an answer came"), 3*time.Second)
-	s.Wait(time.Minute).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+	s.RunAttempt(here, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended before an answer came"), 3*time.Second)
+	s.AdvanceTime(time.Minute).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -115,8 +115,8 @@ func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 func TestTimelineShowsTakeoverAfterCrash(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
-	s.Begin(here, "hook")
-	s.Wait(70*time.Second).Call(there, "hook", httpcall.FromStatus(200), 0).Pass()
+	s.BeginAttempt(here, "hook")
+	s.AdvanceTime(70*time.Second).RunAttempt(there, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -134,7 +134,7 @@ func TestTimelineShowsTakeoverAfterCrash(t *testing.T) {
 
 func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Wait(time.Second).Pass().Wait(time.Hour).Collect()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().AdvanceTime(time.Hour).DeleteOutboxes()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -146,11 +146,11 @@ func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 
 func TestManualDecisionIsShown(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(400), 0).Wait(time.Hour).Decide("hook", v1alpha1.DecisionReplay, "mended", "anna")
-	s.Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(400), 0).AdvanceTime(time.Hour).ApplyDecision("hook", v1alpha1.DecisionReplay, "mended", "anna")
+	s.RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.Events = []corev1.Event{{
 		ObjectMeta:     metav1.ObjectMeta{Name: "end"},
-		InvolvedObject: corev1.ObjectReference{Name: s.To("hook").Name, UID: s.To("hook").UID},
+		InvolvedObject: corev1.ObjectReference{Name: s.LastOutboxFor("hook").Name, UID: s.LastOutboxFor("hook").UID},
 		EventTime:      metav1.MicroTime{Time: noon}, Reason: "DeadLettered", Message: "DeadLettered to provider hook after 1 attempts (Refused)",
 		ReportingController: "workitem-dispatcher", ReportingInstance: "workitem-dispatcher-here",
 	}}
@@ -172,7 +172,7 @@ func TestManualDecisionIsShown(t *testing.T) {
 
 func TestUnreadableKindsAreReported(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.Leases, s.Providers = nil, nil
 	s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "no lists"}, {Kind: v1alpha1.KindNotificationProvider, Cause: "no providers"}}
 	expectTimeline(t, s, `
@@ -190,11 +190,11 @@ func TestUnreadableKindsAreReported(t *testing.T) {
 
 func TestCompletionShowsItsAuthor(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Suspend().Obj()).Dispatch("hook").Wait(time.Hour)
-	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
+	s := newOverdueStage(newWebhookProvider().Suspend().Obj()).Dispatch("hook").AdvanceTime(time.Hour)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	s.Item.ManagedFields[0].FieldsV1 = metav1.NewFieldsV1(`{"f:spec":{"f:title":{},"f:dueTime":{}}}`)
-	s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:state":{}}}`)
-	s.Wait(time.Second).Dispatch("hook").Pass()
+	s.RecordWrite(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:state":{}}}`)
+	s.AdvanceTime(time.Second).Dispatch("hook").Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -209,9 +209,9 @@ func TestCompletionShowsItsAuthor(t *testing.T) {
 func TestCompletionNotificationIsShown(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }).Obj())
-	s.Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(time.Hour)
-	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
-	s.Pass().Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
+	s.RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Hour)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
+	s.Reconcile().RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	story := formatFacts(t, s)
 	want := []string{
 		"13:00:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)",
@@ -229,9 +229,9 @@ func TestCompletionNotificationIsShown(t *testing.T) {
 
 func TestEarlierOccurrencesAreReadFromOutboxes(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(time.Minute)
-	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
-	s.Pass().Wait(time.Hour).Pass().Begin(there, "hook")
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Minute)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
+	s.Reconcile().AdvanceTime(time.Hour).Reconcile().BeginAttempt(there, "hook")
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Overdue  [] occurrence 1 (NotificationOutbox)
@@ -253,7 +253,7 @@ func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
 	for range 12 {
-		s.Call(here, "hook", httpcall.FromStatus(425), 2*time.Second).Wait(time.Minute)
+		s.RunAttempt(here, "hook", httpcall.FromStatus(425), 2*time.Second).AdvanceTime(time.Minute)
 	}
 	got := formatFacts(t, s)
 	if says := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts, of which nothing more is kept (NotificationOutbox)"; got[6] != says {
@@ -266,14 +266,14 @@ func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 
 func TestClockSkewKeepsCausalOrder(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass()
-	s.To("hook").CreationTimestamp = metav1.Time{Time: noon.Add(5 * time.Second)}
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	s.LastOutboxFor("hook").CreationTimestamp = metav1.Time{Time: noon.Add(5 * time.Second)}
 	s.Leases[0].CreationTimestamp = metav1.Time{Time: noon.Add(6 * time.Second)}
-	var got []timeline.What
-	for _, f := range timeline.Of(&s.Dossier).Facts {
+	var got []timeline.FactType
+	for _, f := range timeline.Build(&s.Snapshot).Facts {
 		got = append(got, f.What)
 	}
-	if diff := cmp.Diff([]timeline.What{"Created", "Due", "Overdue", "Intent", "Outbox", "Claimed", "Attempt", "Sent", "Guarantee"}, got); diff != "" {
+	if diff := cmp.Diff([]timeline.FactType{"Created", "Due", "Overdue", "Intent", "Outbox", "Claimed", "Attempt", "Sent", "Guarantee"}, got); diff != "" {
 		t.Errorf("the story is out of order (-want +got):\n%s", diff)
 	}
 }
@@ -281,28 +281,28 @@ func TestClockSkewKeepsCausalOrder(t *testing.T) {
 func TestOnlyFactsWithTheirOwnTimes(t *testing.T) {
 	t.Parallel()
 	for name, s := range map[string]*stage.Stage{
-		"held":      newOverdueStage(newWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).Call(here, "hook", httpcall.FromStatus(500), 0).Pass(),
-		"pending":   newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(503), 0).Pass(),
+		"held":      newOverdueStage(newWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(here, "hook", httpcall.FromStatus(500), 0).Reconcile(),
+		"pending":   newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(503), 0).Reconcile(),
 		"suspended": newOverdueStage(newWebhookProvider().Suspend().Obj()).Dispatch("hook"),
 		"claimed": func() *stage.Stage {
 			s := newOverdueStage(newWebhookProvider().Obj())
-			s.Begin(here, "hook")
+			s.BeginAttempt(here, "hook")
 			return s
 		}(),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			first := formatFacts(t, s)
-			if diff := cmp.Diff(first, formatFacts(t, s.Wait(time.Hour))); diff != "" {
+			if diff := cmp.Diff(first, formatFacts(t, s.AdvanceTime(time.Hour))); diff != "" {
 				t.Errorf("an hour later the story is another one (-first +then):\n%s", diff)
 			}
 		})
 	}
-	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj(), newWebhookProvider().Obj()).Pass().Wait(time.Minute)
-	early.Change(func(item *v1alpha1.WorkItem) {
+	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj(), newWebhookProvider().Obj()).Reconcile().AdvanceTime(time.Minute)
+	early.UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateCompleted
 		item.Spec.Completion = &v1alpha1.Completion{By: "anna", Note: "serial 4711", Time: &metav1.Time{Time: early.Now}}
-	}).Pass()
+	}).Reconcile()
 	expectTimeline(t, early, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 11:01:00 Done  [anna] serial 4711 (WorkItem)
@@ -314,7 +314,7 @@ func TestResponseIsShownForAcceptedAttempts(t *testing.T) {
 	t.Parallel()
 	failed := httpcall.FromStatus(200)
 	failed.Message += ": delivery failed, the channel answered 429"
-	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", failed, 0)), "\n")
+	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", failed, 0)), "\n")
 	if seen := "number 1 ended Accepted (HTTP 200): delivery failed, the channel answered 429 ("; !strings.Contains(story, seen) {
 		t.Errorf("nobody is told %q:\n%s", seen, story)
 	}
@@ -322,18 +322,18 @@ func TestResponseIsShownForAcceptedAttempts(t *testing.T) {
 
 func TestRecipientIsShown(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0)
-	s.To("hook").Status.History[0].Recipient = "U0ADA"
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0)
+	s.LastOutboxFor("hook").Status.History[0].Recipient = "U0ADA"
 	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to U0ADA ended Accepted") {
 		t.Errorf("nobody is told who got it:\n%s", story)
 	}
 	shared := newWebhookProvider().Obj()
 	shared.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "U0ADA"}
-	s = newOverdueStage(shared).Call(here, "hook", httpcall.FromStatus(200), 0)
+	s = newOverdueStage(shared).RunAttempt(here, "hook", httpcall.FromStatus(200), 0)
 	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to the usual recipient ended Accepted") {
 		t.Errorf("nobody is told who got it:\n%s", story)
 	}
-	s.To("hook").Status.History[0].Recipient, s.Item.Spec.Assignee = "U0ADA", "ada"
+	s.LastOutboxFor("hook").Status.History[0].Recipient, s.Item.Spec.Assignee = "U0ADA", "ada"
 	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to ada (U0ADA) ended Accepted") {
 		t.Errorf("nobody is told who got it:\n%s", story)
 	}
@@ -342,7 +342,7 @@ func TestRecipientIsShown(t *testing.T) {
 func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 	t.Parallel()
 	mail := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "250 queued"}
-	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", mail, 0)), "\n")
+	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", mail, 0)), "\n")
 	if seen := "number 1 ended Accepted: 250 queued ("; !strings.Contains(story, seen) {
 		t.Errorf("nobody is told %q:\n%s", seen, story)
 	}
@@ -350,22 +350,22 @@ func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 
 // newSnoozedStage returns a stage whose item was snoozed while overdue and is now overdue again.
 func newSnoozedStage() *stage.Stage {
-	s := newOverdueStage(newWebhookProvider().Obj()).Call(here, "hook", httpcall.FromStatus(200), 0).Pass().Wait(5 * time.Minute)
-	s.Change(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
-	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
-	return s.Pass().Wait(55 * time.Minute).Pass().Collect()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(5 * time.Minute)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
+	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
+	return s.Reconcile().AdvanceTime(55 * time.Minute).Reconcile().DeleteOutboxes()
 }
 
 func TestActiveSnoozeIsShown(t *testing.T) {
 	t.Parallel()
 	putOff := func(s *stage.Stage) *stage.Stage {
-		s.Change(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
+		s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
 		// The same client created the item, so its fields share one timestamp.
 		s.Item.ManagedFields = nil
-		s.Wrote(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{},"f:snoozedUntil":{},"f:title":{}}}`)
-		return s.Pass()
+		s.RecordWrite(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{},"f:snoozedUntil":{},"f:title":{}}}`)
+		return s.Reconcile()
 	}
-	expectTimeline(t, putOff(newOverdueStage().Wait(5*time.Minute)), `
+	expectTimeline(t, putOff(newOverdueStage().AdvanceTime(5*time.Minute)), `
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -375,7 +375,7 @@ func TestActiveSnoozeIsShown(t *testing.T) {
 12:05:00 Open  [workitem-operator] opened again, and snoozed (WorkItem)
 13:00:00 Due  [] still to come: the snooze ends (WorkItem)
 `)
-	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()).Pass().Wait(5 * time.Minute)
+	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()).Reconcile().AdvanceTime(5 * time.Minute)
 	expectTimeline(t, putOff(early), `
 11:00:00 Created  []  (WorkItem)
 11:00:00 Open  [workitem-operator] seen by the operator (WorkItem)
@@ -396,13 +396,13 @@ func TestASnoozeHasItsOwnTimes(t *testing.T) {
 `)
 
 	// The client that snoozed the item later completes it, which overwrites its managedFields timestamp.
-	s.Wait(time.Hour).Change(func(item *v1alpha1.WorkItem) {
+	s.AdvanceTime(time.Hour).UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateCompleted
 		item.Spec.Completion = &v1alpha1.Completion{By: "anna", Time: &metav1.Time{Time: s.Now}}
 		item.ManagedFields = item.ManagedFields[:1]
 	})
-	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:completion":{},"f:snoozedUntil":{},"f:state":{}}}`)
-	if story := strings.Join(formatFacts(t, s.Pass()), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "14:00:00 Done  [anna]") {
+	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:completion":{},"f:snoozedUntil":{},"f:state":{}}}`)
+	if story := strings.Join(formatFacts(t, s.Reconcile()), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "14:00:00 Done  [anna]") {
 		t.Errorf("the snooze has a time that is not its own:\n%s", story)
 	}
 }
@@ -413,9 +413,9 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	item := func() *v1alpha1.WorkItem { return wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj() }
 	// wrote simulates a write by the plugin to an item that the plugin created.
 	wrote := func(s *stage.Stage, fields string, change func(*v1alpha1.WorkItem)) *stage.Stage {
-		s.Change(change)
+		s.UpdateSpec(change)
 		s.Item.ManagedFields = nil
-		s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:dueTime":{},"f:title":{}`+fields+`}}`)
+		s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:dueTime":{},"f:title":{}`+fields+`}}`)
 		return s
 	}
 	complete := func(note string, at time.Time) func(*v1alpha1.WorkItem) {
@@ -427,15 +427,15 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	const done = `,"f:completion":{},"f:state":{}`
 
 	early := noon.Add(-time.Minute)
-	s := wrote(stage.New(noon.Add(-time.Hour), item()).Pass().Wait(59*time.Minute), done, complete("serial", early)).Pass()
-	s = wrote(s.Wait(time.Hour), done, complete("serial 4711", early)).Pass()
+	s := wrote(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(59*time.Minute), done, complete("serial", early)).Reconcile()
+	s = wrote(s.AdvanceTime(time.Hour), done, complete("serial 4711", early)).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 11:59:00 Done  [anna] serial 4711 (WorkItem)
 11:59:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
 `)
 
-	s = wrote(stage.New(noon.Add(-time.Hour), item()).Pass().Wait(time.Hour).Pass().Wait(time.Minute), done, complete("", noon.Add(time.Minute))).Pass()
+	s = wrote(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Minute), done, complete("", noon.Add(time.Minute))).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -445,9 +445,9 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 `)
 
 	// "reopen" removes the acknowledgement and leaves an expired snooze in place.
-	s = newSnoozedStage().Wait(time.Hour)
+	s = newSnoozedStage().AdvanceTime(time.Hour)
 	s.Item.ManagedFields = s.Item.ManagedFields[:1]
-	s.Wrote(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
+	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
 	if story := strings.Join(formatFacts(t, s), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "13:00:00 Due  [] the snooze ended") {
 		t.Errorf("the snooze begins after its end:\n%s", story)
 	}

@@ -13,10 +13,10 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
 
-// Metrics returns a metrics server filter that admits users whose ClusterRole allows get on the requested path, such as
+// NewMetricsFilter returns a metrics server filter that admits users whose ClusterRole allows get on the requested path, such as
 // /metrics, through nonResourceURLs. It responds with 401 without a valid token, 403 without the permission, and 500 if
 // a review fails.
-func Metrics(cfg *rest.Config, c *http.Client) (metricsserver.Filter, error) {
+func NewMetricsFilter(cfg *rest.Config, c *http.Client) (metricsserver.Filter, error) {
 	reviewer, err := NewForConfig(cfg, c)
 	if err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func (r *Reviewer) filter(log logr.Logger, next http.Handler) (http.Handler, err
 	return http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		user, err := r.Authenticate(req.Context(), req)
 		if err == nil {
-			err = r.Authorize(req.Context(), user, Wanted{Path: &authorizationv1.NonResourceAttributes{Path: req.URL.Path, Verb: "get"}})
+			err = r.Authorize(req.Context(), user, Attributes{Path: &authorizationv1.NonResourceAttributes{Path: req.URL.Path, Verb: "get"}})
 		}
 		switch {
 		case err == nil:

@@ -18,16 +18,16 @@ import (
 
 // The components of the manager. Each has its own role.
 const (
-	// PartWorkItem commits transitions.
-	PartWorkItem = "workitem"
-	// PartDispatcher sends notifications and reports the state of providers.
-	PartDispatcher = "dispatcher"
-	// PartPlanner creates items from schedules and sources.
-	PartPlanner = "planner"
-	// PartAnswers applies the actions that users submit through answer links.
-	PartAnswers = "answers"
-	// PartCallers authenticates callers and discovers the API server addresses.
-	PartCallers = "callers"
+	// ComponentWorkItem commits transitions.
+	ComponentWorkItem = "workitem"
+	// ComponentDispatcher sends notifications and reports the state of providers.
+	ComponentDispatcher = "dispatcher"
+	// ComponentPlanner creates items from schedules and sources.
+	ComponentPlanner = "planner"
+	// ComponentAnswers applies the actions that users submit through answer links.
+	ComponentAnswers = "answers"
+	// ComponentCallers authenticates callers and discovers the API server addresses.
+	ComponentCallers = "callers"
 )
 
 // roles holds copies of the installed roles. "make manifests" generates both.
@@ -35,8 +35,8 @@ const (
 //go:embed roles
 var roles embed.FS
 
-// Right is an RBAC permission: one verb on one resource.
-type Right struct {
+// Permission is an RBAC permission: one verb on one resource.
+type Permission struct {
 	// Verb, Group and Resource use RBAC rule syntax, in which a subresource follows a slash.
 	Verb, Group, Resource string
 	// Name restricts the permission to one object. Empty means all objects.
@@ -45,7 +45,7 @@ type Right struct {
 
 // String formats the permission like the arguments of "kubectl auth can-i", for example "update
 // workitems.workitem.dev/status".
-func (r Right) String() string {
+func (r Permission) String() string {
 	resource, subresource, found := strings.Cut(r.Resource, "/")
 	out := r.Verb + " " + resource
 	if r.Group != "" {
@@ -62,12 +62,12 @@ func (r Right) String() string {
 
 // isEssential reports whether delivery depends on the permission. Without permission to create Events, only the Events
 // are lost, and access to Secrets may be restricted to those that providers use.
-func (r Right) isEssential() bool {
+func (r Permission) isEssential() bool {
 	return r.Group == v1alpha1.GroupName || r.Group == "coordination.k8s.io"
 }
 
 // isGrantedBy reports whether rule grants the permission.
-func (r Right) isGrantedBy(rule authorizationv1.ResourceRule) bool {
+func (r Permission) isGrantedBy(rule authorizationv1.ResourceRule) bool {
 	has := func(all []string, one string) bool {
 		return slices.Contains(all, one) || slices.Contains(all, rbacv1.VerbAll)
 	}
@@ -75,9 +75,9 @@ func (r Right) isGrantedBy(rule authorizationv1.ResourceRule) bool {
 		(len(rule.ResourceNames) == 0 || slices.Contains(rule.ResourceNames, r.Name))
 }
 
-// Rights returns the deduplicated permissions in the roles of the given components.
-func Rights(components ...string) ([]Right, error) {
-	var out []Right
+// RequiredPermissions returns the deduplicated permissions in the roles of the given components.
+func RequiredPermissions(components ...string) ([]Permission, error) {
+	var out []Permission
 	for _, component := range components {
 		content, err := roles.ReadFile("roles/" + component + ".yaml")
 		if err != nil {
@@ -91,21 +91,21 @@ func Rights(components ...string) ([]Right, error) {
 			out = append(out, expandRule(rule)...)
 		}
 	}
-	slices.SortFunc(out, func(a, b Right) int { return strings.Compare(a.String(), b.String()) })
+	slices.SortFunc(out, func(a, b Permission) int { return strings.Compare(a.String(), b.String()) })
 	return slices.Compact(out), nil
 }
 
-func expandRule(rule rbacv1.PolicyRule) []Right {
+func expandRule(rule rbacv1.PolicyRule) []Permission {
 	names := rule.ResourceNames
 	if len(names) == 0 {
 		names = []string{""}
 	}
-	var out []Right
+	var out []Permission
 	for _, group := range rule.APIGroups {
 		for _, resource := range rule.Resources {
 			for _, verb := range rule.Verbs {
 				for _, name := range names {
-					out = append(out, Right{Verb: verb, Group: group, Resource: resource, Name: name})
+					out = append(out, Permission{Verb: verb, Group: group, Resource: resource, Name: name})
 				}
 			}
 		}

@@ -5,7 +5,7 @@
 // token and a SubjectAccessReview for the user. Results are not cached, so revoking a token or permission takes effect
 // immediately.
 //
-// It also checks the permissions of this process itself; see Own.
+// It also checks the permissions of this process itself; see PermissionChecker.
 package auth
 
 import (
@@ -97,8 +97,8 @@ func bearerToken(req *http.Request) string {
 	return strings.TrimSpace(token)
 }
 
-// Wanted describes the action to authorize. Exactly one of Resource and Path is set.
-type Wanted struct {
+// Attributes describes the action to authorize. Exactly one of Resource and Path is set.
+type Attributes struct {
 	// Resource is set for a resource request.
 	Resource *authorizationv1.ResourceAttributes
 	// Path is set for a non-resource request.
@@ -106,7 +106,7 @@ type Wanted struct {
 }
 
 // Authorize checks that user may perform the action. The error is ErrForbidden unless the review itself failed.
-func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo, attrs Wanted) error {
+func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo, attrs Attributes) error {
 	ctx, stop := context.WithTimeout(ctx, reviewTimeout)
 	defer stop()
 	extra := map[string]authorizationv1.ExtraValue{}

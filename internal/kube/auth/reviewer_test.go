@@ -96,7 +96,7 @@ func TestAuthorizeSendsFullUserInfo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wanted := Wanted{Resource: &authorizationv1.ResourceAttributes{Namespace: "ops", Verb: "create", Group: "workitem.dev", Resource: "overduepasses"}}
+	wanted := Attributes{Resource: &authorizationv1.ResourceAttributes{Namespace: "ops", Verb: "create", Group: "workitem.dev", Resource: "overduepasses"}}
 	if err := reviewer.Authorize(t.Context(), user, wanted); !errors.Is(err, ErrForbidden) {
 		t.Errorf("the answer is %v", err)
 	}

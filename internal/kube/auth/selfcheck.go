@@ -40,13 +40,13 @@ type SelfRules interface {
 	Create(ctx context.Context, review *authorizationv1.SelfSubjectRulesReview, opts metav1.CreateOptions) (*authorizationv1.SelfSubjectRulesReview, error)
 }
 
-// Own checks that this process has the permissions it needs in every watched namespace. It is safe for concurrent use.
-type Own struct {
+// PermissionChecker checks that this process has the permissions it needs in every watched namespace. It is safe for concurrent use.
+type PermissionChecker struct {
 	reviews SelfReviews
 	rules   SelfRules
 	log     logr.Logger
 	// required holds the required permissions by namespace.
-	required map[string][]Right
+	required map[string][]Permission
 
 	mu sync.Mutex
 	// checked is true once every permission has been checked at least once.
@@ -54,29 +54,29 @@ type Own struct {
 	// namespaces are the watched namespaces.
 	namespaces []string
 	// missing holds the missing permissions by namespace.
-	missing map[string][]Right
+	missing map[string][]Permission
 	// lastLogged holds the most recently logged list of missing permissions by namespace.
 	lastLogged map[string]string
 }
 
-// NewOwn returns an Own that requires the namespaced permissions in each of namespaces (in all namespaces if there are
+// NewPermissionChecker returns a checker that requires the namespaced permissions in each of namespaces (in all namespaces if there are
 // none) and the clusterWide permissions at cluster scope.
-func NewOwn(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, namespaced, clusterWide []Right) *Own {
+func NewPermissionChecker(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, namespaced, clusterWide []Permission) *PermissionChecker {
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
 	}
-	required := map[string][]Right{metav1.NamespaceAll: clusterWide}
+	required := map[string][]Permission{metav1.NamespaceAll: clusterWide}
 	for _, namespace := range namespaces {
 		required[namespace] = slices.Concat(required[namespace], namespaced)
 	}
-	return &Own{
+	return &PermissionChecker{
 		reviews: reviews, rules: rules, log: log, namespaces: namespaces,
 		required: required, missing: maps.Clone(required), lastLogged: map[string]string{},
 	}
 }
 
 // Watch checks permissions until ctx is done: missing ones frequently, and all of them periodically.
-func (o *Own) Watch(ctx context.Context) {
+func (o *PermissionChecker) Watch(ctx context.Context) {
 	retry, recheck := time.NewTimer(0), time.NewTimer(wait.Jitter(recheckInterval, 0.5))
 	defer retry.Stop()
 	defer recheck.Stop()
@@ -99,7 +99,7 @@ func (o *Own) Watch(ctx context.Context) {
 
 // CheckMissing checks the permissions known to be missing and logs any change. It reports whether all permissions are
 // now granted.
-func (o *Own) CheckMissing(ctx context.Context) (complete bool) {
+func (o *PermissionChecker) CheckMissing(ctx context.Context) (complete bool) {
 	o.mu.Lock()
 	toCheck := maps.Clone(o.missing)
 	o.mu.Unlock()
@@ -108,8 +108,8 @@ func (o *Own) CheckMissing(ctx context.Context) (complete bool) {
 
 // CheckAll is like CheckMissing but checks every permission, to detect revocations. As long as the rules grant them
 // all, it needs only one request per namespace.
-func (o *Own) CheckAll(ctx context.Context) (complete bool) {
-	toCheck := map[string][]Right{}
+func (o *PermissionChecker) CheckAll(ctx context.Context) (complete bool) {
+	toCheck := map[string][]Permission{}
 	for namespace, permissions := range o.required {
 		toCheck[namespace] = o.filterUnlisted(ctx, namespace, permissions)
 	}
@@ -118,7 +118,7 @@ func (o *Own) CheckAll(ctx context.Context) (complete bool) {
 
 // filterUnlisted returns the permissions that no listed rule grants. The process may still have them, because not every
 // authorizer lists its rules.
-func (o *Own) filterUnlisted(ctx context.Context, namespace string, permissions []Right) []Right {
+func (o *PermissionChecker) filterUnlisted(ctx context.Context, namespace string, permissions []Permission) []Permission {
 	if len(permissions) == 0 {
 		return nil
 	}
@@ -132,13 +132,13 @@ func (o *Own) filterUnlisted(ctx context.Context, namespace string, permissions 
 	if err != nil {
 		return permissions
 	}
-	return slices.DeleteFunc(slices.Clone(permissions), func(permission Right) bool {
+	return slices.DeleteFunc(slices.Clone(permissions), func(permission Permission) bool {
 		return slices.ContainsFunc(review.Status.ResourceRules, permission.isGrantedBy)
 	})
 }
 
 // check reviews the given permissions, keyed by namespace, and records the missing ones.
-func (o *Own) check(ctx context.Context, toCheck map[string][]Right) (complete bool) {
+func (o *PermissionChecker) check(ctx context.Context, toCheck map[string][]Permission) (complete bool) {
 	complete = true
 	for namespace, permissions := range toCheck {
 		missing, err := o.findMissing(ctx, namespace, permissions)
@@ -156,7 +156,7 @@ func (o *Own) check(ctx context.Context, toCheck map[string][]Right) (complete b
 }
 
 // findMissing returns the permissions that the API server denies.
-func (o *Own) findMissing(ctx context.Context, namespace string, permissions []Right) (missing []Right, err error) {
+func (o *PermissionChecker) findMissing(ctx context.Context, namespace string, permissions []Permission) (missing []Permission, err error) {
 	for _, permission := range permissions {
 		ctx, stop := context.WithTimeout(ctx, reviewTimeout)
 		resource, subresource, _ := strings.Cut(permission.Resource, "/")
@@ -176,8 +176,8 @@ func (o *Own) findMissing(ctx context.Context, namespace string, permissions []R
 	return missing, nil
 }
 
-func (o *Own) recordMissing(namespace string, missing []Right) {
-	metrics.MissingRights(namespace, len(missing))
+func (o *PermissionChecker) recordMissing(namespace string, missing []Permission) {
+	metrics.SetMissingPermissions(namespace, len(missing))
 	summary := formatPermissions(missing)
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -188,7 +188,7 @@ func (o *Own) recordMissing(namespace string, missing []Right) {
 	case summary == previous:
 	case summary == "":
 		o.log.Info("This process has the rights that were missing", "namespace", namespace)
-	case slices.ContainsFunc(missing, Right.isEssential):
+	case slices.ContainsFunc(missing, Permission.isEssential):
 		o.log.Error(errMissingPermissions, "Cannot work in a namespace: the namespace, a role or a role binding is missing", "namespace", namespace, "missing", summary)
 	default:
 		o.log.Error(errMissingPermissions, "Cannot do everything, because some rights are missing", "namespace", namespace, "missing", summary)
@@ -199,7 +199,7 @@ var errMissingPermissions = errors.New("this process does not have all rights th
 
 // Ready returns nil if this process can work in at least one namespace, so that one misconfigured namespace does not
 // block the others. Otherwise the error lists the missing permissions.
-func (o *Own) Ready() error {
+func (o *PermissionChecker) Ready() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if !o.checked {
@@ -208,7 +208,7 @@ func (o *Own) Ready() error {
 	var problems []string
 	for _, namespace := range o.namespaces {
 		missing := o.missing[namespace]
-		if !slices.ContainsFunc(missing, Right.isEssential) {
+		if !slices.ContainsFunc(missing, Permission.isEssential) {
 			return nil
 		}
 		problems = append(problems, fmt.Sprintf("in namespace %q: %s", namespace, formatPermissions(missing)))
@@ -218,9 +218,9 @@ func (o *Own) Ready() error {
 }
 
 // formatPermissions returns a sorted, comma-separated list.
-func formatPermissions(permissions []Right) string {
+func formatPermissions(permissions []Permission) string {
 	names := make([]string, 0, len(permissions))
-	for _, permission := range slices.SortedFunc(slices.Values(permissions), func(a, b Right) int {
+	for _, permission := range slices.SortedFunc(slices.Values(permissions), func(a, b Permission) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Verb, b.Verb))
 	}) {
 		names = append(names, permission.String())

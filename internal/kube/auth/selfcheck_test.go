@@ -65,11 +65,11 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var log strings.Builder
-			rights, err := Rights(PartWorkItem, PartDispatcher)
+			rights, err := RequiredPermissions(ComponentWorkItem, ComponentDispatcher)
 			if err != nil {
 				t.Fatal(err)
 			}
-			own := NewOwn(c.authorizer, nil, funcr.New(func(_, args string) { log.WriteString(args) }, funcr.Options{}), c.namespaces, rights, nil)
+			own := NewPermissionChecker(c.authorizer, nil, funcr.New(func(_, args string) { log.WriteString(args) }, funcr.Options{}), c.namespaces, rights, nil)
 			if own.Ready() == nil {
 				t.Error("it is ready before anything was asked")
 			}
@@ -109,7 +109,7 @@ func (l *fakeRulesReviews) Create(_ context.Context, review *authorizationv1.Sel
 }
 
 // rulesGranting returns rules that grant the given permissions and a few unrelated ones.
-func rulesGranting(rights []Right) []authorizationv1.ResourceRule {
+func rulesGranting(rights []Permission) []authorizationv1.ResourceRule {
 	out := []authorizationv1.ResourceRule{{Verbs: []string{"*"}, APIGroups: []string{"example.com"}, Resources: []string{"*"}}}
 	for _, r := range rights {
 		rule := authorizationv1.ResourceRule{Verbs: []string{"watch", r.Verb}, APIGroups: []string{r.Group}, Resources: []string{r.Resource}}
@@ -123,18 +123,18 @@ func rulesGranting(rights []Right) []authorizationv1.ResourceRule {
 
 func TestRevokedPermissionsAreDetected(t *testing.T) {
 	t.Parallel()
-	rights, err := Rights(PartWorkItem, PartDispatcher)
+	rights, err := RequiredPermissions(ComponentWorkItem, ComponentDispatcher)
 	if err != nil {
 		t.Fatal(err)
 	}
-	callers, err := Rights(PartCallers)
+	callers, err := RequiredPermissions(ComponentCallers)
 	if err != nil {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {
 		reviews := &fakeAuthorizer{}
 		list := &fakeRulesReviews{fakeAuthorizer: reviews, rules: rulesGranting(slices.Concat(rights, callers))}
-		own := NewOwn(reviews, list, logr.Discard(), nil, rights, callers)
+		own := NewPermissionChecker(reviews, list, logr.Discard(), nil, rights, callers)
 		ctx, stop := context.WithCancel(t.Context())
 		defer synctest.Wait()
 		defer stop()
@@ -154,7 +154,7 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 		first = reviews.calls
 		reviews.mu.Lock()
 		reviews.denied = []string{": update workitems/status"}
-		list.rules = rulesGranting(slices.DeleteFunc(slices.Concat(rights, callers), func(r Right) bool { return r.Resource == "workitems/status" }))
+		list.rules = rulesGranting(slices.DeleteFunc(slices.Concat(rights, callers), func(r Permission) bool { return r.Resource == "workitems/status" }))
 		reviews.mu.Unlock()
 		time.Sleep(longest)
 		synctest.Wait()
@@ -179,7 +179,7 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 // Not every authorizer lists its rules, and the rules review itself may be forbidden.
 func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 	t.Parallel()
-	rights, err := Rights(PartDispatcher)
+	rights, err := RequiredPermissions(ComponentDispatcher)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -190,7 +190,7 @@ func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			reviews := &fakeAuthorizer{}
-			own := NewOwn(reviews, list, logr.Discard(), []string{"a"}, rights, nil)
+			own := NewPermissionChecker(reviews, list, logr.Discard(), []string{"a"}, rights, nil)
 			if !own.CheckAll(t.Context()) || reviews.calls != len(rights) || !slices.Equal(list.namespaces, []string{"a"}) {
 				t.Errorf("it asked for %d of %d rights, and for the rules in %q", reviews.calls, len(rights), list.namespaces)
 			}
@@ -200,7 +200,7 @@ func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 
 func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 	t.Parallel()
-	for _, part := range []string{PartWorkItem, PartDispatcher, PartCallers} {
+	for _, part := range []string{ComponentWorkItem, ComponentDispatcher, ComponentCallers} {
 		installed, err := os.ReadFile(filepath.Join("..", "..", "..", "config", "rbac", part, "role.yaml"))
 		if err != nil {
 			t.Fatal(err)
@@ -209,11 +209,11 @@ func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 			t.Errorf("the role of %s is not the installed one (%v): make manifests", part, err)
 		}
 	}
-	rights, err := Rights(PartCallers)
+	rights, err := RequiredPermissions(ComponentCallers)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := (Right{Verb: "list", Group: "discovery.k8s.io", Resource: "endpointslices", Name: "kubernetes"}); !slices.Contains(rights, want) {
+	if want := (Permission{Verb: "list", Group: "discovery.k8s.io", Resource: "endpointslices", Name: "kubernetes"}); !slices.Contains(rights, want) {
 		t.Errorf("the rights %v lack %s", rights, want)
 	}
 }

@@ -13,21 +13,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Only wraps a reconciler so that it runs only while this replica is the leader. Other requests are dropped, so the
-// controller also needs EachTerm as a source. A reconcile that is running when the term ends continues. That is safe
+// LeaderOnly wraps a reconciler so that it runs only while this replica is the leader. Other requests are dropped, so the
+// controller also needs ResyncSource as a source. A reconcile that is running when the term ends continues. That is safe
 // because its writes carry the resourceVersion it read.
-func (e *Election) Only(next reconcile.Reconciler) reconcile.Reconciler {
+func (e *Election) LeaderOnly(next reconcile.Reconciler) reconcile.Reconciler {
 	return reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
-		if !e.Leads() {
+		if !e.IsLeader() {
 			return reconcile.Result{}, nil
 		}
 		return next.Reconcile(ctx, req)
 	})
 }
 
-// EachTerm returns a source that enqueues the result of listRequests at the start of each term, so that the controller
+// ResyncSource returns a source that enqueues the result of listRequests at the start of each term, so that the controller
 // reconciles all objects as it does at startup.
-func (e *Election) EachTerm(listRequests func(ctx context.Context) []reconcile.Request) source.Source {
+func (e *Election) ResyncSource(listRequests func(ctx context.Context) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		go func() {
 			for isLeader, nextTerm := e.leaderState(); ; isLeader, nextTerm = e.leaderState() {

@@ -93,14 +93,14 @@ func (e *Election) beginTerm(term context.Context) bool {
 	return true
 }
 
-// Leads reports whether this replica is the leader.
-func (e *Election) Leads() bool {
+// IsLeader reports whether this replica is the leader.
+func (e *Election) IsLeader() bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.isLeaderLocked()
 }
 
-// isLeaderLocked is Leads for callers that hold e.mu.
+// isLeaderLocked is IsLeader for callers that hold e.mu.
 func (e *Election) isLeaderLocked() bool {
 	if e.term == nil {
 		return false

@@ -165,7 +165,7 @@ func wantLeaders(t *testing.T, after time.Duration, all []*replica, want ...stri
 	synctest.Wait()
 	var got []string
 	for _, r := range all {
-		if r.Leads() {
+		if r.IsLeader() {
 			got = append(got, r.name)
 		}
 	}
@@ -274,11 +274,11 @@ func TestEachTermEnqueuesAllObjects(t *testing.T) {
 			return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ops", Name: name}}
 		}
 		all := []reconcile.Request{request("a"), request("b")}
-		if err := leader.EachTerm(func(context.Context) []reconcile.Request { return all }).Start(t.Context(), queue); err != nil {
+		if err := leader.ResyncSource(func(context.Context) []reconcile.Request { return all }).Start(t.Context(), queue); err != nil {
 			t.Fatal(err)
 		}
 		var done []string
-		reconciler := leader.Only(reconcile.Func(func(_ context.Context, req reconcile.Request) (reconcile.Result, error) {
+		reconciler := leader.LeaderOnly(reconcile.Func(func(_ context.Context, req reconcile.Request) (reconcile.Result, error) {
 			done = append(done, req.Name)
 			return reconcile.Result{}, nil
 		}))

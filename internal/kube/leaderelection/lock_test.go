@@ -55,13 +55,13 @@ func TestMissingLeaseNamespaceIsLoggedOnce(t *testing.T) {
 		}()
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		if election.Leads() || advice.Load() != 1 {
-			t.Errorf("leads: %t; the log names the flag %d times, want once", election.Leads(), advice.Load())
+		if election.IsLeader() || advice.Load() != 1 {
+			t.Errorf("leads: %t; the log names the flag %d times, want once", election.IsLeader(), advice.Load())
 		}
 		l.namespaceExists.Store(true)
 		time.Sleep(acquireTimeout)
 		synctest.Wait()
-		if !election.Leads() {
+		if !election.IsLeader() {
 			t.Error("nobody leads although the namespace exists")
 		}
 	})

@@ -12,9 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Roots parses a PEM bundle of CA certificates for verifying a receiver. For an empty bundle it returns nil, which
+// ParseCABundle parses a PEM bundle of CA certificates for verifying a receiver. For an empty bundle it returns nil, which
 // selects the system roots.
-func Roots(bundle []byte) (*x509.CertPool, error) {
+func ParseCABundle(bundle []byte) (*x509.CertPool, error) {
 	if len(bundle) == 0 {
 		return nil, nil
 	}
@@ -25,9 +25,9 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 	return pool, nil
 }
 
-// Unconnected returns the outcome reason for a failure to connect. It does not recognize TLS errors; the caller that
+// ClassifyDialError returns the outcome reason for a failure to connect. It does not recognize TLS errors; the caller that
 // performs the handshake classifies those.
-func Unconnected(err error) string {
+func ClassifyDialError(err error) string {
 	_, unresolved := errors.AsType[*net.DNSError](err)
 	switch {
 	case errors.Is(err, ErrAddressForbidden):

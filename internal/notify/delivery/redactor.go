@@ -76,8 +76,8 @@ func (r *Redactor) Text(s string) string {
 	return r.Excerpt(strings.NewReader(s))
 }
 
-// Hide redacts secrets without otherwise sanitizing or truncating s. Use it for text that the operator generates.
-func (r *Redactor) Hide(s string) string { return r.redact(s) }
+// RedactSecrets redacts secrets without otherwise sanitizing or truncating s. Use it for text that the operator generates.
+func (r *Redactor) RedactSecrets(s string) string { return r.redact(s) }
 
 // Error sanitizes the message of err like Text. It drops the prefix added by net/url.Error, which contains the URL.
 // It returns "" for a nil error.

@@ -61,7 +61,7 @@ func StoppedBefore(ctx context.Context, redactor *Redactor) outcome.Result {
 // response arrived: Ambiguous. The reason and message are as for StoppedBefore.
 func StoppedInFlight(ctx context.Context, redactor *Redactor) outcome.Result {
 	reason, why := describeCancellation(ctx, redactor)
-	return outcome.Unanswered(reason, "stopped while waiting for the answer: "+why)
+	return outcome.NoResponse(reason, "stopped while waiting for the answer: "+why)
 }
 
 func describeCancellation(ctx context.Context, redactor *Redactor) (reason, why string) {

@@ -35,7 +35,7 @@ func TestCancellationResults(t *testing.T) {
 		if diff := cmp.Diff(before, delivery.StoppedBefore(ctx, redactor)); diff != "" {
 			t.Errorf("%s, before (-want +got):\n%s", name, diff)
 		}
-		inFlight := outcome.Unanswered(tc.reason, "stopped while waiting for the answer: "+tc.why)
+		inFlight := outcome.NoResponse(tc.reason, "stopped while waiting for the answer: "+tc.why)
 		if diff := cmp.Diff(inFlight, delivery.StoppedInFlight(ctx, redactor)); diff != "" {
 			t.Errorf("%s, in flight (-want +got):\n%s", name, diff)
 		}

@@ -83,7 +83,7 @@ const (
 
 // Resolve returns the Endpoint for a provider. The error is a *Problem if a user has to fix the configuration.
 func (r *Resolver) Resolve(ctx context.Context, p *v1alpha1.NotificationProvider, fresh Freshness) (Endpoint, error) {
-	kind, err := provider.Of(p)
+	kind, err := provider.TypeOf(p)
 	if err != nil {
 		return Endpoint{}, &Problem{Reason: v1alpha1.ReasonSecretInvalid, Message: err.Error()}
 	}
@@ -136,6 +136,6 @@ func (r *Resolver) Forget(uid types.UID) {
 
 // HasSecrets reports whether a provider references any Secret.
 func HasSecrets(p *v1alpha1.NotificationProvider) bool {
-	kind, err := provider.Of(p)
+	kind, err := provider.TypeOf(p)
 	return err == nil && len(kind.Secrets(p)) > 0
 }

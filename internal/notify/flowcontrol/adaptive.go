@@ -47,7 +47,7 @@ type slotTiming struct {
 }
 
 // isLimited reports whether a configured or an adaptive rate limit applies.
-func (pl *providerLimiter) isLimited() bool { return pl.rateLimit != nil || pl.pace.Limited() }
+func (pl *providerLimiter) isLimited() bool { return pl.rateLimit != nil || pl.pace.IsLimited() }
 
 // findPrepareTime returns when both limits allow the next request to be prepared. ever is false while that
 // depends on a request in progress.
@@ -63,9 +63,9 @@ func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool
 // findPacedTime is findPrepareTime for the adaptive limit. ever is false while a request probes the provider.
 func (pl *providerLimiter) findPacedTime(now time.Time) (at time.Time, ok bool) {
 	switch {
-	case !pl.pace.Limited():
+	case !pl.pace.IsLimited():
 		return now, true
-	case pl.pace.Probing():
+	case pl.pace.IsProbing():
 		return pl.pace.Next(), pl.probe == nil
 	}
 	ahead := time.Duration(pl.preparing) * pl.pace.Spacing(now)
@@ -87,9 +87,9 @@ func (pl *providerLimiter) canPrepare(now time.Time) bool {
 
 // startPreparing records that a slot was granted.
 func (pl *providerLimiter) startPreparing(s *Slot, now time.Time) {
-	s.slotTiming = slotTiming{pace: pl.pace, holds: pl.pace.Refusals, granted: now}
+	s.slotTiming = slotTiming{pace: pl.pace, holds: pl.pace.Throttles, granted: now}
 	pl.preparing++
-	if pl.pace.Probing() {
+	if pl.pace.IsProbing() {
 		pl.probe = s
 	}
 }
@@ -173,7 +173,7 @@ func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
 	at = s.limiter.clock.Now()
 	ready := at.Sub(s.granted)
 	at = datetime.Later(at, s.pace.Next())
-	s.pace.Call(at)
+	s.pace.RecordStart(at)
 	s.hasStarted, s.start = true, at
 	if s.owner.pace == s.pace {
 		s.owner.preparing--
@@ -186,15 +186,15 @@ func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
 }
 
 // isRevoked reports whether the provider has responded with 429 since the slot was granted.
-func (s *Slot) isRevoked() bool { return s.pace.Refusals != s.holds }
+func (s *Slot) isRevoked() bool { return s.pace.Throttles != s.holds }
 
 // adaptPace updates the adaptive rate limit with the result of a request.
 func (s *Slot) adaptPace(res outcome.Result) {
 	now := s.limiter.clock.Now()
 	if hold := ratelimit.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
-		s.pace.Refused(s.start, now, hold)
+		s.pace.RecordThrottle(s.start, now, hold)
 	} else {
-		s.pace.Answered(s.start, now, res.Class == outcome.Accepted)
+		s.pace.RecordResponse(s.start, now, res.Class == outcome.Accepted)
 	}
 }
 
@@ -208,7 +208,7 @@ func (l *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	pl, now := l.getProvider(provider), l.clock.Now()
-	pl.pace.Told(now, pause.Until.Time)
+	pl.pace.RecordPeerThrottle(now, pause.Until.Time)
 	if end := pl.pace.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
 		return nil
 	}

@@ -52,7 +52,7 @@ func TestQueueOrder(t *testing.T) {
 		{Key: newKey("new"), Since: noon.Add(time.Second)},
 		{Key: newKey("old"), Since: noon},
 		{Key: newKey("refused"), Since: noon.Add(-time.Hour), WasRejected: true},
-		{Key: newKey("critical"), Since: noon.Add(time.Hour), Urgency: kube.Urgency(v1alpha1.PriorityCritical)},
+		{Key: newKey("critical"), Since: noon.Add(time.Hour), Urgency: kube.QueuePriority(v1alpha1.PriorityCritical)},
 		{Key: newKey("also old"), Since: noon},
 	} {
 		if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {

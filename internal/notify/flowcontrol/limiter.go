@@ -119,7 +119,7 @@ func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 func (l *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.NotificationProvider, c Candidate) *Slot {
 	pl.queue.remove(c.Key)
 	pl.inFlight++
-	metrics.InFlight(provider.Namespace, provider.Name, 1)
+	metrics.AddInFlight(provider.Namespace, provider.Name, 1)
 	s := &Slot{limiter: l, owner: pl, provider: provider}
 	pl.startPreparing(s, l.clock.Now())
 	if pl.rateLimit != nil {
@@ -176,7 +176,7 @@ func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *provider
 		pl.rateLimit = l.getRateLimit(provider.UID)
 		pl.rateLimit.limit = *limit
 	}
-	corrected := providerhealth.LastCorrection(provider)
+	corrected := providerhealth.LastConfigChange(provider)
 	if ok && pl.generation == provider.Generation && pl.corrected.Equal(corrected) {
 		return pl
 	}
@@ -264,7 +264,7 @@ func (s *Slot) releaseOnce(observe func()) {
 		observe()
 		// Make one offer more than there are slots, because the first outbox may no longer need one.
 		s.limiter.offerSlots(s.owner, 2)
-		metrics.InFlight(s.provider.Namespace, s.provider.Name, -1)
+		metrics.AddInFlight(s.provider.Namespace, s.provider.Name, -1)
 		s.limiter.unlock()
 	})
 }

@@ -129,9 +129,9 @@ func perSecond(n int) func(string, time.Time) outcome.Result {
 func backlog(n int) []Candidate {
 	out := make([]Candidate, n)
 	for i := range out {
-		out[i] = Candidate{Key: newKey(fmt.Sprint("normal ", i)), Urgency: kube.Urgency(v1alpha1.PriorityNormal), Since: time.Now()}
+		out[i] = Candidate{Key: newKey(fmt.Sprint("normal ", i)), Urgency: kube.QueuePriority(v1alpha1.PriorityNormal), Since: time.Now()}
 		if i%20 == 19 {
-			out[i].Key, out[i].Urgency = newKey(fmt.Sprint("critical ", i)), kube.Urgency(v1alpha1.PriorityCritical)
+			out[i].Key, out[i].Urgency = newKey(fmt.Sprint("critical ", i)), kube.QueuePriority(v1alpha1.PriorityCritical)
 		}
 	}
 	return out

@@ -22,7 +22,7 @@ func longestLink() (g signedlink.Grant, url string) {
 		Namespace: strings.Repeat("n", 63), Name: strings.Repeat("i", 253), UID: strings.Repeat("u", 36), Occurrence: 1<<31 - 1,
 		Provider: strings.Repeat("p", 63) + "/" + strings.Repeat("p", 63), Since: time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC),
 	}
-	return g, g.Frozen("https://" + strings.Repeat("a", 245))
+	return g, g.UnsignedURL("https://" + strings.Repeat("a", 245))
 }
 
 // Each type renders the link as a button, even with custom text. Signing the link changes nothing else in the body.
@@ -40,12 +40,12 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 			p := wrappers.MakeProvider("p", "ops").Obj()
 			p.Spec.Type, p.Spec.Text = kind, text
 			event := newEvent(message.TypeOverdue, strings.Repeat("ü", 256), strings.Repeat("ü", 4096))
-			without, err := provider.Payload(p, event)
+			without, err := provider.RenderPayload(p, event)
 			if err != nil {
 				t.Fatal(err)
 			}
 			event.Data.AnswerURL = url
-			got, err := provider.Payload(p, event)
+			got, err := provider.RenderPayload(p, event)
 			if err != nil || len(got.Body) > 20000 || !json.Valid([]byte(got.Body)) {
 				t.Fatalf("%s: %v, %d bytes", kind, err, len(got.Body))
 			}
@@ -75,11 +75,11 @@ func TestWebhookAnswerLinkIsOptIn(t *testing.T) {
 	} {
 		p := wrappers.MakeProvider("p", "ops").Obj()
 		p.Spec.Webhook.AnswerURL = setting
-		if got, err := provider.Payload(p, event); err != nil || got.Body != want {
+		if got, err := provider.RenderPayload(p, event); err != nil || got.Body != want {
 			t.Errorf("%q: got %v, %s", setting, err, got.Body)
 		}
 		p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, "'<' + event.data.answerURL + '>'"
-		if got, err := provider.Payload(p, event); err != nil || (got.Body == "<>") == (setting == v1alpha1.AnswerURLInclude) {
+		if got, err := provider.RenderPayload(p, event); err != nil || (got.Body == "<>") == (setting == v1alpha1.AnswerURLInclude) {
 			t.Errorf("%q: the expression gives %v, %s", setting, err, got.Body)
 		}
 	}

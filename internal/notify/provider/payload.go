@@ -64,21 +64,21 @@ func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customizati
 	return c, nil
 }
 
-// Check returns an error if no event can be rendered for the provider, because its type is unknown to this version or
+// Validate returns an error if no event can be rendered for the provider, because its type is unknown to this version or
 // its expression does not compile.
-func Check(p *v1alpha1.NotificationProvider) error {
-	t, err := Of(p)
+func Validate(p *v1alpha1.NotificationProvider) error {
+	t, err := TypeOf(p)
 	if err == nil {
 		_, err = compileCustomization(t, p)
 	}
 	return err
 }
 
-// Payload renders the payload that an outbox stores for an event. It returns the same errors as Check. If the
+// RenderPayload renders the payload that an outbox stores for an event. It returns the same errors as Validate. If the
 // expression fails only for this event, Payload falls back to the type's default rendering and records the failure in
 // ExpressionError.
-func Payload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Payload, error) {
-	t, err := Of(p)
+func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Payload, error) {
+	t, err := TypeOf(p)
 	if err != nil {
 		return v1alpha1.Payload{}, err
 	}

@@ -51,7 +51,7 @@ func TestExpressionRendersBody(t *testing.T) {
 		"event.data.title.matches('(') ? '' : ''": {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 25: error parsing regexp: missing closing ): `(`", ProviderGeneration: 7},
 	} {
 		want.Format = v1alpha1.ProviderWebhook
-		got, err := provider.Payload(newExpressionWebhook(body), event)
+		got, err := provider.RenderPayload(newExpressionWebhook(body), event)
 		if err != nil {
 			t.Errorf("%s: %v", body, err)
 		}
@@ -65,14 +65,14 @@ func TestExpressionRendersBody(t *testing.T) {
 func TestLongBodyIsTruncated(t *testing.T) {
 	t.Parallel()
 	event := newEvent(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096))
-	got, err := provider.Payload(newExpressionWebhook("{'a': event.data.description, 'b': event.data.description, 'c': event.data.title}"), event)
+	got, err := provider.RenderPayload(newExpressionWebhook("{'a': event.data.description, 'b': event.data.description, 'c': event.data.title}"), event)
 	if err != nil || got.ExpressionError != "" {
 		t.Fatalf("got %v, %s", err, got.ExpressionError)
 	}
 	if len(got.Body) > 20000 || len(got.Body) < 19980 || !strings.HasSuffix(got.Body, `…","c":"Renew"}`) {
 		t.Errorf("%d bytes, which end with %s", len(got.Body), got.Body[len(got.Body)-30:])
 	}
-	got, err = provider.Payload(newExpressionWebhook("{'a': '"+strings.Repeat("x", 4000)+"'.replace('x', 'xxxxxx')}"), event)
+	got, err = provider.RenderPayload(newExpressionWebhook("{'a': '"+strings.Repeat("x", 4000)+"'.replace('x', 'xxxxxx')}"), event)
 	if err != nil || !strings.Contains(got.ExpressionError, "it gives 24008 bytes, and at most 20000 can be sent") || !strings.HasPrefix(got.Body, `{"specversion"`) {
 		t.Errorf("got %v, %s", err, got.ExpressionError)
 	}
@@ -80,7 +80,7 @@ func TestLongBodyIsTruncated(t *testing.T) {
 
 func TestExpressionErrorIsTruncated(t *testing.T) {
 	t.Parallel()
-	got, err := provider.Payload(newExpressionWebhook("{'x': 'y'}[event.data.description]"), newEvent(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096)))
+	got, err := provider.RenderPayload(newExpressionWebhook("{'x': 'y'}[event.data.description]"), newEvent(message.TypeOverdue, "Renew", strings.Repeat("😀", 4096)))
 	if err != nil || utf8.RuneCountInString(got.ExpressionError) != 1024 || !strings.HasSuffix(got.ExpressionError, "😀…") {
 		t.Errorf("got %v, %q", err, got.ExpressionError)
 	}
@@ -94,17 +94,17 @@ func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 		"spec.webhook.body cannot be used: line 1, column 11: undefined field 'titel'; event.data has ": newExpressionWebhook("event.data.titel"),
 		"spec.text cannot be used: line 1, column 11: undefined field 'titel'; event.data has ":         slack,
 	} {
-		if err := provider.Check(p); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if err := provider.Validate(p); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)
 		}
-		if got, err := provider.Payload(p, message.Event{}); err == nil {
+		if got, err := provider.RenderPayload(p, message.Event{}); err == nil {
 			t.Errorf("got %+v", got)
 		}
 	}
 	// Webhooks ignore spec.text, and body without the format Expression.
 	p := newExpressionWebhook("event.data.titel")
 	p.Spec.Text, p.Spec.Webhook.Format = "nonsense", v1alpha1.FormatJSON
-	if err := provider.Check(p); err != nil {
+	if err := provider.Validate(p); err != nil {
 		t.Error(err)
 	}
 }
@@ -116,7 +116,7 @@ func TestTextExpressionReplacesDefaultText(t *testing.T) {
 	for _, kind := range []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderPagerDuty, v1alpha1.ProviderEmail} {
 		p := wrappers.MakeProvider("ops", "ops").Obj()
 		p.Spec.Type, p.Spec.Text = kind, "event.data.title + ' soon\\nBefore ' + event.data.dueTime"
-		got, err := provider.Payload(p, event)
+		got, err := provider.RenderPayload(p, event)
 		if err != nil || got.ExpressionError != "" {
 			t.Errorf("%s: %v, %s", kind, err, got.ExpressionError)
 		}
@@ -136,12 +136,12 @@ func TestFailedTextExpressionFallsBackToDefault(t *testing.T) {
 	p.Spec.Type, p.Spec.Slack = v1alpha1.ProviderSlack, &v1alpha1.SlackProvider{}
 	p.Spec.Text = "event.data.title + ' is due\\nAsk ' + event.data.assignee.split('@')[1]"
 	event := newEvent(message.TypeOverdue, "Renew", "")
-	plain, err := provider.Payload(p, event)
+	plain, err := provider.RenderPayload(p, event)
 	if err != nil || !strings.HasPrefix(plain.ExpressionError, "spec.text failed: ") || plain.ProviderGeneration != 7 {
 		t.Errorf("got %+v, %v", plain, err)
 	}
 	p.Spec.Text = ""
-	if own, err := provider.Payload(p, event); err != nil || own.Body != plain.Body {
+	if own, err := provider.RenderPayload(p, event); err != nil || own.Body != plain.Body {
 		t.Errorf("got %+v, %v, want %s", own, err, plain.Body)
 	}
 }

@@ -25,9 +25,9 @@ import (
 type Type interface {
 	// Secrets returns the Secret keys that the provider references. Each must have a value before Open is called.
 	Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference
-	// KeepsKeys returns how long the receiver retains an idempotency key and deduplicates requests by it, or 0 if it
+	// IdempotencyWindow returns how long the receiver retains an idempotency key and deduplicates requests by it, or 0 if it
 	// does not deduplicate. This determines the delivery guarantee.
-	KeepsKeys(p *v1alpha1.NotificationProvider) time.Duration
+	IdempotencyWindow(p *v1alpha1.NotificationProvider) time.Duration
 	// Timeout returns the time limit for one delivery attempt, from the DNS lookup to the response.
 	Timeout(p *v1alpha1.NotificationProvider) time.Duration
 	// Render returns the body for an event: valid UTF-8 of at most 20,480 bytes. The outbox stores it, and every
@@ -40,9 +40,9 @@ type Type interface {
 	Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error)
 }
 
-// Of returns the provider's type. It returns an error if the type is unknown, which can happen while this version runs
+// TypeOf returns the provider's type. It returns an error if the type is unknown, which can happen while this version runs
 // alongside a newer one during an upgrade.
-func Of(p *v1alpha1.NotificationProvider) (Type, error) {
+func TypeOf(p *v1alpha1.NotificationProvider) (Type, error) {
 	if t, known := types[p.Spec.Type]; known {
 		return t, nil
 	}
@@ -66,7 +66,7 @@ type IncidentOpener interface {
 
 // OpensIncidents reports whether the provider's service opens incidents.
 func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
-	t, err := Of(p)
+	t, err := TypeOf(p)
 	opener, ok := t.(IncidentOpener)
 	return err == nil && ok && opener.OpensIncidents()
 }
@@ -75,11 +75,11 @@ func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
 // the type. It overrides the idempotency settings and fills in unset fields that have a type-specific default. It is
 // idempotent, and meant only for in-memory copies.
 func ApplyDefaults(p *v1alpha1.NotificationProvider) {
-	t, err := Of(p)
+	t, err := TypeOf(p)
 	if err != nil {
 		return
 	}
-	if retention := t.KeepsKeys(p); retention > 0 {
+	if retention := t.IdempotencyWindow(p); retention > 0 {
 		p.Spec.Idempotency.Mode, p.Spec.Idempotency.Window = v1alpha1.IdempotencyKeyed, metav1.Duration{Duration: retention}
 	} else {
 		p.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone

@@ -39,7 +39,7 @@ func TestEveryTypeInTheCRDIsRegistered(t *testing.T) {
 		if err := yaml.Unmarshal(value.Raw, &p.Spec.Type); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := provider.Of(p); err != nil {
+		if _, err := provider.TypeOf(p); err != nil {
 			t.Error(err)
 		}
 	}
@@ -51,7 +51,7 @@ func TestNothingIsRenderedForAnUnknownType(t *testing.T) {
 	t.Parallel()
 	p := wrappers.MakeProvider("ops", "ops").Obj()
 	p.Spec.Type = "Pigeon"
-	if got, err := provider.Payload(p, message.Event{}); err == nil {
+	if got, err := provider.RenderPayload(p, message.Event{}); err == nil {
 		t.Errorf("got %+v", got)
 	}
 	before := p.DeepCopy()

@@ -89,13 +89,13 @@ func TestSampleReceiversDeduplicateNotifications(t *testing.T) {
 			p := wrappers.MakeProvider("hook", "ops").URL(url).Signed("hook", "whsec").Keyed(24 * time.Hour).Obj()
 			p.Spec.Webhook.Format = v1alpha1.FormatJSON
 			send := func(key, signedWith string) outcome.Result {
-				event := message.OfTest(p, key, time.Now())
+				event := message.NewTestEvent(p, key, time.Now())
 				event.Type = message.TypeOverdue
-				payload, err := provider.Payload(p, event)
+				payload, err := provider.RenderPayload(p, event)
 				if err != nil {
 					t.Fatal(err)
 				}
-				kind, err := provider.Of(p)
+				kind, err := provider.TypeOf(p)
 				if err != nil {
 					t.Fatal(err)
 				}

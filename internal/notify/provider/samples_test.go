@@ -72,14 +72,14 @@ func (s sample) fill(t *testing.T, values map[string]string) {
 // send renders an event and sends it to server, where the service's host name is the first path segment.
 func (s sample) send(t *testing.T, server *deliverytest.Server, event message.Event) outcome.Result {
 	t.Helper()
-	payload, err := provider.Payload(&s.provider, event)
+	payload, err := provider.RenderPayload(&s.provider, event)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if payload.ExpressionError != "" || payload.ContentType == "" {
 		t.Errorf("the expression failed for %s: %s", event.Type, payload.ExpressionError)
 	}
-	kind, err := provider.Of(&s.provider)
+	kind, err := provider.TypeOf(&s.provider)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,7 +122,7 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 			providerSample := readSample(t, name)
 			providerSample.fill(t, s.values)
 			takes := true
-			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
+			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Response {
 				if !takes {
 					return s.throttleResponse
 				}
@@ -132,7 +132,7 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 			for what, event := range map[string]message.Event{
 				"overdue":      newEvent(message.TypeOverdue, "Renew the certificate", "It expires.\nSee below.", wiki),
 				"escalated":    newEvent(message.TypeEscalated, "Renew the certificate", "It expires.", wiki, message.Link{URL: "https://x.example.com"}),
-				"test":         message.OfTest(&providerSample.provider, "provider-test:1", time.Unix(1796115600, 0)),
+				"test":         message.NewTestEvent(&providerSample.provider, "provider-test:1", time.Unix(1796115600, 0)),
 				"a title only": newEvent(message.TypeOverdue, "Renew", ""),
 			} {
 				if got := providerSample.send(t, server, event); got.Class != outcome.Accepted {
@@ -193,7 +193,7 @@ func TestSamplesEscapeUserText(t *testing.T) {
 			providerSample := readSample(t, name)
 			providerSample.fill(t, s.values)
 			var body []byte
-			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Answer {
+			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Response {
 				body = call.Body
 				return s.handler(call)
 			})
@@ -213,7 +213,7 @@ func TestSamplesEscapeUserText(t *testing.T) {
 // render returns the JSON body that a sample produces for an event.
 func (s sample) render(t *testing.T, event message.Event) map[string]any {
 	t.Helper()
-	payload, err := provider.Payload(&s.provider, event)
+	payload, err := provider.RenderPayload(&s.provider, event)
 	if err != nil || payload.ExpressionError != "" {
 		t.Fatal(err, payload.ExpressionError)
 	}

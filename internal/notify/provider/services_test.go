@@ -28,7 +28,7 @@ type service struct {
 	// handler responds to requests.
 	handler deliverytest.Script
 	// throttleResponse is the rate limit response, which must result in throttleReason.
-	throttleResponse deliverytest.Answer
+	throttleResponse deliverytest.Response
 	throttleReason   string
 	// visibleText returns the text that users see for a request body.
 	visibleText func(t *testing.T, body []byte) string
@@ -146,16 +146,16 @@ var services = map[string]service{
 	},
 }
 
-func newResponse(status int, body string) deliverytest.Answer {
-	return deliverytest.Answer{Status: status, Body: body}
+func newResponse(status int, body string) deliverytest.Response {
+	return deliverytest.Response{Status: status, Body: body}
 }
 
-func withRetryAfter(a deliverytest.Answer) deliverytest.Answer {
+func withRetryAfter(a deliverytest.Response) deliverytest.Response {
 	a.Header = http.Header{"Retry-After": {"9"}}
 	return a
 }
 
-func badRequest(format string, args ...any) deliverytest.Answer {
+func badRequest(format string, args ...any) deliverytest.Response {
 	return newResponse(400, fmt.Sprintf(format, args...))
 }
 
@@ -202,7 +202,7 @@ type chatMessage struct {
 	} `json:"cardsV2"`
 }
 
-func googleChat(call deliverytest.Call) deliverytest.Answer {
+func googleChat(call deliverytest.Call) deliverytest.Response {
 	if call.Query != "key=k&token=secret" {
 		return newResponse(401, `{"error": {"code": 401, "status": "UNAUTHENTICATED"}}`)
 	}
@@ -221,7 +221,7 @@ func googleChat(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, `{"name": "spaces/aaa/messages/1"}`)
 }
 
-func discord(call deliverytest.Call) deliverytest.Answer {
+func discord(call deliverytest.Call) deliverytest.Response {
 	if !strings.HasSuffix(call.Path, "/api/webhooks/1/secret") {
 		return newResponse(401, `{"message": "Invalid Webhook Token", "code": 50027}`)
 	}
@@ -241,7 +241,7 @@ func discord(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, `{"id": "1"}`)
 }
 
-func mattermost(call deliverytest.Call) deliverytest.Answer {
+func mattermost(call deliverytest.Call) deliverytest.Response {
 	if !strings.HasSuffix(call.Path, "/hooks/secret") {
 		return badRequest(`{"id":"web.incoming_webhook.invalid.app_error","status_code":400}`)
 	}
@@ -252,7 +252,7 @@ func mattermost(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, "ok")
 }
 
-func telegram(call deliverytest.Call) deliverytest.Answer {
+func telegram(call deliverytest.Call) deliverytest.Response {
 	if !strings.HasSuffix(call.Path, "/bot1:secret/sendMessage") {
 		return newResponse(401, `{"ok":false,"error_code":401,"description":"Unauthorized"}`)
 	}
@@ -271,7 +271,7 @@ func telegram(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, `{"ok":true,"result":{"message_id":1}}`)
 }
 
-func ntfy(call deliverytest.Call) deliverytest.Answer {
+func ntfy(call deliverytest.Call) deliverytest.Response {
 	if !utf8.Valid(call.Body) || len(call.Body) > 4096 {
 		return badRequest(`{"code":40014,"http":400,"error":"invalid request: attachments not allowed"}`)
 	}
@@ -281,7 +281,7 @@ func ntfy(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, `{"id":"x","event":"message"}`)
 }
 
-func pushover(call deliverytest.Call) deliverytest.Answer {
+func pushover(call deliverytest.Call) deliverytest.Response {
 	m, err := decodeStrict[struct{ Title, Message string }](call)
 	switch {
 	case call.Query != "token=app&user=ada":
@@ -292,7 +292,7 @@ func pushover(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, `{"status":1,"request":"x"}`)
 }
 
-func incidentIO(call deliverytest.Call) deliverytest.Answer {
+func incidentIO(call deliverytest.Call) deliverytest.Response {
 	if call.Header.Get("Authorization") != "Bearer secret" {
 		return newResponse(401, `{"type":"authentication_error","status":401}`)
 	}
@@ -307,7 +307,7 @@ func incidentIO(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(202, `{"status":"success","message":"Event accepted for processing"}`)
 }
 
-func jsm(call deliverytest.Call) deliverytest.Answer {
+func jsm(call deliverytest.Call) deliverytest.Response {
 	if call.Header.Get("Authorization") != "GenieKey secret" {
 		return newResponse(401, `{"message":"Could not authenticate"}`)
 	}
@@ -319,7 +319,7 @@ func jsm(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(202, `{"result":"Request will be processed","requestId":"x"}`)
 }
 
-func grafana(call deliverytest.Call) deliverytest.Answer {
+func grafana(call deliverytest.Call) deliverytest.Response {
 	if !strings.HasSuffix(call.Path, "/formatted_webhook/secret/") {
 		return newResponse(403, "Integration key was not found. Permission denied.")
 	}
@@ -334,7 +334,7 @@ func grafana(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(200, `"Ok."`)
 }
 
-func goAlert(call deliverytest.Call) deliverytest.Answer {
+func goAlert(call deliverytest.Call) deliverytest.Response {
 	if call.Query != "token=secret" {
 		return newResponse(401, "unauthorized")
 	}
@@ -345,7 +345,7 @@ func goAlert(call deliverytest.Call) deliverytest.Answer {
 	return newResponse(204, "")
 }
 
-func github(call deliverytest.Call) deliverytest.Answer {
+func github(call deliverytest.Call) deliverytest.Response {
 	if call.Header.Get("Authorization") != "Bearer secret" {
 		return newResponse(401, `{"message":"Bad credentials"}`)
 	}

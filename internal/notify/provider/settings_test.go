@@ -30,7 +30,7 @@ func TestContentTypeSelectsTheBodyEncoding(t *testing.T) {
 	} {
 		p := wrappers.MakeProvider("hook", "ops").Obj()
 		p.Spec.Webhook.Format, p.Spec.Webhook.Body, p.Spec.Webhook.ContentType = v1alpha1.FormatExpression, tc.body, tc.contentType
-		got, err := provider.Payload(p, newEvent(message.TypeOverdue, "Renew", ""))
+		got, err := provider.RenderPayload(p, newEvent(message.TypeOverdue, "Renew", ""))
 		if err != nil || (got.ExpressionError != "") != (tc.want == "") {
 			t.Errorf("%s: got %v, %q", tc.body, err, got.ExpressionError)
 		}
@@ -47,7 +47,7 @@ func TestCertificateIsVerifiedAgainstServerName(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(relay.Leave)
+	t.Cleanup(relay.Close)
 	ca := v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}
 	readCA := func(v1alpha1.SecretKeyReference) (string, error) {
 		return string(web.CABundle()) + string(relay.Target().CABundle), nil
@@ -61,7 +61,7 @@ func TestCertificateIsVerifiedAgainstServerName(t *testing.T) {
 			TLS: &v1alpha1.EmailTLS{CASecretRef: &ca, ServerName: name},
 		}
 		for _, p.Spec.Type = range []v1alpha1.ProviderType{v1alpha1.ProviderWebhook, v1alpha1.ProviderEmail} {
-			kind, _ := provider.Of(p)
+			kind, _ := provider.TypeOf(p)
 			sender, err := kind.Open(p, readCA, network)
 			if err != nil {
 				t.Fatal(err)

@@ -19,9 +19,9 @@ type ExpressionFailure struct {
 	generation int64
 }
 
-// NoteFailure records that the provider's expression failed when an outbox was rendered. One example is enough for a
+// RecordExpressionFailure records that the provider's expression failed when an outbox was rendered. One example is enough for a
 // user to fix the expression, so only the first failure of each generation is kept.
-func (s *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
+func (s *Store) RecordExpressionFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
 	payload := &ob.Spec.Payload
 	if payload.ExpressionError == "" || payload.ProviderGeneration < provider.Generation ||
 		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // It belongs to an earlier provider with this name.
@@ -36,12 +36,12 @@ func (s *Store) NoteFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha
 	if r := s.records[provider.UID]; r.failure == nil || r.failure.generation < payload.ProviderGeneration {
 		r.failure = &ExpressionFailure{Key: ob.Spec.IdempotencyKey, Error: payload.ExpressionError, generation: payload.ProviderGeneration}
 		s.records[provider.UID] = r
-		s.Check(provider)
+		s.Enqueue(provider)
 	}
 }
 
-// Failure returns an event for which the provider's current expression failed; nil if none is known.
-func (s *Store) Failure(provider *v1alpha1.NotificationProvider) *ExpressionFailure {
+// ExpressionFailure returns an event for which the provider's current expression failed; nil if none is known.
+func (s *Store) ExpressionFailure(provider *v1alpha1.NotificationProvider) *ExpressionFailure {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if failure := s.records[provider.UID].failure; failure != nil && failure.generation == provider.Generation {

@@ -46,20 +46,20 @@ func TestFirstExpressionFailureIsRecorded(t *testing.T) {
 			t.Parallel()
 			pauses := providerstate.NewStore()
 			for _, ob := range tc.outboxes {
-				pauses.NoteFailure(tc.provider, ob)
+				pauses.RecordExpressionFailure(tc.provider, ob)
 			}
 			var want *providerstate.ExpressionFailure
 			if tc.want != "" {
 				want = &providerstate.ExpressionFailure{Key: tc.want, Error: "no such key"}
 			}
-			if diff := cmp.Diff(want, pauses.Failure(tc.provider), cmpopts.IgnoreUnexported(providerstate.ExpressionFailure{})); diff != "" {
+			if diff := cmp.Diff(want, pauses.ExpressionFailure(tc.provider), cmpopts.IgnoreUnexported(providerstate.ExpressionFailure{})); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			if got := len(pauses.Changes()); got != tc.checks {
 				t.Errorf("the provider is looked at %d times, want %d", got, tc.checks)
 			}
 			pauses.Forget(tc.provider.UID)
-			if got := pauses.Failure(tc.provider); got != nil {
+			if got := pauses.ExpressionFailure(tc.provider); got != nil {
 				t.Errorf("it is not forgotten: %+v", got)
 			}
 		})

@@ -18,7 +18,7 @@ func (s *Store) AddRetry(provider *v1alpha1.NotificationProvider) {
 	r.retries++
 	s.records[provider.UID] = r
 	if r.retries == 1 {
-		s.Check(provider)
+		s.Enqueue(provider)
 	}
 }
 
@@ -32,8 +32,8 @@ func (s *Store) EndRetry(provider types.UID) {
 	}
 }
 
-// Retrying reports whether a notification waits for its next attempt.
-func (s *Store) Retrying(provider types.UID) bool {
+// HasRetries reports whether a notification waits for its next attempt.
+func (s *Store) HasRetries(provider types.UID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.records[provider].retries > 0

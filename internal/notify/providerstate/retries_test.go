@@ -19,12 +19,12 @@ func TestRetrying(t *testing.T) {
 		t.Errorf("the provider reconciler is told %d times, want once", len(p.Changes()))
 	}
 	p.EndRetry(provider.UID)
-	if !p.Retrying(provider.UID) {
+	if !p.HasRetries(provider.UID) {
 		t.Error("one still waits")
 	}
 	p.EndRetry(provider.UID)
 	p.EndRetry(provider.UID)
-	if p.Retrying(provider.UID) {
+	if p.HasRetries(provider.UID) {
 		t.Error("none waits any more")
 	}
 }

@@ -57,9 +57,9 @@ func (s *Store) Changes() <-chan event.TypedGenericEvent[*v1alpha1.NotificationP
 	return s.changes
 }
 
-// Check enqueues a provider for the provider controller. It never blocks. If the channel is full, the request is
+// Enqueue enqueues a provider for the provider controller. It never blocks. If the channel is full, the request is
 // dropped: the controller is so far behind that it has yet to reconcile the provider.
-func (s *Store) Check(provider *v1alpha1.NotificationProvider) {
+func (s *Store) Enqueue(provider *v1alpha1.NotificationProvider) {
 	select {
 	case s.changes <- event.TypedGenericEvent[*v1alpha1.NotificationProvider]{Object: provider}:
 	default:
@@ -74,8 +74,8 @@ func (s *Store) Health(provider *v1alpha1.NotificationProvider) providerhealth.S
 	return s.mergeLocked(provider).Sync(provider)
 }
 
-// Known returns the last pause of a provider, even if it has expired.
-func (s *Store) Known(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
+// LastPause returns the last pause of a provider, even if it has expired.
+func (s *Store) LastPause(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
 	return s.Health(provider).Pause
 }
 
@@ -86,7 +86,7 @@ func (s *Store) Admit(provider *v1alpha1.NotificationProvider) providerhealth.St
 	r := s.records[provider.UID]
 	r.health = r.health.Sync(provider)
 	s.records[provider.UID] = r
-	metrics.BreakerOpen(provider.Namespace, provider.Name, r.health.IsBreakerOpen())
+	metrics.SetBreakerOpen(provider.Namespace, provider.Name, r.health.IsBreakerOpen())
 	return s.mergeLocked(provider)
 }
 
@@ -97,13 +97,13 @@ func (s *Store) Update(provider *v1alpha1.NotificationProvider, transition func(
 	before := s.mergeLocked(provider)
 	after, r := transition(before), s.records[provider.UID]
 	if after.IsBreakerOpen() != before.IsBreakerOpen() {
-		metrics.BreakerOpen(provider.Namespace, provider.Name, after.IsBreakerOpen())
+		metrics.SetBreakerOpen(provider.Namespace, provider.Name, after.IsBreakerOpen())
 	}
 	if after.Pause == before.Pause || r.isAheadOf(provider) {
 		after.Pause = r.health.Pause
 	} else {
 		r.pending = &pendingWrite{replaces: provider.Status.Pause, generation: provider.Generation}
-		s.Check(provider)
+		s.Enqueue(provider)
 	}
 	r.health = after
 	s.records[provider.UID] = r
@@ -124,7 +124,7 @@ func (s *Store) mergeLocked(provider *v1alpha1.NotificationProvider) providerhea
 		return health
 	}
 	isOutdated := r.pending.generation < provider.Generation || (local != nil && providerhealth.IsPauseOutdated(local, provider))
-	isCached := r.pending.written != "" && !kube.Older(provider.ResourceVersion, r.pending.written)
+	isCached := r.pending.written != "" && !kube.IsOlder(provider.ResourceVersion, r.pending.written)
 	switch {
 	case isOutdated || isCached:
 		r.pending, r.health.Pause = nil, nil
@@ -139,8 +139,8 @@ func (s *Store) mergeLocked(provider *v1alpha1.NotificationProvider) providerhea
 	return health
 }
 
-// Written records that the status of this version of the provider was computed from the given pause.
-func (s *Store) Written(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) {
+// MarkWritten records that the status of this version of the provider was computed from the given pause.
+func (s *Store) MarkWritten(provider *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if r := s.records[provider.UID]; r.pending != nil && r.isCoveredBy(pause) {

@@ -47,12 +47,12 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 		"nothing learned, nothing said":    {func(*providerstate.Store) {}, hook().Obj(), ""},
 		"what the status says":             {func(*providerstate.Store) {}, old, outcome.ReasonUnavailable},
 		"what was learned":                 {func(p *providerstate.Store) { setPause(p, old, learned) }, old, outcome.ReasonRateLimited},
-		"written, and the cache is behind": {func(p *providerstate.Store) { setPause(p, old, learned); p.Written(written, learned) }, old, outcome.ReasonRateLimited},
-		"written, and the cache shows it":  {func(p *providerstate.Store) { setPause(p, old, learned); p.Written(written, learned) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonUnavailable},
-		"something else was written":       {func(p *providerstate.Store) { setPause(p, old, learned); p.Written(written, said) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
+		"written, and the cache is behind": {func(p *providerstate.Store) { setPause(p, old, learned); p.MarkWritten(written, learned) }, old, outcome.ReasonRateLimited},
+		"written, and the cache shows it":  {func(p *providerstate.Store) { setPause(p, old, learned); p.MarkWritten(written, learned) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonUnavailable},
+		"something else was written":       {func(p *providerstate.Store) { setPause(p, old, learned); p.MarkWritten(written, said) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
 		"learned anew since": {func(p *providerstate.Store) {
 			setPause(p, old, said)
-			p.Written(written, said)
+			p.MarkWritten(written, said)
 			setPause(p, old, learned)
 		}, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
 		"the spec has changed": {func(p *providerstate.Store) { setPause(p, old, learned) }, hook().Generation(2).ResourceVersion("6").Obj(), ""},
@@ -65,7 +65,7 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 			func(p *providerstate.Store) {
 				longer := pauseOf(outcome.ReasonForbidden, 1, time.Minute+time.Second)
 				setPause(p, bare, parked)
-				p.Written(hook().ResourceVersion("9").Pause(longer).Obj(), longer)
+				p.MarkWritten(hook().ResourceVersion("9").Pause(longer).Obj(), longer)
 			}, hook().ResourceVersion("10").Obj(), "",
 		},
 		"an accepted call ends a parked one": {
@@ -96,7 +96,7 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 			p := providerstate.NewStore()
 			tc.steps(p)
 			got := ""
-			if pause := p.Known(tc.look); pause != nil {
+			if pause := p.LastPause(tc.look); pause != nil {
 				got = pause.Reason
 			}
 			if got != tc.want {
@@ -119,7 +119,7 @@ func TestResultOfAnOldSpecKeepsTheNewPause(t *testing.T) {
 			p := providerstate.NewStore()
 			setPause(p, current, pauseOf(outcome.ReasonUnauthorized, 2, time.Minute))
 			late(p)
-			if got := p.Known(current); got == nil || got.Reason != outcome.ReasonUnauthorized {
+			if got := p.LastPause(current); got == nil || got.Reason != outcome.ReasonUnauthorized {
 				t.Errorf("in force is %+v, want Unauthorized", got)
 			}
 		})
@@ -147,7 +147,7 @@ func TestStoreIsSafeForConcurrentUse(t *testing.T) {
 			for range 100 {
 				pause := pauseOf(outcome.ReasonForbidden, 1, time.Minute)
 				setPause(p, provider, pause)
-				p.Written(provider, pause)
+				p.MarkWritten(provider, pause)
 				p.Admit(provider)
 				accept(p, provider, noon)
 				p.Forget(provider.UID)
@@ -183,7 +183,7 @@ func TestBreakerMetric(t *testing.T) {
 	store := providerstate.NewStore()
 	old, changed := wrappers.MakeProvider("metric", "ops").Obj(), wrappers.MakeProvider("metric", "ops").Generation(2).Obj()
 	fail := func(at time.Time) {
-		for range providerhealth.TripAfter {
+		for range providerhealth.BreakerThreshold {
 			observe(store, old, 500, at)
 		}
 	}

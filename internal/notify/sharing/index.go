@@ -19,42 +19,42 @@ import (
 // anyShared is the index value shared by all objects that have a namespace-qualified provider reference.
 const anyShared = "/"
 
-// Indexed returns the field index values for an object that references the given providers.
-func Indexed(providers []string) []string {
+// IndexValues returns the field index values for an object that references the given providers.
+func IndexValues(providers []string) []string {
 	if slices.ContainsFunc(providers, func(name string) bool { return strings.Contains(name, "/") }) {
 		return append(slices.Clip(providers), anyShared)
 	}
 	return providers
 }
 
-// Users returns a MapFunc from a provider to the objects that reference it, either as "pager" in its own namespace or
+// MapToReferrers returns a MapFunc from a provider to the objects that reference it, either as "pager" in its own namespace or
 // as "platform/pager" in any namespace.
-func (p *Providers) Users(newList func() client.ObjectList, index string) handler.MapFunc {
+func (p *Providers) MapToReferrers(newList func() client.ObjectList, index string) handler.MapFunc {
 	return func(ctx context.Context, provider client.Object) []reconcile.Request {
 		var out []reconcile.Request
-		for _, options := range Named(provider, index) {
-			out = append(out, kube.Listed(ctx, p.reader, newList(), options...)...)
+		for _, options := range ListOptionsFor(provider, index) {
+			out = append(out, kube.ListRequests(ctx, p.reader, newList(), options...)...)
 		}
 		return out
 	}
 }
 
-// Named returns the list options that select the objects referencing a provider: one set for its plain name and one
+// ListOptionsFor returns the list options that select the objects referencing a provider: one set for its plain name and one
 // for its namespace-qualified name.
-func Named(provider client.Object, index string) [][]client.ListOption {
+func ListOptionsFor(provider client.Object, index string) [][]client.ListOption {
 	return [][]client.ListOption{
 		{client.InNamespace(provider.GetNamespace()), client.MatchingFields{index: provider.GetName()}},
 		{client.MatchingFields{index: provider.GetNamespace() + "/" + provider.GetName()}},
 	}
 }
 
-// Borrowers returns a source that enqueues objects with a namespace-qualified provider reference whenever the labels
+// WatchNamespaceLabels returns a source that enqueues objects with a namespace-qualified provider reference whenever the labels
 // of their own namespace change.
-func (p *Providers) Borrowers(newList func() client.ObjectList, index string) source.Source {
+func (p *Providers) WatchNamespaceLabels(newList func() client.ObjectList, index string) source.Source {
 	return p.watchLabels(func(ctx context.Context, namespace client.Object) []reconcile.Request {
 		if !p.isWatched(namespace.GetName()) {
 			return nil
 		}
-		return kube.Listed(ctx, p.reader, newList(), client.InNamespace(namespace.GetName()), client.MatchingFields{index: anyShared})
+		return kube.ListRequests(ctx, p.reader, newList(), client.InNamespace(namespace.GetName()), client.MatchingFields{index: anyShared})
 	})
 }

@@ -30,8 +30,8 @@ import (
 // syncTimeout is how long lookups wait for the initial cache sync, counted from the first lookup.
 const syncTimeout = 5 * time.Second
 
-// ErrNotYet is returned while the namespace cache has not synced.
-var ErrNotYet = errors.New("the labels of namespaces are not known yet")
+// ErrNotSynced is returned while the namespace cache has not synced.
+var ErrNotSynced = errors.New("the labels of namespaces are not known yet")
 
 // Namespaces caches the labels of all namespaces, if RBAC permits. The watch starts on the first lookup, so it never
 // runs in installations without cross-namespace references.
@@ -47,7 +47,7 @@ var _ manager.LeaderElectionRunnable = (*Namespaces)(nil)
 // NewNamespaces returns a Namespaces, which the caller must add to a manager.
 func NewNamespaces(c metadata.Interface) *Namespaces {
 	objects := c.Resource(corev1.SchemeGroupVersion.WithResource("namespaces"))
-	informer := kube.NewPatientInformer(&cache.ListWatch{
+	informer := kube.NewTolerantInformer(&cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) { return objects.List(ctx, o) },
 		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 			return objects.Watch(ctx, o)
@@ -82,7 +82,7 @@ func (n *Namespaces) getLabels(ctx context.Context, namespace string) (labels ma
 		return nil, false, ctx.Err()
 	case <-n.syncTimedOut:
 		if !n.informer.HasSynced() {
-			return nil, false, ErrNotYet
+			return nil, false, ErrNotSynced
 		}
 	}
 	labels, known = n.getCachedLabels(namespace)
@@ -98,9 +98,9 @@ func (n *Namespaces) getCachedLabels(namespace string) (labels map[string]string
 	return ns.Labels, true
 }
 
-// Unreadable reports whether the process cannot read the labels of a namespace. No provider is shared with such a
+// IsUnreadable reports whether the process cannot read the labels of a namespace. No provider is shared with such a
 // namespace.
-func (n *Namespaces) Unreadable(namespace string) bool {
+func (n *Namespaces) IsUnreadable(namespace string) bool {
 	_, known := n.getCachedLabels(namespace)
 	return n.informer.HasSynced() && !known
 }

@@ -35,7 +35,7 @@ func New(reader client.Reader, namespaces *Namespaces, watched []string) *Provid
 }
 
 // Find resolves a provider reference made from a namespace. It returns nil if the provider does not exist or is not
-// shared with that namespace. A cross-namespace reference fails with ErrNotYet until the namespace cache has synced.
+// shared with that namespace. A cross-namespace reference fails with ErrNotSynced until the namespace cache has synced.
 func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
 	key := apiutil.ProviderKey(namespace, name)
 	isCrossNamespace := key.Namespace != namespace
@@ -51,16 +51,16 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 			return nil, nil
 		}
 	}
-	provider, err := p.Lent(ctx, namespace, name)
+	provider, err := p.FindIgnoringSharing(ctx, namespace, name)
 	if err != nil || provider == nil || (isCrossNamespace && !apiutil.IsSharedWith(provider, labels)) {
 		return nil, err
 	}
 	return provider, nil
 }
 
-// Lent resolves a provider reference without checking that the provider is still shared. Use it for a provider that
+// FindIgnoringSharing resolves a provider reference without checking that the provider is still shared. Use it for a provider that
 // was already notified about the item. It returns nil if the provider does not exist.
-func (p *Providers) Lent(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
+func (p *Providers) FindIgnoringSharing(ctx context.Context, namespace, name string) (*v1alpha1.NotificationProvider, error) {
 	key := apiutil.ProviderKey(namespace, name)
 	if key.Namespace != namespace && !p.isWatched(key.Namespace) {
 		return nil, nil

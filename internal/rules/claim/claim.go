@@ -55,9 +55,9 @@ type Facts struct {
 	ObservedAt time.Time
 	// Now is the time of the decision.
 	Now time.Time
-	// MayGoOn is set if no earlier request from this process for the outbox can still take effect. Only then may the
+	// CanRenew is set if no earlier request from this process for the outbox can still take effect. Only then may the
 	// process renew its own claim instead of waiting for it to expire.
-	MayGoOn bool
+	CanRenew bool
 }
 
 // Decision is the result of Decide.
@@ -73,7 +73,7 @@ func Decide(f Facts) Decision {
 	if f.Lease == nil {
 		return Decision{Action: Create}
 	}
-	if f.MayGoOn && Holder(f.Lease) == f.Self && f.Self != "" && Owns(f.Lease, f.OutboxUID) {
+	if f.CanRenew && Holder(f.Lease) == f.Self && f.Self != "" && IsForOutbox(f.Lease, f.OutboxUID) {
 		return Decision{Action: Renew}
 	}
 	if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
@@ -82,8 +82,8 @@ func Decide(f Facts) Decision {
 	return Decision{Action: TakeOver}
 }
 
-// Owns reports whether a Lease claims the outbox with this UID, as opposed to an earlier outbox with the same name.
-func Owns(lease *coordinationv1.Lease, outbox types.UID) bool {
+// IsForOutbox reports whether a Lease claims the outbox with this UID, as opposed to an earlier outbox with the same name.
+func IsForOutbox(lease *coordinationv1.Lease, outbox types.UID) bool {
 	for _, ref := range lease.OwnerReferences {
 		if ref.Kind == v1alpha1.KindNotificationOutbox && ref.UID == outbox {
 			return true
@@ -92,9 +92,9 @@ func Owns(lease *coordinationv1.Lease, outbox types.UID) bool {
 	return false
 }
 
-// HeldBy reports whether self holds a Lease that claims the outbox with this UID. It is false if self is empty.
-func HeldBy(lease *coordinationv1.Lease, self string, outbox types.UID) bool {
-	return self != "" && Holder(lease) == self && Owns(lease, outbox)
+// IsHeldBy reports whether self holds a Lease that claims the outbox with this UID. It is false if self is empty.
+func IsHeldBy(lease *coordinationv1.Lease, self string, outbox types.UID) bool {
+	return self != "" && Holder(lease) == self && IsForOutbox(lease, outbox)
 }
 
 // Seconds converts d to leaseDurationSeconds. It rounds up, so that the Lease is never shorter than the provider's
@@ -121,8 +121,8 @@ func Holder(lease *coordinationv1.Lease) string {
 	return *lease.Spec.HolderIdentity
 }
 
-// Shortest is the minimum duration that a Lease can express.
-const Shortest = time.Second
+// MinDuration is the minimum duration that a Lease can express.
+const MinDuration = time.Second
 
 // Renewed returns a copy of the Lease, renewed at now.
 func Renewed(lease *coordinationv1.Lease, d time.Duration, now time.Time) *coordinationv1.Lease {

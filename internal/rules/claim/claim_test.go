@@ -84,7 +84,7 @@ func TestDecide(t *testing.T) {
 		} {
 			t.Run(name+"/"+skew, func(t *testing.T) {
 				t.Parallel()
-				f := claim.Facts{Self: selfID, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(tc.watched), MayGoOn: tc.settled}
+				f := claim.Facts{Self: selfID, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(tc.watched), CanRenew: tc.settled}
 				if tc.self == "-" {
 					f.Self = ""
 				}
@@ -133,7 +133,7 @@ func TestHeldBy(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := claim.HeldBy(tc.lease.Obj(), tc.self, ours); got != tc.want {
+			if got := claim.IsHeldBy(tc.lease.Obj(), tc.self, ours); got != tc.want {
 				t.Errorf("held: %t, want %t", got, tc.want)
 			}
 		})
@@ -156,7 +156,7 @@ func TestLeaseConstructors(t *testing.T) {
 	if diff := cmp.Diff(want, created); diff != "" {
 		t.Errorf("created (-want +got):\n%s", diff)
 	}
-	if created.GenerateName != "" || !claim.HeldBy(created, selfID, ours) {
+	if created.GenerateName != "" || !claim.IsHeldBy(created, selfID, ours) {
 		t.Error("a created Lease is not its creator's")
 	}
 	renewed := claim.Renewed(created, time.Minute, later)
@@ -184,13 +184,13 @@ func TestLeaseConstructors(t *testing.T) {
 		}
 		before := from.DeepCopy()
 		got := claim.TakenOver(from, newOutbox(), selfID, time.Minute, later)
-		if *got.Spec.LeaseTransitions != tc.want || !claim.HeldBy(got, selfID, ours) || !got.Spec.AcquireTime.Time.Equal(later) || got.Labels[v1alpha1.LabelClaim] != v1alpha1.LabelClaimValue {
+		if *got.Spec.LeaseTransitions != tc.want || !claim.IsHeldBy(got, selfID, ours) || !got.Spec.AcquireTime.Time.Equal(later) || got.Labels[v1alpha1.LabelClaim] != v1alpha1.LabelClaimValue {
 			t.Errorf("%s: %+v", name, got)
 		}
 		if got.ResourceVersion != "7" {
 			t.Errorf("%s: the precondition is lost", name)
 		}
-		if claim.Owns(got, other) {
+		if claim.IsForOutbox(got, other) {
 			t.Errorf("%s: an earlier outbox still owns it", name)
 		}
 		if diff := cmp.Diff(before, from); diff != "" {
@@ -220,12 +220,12 @@ func TestTerm(t *testing.T) {
 		if !term.TrustedUntil().Equal(until) || term.Margin() != whole/5 {
 			t.Errorf("%s: trusted until %s, want %s", d, term.TrustedUntil(), until)
 		}
-		if !term.Trusted(until.Add(-1)) || term.Trusted(until) {
+		if !term.IsTrusted(until.Add(-1)) || term.IsTrusted(until) {
 			t.Errorf("%s: the trust does not end at %s", d, until)
 		}
 		// There is time to retry a failed first renewal more than once before the term ends.
-		if term.RenewEvery() != whole/3 || term.RenewEvery()+3*term.RetryRenewAfter() > whole-term.Margin() {
-			t.Errorf("%s: renews every %s, then every %s", d, term.RenewEvery(), term.RetryRenewAfter())
+		if term.RenewInterval() != whole/3 || term.RenewInterval()+3*term.RenewRetryDelay() > whole-term.Margin() {
+			t.Errorf("%s: renews every %s, then every %s", d, term.RenewInterval(), term.RenewRetryDelay())
 		}
 	}
 }
@@ -241,7 +241,7 @@ func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 		if want := sent.Add(24 * time.Second); !term.TrustedUntil().Equal(want) {
 			t.Errorf("an answer after %s is trusted until %s, want %s", slow, term.TrustedUntil(), want)
 		}
-		if slow >= 24*time.Second && term.Trusted(answered) {
+		if slow >= 24*time.Second && term.IsTrusted(answered) {
 			t.Errorf("a claim whose request took %s is trusted", slow)
 		}
 		// No process can observe the write before it was sent.
@@ -262,7 +262,7 @@ func FuzzDecide(f *testing.F) {
 		if owned {
 			b.Owner("o", ours)
 		}
-		facts := claim.Facts{Lease: b.Obj(), Self: self, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(watched), MayGoOn: settled}
+		facts := claim.Facts{Lease: b.Obj(), Self: self, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(watched), CanRenew: settled}
 		got := claim.Decide(facts)
 		holds := time.Minute
 		if seconds > 0 && seconds <= 3600 {

@@ -96,7 +96,7 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 			cached := p.cache
 			d := claim.Decide(claim.Facts{
 				Lease: cached, Self: p.self, OutboxUID: ob.UID, Duration: promised,
-				ObservedAt: p.seenAt, Now: local(p), MayGoOn: p.settled,
+				ObservedAt: p.seenAt, Now: local(p), CanRenew: p.settled,
 			})
 			switch d.Action {
 			case claim.Create:
@@ -119,7 +119,7 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 			"": func(t *rapid.T) {
 				var holders []string
 				for _, p := range processes {
-					if p.term != nil && p.term.Trusted(local(p)) {
+					if p.term != nil && p.term.IsTrusted(local(p)) {
 						holders = append(holders, p.self)
 					}
 				}
@@ -148,18 +148,18 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 			"a request is lost": func(t *rapid.T) { one(t).request = nil },
 			"renew": func(t *rapid.T) {
 				p := one(t)
-				if p.request != nil || p.term == nil || !p.term.Trusted(local(p)) {
+				if p.request != nil || p.term == nil || !p.term.IsTrusted(local(p)) {
 					t.Skip("nothing to renew")
 				}
 				look(p)
-				if !claim.HeldBy(p.cache, p.self, ob.UID) {
+				if !claim.IsHeldBy(p.cache, p.self, ob.UID) {
 					t.Fatalf("I6: %s trusts a claim that is %q's", p.self, *p.cache.Spec.HolderIdentity)
 				}
 				lease := claim.Renewed(p.cache, promised, local(p))
 				send(p, func() bool { return s.update(lease) }, false)
 			},
 			"a definite no": func(t *rapid.T) {
-				if p := one(t); p.term != nil && p.term.Trusted(local(p)) {
+				if p := one(t); p.term != nil && p.term.IsTrusted(local(p)) {
 					p.term, p.settled = nil, true
 				}
 			},

@@ -28,11 +28,11 @@ func (t Term) Margin() time.Duration { return t.Duration / 5 }
 // TrustedUntil returns the time at which the holder must stop acting on the claim.
 func (t Term) TrustedUntil() time.Time { return t.Start.Add(t.Duration - t.Margin()) }
 
-// Trusted reports whether the holder may still act on the claim.
-func (t Term) Trusted(now time.Time) bool { return now.Before(t.TrustedUntil()) }
+// IsTrusted reports whether the holder may still act on the claim.
+func (t Term) IsTrusted(now time.Time) bool { return now.Before(t.TrustedUntil()) }
 
-// RenewEvery returns the renewal interval during a delivery attempt: a third of the duration.
-func (t Term) RenewEvery() time.Duration { return t.Duration / 3 }
+// RenewInterval returns the renewal interval during a delivery attempt: a third of the duration.
+func (t Term) RenewInterval() time.Duration { return t.Duration / 3 }
 
-// RetryRenewAfter returns the delay before retrying a failed renewal.
-func (t Term) RetryRenewAfter() time.Duration { return t.Duration / 12 }
+// RenewRetryDelay returns the delay before retrying a failed renewal.
+func (t Term) RenewRetryDelay() time.Duration { return t.Duration / 12 }

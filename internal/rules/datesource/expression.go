@@ -48,10 +48,10 @@ func rewriteNamespaceVariable(source string) string {
 	})
 }
 
-var compileHints = []celrules.Advice{
-	{Says: "undeclared reference", Write: "the variables are object and namespace, and a text stands in quotes, as in 'Renew ' + object.metadata.name"},
-	{Says: "token recognition error", Write: "a text stands in quotes, and ends on the same line"},
-	{Says: "Syntax error", Write: "a text stands in quotes, as in 'Renew ' + object.metadata.name"},
+var compileHints = []celrules.Hint{
+	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, and a text stands in quotes, as in 'Renew ' + object.metadata.name"},
+	{Substring: "token recognition error", Suggestion: "a text stands in quotes, and ends on the same line"},
+	{Substring: "Syntax error", Suggestion: "a text stands in quotes, as in 'Renew ' + object.metadata.name"},
 }
 
 func compileExpression(source string, want resultType) (*expression, error) {
@@ -61,7 +61,7 @@ func compileExpression(source string, want resultType) (*expression, error) {
 	}
 	ast, issues := env.Compile(rewriteNamespaceVariable(source))
 	if issues.Err() != nil {
-		return nil, celrules.Mistake(issues.Errors()[0], compileHints...)
+		return nil, celrules.NewCompileError(issues.Errors()[0], compileHints...)
 	}
 	t := ast.OutputType()
 	if t.TypeName() == types.OptionalType.TypeName() {
@@ -81,7 +81,7 @@ func compileExpression(source string, want resultType) (*expression, error) {
 	// variable, which then binds to the first overload of the enclosing call: timestamp(object.data['t']) would
 	// accept only a timestamp. An unchecked AST selects overloads by the values at run time.
 	ast, _ = env.Parse(rewriteNamespaceVariable(source))
-	program, err := env.Program(ast, celrules.Bounds(maxValueBytes)...)
+	program, err := env.Program(ast, celrules.Limits(maxValueBytes)...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}
@@ -102,7 +102,7 @@ func (e *expression) evaluate(o *Object) (ref.Val, error) {
 		if strings.HasPrefix(err.Error(), "no such key") {
 			return nil, fmt.Errorf("%w (%w)", ErrMissingField, err)
 		}
-		return nil, celrules.Failure(e.ast, err)
+		return nil, celrules.NewEvalError(e.ast, err)
 	}
 	if optional, ok := out.(*types.Optional); ok {
 		if !optional.HasValue() {

@@ -82,7 +82,7 @@ func TestExpressionsMatchKubernetes(t *testing.T) {
 			t.Errorf("%s: %v", expression, err)
 			continue
 		}
-		if task, err := s.TaskOf(object); err != nil || task.Title != want.Value() {
+		if task, err := s.Evaluate(object); err != nil || task.Title != want.Value() {
 			t.Errorf("%s: got %q and %v, want %q", expression, task.Title, err, want.Value())
 		}
 	}
@@ -95,13 +95,13 @@ func TestOptionalResultsAreUnwrapped(t *testing.T) {
 		"object.data[?'t'].optMap(t, timestamp(t))",
 		"timestamp(object.metadata.?annotations[?'t'].value())",
 	} {
-		task, err := mustCompile(t, newSource(expression)).TaskOf(annotatedObject())
+		task, err := mustCompile(t, newSource(expression)).Evaluate(annotatedObject())
 		if err != nil || task.Due.Format(time.RFC3339) != "2027-03-01T12:00:00Z" {
 			t.Errorf("%s: got %v, %v", expression, task, err)
 		}
 	}
 	for _, expression := range []string{"object.?status.notAfter", "object.?status.notAfter.orValue(null)", "optional.none()"} {
-		if task, err := mustCompile(t, newSource(expression)).TaskOf(annotatedObject()); !errors.Is(err, datesource.ErrNoDate) {
+		if task, err := mustCompile(t, newSource(expression)).Evaluate(annotatedObject()); !errors.Is(err, datesource.ErrNoDate) {
 			t.Errorf("%s: got %v, %v", expression, task, err)
 		}
 	}

@@ -16,11 +16,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Item builds a new item for a task in a namespace. isTaken reports whether a name is already in use.
+// NewItem builds a new item for a task in a namespace. isTaken reports whether a name is already in use.
 //
 // The item has no owner reference to the object. Otherwise the garbage collector would delete both together, before the
 // item's recipients are notified of its cancellation.
-func (s *Source) Item(o *Object, t *Task, namespace string, isTaken func(name string) bool) *v1alpha1.WorkItem {
+func (s *Source) NewItem(o *Object, t *Task, namespace string, isTaken func(name string) bool) *v1alpha1.WorkItem {
 	item := s.renderTemplate(t)
 	item.Namespace = namespace
 	for n := 0; item.Name == "" || isTaken(item.Name); n++ {

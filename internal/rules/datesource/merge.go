@@ -95,7 +95,7 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 	return false
 }
 
-// NeedsManagedFields reports whether Next needs an item's managedFields, which caches drop. That is the case
+// NeedsManagedFields reports whether PlanSteps needs an item's managedFields, which caches drop. That is the case
 // until the item has AnnotationLastApplied, which earlier releases did not write.
 func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
 	_, ok := readLastApplied(item)

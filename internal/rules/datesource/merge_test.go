@@ -25,7 +25,7 @@ func reconcileItem(t *testing.T, s *datesource.Source, date string, item *v1alph
 	if date != "" {
 		task = taskFor(t, s, date)
 	}
-	steps := s.Next(newCertificate(), task, []*v1alpha1.WorkItem{item}, time.Now())
+	steps := s.PlanSteps(newCertificate(), task, []*v1alpha1.WorkItem{item}, time.Now())
 	if steps.Create {
 		t.Fatal("a second item is created")
 	}
@@ -80,8 +80,8 @@ func TestAFailingExpressionKeepsTheLastValue(t *testing.T) {
 	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = "object.spec.dnsNames[0]" }))
 	object := newCertificate()
 	object.Content["spec"] = map[string]any{"dnsNames": []any{}}
-	task, err := s.TaskOf(object)
-	item := s.Next(object, task, []*v1alpha1.WorkItem{newItem(t, s, june)}, time.Now()).Change[0].To
+	task, err := s.Evaluate(object)
+	item := s.PlanSteps(object, task, []*v1alpha1.WorkItem{newItem(t, s, june)}, time.Now()).Change[0].To
 	if err == nil || item.Spec.Assignee != "a.example.com" || !item.Spec.DueTime.Time.Equal(task.Due) {
 		t.Errorf("got %+v and %v", item.Spec, err)
 	}
@@ -132,10 +132,10 @@ func TestAWithdrawnItemIsKeptForADay(t *testing.T) {
 	t.Parallel()
 	s, start := mustCompile(t, newSource("object.status.notAfter")), metav1.Now()
 	items := []*v1alpha1.WorkItem{newItem(t, s, march, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &start}))}
-	if steps := s.Next(newCertificate(), nil, items, start.Add(23*time.Hour)); len(steps.Delete) > 0 || steps.RequeueAfter != time.Hour {
+	if steps := s.PlanSteps(newCertificate(), nil, items, start.Add(23*time.Hour)); len(steps.Delete) > 0 || steps.RequeueAfter != time.Hour {
 		t.Errorf("after 23 hours: %+v", steps)
 	}
-	if steps := s.Next(newCertificate(), nil, items, start.Add(24*time.Hour)); len(steps.Delete) != 1 {
+	if steps := s.PlanSteps(newCertificate(), nil, items, start.Add(24*time.Hour)); len(steps.Delete) != 1 {
 		t.Errorf("after 24 hours: %+v", steps)
 	}
 }
@@ -161,15 +161,15 @@ func TestATypoInATextExpressionKeepsTheValue(t *testing.T) {
 	}
 	correct, typo := withAssignee("namespace.metadata.labels.owner"), withAssignee("namespace.metadata.label.owner")
 	item := reconcileItem(t, typo, march, newItem(t, correct, march))
-	steps := typo.Next(newCertificate(), taskFor(t, typo, march), []*v1alpha1.WorkItem{item}, time.Now())
+	steps := typo.PlanSteps(newCertificate(), taskFor(t, typo, march), []*v1alpha1.WorkItem{item}, time.Now())
 	if item.Spec.Assignee != "ada@example.com" || len(steps.Change) > 0 || !steps.IsOutdated {
 		t.Errorf("the assignee is %q, and the next steps are %+v", item.Spec.Assignee, steps)
 	}
 
 	unowned := newCertificate()
 	unowned.Namespace = map[string]any{}
-	task, _ := correct.TaskOf(unowned)
-	steps = correct.Next(unowned, task, []*v1alpha1.WorkItem{reconcileItem(t, correct, march, item)}, time.Now())
+	task, _ := correct.Evaluate(unowned)
+	steps = correct.PlanSteps(unowned, task, []*v1alpha1.WorkItem{reconcileItem(t, correct, march, item)}, time.Now())
 	if got := steps.Change[0].To.Spec.Assignee; got != "" {
 		t.Errorf("the label was removed, and the assignee is %q", got)
 	}
@@ -206,7 +206,7 @@ func TestAWrongResourceDoesNotDeleteItemsAtOnce(t *testing.T) {
 	wrong := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.Resource.Resource = "pods" }))
 	items := []*v1alpha1.WorkItem{newItem(t, correct, march, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &now}))}
 	for s, want := range map[*datesource.Source]int{correct: 1, wrong: 0} {
-		if got := len(s.Next(&datesource.Object{Name: "web"}, nil, items, now.Time).Delete); got != want {
+		if got := len(s.PlanSteps(&datesource.Object{Name: "web"}, nil, items, now.Time).Delete); got != want {
 			t.Errorf("%d items are deleted, want %d", got, want)
 		}
 	}

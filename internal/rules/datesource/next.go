@@ -36,11 +36,11 @@ type Steps struct {
 	IsOutdated bool
 }
 
-// Next decides what to do with the items that a source has created for one object. task is nil if the object
+// PlanSteps decides what to do with the items that a source has created for one object. task is nil if the object
 // is gone, is not selected or has no date. items are sorted by age, oldest first.
 //
 // Finished items are kept as a record, so a new date after that gets a new item.
-func (s *Source) Next(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
+func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
 	if i := slices.IndexFunc(items, isCompletedForPreviousDate); i >= 0 {
 		// The next reconcile sees that the new date has no item.
 		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}

@@ -111,10 +111,10 @@ var ErrNoDate = errors.New("no date")
 // explicit null, it may be caused by a typo.
 var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 
-// TaskOf evaluates the source's expressions for an object. If the task is nil, the error is ErrNoDate or the failure of
+// Evaluate evaluates the source's expressions for an object. If the task is nil, the error is ErrNoDate or the failure of
 // dueTimeExpression. A task may be returned together with an error: then a text expression failed, and the template's
 // value is used instead.
-func (s *Source) TaskOf(o *Object) (*Task, error) {
+func (s *Source) Evaluate(o *Object) (*Task, error) {
 	date, err := s.date.evaluateDate(o, s.zone)
 	if err != nil {
 		return nil, fieldError("dueTimeExpression", err)

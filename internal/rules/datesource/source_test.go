@@ -80,7 +80,7 @@ func TestDueTimeIsDerivedFromDate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := mustCompile(t, newSource(tc.date, func(spec *v1alpha1.WorkItemSourceSpec) { spec.DueAt, spec.TimeZone = tc.at, tc.zone }))
-			task, err := s.TaskOf(newCertificate())
+			task, err := s.Evaluate(newCertificate())
 			if tc.want == "" {
 				if !errors.Is(err, datesource.ErrNoDate) || task != nil {
 					t.Errorf("got %v, %v", task, err)
@@ -127,7 +127,7 @@ func TestEvaluationErrorsAreReported(t *testing.T) {
 		"object.spec.dnsNames[1]": "dueTimeExpression: line 1, column 21: index out of bounds",
 		"'1969-12-31'":            "is not between 1970 and 9999",
 	} {
-		task, err := mustCompile(t, newSource(expression)).TaskOf(newCertificate())
+		task, err := mustCompile(t, newSource(expression)).Evaluate(newCertificate())
 		if task != nil || err == nil || errors.Is(err, datesource.ErrNoDate) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, %v", expression, task, err)
 		}
@@ -136,7 +136,7 @@ func TestEvaluationErrorsAreReported(t *testing.T) {
 		spec.TitleExpression, spec.Template.Spec.Title = "object.spec.dnsNames[1]", "Renew it"
 		spec.AssigneeExpression = "namespace.metadata.labels.owner"
 	}))
-	task, err := s.TaskOf(newCertificate())
+	task, err := s.Evaluate(newCertificate())
 	if task == nil || task.Title != "Renew it" || task.Assignee != "ada@example.com" || err == nil || !strings.Contains(err.Error(), "titleExpression: ") {
 		t.Errorf("got %+v, %v", task, err)
 	}
@@ -156,7 +156,7 @@ func TestNamespaceVariableIsAvailable(t *testing.T) {
 		s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
 			spec.TitleExpression, spec.Template.Spec.Title = expression, "Renew it"
 		}))
-		if task, err := s.TaskOf(newCertificate()); err != nil || task.Title != want {
+		if task, err := s.Evaluate(newCertificate()); err != nil || task.Title != want {
 			t.Errorf("%s: got %+v, %v", expression, task, err)
 		}
 	}
@@ -172,7 +172,7 @@ func TestTextsAreWithinTheLimits(t *testing.T) {
 	}))
 	object := newCertificate()
 	object.Content["metadata"] = map[string]any{"long": "\x00 é\u0085\n\uFFFD" + strings.Repeat("é", 4000)}
-	task, err := s.TaskOf(object)
+	task, err := s.Evaluate(object)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,7 +185,7 @@ func TestTextsAreWithinTheLimits(t *testing.T) {
 		t.Errorf("the assignee has a line break")
 	}
 	object.Content["metadata"] = map[string]any{"long": " "}
-	if task, err = s.TaskOf(object); err != nil || task.Title != "Certificate web" {
+	if task, err = s.Evaluate(object); err != nil || task.Title != "Certificate web" {
 		t.Errorf("got %+v, %v", task, err)
 	}
 }
@@ -216,7 +216,7 @@ func TestSelectorsFilterObjects(t *testing.T) {
 // newItem returns the source's item for a date of the certificate, with changes applied.
 func newItem(t *testing.T, s *datesource.Source, date string, changes ...func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
 	t.Helper()
-	item := s.Item(newCertificate(), taskFor(t, s, date), "shop", func(string) bool { return false })
+	item := s.NewItem(newCertificate(), taskFor(t, s, date), "shop", func(string) bool { return false })
 	item.Spec.State = v1alpha1.StateActive
 	for _, change := range changes {
 		change(item)
@@ -228,7 +228,7 @@ func taskFor(t *testing.T, s *datesource.Source, date string) *datesource.Task {
 	t.Helper()
 	object := newCertificate()
 	object.Content["status"] = map[string]any{"notAfter": date}
-	task, err := s.TaskOf(object)
+	task, err := s.Evaluate(object)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -310,7 +310,7 @@ func TestNext(t *testing.T) {
 			if tc.date != "" {
 				task = taskFor(t, s, tc.date)
 			}
-			steps := s.Next(newCertificate(), task, tc.items, time.Now())
+			steps := s.PlanSteps(newCertificate(), task, tc.items, time.Now())
 			var got []string
 			for _, item := range tc.items {
 				became := "-"
@@ -345,9 +345,9 @@ func TestItemNamesAreDeterministicAndValid(t *testing.T) {
 	} {
 		o := newCertificate()
 		o.Name = object
-		item := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
-		again := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
-		other := s.Item(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(name string) bool { return name == item.Name })
+		item := s.NewItem(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
+		again := s.NewItem(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(string) bool { return false })
+		other := s.NewItem(o, taskFor(t, s, "2027-03-01T12:00:00Z"), "shop", func(name string) bool { return name == item.Name })
 		if !strings.HasPrefix(item.Name, want) || len(item.Name) > 63 || again.Name != item.Name || other.Name == item.Name {
 			t.Errorf("%s: got %s, %s, %s, want %s…", object, item.Name, again.Name, other.Name, want)
 		}

@@ -60,9 +60,9 @@ func Functions() []cel.EnvOption {
 	}
 }
 
-// Bounds returns the options that limit an evaluation to maxCost and maxBytes. In a loop, only every 64th value is
+// Limits returns the options that limit an evaluation to maxCost and maxBytes. In a loop, only every 64th value is
 // measured, because a growing list would otherwise be traversed on each iteration.
-func Bounds(maxBytes uint32) []cel.ProgramOption {
+func Limits(maxBytes uint32) []cel.ProgramOption {
 	bytes := types.NewSizeCalculator(types.SizeCalculatorStringUnitLength(1), types.SizeCalculatorMaxDepth(maxDepth))
 	return []cel.ProgramOption{
 		cel.CostLimit(maxCost), cel.MemoryLimit(maxBytes),

@@ -18,16 +18,16 @@ import (
 
 const unclosedQuoteHint = `a text ends with the quote that it begins with, on the same line; write \n for a line break`
 
-// Advice maps a CEL error message to a suggested fix.
-type Advice struct {
-	// Says is a substring of the CEL error message.
-	Says string
-	// Write is the suggested fix. It is empty if CEL's message already has one.
-	Write string
+// Hint maps a CEL error message to a suggested fix.
+type Hint struct {
+	// Substring is a substring of the CEL error message.
+	Substring string
+	// Suggestion is the suggested fix. It is empty if CEL's message already has one.
+	Suggestion string
 }
 
 // commonHints apply to all expressions. The first match wins.
-var commonHints = []Advice{
+var commonHints = []Hint{
 	{"did you mean", ""}, // CEL already suggests a fix.
 	{"undeclared reference", "the only variable is event, and a text stands in quotes, as in 'Due: ' + event.data.title"},
 	{"token recognition error at: ''", unclosedQuoteHint},
@@ -42,17 +42,17 @@ var commonHints = []Advice{
 	{"limit exceeded", "it takes too long or makes too long a text; make it simpler"},
 }
 
-// newEventCompileError is like Mistake, but lists the event's available fields if the issue is an undefined field.
+// newEventCompileError is like NewCompileError, but lists the event's available fields if the issue is an undefined field.
 func newEventCompileError(source string, issue *common.Error) error {
 	if text := simplifyMessage(issue); strings.HasPrefix(text, "undefined field") {
 		return newLocatedError(issue.Location, text+"; "+describeFieldsAt(source, issue.Location))
 	}
-	return Mistake(issue)
+	return NewCompileError(issue)
 }
 
-// Mistake converts a compile issue to an error with its location and a suggested fix. extraHints take precedence; they
+// NewCompileError converts a compile issue to an error with its location and a suggested fix. extraHints take precedence; they
 // are for environments with variables other than event.
-func Mistake(issue *common.Error, extraHints ...Advice) error {
+func NewCompileError(issue *common.Error, extraHints ...Hint) error {
 	return newLocatedError(issue.Location, appendHint(simplifyMessage(issue), append(extraHints, commonHints...)))
 }
 
@@ -61,8 +61,8 @@ func simplifyMessage(issue *common.Error) string {
 	return strings.Join(strings.Fields(text), " ")
 }
 
-// Failure converts an evaluation error to an error with its location and a suggested fix.
-func Failure(ast *cel.Ast, err error) error {
+// NewEvalError converts an evaluation error to an error with its location and a suggested fix.
+func NewEvalError(ast *cel.Ast, err error) error {
 	var location common.Location = common.NoLocation
 	if celErr, ok := errors.AsType[*types.Err](err); ok && celErr.NodeID() != 0 {
 		location = ast.NativeRep().SourceInfo().GetStartLocation(celErr.NodeID())
@@ -78,15 +78,15 @@ func newLocatedError(location common.Location, text string) error {
 	return fmt.Errorf("line %d, column %d: %s", location.Line(), location.Column()+1, text)
 }
 
-func appendHint(text string, hints []Advice) string {
+func appendHint(text string, hints []Hint) string {
 	for _, hint := range hints {
-		if !strings.Contains(text, hint.Says) {
+		if !strings.Contains(text, hint.Substring) {
 			continue
 		}
-		if hint.Write == "" {
+		if hint.Suggestion == "" {
 			return text
 		}
-		return text + "; " + hint.Write
+		return text + "; " + hint.Suggestion
 	}
 	return text
 }

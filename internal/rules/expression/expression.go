@@ -56,7 +56,7 @@ func compileProgram(source string, want Result) (*Program, error) {
 	if !want.allowsType(ast.OutputType()) {
 		return nil, want.newTypeError(cel.FormatCELType(ast.OutputType()))
 	}
-	program, err := env.Program(ast, Bounds(maxSize)...)
+	program, err := env.Program(ast, Limits(maxSize)...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}
@@ -87,7 +87,7 @@ func (r Result) newTypeError(actual string) error {
 func (p *Program) Evaluate(event message.Event) (any, error) {
 	out, _, err := p.program.Eval(map[string]any{variable: event})
 	if err != nil {
-		return nil, Failure(p.ast, err)
+		return nil, NewEvalError(p.ast, err)
 	}
 	if text, ok := out.(types.String); ok {
 		if strings.TrimSpace(string(text)) == "" {

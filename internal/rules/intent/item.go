@@ -62,7 +62,7 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	before, _, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
-		leadTime, err := period.Of(r.Before)
+		leadTime, err := period.Parse(r.Before)
 		return err == nil && leadTime == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
 	})
 }

@@ -159,7 +159,7 @@ func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	obj.Generation++
 	later := noon.Add(time.Minute)
 	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: later}, lifecycle.Evaluate(obj, nil, later))
-	if !plan.Write {
+	if !plan.ShouldWrite {
 		t.Fatal("a new generation is not observed")
 	}
 	for _, c := range plan.Status.Conditions {
@@ -183,7 +183,7 @@ func TestUpgradeKeepsMessageOfUpToDateStatus(t *testing.T) {
 		t.Errorf("a new item says %q", ready.Message)
 	}
 	ready.Message = released
-	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon)); plan.Write {
+	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon)); plan.ShouldWrite {
 		t.Error("an item of a released version is written")
 	}
 	base.Generation++

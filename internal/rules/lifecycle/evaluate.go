@@ -52,8 +52,8 @@ type Decision struct {
 	NextAdded time.Time
 	// IsRepeatSkipped is true if a repeat is due but no provider needs it.
 	IsRepeatSkipped bool
-	// Changed is true if the phase, occurrence or level differs from the committed status.
-	Changed bool
+	// HasChanged is true if the phase, occurrence or level differs from the committed status.
+	HasChanged bool
 	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
 	NextCheck time.Time
 }
@@ -68,7 +68,7 @@ func (d *Decision) checkAgainAt(t time.Time) {
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
 // notifications.
 func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
-	return d.Changed || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item)
+	return d.HasChanged || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item)
 }
 
 // Evaluate decides which phase an item should have and which transitions fire. providers only affects repeats.
@@ -93,7 +93,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 		applyAcknowledgement(&d, item, now)
 	}
 	applyReminders(&d, item, now)
-	d.Changed = d.Phase != st.Phase || d.Level != st.EscalationLevel || d.Occurrence != st.Occurrence
+	d.HasChanged = d.Phase != st.Phase || d.Level != st.EscalationLevel || d.Occurrence != st.Occurrence
 	return d
 }
 

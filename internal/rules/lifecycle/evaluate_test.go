@@ -45,11 +45,11 @@ func TestEvaluate(t *testing.T) {
 	}{
 		"a new item without a due time is open, and time changes nothing": {
 			item: item(),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, HasChanged: true},
 		},
 		"a new item is open until it is due": {
 			item: item().Due(inAnHour),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Changed: true, NextCheck: inAnHour},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, HasChanged: true, NextCheck: inAnHour},
 		},
 		"an open item that is not due stays as it is": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseOpen),
@@ -61,20 +61,20 @@ func TestEvaluate(t *testing.T) {
 		},
 		"at the due time the item is overdue": {
 			item: item().Due(noon).Phase(v1alpha1.PhaseOpen),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(noon), Fired: []lifecycle.Firing{overdueFiring}, Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(noon), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
 		},
 		"an item first seen past its due time is overdue in its first decision": {
 			item: item().Due(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), Fired: []lifecycle.Firing{overdueFiring}, Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
 		},
 		"a step of 0s fires together with the due time": {
 			item: item().Due(noon).Phase(v1alpha1.PhaseOpen).Escalate(0, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: stampOf(noon), Fired: []lifecycle.Firing{overdueFiring, step(1, "pager")}, Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: stampOf(noon), Fired: []lifecycle.Firing{overdueFiring, step(1, "pager")}, HasChanged: true},
 		},
 		"every step that was missed fires, in order, and the next is waited for": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOpen).Escalate(0, "a").Escalate(time.Minute, "b", "c").Escalate(time.Hour, "d").Escalate(2*time.Hour, "e"),
 			want: lifecycle.Decision{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: stampOf(hourAgo), Changed: true, NextCheck: hourAgo.Add(2 * time.Hour),
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: stampOf(hourAgo), HasChanged: true, NextCheck: hourAgo.Add(2 * time.Hour),
 				Fired: []lifecycle.Firing{overdueFiring, step(1, "a"), step(2, "b", "c"), step(3, "d")},
 			},
 		},
@@ -92,11 +92,11 @@ func TestEvaluate(t *testing.T) {
 		},
 		"moving the due time into the future opens the item": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseOverdue).Occurrence(2).Level(1).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, Level: 1, OverdueTime: stampOf(hourAgo), Changed: true, NextCheck: inAnHour},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, Level: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, NextCheck: inAnHour},
 		},
 		"removing the due time opens the item": {
 			item: item().Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, OverdueTime: stampOf(hourAgo), Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, OverdueTime: stampOf(hourAgo), HasChanged: true},
 		},
 		"moving the due time within the past is the same occurrence": {
 			item: item().Due(noon.Add(-time.Minute)).Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(hourAgo),
@@ -106,7 +106,7 @@ func TestEvaluate(t *testing.T) {
 			item: item().Due(noon.Add(-time.Minute)).Status(v1alpha1.WorkItemStatus{
 				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, EscalationLevel: 1, OverdueTime: stampOf(hourAgo), OccurrenceTime: stampOf(hourAgo),
 			}),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: stampOf(noon.Add(-time.Minute)), Fired: []lifecycle.Firing{overdueFiring}, Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: stampOf(noon.Add(-time.Minute)), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
 		},
 		"the due time that was missed begins no second occurrence": {
 			item: item().Due(hourAgo).Status(v1alpha1.WorkItemStatus{
@@ -117,21 +117,21 @@ func TestEvaluate(t *testing.T) {
 		"an opened item that becomes overdue again begins a new occurrence at level 0": {
 			item: item().Due(noon).Phase(v1alpha1.PhaseOpen).Occurrence(2).Level(3).OverdueTime(hourAgo).Escalate(time.Hour, "pager"),
 			want: lifecycle.Decision{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: stampOf(noon), Changed: true, NextCheck: inAnHour,
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: stampOf(noon), HasChanged: true, NextCheck: inAnHour,
 				Fired: []lifecycle.Firing{overdueFiring},
 			},
 		},
 		"an item completed before it is due never fires": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOpen).State(v1alpha1.StateCompleted).Escalate(0, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, HasChanged: true},
 		},
 		"an overdue item can be completed": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(hourAgo).State(v1alpha1.StateCompleted),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Occurrence: 1, OverdueTime: stampOf(hourAgo), Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true},
 		},
 		"a completed item can be cancelled": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseCompleted).Occurrence(1).OverdueTime(hourAgo).State(v1alpha1.StateCancelled),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseCancelled, Occurrence: 1, OverdueTime: stampOf(hourAgo), Changed: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseCancelled, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true},
 		},
 		"a completed item stays completed however late it is": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseCompleted).Occurrence(1).OverdueTime(hourAgo).State(v1alpha1.StateCompleted),
@@ -140,17 +140,17 @@ func TestEvaluate(t *testing.T) {
 		"an item re-activated past its due time begins a new occurrence": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseCompleted).Occurrence(1).Level(2).OverdueTime(hourAgo).Escalate(0, "pager"),
 			want: lifecycle.Decision{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, Level: 1, OverdueTime: stampOf(hourAgo), Changed: true,
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, Level: 1, OverdueTime: stampOf(hourAgo), HasChanged: true,
 				Fired: []lifecycle.Firing{overdueFiring, step(1, "pager")},
 			},
 		},
 		"an item re-activated before its due time is open again": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseCancelled).Occurrence(1).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 1, OverdueTime: stampOf(hourAgo), Changed: true, NextCheck: inAnHour},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, NextCheck: inAnHour},
 		},
 		"an item nobody hears of still becomes overdue": {
 			item: wrappers.MakeWorkItem("quiet", "ops").Due(hourAgo).Phase(v1alpha1.PhaseOpen),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), Changed: true, Fired: []lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue}}},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, Fired: []lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue}}},
 		},
 		"a hand-made status Overdue without the missed due time gets it and fires nothing": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1),
@@ -158,7 +158,7 @@ func TestEvaluate(t *testing.T) {
 		},
 		"a state that is left out is Active": {
 			item: item().Due(hourAgo).State(""),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), Changed: true, Fired: []lifecycle.Firing{overdueFiring}},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, Fired: []lifecycle.Firing{overdueFiring}},
 		},
 	}
 	for name, tc := range cases {

@@ -87,7 +87,7 @@ func TestCleared_ProviderSelection(t *testing.T) {
 				t.Errorf("Cleared (-want +got):\n%s", diff)
 			}
 			f.Item, f.Now = obj, noon
-			if again := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, noon)); again.Write {
+			if again := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, noon)); again.ShouldWrite {
 				t.Errorf("the next pass writes again: %v", names(again.Status))
 			}
 		})

@@ -82,7 +82,7 @@ func (w *world) reconcile(t fataler) {
 	d := w.decide()
 	if d.IsUrgent(w.item) {
 		plan := lifecycle.NextStatus(w.facts(d), d)
-		if !plan.Write {
+		if !plan.ShouldWrite {
 			t.Fatalf("a transition to %s is not written", d.Phase)
 		}
 		w.commit(t, plan.Status, d)
@@ -93,14 +93,14 @@ func (w *world) reconcile(t fataler) {
 	}
 	w.createOutboxes(t)
 	plan := lifecycle.NextStatus(w.facts(d), d)
-	if plan.Write {
+	if plan.ShouldWrite {
 		w.commit(t, plan.Status, d)
 		d = w.decide()
 	} else if !equality.Semantic.DeepEqual(plan.Status, w.item.Status) {
 		t.Fatalf("a plan that writes nothing has another status:\n%s", cmp.Diff(w.item.Status, plan.Status))
 	}
 	w.reportAt = plan.ReportAt
-	if again := lifecycle.NextStatus(w.facts(d), d); again.Write {
+	if again := lifecycle.NextStatus(w.facts(d), d); again.ShouldWrite {
 		t.Fatalf("I10: a second pass at the same time writes:\n%s", cmp.Diff(w.item.Status, again.Status))
 	}
 }
@@ -415,13 +415,13 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 		f.Item = obj.DeepCopy()
 		f.Item.Status = first.Status
 		second := lifecycle.NextStatus(f, lifecycle.Evaluate(f.Item, nil, f.Now))
-		if second.Write && first.Write {
+		if second.ShouldWrite && first.ShouldWrite {
 			t.Fatalf("the second write differs from the first:\n%s", cmp.Diff(first.Status, second.Status))
 		}
-		if !second.Write && !equality.Semantic.DeepEqual(second.Status, f.Item.Status) {
+		if !second.ShouldWrite && !equality.Semantic.DeepEqual(second.Status, f.Item.Status) {
 			t.Fatalf("nothing to write, and yet another status:\n%s", cmp.Diff(f.Item.Status, second.Status))
 		}
-		if second.Write != first.Write && !first.Write {
+		if second.ShouldWrite != first.ShouldWrite && !first.ShouldWrite {
 			t.Fatal("a pass that wrote nothing is followed by one that writes, at the same time")
 		}
 	})

@@ -52,7 +52,7 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 // later ones.
 func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration) {
 	for i := range item.Spec.Reminders {
-		leadTime, err := period.Of(item.Spec.Reminders[i].Before)
+		leadTime, err := period.Parse(item.Spec.Reminders[i].Before)
 		if err != nil {
 			continue // Validation rejects such a period.
 		}

@@ -19,7 +19,7 @@ func applyRepeat(d *Decision, item *v1alpha1.WorkItem, providers Providers, now 
 	if item.Spec.RepeatEvery == "" {
 		return
 	}
-	every, err := period.Of(item.Spec.RepeatEvery)
+	every, err := period.Parse(item.Spec.RepeatEvery)
 	if err != nil {
 		return // Validation rejects such a period.
 	}

@@ -48,10 +48,10 @@ type Facts struct {
 type Plan struct {
 	// Status is the complete desired status.
 	Status v1alpha1.WorkItemStatus
-	// Write is true if the status must be written now. Notification results alone may wait until ReportAt.
-	Write bool
-	// Report is true if the write only records notification results, so it may yield to more urgent work.
-	Report bool
+	// ShouldWrite is true if the status must be written now. Notification results alone may wait until ReportAt.
+	ShouldWrite bool
+	// IsResultsOnly is true if the write only records notification results, so it may yield to more urgent work.
+	IsResultsOnly bool
 	// ReportAt is the deadline for writing batched results, or zero if there are none.
 	ReportAt time.Time
 }
@@ -61,7 +61,7 @@ type Plan struct {
 func NextStatus(f Facts, d Decision) Plan {
 	current := &f.Item.Status
 	if unsynced := buildStatus(f, d, false); !equality.Semantic.DeepEqual(unsynced, *current) {
-		return Plan{Status: buildStatus(f, d, true), Write: true}
+		return Plan{Status: buildStatus(f, d, true), ShouldWrite: true}
 	}
 	at, hasResults := findReportTime(f)
 	if !hasResults {
@@ -70,7 +70,7 @@ func NextStatus(f Facts, d Decision) Plan {
 	if f.Now.Before(at) {
 		return Plan{Status: *current, ReportAt: at}
 	}
-	return Plan{Status: buildStatus(f, d, true), Write: true, Report: true}
+	return Plan{Status: buildStatus(f, d, true), ShouldWrite: true, IsResultsOnly: true}
 }
 
 // findReportTime reports whether any notification results are missing from the status, and the deadline for writing
@@ -142,7 +142,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.NotifyOccurrence, st.CompletedDueTime = d.NotifyOccurrence, completedDueTime(f.Item, d)
 	st.ReminderDueTime, st.ReminderStartTime = d.ReminderDueTime, d.ReminderStartTime
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
-	if d.Changed {
+	if d.HasChanged {
 		st.TransitionTime = &metav1.Time{Time: f.Now.UTC().Truncate(time.Second)}
 	}
 	for _, fired := range d.Fired {

@@ -52,7 +52,7 @@ func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 	obj := item().Due(noon.Add(-time.Hour)).Notify("mail").Escalate(0, "pager").Escalate(time.Minute, "pager", "boss").Escalate(2*time.Hour, "ceo").Obj()
 	d := lifecycle.Evaluate(obj, nil, noon)
 	plan := lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: noon.Add(750 * time.Millisecond)}, d)
-	if !plan.Write {
+	if !plan.ShouldWrite {
 		t.Fatal("a transition is not written")
 	}
 	st := plan.Status
@@ -158,8 +158,8 @@ func TestResultsAreReported(t *testing.T) {
 				}
 			}
 			plan := lifecycle.NextStatus(f, lifecycle.Evaluate(base, nil, noon))
-			if plan.Write != tc.wantWrite || !plan.ReportAt.Equal(tc.wantAt) {
-				t.Errorf("got write %t, report at %s; want %t, %s", plan.Write, plan.ReportAt, tc.wantWrite, tc.wantAt)
+			if plan.ShouldWrite != tc.wantWrite || !plan.ReportAt.Equal(tc.wantAt) {
+				t.Errorf("got write %t, report at %s; want %t, %s", plan.ShouldWrite, plan.ReportAt, tc.wantWrite, tc.wantAt)
 			}
 			if diff := cmp.Diff(tc.want, names(plan.Status)); diff != "" {
 				t.Errorf("intents (-want +got):\n%s", diff)
@@ -175,7 +175,7 @@ func reconcileUntilWrite(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) 
 	for range passes {
 		f.Item, f.Now = obj, now
 		plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, now))
-		if plan.Write {
+		if plan.ShouldWrite {
 			out := obj.DeepCopy()
 			out.Status = plan.Status
 			return out

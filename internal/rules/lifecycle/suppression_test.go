@@ -300,7 +300,7 @@ func TestSnoozeSuppressesNotifications(t *testing.T) {
 		}
 	}
 	// A clock that is behind does not restart the snooze.
-	if d := lifecycle.Evaluate(w.item, nil, until.Add(-time.Minute)); d.Changed {
+	if d := lifecycle.Evaluate(w.item, nil, until.Add(-time.Minute)); d.HasChanged {
 		t.Errorf("a clock that is a minute behind makes the item %s", d.Phase)
 	}
 }

@@ -95,8 +95,8 @@ type Link struct {
 	URL string `json:"url"`
 }
 
-// Of builds the event for one of an item's intents.
-func Of(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
+// NewEvent builds the event for one of an item's intents.
+func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	due, snoozed := missedDueTime(item, in)
 	ev := Event{
 		SpecVersion:     "1.0",
@@ -142,9 +142,9 @@ func Of(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	return ev
 }
 
-// OfTest builds the event for a test notification. It resembles a real event, but its type and text show that no
+// NewTestEvent builds the event for a test notification. It resembles a real event, but its type and text show that no
 // action is needed.
-func OfTest(provider *v1alpha1.NotificationProvider, key string, now time.Time) Event {
+func NewTestEvent(provider *v1alpha1.NotificationProvider, key string, now time.Time) Event {
 	at := now.UTC().Format(time.RFC3339)
 	return Event{
 		SpecVersion:     "1.0",
@@ -219,8 +219,8 @@ func JSON(value any) (string, error) {
 	return string(bytes.TrimRight(b.Bytes(), "\n")), nil
 }
 
-// TimeIn returns the time of a JSON-encoded event. ok is false if body has no valid time.
-func TimeIn(body string) (at time.Time, ok bool) {
+// ParseEventTime returns the time of a JSON-encoded event. ok is false if body has no valid time.
+func ParseEventTime(body string) (at time.Time, ok bool) {
 	var e Event
 	if json.Unmarshal([]byte(body), &e) != nil {
 		return time.Time{}, false

@@ -42,7 +42,7 @@ func newOverdueItem() (*v1alpha1.WorkItem, *v1alpha1.Intent) {
 }
 
 func render(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
-	return message.Fit(message.Of(item, in), maxBody, message.Event.JSON)
+	return message.Fit(message.NewEvent(item, in), maxBody, message.Event.JSON)
 }
 
 // body is the payload as a receiver decodes it.
@@ -132,7 +132,7 @@ func TestRender_KeepsDueTimeAfterSnooze(t *testing.T) {
 	item, in := newOverdueItem()
 	item.Spec.DueTime = &metav1.Time{Time: noon.Add(-48 * time.Hour)}
 	item.Spec.SnoozedUntil = item.Status.OverdueTime
-	if data := message.Of(item, in).Data; data.DueTime != "2026-11-29T12:00:00Z" || data.SnoozedUntil != "2026-12-01T11:00:00Z" {
+	if data := message.NewEvent(item, in).Data; data.DueTime != "2026-11-29T12:00:00Z" || data.SnoozedUntil != "2026-12-01T11:00:00Z" {
 		t.Errorf("the due time is %s, snoozed until %q", data.DueTime, data.SnoozedUntil)
 	}
 }
@@ -279,7 +279,7 @@ func firstRunes(s string, n int) string {
 func TestCustomTextReplacesGeneratedMessage(t *testing.T) {
 	t.Parallel()
 	item, in := newOverdueItem()
-	event := message.Of(item, in)
+	event := message.NewEvent(item, in)
 	event.Data.Links = []message.Link{{URL: "https://wiki.example.com"}}
 	event.Text = "\n Renew is\tdue \r\n\r\nAsk Ada.\nSoon.\n"
 	want := message.Notice{

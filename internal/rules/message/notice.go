@@ -24,7 +24,7 @@ type Notice struct {
 	// Links are the item's links. Each has a title.
 	Links []Link
 	// Answers are the actions that the recipient can take. A test notification has none.
-	Answers []Answer
+	Answers []Action
 	// AnswerURL is the answer link, which offers the actions in a browser. It may be empty.
 	AnswerURL string
 }
@@ -40,8 +40,8 @@ type Fact struct {
 	Value string
 }
 
-// Answer is an action that a recipient can take on an item.
-type Answer struct {
+// Action is an action that a recipient can take on an item.
+type Action struct {
 	// Does is the label of the action.
 	Does string
 	// Command is the shell command that performs the action.
@@ -79,7 +79,7 @@ func (e Event) Notice() Notice {
 	}
 	if e.Type != TypeTest {
 		at := " " + e.Data.Name + " -n " + e.Data.Namespace
-		n.Answers = []Answer{
+		n.Answers = []Action{
 			{"It is done", "kubectl workitem complete" + at},
 			{"Not now", "kubectl workitem snooze" + at + " --for 2h"},
 		}

@@ -120,7 +120,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	}
 	st.Attempts = start.Number
 	st.NextAttemptTime = nil
-	st.ObservedCorrectionTime = providerhealth.LastCorrection(provider)
+	st.ObservedCorrectionTime = providerhealth.LastConfigChange(provider)
 	// The request may have arrived after the idempotency window ended. Only a response within the window proves that
 	// the provider still knew the key.
 	st.Guarantee = GuaranteeNow(&st, provider, now)
@@ -143,7 +143,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 		phase, reason, message = v1alpha1.OutboxHeld, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message
 	default:
 		scheduleRetry(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
-		if providerhealth.TimedOut(res) && !isCrossNamespace {
+		if providerhealth.IsTimeout(res) && !isCrossNamespace {
 			message += timeoutAdvice(provider)
 		}
 	}

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-var late = outcome.Unanswered(outcome.ReasonTimeout, "no answer within 10s")
+var late = outcome.NoResponse(outcome.ReasonTimeout, "no answer within 10s")
 
 // failInARow lets n notifications of one namespace fail with the same result. It returns the result to record for
 // the last one, and the provider's pause.
@@ -57,7 +57,7 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 		ob, start := running(provider, 1)
 		res, pause := failInARow(provider, httpcall.FromStatus(400), tc.rejected, tc.prior)
 		ob.Status = outbox.RecordOutcome(ob, provider, start, res, noon, noon)
-		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, RefusesAll: tc.refusesAll, Now: noon.Add(tc.after)})
+		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, RejectsAll: tc.refusesAll, Now: noon.Add(tc.after)})
 		if pause != nil || d.Action != tc.want {
 			t.Errorf("%s: %+v and %+v, want %d", name, pause, d, tc.want)
 		}
@@ -179,7 +179,7 @@ func TestProbeChoosesTheLeastRecentlyAttempted(t *testing.T) {
 			list = append(list, *ob)
 		}
 		skip := func(ob *v1alpha1.NotificationOutbox) bool { return strings.Contains(passed, ob.Name) }
-		if next := outbox.Probe(list, hook().Obj(), noon, skip); next != nil {
+		if next := outbox.ChooseProbe(list, hook().Obj(), noon, skip); next != nil {
 			return next.Name
 		}
 		return ""

@@ -35,5 +35,5 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if ob.Spec.TransitionTime != nil {
 		return ob.Spec.TransitionTime.Time, true
 	}
-	return message.TimeIn(ob.Spec.Payload.Body)
+	return message.ParseEventTime(ob.Spec.Payload.Body)
 }

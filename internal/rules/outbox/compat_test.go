@@ -16,7 +16,7 @@ import (
 func TestSecretInvalidFromAWebhookOnlyVersionDoesNotBlockDelivery(t *testing.T) {
 	t.Parallel()
 	s := stageOverdue(wrappers.MakeProvider("hook", "ops").Type(v1alpha1.ProviderPagerDuty).Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretInvalid, "invalid"))
-	f := outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook"), Now: s.Now}
+	f := outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook"), Now: s.Now}
 	if d := outbox.Decide(f); d.Action != outbox.Attempt {
 		t.Errorf("with the status of the old version: got %+v", d)
 	}

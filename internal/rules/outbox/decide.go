@@ -57,9 +57,9 @@ type Facts struct {
 	CannotReadNamespaces bool
 	// Pause is the provider's pause as this process knows it, or nil if there is none.
 	Pause *v1alpha1.ProviderPause
-	// RefusesAll is true if the provider has rejected several different notifications in a row; see
+	// RejectsAll is true if the provider has rejected several different notifications in a row; see
 	// providerhealth.State.RejectsAll.
-	RefusesAll bool
+	RejectsAll bool
 	// Quiet holds the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours
 	// IsOutboxMissing reports whether one of the item's intents has no outbox. If it is nil, all are assumed to exist.
@@ -183,7 +183,7 @@ func checkProvider(f Facts) (Decision, bool) {
 	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(&f.Outbox.Status, pause) {
 		if isPausedByOwnAttempt(&f.Outbox.Status) {
 			// The last attempt has already recorded the reason and paused the retry deadline.
-			return Decision{Action: Wait, At: SoonerWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
+			return Decision{Action: Wait, At: CapAtWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
 		}
 		d := blockWith(v1alpha1.ReasonProviderNotReady, conditions.ProviderNotReady.With(name, pause.Reason))
 		d.At = apiutil.TimeOf(pause.Until)
@@ -222,12 +222,12 @@ func isConfigurationProblem(reason string) bool {
 // provider specifies onAmbiguous: Hold.
 func checkDeadline(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
-	if providerhealth.Suspect(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
-		at := st.LastAttempt.FinishTime.Add(providerhealth.SuspectFor)
+	if providerhealth.IsUnattributedRejection(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
+		at := st.LastAttempt.FinishTime.Add(providerhealth.AttributionDelay)
 		if f.Now.Before(at) {
 			return Decision{Action: Wait, At: at}, true
 		}
-		if !f.RefusesAll { // Otherwise the provider may be at fault, so retry like the later rejections.
+		if !f.RejectsAll { // Otherwise the provider may be at fault, so retry like the later rejections.
 			d := finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
 			d.Message = conditions.Message{apiutil.DeliveredCondition(st).Message}
 			return d, true
@@ -237,7 +237,7 @@ func checkDeadline(f Facts) (Decision, bool) {
 		f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && st.NextAttemptTime == nil {
 		return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
 	}
-	if at, counting := Deadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {
+	if at, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {
 		return endAtDeadline(st), true
 	}
 	return Decision{}, false
@@ -256,10 +256,10 @@ func checkBackoff(f Facts) (Decision, bool) {
 // sooner.
 func WaitUntil(f Facts, at time.Time) Decision {
 	st := &f.Outbox.Status
-	if end, counting := Deadline(st, f.Provider.Spec.Retry, f.Now); counting && end.Before(at) {
+	if end, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && end.Before(at) {
 		at = end
 	}
-	return Decision{Action: Wait, At: SoonerWindowEnd(st, f.Provider, at, f.Now), CountsTowardsDeadline: true}
+	return Decision{Action: Wait, At: CapAtWindowEnd(st, f.Provider, at, f.Now), CountsTowardsDeadline: true}
 }
 
 // NextAttempt returns the earliest time that the backoff and the provider's pause allow for the next attempt, or f.Now.

@@ -17,7 +17,7 @@ import (
 
 // stageOverdue returns a stage with one new outbox for the provider "hook".
 func stageOverdue(provider *wrappers.Provider) *stage.Stage {
-	return stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj(), provider.Obj()).Pass()
+	return stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj(), provider.Obj()).Reconcile()
 }
 
 func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
@@ -28,22 +28,22 @@ func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
 		keyed  bool
 		want   int32
 	}{
-		"unclear response":     {result: outcome.Unanswered(outcome.ReasonUnclearAnswer, ""), want: 3},
-		"lost connection":      {result: outcome.Unanswered(outcome.ReasonConnectionLost, ""), want: 5},
-		"response timeout":     {result: outcome.Unanswered(outcome.ReasonTimeout, ""), want: 5},
+		"unclear response":     {result: outcome.NoResponse(outcome.ReasonUnclearAnswer, ""), want: 3},
+		"lost connection":      {result: outcome.NoResponse(outcome.ReasonConnectionLost, ""), want: 5},
+		"response timeout":     {result: outcome.NoResponse(outcome.ReasonTimeout, ""), want: 5},
 		"conflict":             {result: httpcall.FromStatus(409), want: 5},
 		"connect timeout":      {result: outcome.NotSent(outcome.ReasonTimeout, ""), want: unlimited},
 		"outage":               {result: httpcall.FromStatus(503), want: unlimited},
-		"receiver stores keys": {result: outcome.Unanswered(outcome.ReasonUnclearAnswer, ""), keyed: true, want: unlimited},
+		"receiver stores keys": {result: outcome.NoResponse(outcome.ReasonUnclearAnswer, ""), keyed: true, want: unlimited},
 	} {
 		p := wrappers.MakeProvider("hook", "ops")
 		if tc.keyed {
 			p.Keyed(time.Hour)
 		}
 		s := stageOverdue(p)
-		st := &s.To("hook").Status
+		st := &s.LastOutboxFor("hook").Status
 		for !apiutil.IsFinished(st) && st.Attempts < unlimited {
-			s.Call("a", "hook", tc.result, time.Second)
+			s.RunAttempt("a", "hook", tc.result, time.Second)
 		}
 		if st.Attempts != tc.want {
 			t.Errorf("%s: %d attempts, want %d", name, st.Attempts, tc.want)
@@ -51,7 +51,7 @@ func TestRepeatedAmbiguousResultsAreCappedWithoutKeys(t *testing.T) {
 		if tc.want == unlimited {
 			continue
 		}
-		s.Decide("hook", v1alpha1.DecisionReplay, "not seen", "ada").Call("a", "hook", tc.result, time.Second)
+		s.ApplyDecision("hook", v1alpha1.DecisionReplay, "not seen", "ada").RunAttempt("a", "hook", tc.result, time.Second)
 		if st.Phase != v1alpha1.OutboxHeld || apiutil.DeliveredCondition(st).Reason != v1alpha1.ReasonDuplicateLimitReached {
 			t.Errorf("%s: after a replay the status is %+v", name, st)
 		}

@@ -47,9 +47,9 @@ func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.Notific
 	return st.FirstAttemptTime.Add(provider.Spec.Idempotency.Window.Duration), true
 }
 
-// SoonerWindowEnd returns at, or the end of the idempotency window if that is sooner, because the guarantee changes
+// CapAtWindowEnd returns at, or the end of the idempotency window if that is sooner, because the guarantee changes
 // then. A zero time means never.
-func SoonerWindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, at, now time.Time) time.Time {
+func CapAtWindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, at, now time.Time) time.Time {
 	if provider == nil {
 		return at
 	}

@@ -202,7 +202,7 @@ func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 	answers := []outcome.Result{
 		httpcall.FromStatus(204), httpcall.FromStatus(400), httpcall.FromStatus(422), httpcall.FromStatus(401),
 		httpcall.FromStatus(410), httpcall.FromStatus(429), httpcall.FromStatus(503), httpcall.FromStatus(500),
-		httpcall.FromStatus(409), outcome.Unanswered(outcome.ReasonTimeout, "late"), outcome.NotSent(outcome.ReasonConnectionRefused, "no"),
+		httpcall.FromStatus(409), outcome.NoResponse(outcome.ReasonTimeout, "late"), outcome.NotSent(outcome.ReasonConnectionRefused, "no"),
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		provider := hook().Keyed(time.Hour).Retry(2*time.Hour, time.Second, time.Minute)

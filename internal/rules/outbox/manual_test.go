@@ -142,7 +142,7 @@ func TestReplayProbesPausedProvider(t *testing.T) {
 		"parked before": {before, outbox.Attempt},
 		"parked since":  {wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
 		"gone":          {wrappers.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
-		"a limit":       {wrappers.PauseAfter(httpcall.FromAnswer(429, time.Minute), provider, "", noon), outbox.Wait},
+		"a limit":       {wrappers.PauseAfter(httpcall.FromResponse(429, time.Minute), provider, "", noon), outbox.Wait},
 	} {
 		if d := decide(tc.pause); d.Action != tc.want {
 			t.Errorf("%s: %+v, want action %d", name, d, tc.want)
@@ -184,7 +184,7 @@ func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 	provider := hook().Keyed(time.Hour).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item, _, _ := pair(provider)
 	ob, start := running(provider, 3)
-	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
+	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
 	spec := ob.Spec
 	if ob.Status.Phase != v1alpha1.OutboxHeld {
 		t.Fatalf("phase %s", ob.Status.Phase)
@@ -224,7 +224,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	provider := hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	item, _, _ := pair(provider)
 	ob, start := running(provider, 1)
-	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon)
+	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
 	ob.Status = outbox.RecordDecision(ob, provider, nil, outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
 	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
 	later := noon.Add(48 * time.Hour)

@@ -19,20 +19,20 @@ import (
 )
 
 func stagePartial(bob outcome.RecipientState) *stage.Stage {
-	return stageOverdue(wrappers.MakeProvider("hook", "ops")).Call("a", "hook", stage.PartialResult(bob), 0)
+	return stageOverdue(wrappers.MakeProvider("hook", "ops")).RunAttempt("a", "hook", stage.PartialResult(bob), 0)
 }
 
 func TestProgressSurvivesATakeoverAndEndsAsPartiallyDelivered(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientDeferred)
-	if st := s.To("hook").Status; st.Phase != v1alpha1.OutboxPending || st.NextAttemptTime == nil {
+	if st := s.LastOutboxFor("hook").Status; st.Phase != v1alpha1.OutboxPending || st.NextAttemptTime == nil {
 		t.Fatalf("no retry is scheduled: %+v", st)
 	}
-	s.Begin("crashed", "hook")
+	s.BeginAttempt("crashed", "hook")
 	for range 2 * outbox.MaxHistory {
-		s.Call("b", "hook", outcome.NotSent(outcome.ReasonConnectionRefused, ""), time.Minute)
+		s.RunAttempt("b", "hook", outcome.NotSent(outcome.ReasonConnectionRefused, ""), time.Minute)
 	}
-	ob := s.Wait(24 * time.Hour).Dispatch("hook").To("hook")
+	ob := s.AdvanceTime(24 * time.Hour).Dispatch("hook").LastOutboxFor("hook")
 	if !slices.Equal(outbox.ReadProgress(&ob.Status), stage.PartialResult(outcome.RecipientDeferred).Recipients) ||
 		apiutil.DeliveredCondition(&ob.Status).Reason != outcome.ReasonPartiallyDelivered || !apiutil.MayHaveArrived(ob) {
 		t.Errorf("the status is %+v", ob.Status)
@@ -41,7 +41,7 @@ func TestProgressSurvivesATakeoverAndEndsAsPartiallyDelivered(t *testing.T) {
 
 func TestReplayRetriesRejectedRecipientsOnly(t *testing.T) {
 	t.Parallel()
-	ob := stagePartial(outcome.RecipientRejected).Decide("hook", v1alpha1.DecisionReplay, "mailbox created", "ada").To("hook")
+	ob := stagePartial(outcome.RecipientRejected).ApplyDecision("hook", v1alpha1.DecisionReplay, "mailbox created", "ada").LastOutboxFor("hook")
 	if got := outbox.ReadProgress(&ob.Status); got[0].State != outcome.RecipientAccepted || got[1].State != outcome.RecipientDeferred {
 		t.Errorf("got %+v", got)
 	}
@@ -51,7 +51,7 @@ func TestReassignmentDoesNotDropDeferredRecipients(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientDeferred)
 	s.Item.Spec.Assignee, s.Provider("hook").Spec.Recipients = "eve", map[string]v1alpha1.Recipient{"eve": "eve@x.test"}
-	if got := outbox.CurrentRecipient(outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook")}); got != "" {
+	if got := outbox.CurrentRecipient(outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook")}); got != "" {
 		t.Errorf("the retry goes to %s", got)
 	}
 }
@@ -59,10 +59,10 @@ func TestReassignmentDoesNotDropDeferredRecipients(t *testing.T) {
 func TestCopiesAreLimitedIfTheCRDPrunesProgress(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientDeferred)
-	st := &s.To("hook").Status
+	st := &s.LastOutboxFor("hook").Status
 	for _, want := range []v1alpha1.OutboxPhase{v1alpha1.OutboxPending, v1alpha1.OutboxDeadLettered} {
 		st.Recipients = nil
-		if s.Call("a", "hook", stage.PartialResult(outcome.RecipientDeferred), 0); st.Phase != want {
+		if s.RunAttempt("a", "hook", stage.PartialResult(outcome.RecipientDeferred), 0); st.Phase != want {
 			t.Errorf("attempt %d: got %s, want %s", st.Attempts, st.Phase, want)
 		}
 	}
@@ -71,7 +71,7 @@ func TestCopiesAreLimitedIfTheCRDPrunesProgress(t *testing.T) {
 func TestProgressHidesTheAddressesOfASharedProvider(t *testing.T) {
 	t.Parallel()
 	s := stageOverdue(wrappers.MakeProvider("hook", "platform"))
-	ob := s.To("hook")
+	ob := s.LastOutboxFor("hook")
 	ob.Spec.ProviderName = "platform/hook"
 	st := outbox.RecordOutcome(ob, s.Provider("hook"), outbox.RunningAttempt{Number: 1, At: noon}, stage.PartialResult(outcome.RecipientDeferred), noon, noon)
 	if len(st.Recipients) != 2 || strings.Contains(fmt.Sprint(st), "@") {
@@ -81,8 +81,8 @@ func TestProgressHidesTheAddressesOfASharedProvider(t *testing.T) {
 
 func TestAPartiallyDeliveredClearedDoesNotKeepOutboxes(t *testing.T) {
 	t.Parallel()
-	s := stagePartial(outcome.RecipientRejected).Pass().Change(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Pass()
-	f := outbox.Facts{Outbox: s.To("hook"), Item: s.Item, Provider: s.Provider("hook"), IsItemLive: true, Now: noon.AddDate(1, 0, 0)}
+	s := stagePartial(outcome.RecipientRejected).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+	f := outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook"), IsItemLive: true, Now: noon.AddDate(1, 0, 0)}
 	f.Provider.Spec.OnEnd = v1alpha1.EndTell
 	f.Item.Status.Notifications = append(f.Item.Status.Notifications, v1alpha1.Intent{
 		OutboxName: "cleared", ProviderName: "hook", Occurrence: 1, Transition: v1alpha1.TransitionCleared, Cleared: &v1alpha1.Clearing{},

@@ -22,7 +22,7 @@ func TestPauseAfterResult(t *testing.T) {
 	t.Parallel()
 	provider := hook().Generation(3).Obj()
 	at := func(d time.Duration) *metav1.Time { return stampOf(noon.Add(d)) }
-	after := httpcall.FromAnswer
+	after := httpcall.FromResponse
 	cases := map[string]struct {
 		res  outcome.Result
 		want *v1alpha1.ProviderPause
@@ -40,7 +40,7 @@ func TestPauseAfterResult(t *testing.T) {
 		"503 with a wish below a second":   {after(503, time.Millisecond), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnavailable, Until: at(time.Second)}},
 		"an unclear answer pauses nobody":  {after(500, time.Minute), nil},
 		"a refusal for good pauses nobody": {after(422, time.Minute), nil},
-		"a lost connection pauses nobody":  {outcome.Unanswered(outcome.ReasonConnectionLost, "x"), nil},
+		"a lost connection pauses nobody":  {outcome.NoResponse(outcome.ReasonConnectionLost, "x"), nil},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

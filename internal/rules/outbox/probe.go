@@ -11,9 +11,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// Probe returns the outbox that probes a paused provider next; nil if none is due. An outbox without attempts comes
+// ChooseProbe returns the outbox that probes a paused provider next; nil if none is due. An outbox without attempts comes
 // first, then the least recently attempted one, so that a faulty notification does not block the others.
-func Probe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, shouldSkip func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
+func ChooseProbe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, shouldSkip func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
 	var next *v1alpha1.NotificationOutbox
 	for i := range outboxes {
 		ob := &outboxes[i]

@@ -29,7 +29,7 @@ func PendingSince(f Facts) time.Time {
 func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := st.LastAttempt
 	if last == nil || last.Outcome != v1alpha1.OutcomeRejected ||
-		!(outcome.Result{Reason: last.Reason, HTTPStatus: int(last.HTTPStatus)}).Answered() {
+		!(outcome.Result{Reason: last.Reason, HTTPStatus: int(last.HTTPStatus)}).HasResponse() {
 		return false
 	}
 	switch last.Reason {

@@ -112,7 +112,7 @@ func quietUntil(f Facts) (until time.Time, waits bool) {
 // findQuietEnd returns the first time outside quiet hours that is not before at. ends is false if there is none. Errors
 // in q are ignored here, because the provider's status reports them.
 func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
-	hours, _ := quiethours.Read(q)
+	hours, _ := quiethours.Parse(q)
 	if until, isQuiet := hours.At(at); isQuiet {
 		return until, !until.IsZero()
 	}

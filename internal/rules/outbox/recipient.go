@@ -45,7 +45,7 @@ func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
 // neither the notification nor the provider is at fault. An ambiguous result is left unchanged, because the recipient
 // may have been notified.
 func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) outcome.Result {
-	if !res.Apart || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
+	if !res.IsRecipientSpecific || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
 		return res
 	}
 	subject := string(to)

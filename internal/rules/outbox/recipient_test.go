@@ -28,7 +28,7 @@ func addressed() outbox.Facts {
 
 // gone returns the result for a channel that does not exist.
 func gone(apart bool) outcome.Result {
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, Message: "channel_not_found", Apart: apart}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, Message: "channel_not_found", IsRecipientSpecific: apart}
 }
 
 // attempt records an attempt and returns its result after rerouting.
@@ -58,15 +58,15 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	f.Item.Spec.Assignee = "payments"
 
 	// An ambiguous attempt is retried with the same recipient.
-	attempt(&f, outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, Apart: true})
+	attempt(&f, outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true})
 	expect("after a timeout", "#payments")
 	res := attempt(&f, gone(true))
 	expect("after a refusal", "")
 	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Correct spec.recipients of the provider ops, or the service: channel_not_found") {
 		t.Errorf("got %+v", res)
 	}
-	if st := &f.Outbox.Status; apiutil.IsFinished(st) || providerhealth.Suspect(st) || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||
-		wrappers.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.Refusal(res, 2) != "" {
+	if st := &f.Outbox.Status; apiutil.IsFinished(st) || providerhealth.IsUnattributedRejection(st) || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||
+		wrappers.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.FailureSignature(res, 2) != "" {
 		t.Errorf("the notification or the provider is at fault: %+v", st)
 	}
 	f.Provider.Spec.Recipients["payments"] = "#money"
@@ -77,8 +77,8 @@ func TestOnlyPermanentRecipientRejectionIsRerouted(t *testing.T) {
 	t.Parallel()
 	for name, res := range map[string]outcome.Result{
 		"the usual recipient": gone(false),
-		"not now":             {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable, Apart: true},
-		"in doubt":            {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, Apart: true},
+		"not now":             {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable, IsRecipientSpecific: true},
+		"in doubt":            {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true},
 	} {
 		f := addressed()
 		if got := outbox.RerouteRejection(res, "#payments", f.Item, f.Provider); !reflect.DeepEqual(got, res) {

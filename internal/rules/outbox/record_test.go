@@ -56,7 +56,7 @@ func secondsUntil(t *metav1.Time) float64 {
 func TestRecordOutcome(t *testing.T) {
 	t.Parallel()
 	claimEnds := noon.Add(time.Minute)
-	with := httpcall.FromAnswer
+	with := httpcall.FromResponse
 	type want struct {
 		phase                v1alpha1.OutboxPhase
 		delivered            string
@@ -92,7 +92,7 @@ func TestRecordOutcome(t *testing.T) {
 			res: with(409, 0), want: want{phase: pending, delivered: "False RequestInProgress", soonest: 60, latest: 60},
 		},
 		"I12: 500 under Hold":     {res: with(500, 0), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
-		"I12: timeout under Hold": {res: outcome.Unanswered(outcome.ReasonTimeout, "late"), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
+		"I12: timeout under Hold": {res: outcome.NoResponse(outcome.ReasonTimeout, "late"), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
 		"503 under Hold":          {res: with(503, 0), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
 		"a wish under Hold":       {res: with(503, 7*time.Second), hold: true, want: want{phase: pending, delivered: "False Unavailable", soonest: 7, latest: 7}},
 		"never reached, under Hold": {
@@ -149,7 +149,7 @@ func TestRetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Retry(24*time.Hour, 30*time.Second, 10*time.Minute).Obj()
 	ob, start := running(provider, 1)
-	res := httpcall.FromAnswer(503, time.Second)
+	res := httpcall.FromResponse(503, time.Second)
 	st := outbox.RecordOutcome(ob, provider, start, res, noon, noon.Add(time.Minute))
 	if next := secondsUntil(st.NextAttemptTime); next < 30 {
 		t.Errorf("the next attempt is after %g s with an initialBackoff of 30 s and Retry-After: 1", next)
@@ -162,7 +162,7 @@ func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 	provider := hook().Obj()
 	for _, ends := range []time.Duration{-time.Hour, 0, time.Nanosecond, 1500 * time.Millisecond, time.Minute + time.Millisecond, time.Hour} {
 		ob, start := running(provider, 1)
-		st := outbox.RecordOutcome(ob, provider, start, outcome.Unanswered(outcome.ReasonTimeout, "late"), noon, noon.Add(ends))
+		st := outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon.Add(ends))
 		if st.NextAttemptTime.Time.Before(noon.Add(ends)) || st.NextAttemptTime.Time.Before(noon.Add(time.Second)) {
 			t.Errorf("next attempt at %s, the claim ends %s after noon", st.NextAttemptTime, ends)
 		}
@@ -293,7 +293,7 @@ func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 			_, _, ob := pair(provider)
 			ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
 			st := begin(ob)
-			at, ok := outbox.Deadline(&st, provider.Spec.Retry, noon)
+			at, ok := outbox.RetryDeadline(&st, provider.Spec.Retry, noon)
 			if want := limit.Add(noon.Sub(claimed)); !ok || !at.Equal(want) {
 				t.Errorf("the deadline is at %s, want %s: a day after the takeover", at, want)
 			}
@@ -303,7 +303,7 @@ func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 	_, _, ob := pair(provider)
 	ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
 	st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 1, Holder: "b", At: claimed}, httpcall.FromStatus(503), claimed, claimed)
-	if at, ok := outbox.Deadline(&st, provider.Spec.Retry, noon); !ok || !at.Equal(limit) {
+	if at, ok := outbox.RetryDeadline(&st, provider.Spec.Retry, noon); !ok || !at.Equal(limit) {
 		t.Errorf("without a crash the deadline is at %s, want %s", at, limit)
 	}
 }

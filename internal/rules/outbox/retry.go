@@ -20,15 +20,15 @@ func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *
 	policy := provider.Spec.Retry
 	delay := Backoff(policy, key, st.Attempts)
 	switch {
-	case providerhealth.TimedOut(res):
+	case providerhealth.IsTimeout(res):
 		delay = max(delay, timeoutBackoff(policy, st.History))
-		if res.Follow == outcome.FollowPark {
+		if res.Follow == outcome.FollowPause {
 			st.ExcusedSince = apiutil.Timestamp(now)
 		}
-	case res.Follow == outcome.FollowPark:
+	case res.Follow == outcome.FollowPause:
 		delay = policy.MaxBackoff.Duration
 		st.ExcusedSince = apiutil.Timestamp(now)
-	case res.Follow == outcome.FollowClose:
+	case res.Follow == outcome.FollowDisable:
 		st.ExcusedSince = apiutil.Timestamp(now)
 		return
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
@@ -44,7 +44,7 @@ func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *
 // timeoutBackoff returns the minimum delay after consecutive timeouts, which quadruples with each one. A receiver that
 // processes a request but responds too late repeats its work on every retry.
 func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
-	delay := providerhealth.FirstPatience
+	delay := providerhealth.FirstTimeoutBackoff
 	for i := len(history) - 2; i >= 0 && history[i].Reason == outcome.ReasonTimeout; i-- {
 		delay *= 4
 	}
@@ -88,9 +88,9 @@ func jitterFraction(key string, attempt int32) float64 {
 // maxPausedSeconds caps excusedSeconds at a hundred years, which fits in a time.Duration.
 const maxPausedSeconds = 100 * 365 * 24 * 3600
 
-// Deadline returns the retry deadline of an outbox, extended by the time for which it was paused. ok is false before
+// RetryDeadline returns the retry deadline of an outbox, extended by the time for which it was paused. ok is false before
 // the first attempt, which starts it.
-func Deadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy, now time.Time) (at time.Time, ok bool) {
+func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy, now time.Time) (at time.Time, ok bool) {
 	if st.RetryStartTime == nil {
 		return time.Time{}, false
 	}

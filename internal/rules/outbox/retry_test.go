@@ -171,7 +171,7 @@ func TestDeadlineExcludesPausedTime(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got, ok := outbox.Deadline(&tc.st, defaults, noon)
+			got, ok := outbox.RetryDeadline(&tc.st, defaults, noon)
 			if ok != tc.wantOK || !got.Equal(tc.want) {
 				t.Errorf("got %s, %t; want %s, %t", got, ok, tc.want, tc.wantOK)
 			}

@@ -7,27 +7,27 @@ package outcome
 type Health int
 
 const (
-	// Well means that the provider gave a definite response of any kind.
-	Well Health = iota + 1
-	// Unwell means that the provider gave no response, or an ambiguous one.
-	Unwell
-	// Unjudged means that the request shows nothing about the provider, or that the provider specified when to retry.
-	Unjudged
+	// Reachable means that the provider gave a definite response of any kind.
+	Reachable Health = iota + 1
+	// Unreachable means that the provider gave no response, or an ambiguous one.
+	Unreachable
+	// Inconclusive means that the request shows nothing about the provider, or that the provider specified when to retry.
+	Inconclusive
 )
 
 // HealthOf classifies a result for the circuit breaker.
 func HealthOf(res Result) Health {
 	switch res.Reason {
 	case ReasonCancelled, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage:
-		return Unjudged
+		return Inconclusive
 	case ReasonRequestInProgress:
-		return Well
+		return Reachable
 	}
 	switch {
 	case res.Reason == ReasonUnavailable && res.Class == Rejected:
-		return Unjudged
-	case res.Class == Ambiguous || !res.Answered():
-		return Unwell
+		return Inconclusive
+	case res.Class == Ambiguous || !res.HasResponse():
+		return Unreachable
 	}
-	return Well
+	return Reachable
 }

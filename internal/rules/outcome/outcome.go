@@ -38,11 +38,11 @@ const (
 	// FollowRetryRejection means another attempt after the backoff, although the rejection was permanent: a shared
 	// provider may be at fault. With FollowRetry, such a notification would be dead-lettered after a short wait.
 	FollowRetryRejection Follow = "RetryRejection"
-	// FollowPark pauses the provider, which is then not Ready. It is retried when its spec or one of its Secrets
+	// FollowPause pauses the provider, which is then not Ready. It is retried when its spec or one of its Secrets
 	// changes, or else after the longest backoff.
-	FollowPark Follow = "Park"
-	// FollowClose pauses the provider, which is then not Ready, until its configuration changes.
-	FollowClose Follow = "Close"
+	FollowPause Follow = "Park"
+	// FollowDisable pauses the provider, which is then not Ready, until its configuration changes.
+	FollowDisable Follow = "Close"
 	// FollowDeadLetter means that the provider rejected this notification permanently: it would reject the same
 	// request again.
 	FollowDeadLetter Follow = "DeadLetter"
@@ -62,14 +62,14 @@ type Result struct {
 	HTTPStatus int
 	// Message explains the outcome to a user. It is redacted, bounded and free of control characters.
 	Message string
-	// Advised is true if Message includes the remedy. Otherwise the rules add the general remedy for the reason.
-	Advised bool
+	// HasAdvice is true if Message includes the remedy. Otherwise the rules add the general remedy for the reason.
+	HasAdvice bool
 	// RetryAfter is the delay that the provider asked for; 0 if it asked for none or for an invalid one. The caller
 	// caps it at its longest backoff.
 	RetryAfter time.Duration
-	// Apart is true if the response concerns a recipient specific to this message, and shows nothing about the
+	// IsRecipientSpecific is true if the response concerns a recipient specific to this message, and shows nothing about the
 	// provider's default recipient.
-	Apart bool
+	IsRecipientSpecific bool
 	// Receipt is the provider's identifier of the accepted message, which later messages refer to; empty if it
 	// returned none. It is printed and stored, and has at most 1,024 bytes.
 	Receipt string
@@ -83,8 +83,8 @@ func NotSent(reason, message string) Result {
 	return Result{Class: Rejected, Follow: FollowRetry, Reason: reason, Message: message}
 }
 
-// Unanswered returns the result of a request that was written in whole or in part and got no response.
-func Unanswered(reason, message string) Result {
+// NoResponse returns the result of a request that was written in whole or in part and got no response.
+func NoResponse(reason, message string) Result {
 	return Result{Class: Ambiguous, Follow: FollowRetry, Reason: reason, Message: message}
 }
 
@@ -94,12 +94,12 @@ func Unsendable(message string) Result {
 	return Result{Class: Rejected, Follow: FollowDeadLetter, Reason: ReasonInvalidMessage, Message: message}
 }
 
-// Answered reports whether the provider or an intermediary responded. Results of other protocols than HTTP have no
+// HasResponse reports whether the provider or an intermediary responded. Results of other protocols than HTTP have no
 // status, so the reason is checked too.
-func (r Result) Answered() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
+func (r Result) HasResponse() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
 
 // StatusTooLarge is the HTTP status for a request that is too large.
 const StatusTooLarge = 413
 
-// StatusWords returns the start of the message for a response with a status.
-func StatusWords(status int) string { return "the provider answered " + strconv.Itoa(status) }
+// StatusMessage returns the start of the message for a response with a status.
+func StatusMessage(status int) string { return "the provider answered " + strconv.Itoa(status) }

@@ -19,7 +19,7 @@ func TestResultsWithoutAResponse(t *testing.T) {
 			want: outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: "TLSFailed", Message: "m"},
 		},
 		"unanswered": {
-			got:  outcome.Unanswered(outcome.ReasonConnectionLost, "m"),
+			got:  outcome.NoResponse(outcome.ReasonConnectionLost, "m"),
 			want: outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "ConnectionLost", Message: "m"},
 		},
 		"unsendable": {

@@ -16,10 +16,10 @@ import (
 
 // The bounds of a period.
 const (
-	// Min is the shortest period.
-	Min = time.Minute
-	// Max is the longest period: 520 weeks, almost ten years.
-	Max = 520 * week
+	// Shortest is the shortest period.
+	Shortest = time.Minute
+	// Longest is the longest period: 520 weeks, almost ten years.
+	Longest = 520 * week
 )
 
 const (
@@ -33,9 +33,9 @@ var (
 	units         = [...]time.Duration{week, day, time.Hour, time.Minute}
 )
 
-// Of parses a period. A day is always 24 hours. An error describes the problem and suggests a fix, but does not quote
+// Parse parses a period. A day is always 24 hours. An error describes the problem and suggests a fix, but does not quote
 // the input.
-func Of(text string) (time.Duration, error) {
+func Parse(text string) (time.Duration, error) {
 	parts := periodPattern.FindStringSubmatch(text)
 	if text == "" || parts == nil {
 		return 0, errors.New(explainSyntaxError(text))
@@ -51,10 +51,10 @@ func Of(text string) (time.Duration, error) {
 		}
 		length += time.Duration(count) * unit
 	}
-	if length < Min {
+	if length < Shortest {
 		return 0, errors.New("the shortest period is 1m")
 	}
-	if length > Max {
+	if length > Longest {
 		return 0, errors.New("the longest period is 520w")
 	}
 	return length, nil

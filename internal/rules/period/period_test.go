@@ -30,7 +30,7 @@ func TestParse_AcceptsValidPeriods(t *testing.T) {
 		"5241600m":  520 * 7 * day,
 		"519w6d24h": 520 * 7 * day,
 	} {
-		if got, err := period.Of(text); err != nil || got != want {
+		if got, err := period.Parse(text); err != nil || got != want {
 			t.Errorf("%s: got %s and %v, want %s", text, got, err, want)
 		}
 	}
@@ -62,7 +62,7 @@ func TestParse_ExplainsInvalidPeriods(t *testing.T) {
 		"1000w":        "the longest period is 520w",
 		"99999999999d": "the longest period is 520w",
 	} {
-		if got, err := period.Of(text); err == nil || !strings.Contains(err.Error(), want) {
+		if got, err := period.Parse(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %s and %v, want %q", text, got, err, want)
 		}
 	}

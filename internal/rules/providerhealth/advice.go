@@ -39,7 +39,7 @@ var adviceByReason = map[string]string{
 
 // adviceFor returns the remedy for a response that pauses a provider; empty if its message already has one.
 func adviceFor(res outcome.Result) string {
-	if res.Advised {
+	if res.HasAdvice {
 		return ""
 	}
 	return cmp.Or(adviceByReason[res.Reason], "correct the provider or its receiver")

@@ -15,14 +15,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// SuspectFor is how long a permanently rejected notification waits before it is dead-lettered. Notifications that
+// AttributionDelay is how long a permanently rejected notification waits before it is dead-lettered. Notifications that
 // are due together are rejected together. If the provider turns out to be at fault within this time, the first
 // ones wait for the fix like all the others.
-const SuspectFor = 5 * time.Second
+const AttributionDelay = 5 * time.Second
 
-// Suspect reports whether an outbox was rejected permanently and it is not yet known whether the notification or
+// IsUnattributedRejection reports whether an outbox was rejected permanently and it is not yet known whether the notification or
 // the provider is at fault. An outbox that is retried for another reason has a nextAttemptTime or an excusedSince.
-func Suspect(st *v1alpha1.NotificationOutboxStatus) bool {
+func IsUnattributedRejection(st *v1alpha1.NotificationOutboxStatus) bool {
 	return isPendingAfterRejection(st) && IsPermanentRejection(st.LastAttempt.Reason) && st.NextAttemptTime == nil
 }
 
@@ -43,19 +43,19 @@ func isAttributable(reason string) bool {
 	return NeedsFixReason(reason) || IsPermanentRejection(reason)
 }
 
-// Refusal returns a signature that is equal for requests that failed in the same way. It is empty if the result does
+// FailureSignature returns a signature that is equal for requests that failed in the same way. It is empty if the result does
 // not help to decide whether the notification or the provider is at fault.
-func Refusal(res outcome.Result, attempt int32) string {
+func FailureSignature(res outcome.Result, attempt int32) string {
 	switch {
-	case TimedOut(res):
+	case IsTimeout(res):
 		return res.Reason
-	case res.Class != outcome.Rejected || !res.Answered():
+	case res.Class != outcome.Rejected || !res.HasResponse():
 		return ""
 	case outcome.IsPartial(res.Reason):
 		return "" // The provider accepted the same message for other recipients.
 	case res.Reason == outcome.ReasonIdempotencyKeyConflict && attempt > 1:
 		return "" // The provider may know the key from an earlier attempt.
-	case res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPark || res.Follow == outcome.FollowClose:
+	case res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPause || res.Follow == outcome.FollowDisable:
 		return res.Reason + " " + strconv.Itoa(res.HTTPStatus)
 	}
 	return ""
@@ -71,7 +71,7 @@ type streak struct {
 }
 
 func (s streak) add(o Observation) streak {
-	if signature := Refusal(o.Result, o.Attempt); s.signature != signature {
+	if signature := FailureSignature(o.Result, o.Attempt); s.signature != signature {
 		s = streak{signature: signature}
 	}
 	s.requests++
@@ -147,9 +147,9 @@ func (s *State) observeRejection(o Observation) outcome.Follow {
 	case hasReachedThreshold || isFailedProbe:
 		s.pause(class, o)
 		if class == classGone {
-			return outcome.FollowClose
+			return outcome.FollowDisable
 		}
-		return outcome.FollowPark
+		return outcome.FollowPause
 	case class == classTimeout && evidence.requests >= p.threshold:
 		// Repeated timeouts of too few notifications prove little. The provider reports the problem, but other
 		// notifications probe it at once.
@@ -165,10 +165,10 @@ func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.
 	if s.Pause != nil || !isPendingAfterRejection(st) || !isAttributable(last.Reason) || IsFixedSinceAttempt(st, provider) {
 		return s
 	}
-	isUnattributed := Suspect(st)
+	isUnattributed := IsUnattributedRejection(st)
 	if provider.Spec.SharedWith != nil {
 		// The rejections of a single tenant are retried, so they count only while they are recent.
-		isRecent := now.Sub(last.FinishTime.Time) < SuspectFor
+		isRecent := now.Sub(last.FinishTime.Time) < AttributionDelay
 		isUnattributed = (isUnattributed || isRecent) && !s.hasAcceptedSince(last)
 	}
 	if !isUnattributed {
@@ -176,7 +176,7 @@ func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.
 	}
 	res := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: last.Reason, HTTPStatus: int(last.HTTPStatus), Message: last.Message}
 	if NeedsFixReason(last.Reason) {
-		res.Follow = outcome.FollowPark
+		res.Follow = outcome.FollowPause
 	}
 	return s.update(provider, func(s *State) {
 		s.observeRejection(Observation{Provider: provider, Outbox: ob, Attempt: last.Number, Result: res, Now: now})

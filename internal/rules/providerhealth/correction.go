@@ -12,12 +12,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// LastCorrection returns the time of a provider's last configuration change. Its creation counts as one, because a
+// LastConfigChange returns the time of a provider's last configuration change. Its creation counts as one, because a
 // user may have deleted and recreated it. It returns nil for an object that was never stored.
 //
 // Attempts and pauses store the change that they observed, and a later change is detected by comparing the two. This
 // avoids comparing the clocks of different replicas.
-func LastCorrection(provider *v1alpha1.NotificationProvider) *metav1.Time {
+func LastConfigChange(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	made := &provider.CreationTimestamp
 	if c := provider.Status.Correction; c != nil && made.Before(c.Time) {
 		return c.Time
@@ -28,11 +28,11 @@ func LastCorrection(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	return made
 }
 
-// NextCorrection returns the time to store for a configuration change that is detected now. It is always later than
+// NextConfigChange returns the time to store for a configuration change that is detected now. It is always later than
 // the last one, even if this replica's clock is behind.
-func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
+func NextConfigChange(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
 	at := apiutil.TimestampRoundedUp(now)
-	if last := LastCorrection(provider); last != nil && !last.Before(at) {
+	if last := LastConfigChange(provider); last != nil && !last.Before(at) {
 		at = apiutil.Timestamp(last.Add(time.Second))
 	}
 	return at
@@ -42,7 +42,7 @@ func NextCorrection(provider *v1alpha1.NotificationProvider, now time.Time) *met
 // change that was known then. It is missing for a first attempt without a recorded result, and in everything that
 // fcd4b56 or an earlier version wrote. Then the start time, began, decides.
 func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *metav1.Time) bool {
-	last := LastCorrection(provider)
+	last := LastConfigChange(provider)
 	switch {
 	case last == nil:
 		return false

@@ -40,7 +40,7 @@ func TestNextCorrectionIsLater(t *testing.T) {
 		"before the API server's clock":  {corrected(noon, time.Time{}), noon.Add(-time.Hour), noon.Add(time.Second)},
 		"of a provider of no known time": {corrected(time.Time{}, time.Time{}), noon, noon},
 	} {
-		if got := providerhealth.NextCorrection(tc.provider, tc.now); !got.Time.Equal(tc.want) {
+		if got := providerhealth.NextConfigChange(tc.provider, tc.now); !got.Time.Equal(tc.want) {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
 		}
 	}

@@ -34,7 +34,7 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 	pause := &v1alpha1.ProviderPause{
 		Reason:  cmp.Or(policies[class].reason, o.Result.Reason),
 		Message: apiutil.Truncate(pauseMessage(class, o.Result, o.Provider), 2048),
-		Since:   apiutil.Timestamp(o.Now), Generation: o.Provider.Generation, Secrets: o.Secrets, ObservedCorrectionTime: LastCorrection(o.Provider),
+		Since:   apiutil.Timestamp(o.Now), Generation: o.Provider.Generation, Secrets: o.Secrets, ObservedCorrectionTime: LastConfigChange(o.Provider),
 	}
 	switch {
 	case length == 0:

@@ -55,7 +55,7 @@ var policies = map[failureClass]policy{
 	classMisconfigured: {threshold: 1, firstPause: atMaxBackoff, isPublished: true},
 	classGone:          {threshold: 1, firstPause: untilFixed, isPublished: true},
 	classRejected:      {threshold: 3, firstPause: firstRejectionBackoff, reason: v1alpha1.ReasonRefusesAll, isPublished: true},
-	classTimeout:       {threshold: 3, firstPause: FirstPatience, reason: v1alpha1.ReasonTimesOut, isPublished: true},
+	classTimeout:       {threshold: 3, firstPause: FirstTimeoutBackoff, reason: v1alpha1.ReasonTimesOut, isPublished: true},
 
 	// These count responses with Retry-After since the last accepted request. If that was not within
 	// acceptedWindow, the first response pauses the provider.
@@ -63,7 +63,7 @@ var policies = map[failureClass]policy{
 	classRetryAfter:  {threshold: 3, isPublished: true},
 
 	// This counts requests since the last definite response. Break returns the length of the pause.
-	classUnreachable: {threshold: TripAfter, isPublished: false},
+	classUnreachable: {threshold: BreakerThreshold, isPublished: false},
 }
 
 const (
@@ -72,29 +72,29 @@ const (
 	// acceptedWindow is how long an accepted request shows that the provider is available.
 	acceptedWindow = time.Minute
 
-	// FirstPatience is the first pause of a provider that times out.
-	FirstPatience = time.Minute
+	// FirstTimeoutBackoff is the first pause of a provider that times out.
+	FirstTimeoutBackoff = time.Minute
 	// firstRejectionBackoff is shorter, because a rejection costs the provider less and the next notification
 	// may show that the provider is not at fault.
 	firstRejectionBackoff = 10 * time.Second
 
-	// TripAfter is the number of consecutive failed requests that opens a replica's circuit breaker.
-	TripAfter = 10
-	minBreak  = time.Second
-	maxBreak  = 15 * time.Second
+	// BreakerThreshold is the number of consecutive failed requests that opens a replica's circuit breaker.
+	BreakerThreshold = 10
+	minBreak         = time.Second
+	maxBreak         = 15 * time.Second
 )
 
 // classify returns the failure class of a result. It never returns classUnreachable.
 func classify(res outcome.Result) failureClass {
 	hasRetryAfter := res.Class == outcome.Rejected && res.Follow == outcome.FollowRetry && res.RetryAfter > 0
 	switch {
-	case res.Follow == outcome.FollowPark:
+	case res.Follow == outcome.FollowPause:
 		return classMisconfigured
-	case res.Follow == outcome.FollowClose:
+	case res.Follow == outcome.FollowDisable:
 		return classGone
 	case res.Follow == outcome.FollowDeadLetter:
 		return classRejected
-	case TimedOut(res):
+	case IsTimeout(res):
 		return classTimeout
 	case hasRetryAfter && res.Reason == outcome.ReasonRateLimited:
 		return classRateLimited
@@ -104,8 +104,8 @@ func classify(res outcome.Result) failureClass {
 	return classNone
 }
 
-// TimedOut reports whether the receiver got the request and did not respond in time.
-func TimedOut(res outcome.Result) bool {
+// IsTimeout reports whether the receiver got the request and did not respond in time.
+func IsTimeout(res outcome.Result) bool {
 	return res.Class == outcome.Ambiguous && res.Reason == outcome.ReasonTimeout
 }
 
@@ -116,7 +116,7 @@ const (
 	atMaxBackoff time.Duration = math.MaxInt64
 )
 
-// Break returns how long the circuit breaker stays open before one request probes the provider.
-func Break(retry v1alpha1.RetryPolicy) time.Duration {
+// BreakDuration returns how long the circuit breaker stays open before one request probes the provider.
+func BreakDuration(retry v1alpha1.RetryPolicy) time.Duration {
 	return min(max(retry.MaxBackoff.Duration, minBreak), maxBreak)
 }

@@ -43,7 +43,7 @@ type config struct {
 }
 
 func configOf(provider *v1alpha1.NotificationProvider) config {
-	return config{generation: provider.Generation, corrected: apiutil.TimeOf(LastCorrection(provider))}
+	return config{generation: provider.Generation, corrected: apiutil.TimeOf(LastConfigChange(provider))}
 }
 
 func (c config) compare(other config) int {
@@ -105,13 +105,13 @@ func (s *State) observeReachability(o Observation) {
 		return // Only a request that was admitted after the break can extend or end it.
 	}
 	switch outcome.HealthOf(o.Result) {
-	case outcome.Well:
+	case outcome.Reachable:
 		s.failures = 0
-	case outcome.Unwell:
+	case outcome.Unreachable:
 		if s.failures++; s.IsBreakerOpen() {
 			s.pause(classUnreachable, o)
 		}
-	case outcome.Unjudged:
+	case outcome.Inconclusive:
 	}
 }
 
@@ -120,9 +120,9 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 	switch {
 	case res.Class == outcome.Accepted:
 		s.observeAccepted(o)
-	case res.Apart && res.Class == outcome.Rejected && res.Follow != outcome.FollowRetry:
+	case res.IsRecipientSpecific && res.Class == outcome.Rejected && res.Follow != outcome.FollowRetry:
 		return outcome.FollowRetry // Only the recipient was rejected; see outbox.RerouteRejection.
-	case Refusal(res, o.Attempt) != "":
+	case FailureSignature(res, o.Attempt) != "":
 		return s.observeRejection(o)
 	case class == classRateLimited || class == classRetryAfter:
 		s.retryAfters++
@@ -139,7 +139,7 @@ func (s *State) observeAccepted(o Observation) {
 	s.retryAfters, s.availableUntil = 0, o.Now.Add(acceptedWindow)
 	// A message to another recipient does not prove that the default recipient exists again.
 	mayLackRecipient := s.Pause != nil && (s.Pause.Reason == outcome.ReasonEndpointNotFound || s.Pause.Reason == outcome.ReasonForbidden)
-	if o.Result.Apart && mayLackRecipient {
+	if o.Result.IsRecipientSpecific && mayLackRecipient {
 		return
 	}
 	s.streak, s.lastAccepted = streak{}, datetime.Later(s.lastAccepted, o.Started)
@@ -152,7 +152,7 @@ func (s *State) observeAccepted(o Observation) {
 func (s *State) pause(class failureClass, o Observation) {
 	switch p, retry := policies[class], o.Provider.Spec.Retry; {
 	case !p.isPublished:
-		s.breakerUntil = o.Now.Add(Break(retry))
+		s.breakerUntil = o.Now.Add(BreakDuration(retry))
 	case p.firstPause == 0:
 		s.publish(newPause(class, o, ratelimit.RetryAfter(retry, o.Result.RetryAfter)), o)
 	case p.firstPause == untilFixed:

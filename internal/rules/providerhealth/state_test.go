@@ -20,7 +20,7 @@ import (
 
 var (
 	noon    = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	timeout = outcome.Unanswered(outcome.ReasonTimeout, "no answer within 10s")
+	timeout = outcome.NoResponse(outcome.ReasonTimeout, "no answer within 10s")
 )
 
 // replica feeds results into the State of one provider.
@@ -76,7 +76,7 @@ func restart(r *replica)        { r.State = providerhealth.State{Pause: r.Pause}
 func changeSpec(r *replica)     { r.provider.Generation++ }
 
 func changeSecret(r *replica) {
-	r.provider.Status.Correction = &v1alpha1.ProviderCorrection{Time: providerhealth.NextCorrection(r.provider, r.now)}
+	r.provider.Status.Correction = &v1alpha1.ProviderCorrection{Time: providerhealth.NextConfigChange(r.provider, r.now)}
 }
 
 func withMaxBackoff(d time.Duration) step {
@@ -85,9 +85,9 @@ func withMaxBackoff(d time.Duration) step {
 
 func sameOutbox(o *providerhealth.Observation)     { o.Outbox.UID = "same" }
 func otherNamespace(o *providerhealth.Observation) { o.Outbox.Namespace = "other" }
-func ownRecipient(o *providerhealth.Observation)   { o.Result.Apart = true }
+func ownRecipient(o *providerhealth.Observation)   { o.Result.IsRecipientSpecific = true }
 func withRetryAfter(o *providerhealth.Observation) {
-	o.Result = httpcall.FromAnswer(o.Result.HTTPStatus, 30*time.Second)
+	o.Result = httpcall.FromResponse(o.Result.HTTPStatus, 30*time.Second)
 }
 func isolated(o *providerhealth.Observation)       { o.Prior = providerhealth.PriorIsolated }
 func unresolved(o *providerhealth.Observation)     { o.Prior = providerhealth.PriorUnresolved }
@@ -146,7 +146,7 @@ func run(t *testing.T, cases map[string]testCase) {
 
 const (
 	healthy, paused, probing = "healthy", "paused", "probing"
-	none, retry, pause       = outcome.FollowNone, outcome.FollowRetry, outcome.FollowPark
+	none, retry, pause       = outcome.FollowNone, outcome.FollowRetry, outcome.FollowPause
 )
 
 func TestRejectionsPauseTheProvider(t *testing.T) {
@@ -170,7 +170,7 @@ func TestRejectionsPauseTheProvider(t *testing.T) {
 		"404, other recipient accepted": {[]step{responses(1, 404), wait(time.Hour), responses(1, 200, ownRecipient)}, want{none, probing, "EndpointNotFound", 0}},
 		"401, other recipient accepted": {[]step{responses(1, 401), wait(time.Hour), responses(1, 200, ownRecipient)}, want{none, healthy, "", 0}},
 		"404 for another recipient":     {[]step{responses(3, 404, ownRecipient)}, want{retry, healthy, "", 0}},
-		"410":                           {[]step{responses(1, 410), wait(time.Hour)}, want{outcome.FollowClose, paused, "EndpointGone", 0}},
+		"410":                           {[]step{responses(1, 410), wait(time.Hour)}, want{outcome.FollowDisable, paused, "EndpointGone", 0}},
 		"410 outweighs later results":   {[]step{responses(1, 410), responses(1, 429, withRetryAfter), wait(time.Hour), responses(1, 200)}, want{none, paused, "EndpointGone", 0}},
 	})
 }
@@ -198,7 +198,7 @@ func TestSharedProviderPausesOnlyForTwoNamespaces(t *testing.T) {
 		"400 in one, repeated":  {[]step{share, responses(1, 400, unresolved)}, want{outcome.FollowRetryRejection, healthy, "", 0}},
 		"timeouts in one":       {[]step{share, results(3, timeout)}, want{retry, healthy, "", 0}},
 		"403 in two":            {[]step{share, responses(1, 403), responses(1, 403, otherNamespace)}, want{pause, paused, "Forbidden", 10 * time.Minute}},
-		"410 in two":            {[]step{share, responses(1, 410), responses(1, 410, otherNamespace)}, want{outcome.FollowClose, paused, "EndpointGone", 0}},
+		"410 in two":            {[]step{share, responses(1, 410), responses(1, 410, otherNamespace)}, want{outcome.FollowDisable, paused, "EndpointGone", 0}},
 		"400 in two":            {[]step{share, responses(2, 400), responses(1, 400, otherNamespace)}, want{pause, paused, "RefusesAll", 10 * time.Second}},
 		"timeouts in two":       {[]step{share, results(2, timeout), results(1, timeout, otherNamespace)}, want{pause, paused, "TimesOut", time.Minute}},
 		"probe after a restart": {[]step{share, responses(1, 403), responses(1, 403, otherNamespace), wait(time.Hour), restart, responses(1, 403)}, want{pause, paused, "Forbidden", 10 * time.Minute}},
@@ -233,7 +233,7 @@ func TestRetryAfterPausesTheProvider(t *testing.T) {
 
 func TestCircuitBreaker(t *testing.T) {
 	t.Parallel()
-	trip, cancelled := responses(10, 500), results(30, outcome.Unanswered(outcome.ReasonCancelled, "stopping"))
+	trip, cancelled := responses(10, 500), results(30, outcome.NoResponse(outcome.ReasonCancelled, "stopping"))
 	blocked, invalid := results(30, outcome.NotSent(outcome.ReasonAddressForbidden, "x")), results(30, outcome.Unsendable("x"), ownRecipient)
 	run(t, map[string]testCase{
 		"nine failures":               {[]step{responses(9, 500)}, want{retry, healthy, "", 0}},
@@ -309,7 +309,7 @@ func TestRejectionSignature(t *testing.T) {
 		"no connection in time":          {outcome.NotSent(outcome.ReasonTimeout, "x"), 1, ""},
 		"a message that cannot be sent":  {outcome.Unsendable("x"), 1, ""},
 	} {
-		if got := providerhealth.Refusal(tc.res, tc.attempt); got != tc.want {
+		if got := providerhealth.FailureSignature(tc.res, tc.attempt); got != tc.want {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)
 		}
 	}

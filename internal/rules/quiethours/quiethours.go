@@ -46,9 +46,9 @@ type window struct {
 // dateRange is the half-open wall-clock interval [from, to).
 type dateRange struct{ from, to int64 }
 
-// Read parses quiet hours. It skips invalid entries and returns the first error, which suggests a fix. The result is
+// Parse parses quiet hours. It skips invalid entries and returns the first error, which suggests a fix. The result is
 // never quiet if q is nil or its time zone is unknown.
-func Read(q *v1alpha1.QuietHours) (Hours, error) {
+func Parse(q *v1alpha1.QuietHours) (Hours, error) {
 	if q == nil {
 		return Hours{}, nil
 	}

@@ -57,7 +57,7 @@ func TestAt(t *testing.T) {
 		"an end that comes twice, first": {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-10-25T01:00:00+02:00", until: "2026-10-25T02:30:00+02:00"},
 		"and then again":                 {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-10-25T02:10:00+01:00", until: "2026-10-25T02:30:00+01:00"},
 	} {
-		hours, err := quiethours.Read(&v1alpha1.QuietHours{TimeZone: "Europe/Berlin", Weekly: tc.weekly, Dates: tc.dates})
+		hours, err := quiethours.Parse(&v1alpha1.QuietHours{TimeZone: "Europe/Berlin", Weekly: tc.weekly, Dates: tc.dates})
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
@@ -102,7 +102,7 @@ func TestParse_SuggestsAFix(t *testing.T) {
 		"no day":          {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "write a day such as 2026-12-25"},
 		"a range upwards": {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-02/2027-02-01"}}, "write a day such as 2026-12-25"},
 	} {
-		hours, err := quiethours.Read(&tc.q)
+		hours, err := quiethours.Parse(&tc.q)
 		if err == nil || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: got %v, want an error with %q", name, err, tc.want)
 		}
@@ -115,7 +115,7 @@ func TestParse_SuggestsAFix(t *testing.T) {
 // An invalid entry must not disable the others: a typo in a list of holidays must not cause notifications at night.
 func TestParse_KeepsValidEntries(t *testing.T) {
 	t.Parallel()
-	hours, err := quiethours.Read(&v1alpha1.QuietHours{
+	hours, err := quiethours.Parse(&v1alpha1.QuietHours{
 		TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{nights}, Dates: []v1alpha1.QuietDate{"2027-02-29", "2027-03-01"},
 	})
 	if err == nil {
@@ -129,7 +129,7 @@ func TestParse_KeepsValidEntries(t *testing.T) {
 
 func TestParse_NoQuietHoursIsNeverQuiet(t *testing.T) {
 	t.Parallel()
-	hours, err := quiethours.Read(nil)
+	hours, err := quiethours.Parse(nil)
 	if _, isQuiet := hours.At(time.Unix(0, 0)); err != nil || isQuiet {
 		t.Errorf("quiet: %t, error %v", isQuiet, err)
 	}
@@ -161,7 +161,7 @@ func TestAt_MatchesBruteForce(t *testing.T) {
 			at = set.Truncate(time.Minute).Add(time.Duration(random.IntN(4*24*60)-3*24*60) * time.Minute)
 		}
 		q := randomHours(random, at.In(zone))
-		hours, err := quiethours.Read(&q)
+		hours, err := quiethours.Parse(&q)
 		if err != nil {
 			t.Fatalf("seed %d: %+v: %v", *seed, q, err)
 		}

@@ -29,7 +29,7 @@ func TestAt_MatchesBruteForceAtYearEndsAndOffsetChanges(t *testing.T) {
 			{Dates: []v1alpha1.QuietDate{v1alpha1.QuietDate(day + "/" + day)}},
 		} {
 			q.TimeZone = zone.String()
-			hours, err := quiethours.Read(&q)
+			hours, err := quiethours.Parse(&q)
 			if err != nil {
 				t.Fatal(err)
 			}

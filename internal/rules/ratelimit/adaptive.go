@@ -54,9 +54,9 @@ type Adaptive struct {
 	heldUntil time.Time
 	// accepted has the start times of the last accepted requests.
 	accepted []time.Time
-	// Refusals counts the 429 responses that caused a pause. A request that was prepared before the last one must not
+	// Throttles counts the 429 responses that caused a pause. A request that was prepared before the last one must not
 	// be sent.
-	Refusals int
+	Throttles int
 }
 
 // throttle is the state at the time of a 429.
@@ -75,11 +75,11 @@ func HoldAfter(policy v1alpha1.RetryPolicy, res outcome.Result) time.Duration {
 	return RetryAfter(policy, max(res.RetryAfter, minHold))
 }
 
-// Limited reports whether requests have to be spaced or have to wait.
-func (p *Adaptive) Limited() bool { return p.ceiling > 0 || p.throttle != nil }
+// IsLimited reports whether requests have to be spaced or have to wait.
+func (p *Adaptive) IsLimited() bool { return p.ceiling > 0 || p.throttle != nil }
 
-// Probing reports whether only one request at a time may be sent, to test whether the provider accepts requests again.
-func (p *Adaptive) Probing() bool { return p.throttle != nil }
+// IsProbing reports whether only one request at a time may be sent, to test whether the provider accepts requests again.
+func (p *Adaptive) IsProbing() bool { return p.throttle != nil }
 
 // Next returns the earliest time for the next request. It may be in the past.
 func (p *Adaptive) Next() time.Time { return p.next }
@@ -109,12 +109,12 @@ func (p *Adaptive) rate(at time.Time) float64 {
 	return p.ceiling * (1 + (1-startFraction)*x*x*x)
 }
 
-// Call records the start of a request. at must not be before Next.
-func (p *Adaptive) Call(at time.Time) {
+// RecordStart records the start of a request. at must not be before Next.
+func (p *Adaptive) RecordStart(at time.Time) {
 	if p.throttle == nil && p.ceiling > 0 && at.Sub(p.since) > limitTTL {
-		*p = Adaptive{accepted: p.accepted, Refusals: p.Refusals}
+		*p = Adaptive{accepted: p.accepted, Throttles: p.Throttles}
 	}
-	if p.throttle != nil || !p.Limited() {
+	if p.throttle != nil || !p.IsLimited() {
 		return
 	}
 	spacing := p.Spacing(at)
@@ -125,9 +125,9 @@ func (p *Adaptive) Call(at time.Time) {
 	p.next = p.next.Add(spacing)
 }
 
-// Answered records the end of a request that did not get a 429. Only accepted requests count towards the estimate of
+// RecordResponse records the end of a request that did not get a 429. Only accepted requests count towards the estimate of
 // the provider's rate.
-func (p *Adaptive) Answered(start, now time.Time, accepted bool) {
+func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 	if accepted {
 		if len(p.accepted) == maxAcceptedSamples {
 			p.accepted = p.accepted[1:]
@@ -173,8 +173,8 @@ func (p *Adaptive) estimateRate(r *throttle) float64 {
 	return best
 }
 
-// Refused records a 429 for a request that began at start. hold is the length of the pause that follows.
-func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
+// RecordThrottle records a 429 for a request that began at start. hold is the length of the pause that follows.
+func (p *Adaptive) RecordThrottle(start, now time.Time, hold time.Duration) {
 	switch r := p.throttle; {
 	case r == nil && start.Before(p.since):
 		return // It began before the last 429, and its response arrived after the probe.
@@ -183,13 +183,13 @@ func (p *Adaptive) Refused(start, now time.Time, hold time.Duration) {
 	case !start.Before(r.until): // It was the probe.
 		r.until = now.Add(hold)
 		p.next, p.heldUntil = r.until, r.until
-		p.Refusals++
+		p.Throttles++
 	}
 }
 
-// Told records that another process got a 429. If this process has no limit yet, it pauses too.
-func (p *Adaptive) Told(now, until time.Time) {
-	if !p.Limited() && now.Before(until) {
+// RecordPeerThrottle records that another process got a 429. If this process has no limit yet, it pauses too.
+func (p *Adaptive) RecordPeerThrottle(now, until time.Time) {
+	if !p.IsLimited() && now.Before(until) {
 		p.startHold(now, until.Sub(now))
 	}
 }
@@ -197,7 +197,7 @@ func (p *Adaptive) Told(now, until time.Time) {
 func (p *Adaptive) startHold(now time.Time, hold time.Duration) {
 	r := &throttle{at: now, until: now.Add(hold), retryAfter: hold, rate: p.rate(now)}
 	p.throttle, p.next, p.heldUntil = r, r.until, r.until
-	p.Refusals++
+	p.Throttles++
 }
 
 // Lift ends a pause early after a configuration change. One request then probes the provider.

@@ -102,7 +102,7 @@ type sender struct {
 }
 
 func (s *sender) may(now time.Time) bool {
-	return s.inFlight < 16 && !now.Before(s.Next()) && (!s.Probing() || s.probe == nil)
+	return s.inFlight < 16 && !now.Before(s.Next()) && (!s.IsProbing() || s.probe == nil)
 }
 
 // world is a simulated receiver with the replicas that send to it.
@@ -145,10 +145,10 @@ func (w *world) call(s *sender, now time.Time, late time.Duration) {
 	w.waiting--
 	s.inFlight++
 	w.busiest = max(w.busiest, len(w.flights))
-	if s.Probing() {
+	if s.IsProbing() {
 		s.probe = f
 	}
-	s.Call(now)
+	s.RecordStart(now)
 }
 
 // tick delivers the requests and responses that are due.
@@ -179,14 +179,14 @@ func (w *world) end(f *flight, now time.Time) {
 	if f.taken {
 		w.done()
 		w.taken++
-		f.by.Answered(f.start, now, true)
+		f.by.RecordResponse(f.start, now, true)
 		return
 	}
 	w.refused++
 	w.waiting++
-	f.by.Refused(f.start, now, time.Second)
+	f.by.RecordThrottle(f.start, now, time.Second)
 	for _, s := range w.senders {
-		s.Told(now, now.Add(time.Second))
+		s.RecordPeerThrottle(now, now.Add(time.Second))
 	}
 }
 
@@ -268,10 +268,10 @@ func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 	}
 	var p ratelimit.Adaptive
 	for range 1000 {
-		p.Call(noon)
-		p.Answered(noon, noon, true)
+		p.RecordStart(noon)
+		p.RecordResponse(noon, noon, true)
 	}
-	if p.Limited() || p.Probing() || p.Next().After(noon) || p.Spacing(noon) != 0 {
+	if p.IsLimited() || p.IsProbing() || p.Next().After(noon) || p.Spacing(noon) != 0 {
 		t.Errorf("a limit without a refusal: %+v", p)
 	}
 }
@@ -280,33 +280,33 @@ func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 func limited() *ratelimit.Adaptive {
 	p := &ratelimit.Adaptive{}
 	for range 5 {
-		p.Call(noon)
-		p.Answered(noon, noon, true)
+		p.RecordStart(noon)
+		p.RecordResponse(noon, noon, true)
 	}
-	p.Refused(noon, noon, time.Second)
+	p.RecordThrottle(noon, noon, time.Second)
 	return p
 }
 
 func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 	t.Parallel()
 	p := limited()
-	p.Refused(noon, noon.Add(time.Millisecond), time.Second) // Requests of the same burst change nothing.
-	p.Answered(noon, noon.Add(time.Millisecond), true)
-	if end := noon.Add(time.Second); !p.Probing() || !p.Next().Equal(end) || p.Refusals != 1 {
-		t.Fatalf("after a refusal: probing %t, next %s, %d refusals", p.Probing(), p.Next(), p.Refusals)
+	p.RecordThrottle(noon, noon.Add(time.Millisecond), time.Second) // Requests of the same burst change nothing.
+	p.RecordResponse(noon, noon.Add(time.Millisecond), true)
+	if end := noon.Add(time.Second); !p.IsProbing() || !p.Next().Equal(end) || p.Throttles != 1 {
+		t.Fatalf("after a refusal: probing %t, next %s, %d refusals", p.IsProbing(), p.Next(), p.Throttles)
 	}
 	probe := p.Next()
-	p.Refused(probe, probe, 3*time.Second)
-	if end := probe.Add(3 * time.Second); !p.Probing() || !p.Next().Equal(end) || p.Refusals != 2 {
-		t.Fatalf("after a refused probe: probing %t, next %s, %d refusals", p.Probing(), p.Next(), p.Refusals)
+	p.RecordThrottle(probe, probe, 3*time.Second)
+	if end := probe.Add(3 * time.Second); !p.IsProbing() || !p.Next().Equal(end) || p.Throttles != 2 {
+		t.Fatalf("after a refused probe: probing %t, next %s, %d refusals", p.IsProbing(), p.Next(), p.Throttles)
 	}
 	probe = p.Next()
-	p.Answered(probe, probe, true)
-	if spacing := p.Spacing(probe); p.Probing() || spacing < 150*time.Millisecond || spacing > 250*time.Millisecond || !p.Next().Equal(probe.Add(spacing)) {
-		t.Errorf("after the probe: probing %t, spacing %s, next %s after it", p.Probing(), spacing, p.Next().Sub(probe))
+	p.RecordResponse(probe, probe, true)
+	if spacing := p.Spacing(probe); p.IsProbing() || spacing < 150*time.Millisecond || spacing > 250*time.Millisecond || !p.Next().Equal(probe.Add(spacing)) {
+		t.Errorf("after the probe: probing %t, spacing %s, next %s after it", p.IsProbing(), spacing, p.Next().Sub(probe))
 	}
-	p.Refused(noon, probe.Add(time.Millisecond), time.Second)
-	if p.Probing() {
+	p.RecordThrottle(noon, probe.Add(time.Millisecond), time.Second)
+	if p.IsProbing() {
 		t.Error("a call of before the probe says that there is a limit")
 	}
 }
@@ -318,21 +318,21 @@ func TestAdaptiveResumesSoonAfterALongHold(t *testing.T) {
 	for taken := range 3 {
 		var p ratelimit.Adaptive
 		for range taken {
-			p.Call(noon)
-			p.Answered(noon, noon, true)
+			p.RecordStart(noon)
+			p.RecordResponse(noon, noon, true)
 		}
-		p.Refused(noon, noon, 10*time.Minute)
+		p.RecordThrottle(noon, noon, 10*time.Minute)
 		probe := p.Next()
-		p.Call(probe)
-		p.Answered(probe, probe, true)
+		p.RecordStart(probe)
+		p.RecordResponse(probe, probe, true)
 		last := probe
 		for n := range 5 {
 			next := p.Next()
 			if gap := next.Sub(last); gap > 12*time.Second {
 				t.Errorf("with %d calls taken before, call %d after the probe waits %s", taken, n+1, gap)
 			}
-			p.Call(next)
-			p.Answered(next, next, true)
+			p.RecordStart(next)
+			p.RecordResponse(next, next, true)
 			last = next
 		}
 	}
@@ -342,13 +342,13 @@ func TestAdaptiveLimitExpires(t *testing.T) {
 	t.Parallel()
 	p := limited()
 	probe := p.Next()
-	p.Answered(probe, probe, true)
-	p.Call(probe.Add(9 * time.Minute))
-	if !p.Limited() {
+	p.RecordResponse(probe, probe, true)
+	p.RecordStart(probe.Add(9 * time.Minute))
+	if !p.IsLimited() {
 		t.Error("forgotten after nine minutes")
 	}
-	p.Call(probe.Add(11 * time.Minute))
-	if p.Limited() {
+	p.RecordStart(probe.Add(11 * time.Minute))
+	if p.IsLimited() {
 		t.Error("remembered after eleven minutes")
 	}
 }
@@ -357,18 +357,18 @@ func TestAdaptiveHoldIsLiftedAndShared(t *testing.T) {
 	t.Parallel()
 	p := limited()
 	p.Lift(noon.Add(100 * time.Millisecond))
-	if !p.Probing() || p.Next().After(noon.Add(100*time.Millisecond)) {
-		t.Errorf("a lifted hold: probing %t, next %s", p.Probing(), p.Next())
+	if !p.IsProbing() || p.Next().After(noon.Add(100*time.Millisecond)) {
+		t.Errorf("a lifted hold: probing %t, next %s", p.IsProbing(), p.Next())
 	}
 	var other ratelimit.Adaptive
-	other.Told(noon, noon) // It has already expired.
-	if other.Limited() {
+	other.RecordPeerThrottle(noon, noon) // It has already expired.
+	if other.IsLimited() {
 		t.Error("limited by a pause that is over")
 	}
-	other.Told(noon, noon.Add(time.Minute))
-	other.Told(noon, noon.Add(time.Hour)) // It already has its own limit.
-	if !other.Probing() || !other.Next().Equal(noon.Add(time.Minute)) {
-		t.Errorf("what another process was told: probing %t, next %s", other.Probing(), other.Next())
+	other.RecordPeerThrottle(noon, noon.Add(time.Minute))
+	other.RecordPeerThrottle(noon, noon.Add(time.Hour)) // It already has its own limit.
+	if !other.IsProbing() || !other.Next().Equal(noon.Add(time.Minute)) {
+		t.Errorf("what another process was told: probing %t, next %s", other.IsProbing(), other.Next())
 	}
 }
 

@@ -29,22 +29,22 @@ type Decision struct {
 	// Missed lists up to maxMissed due times that passed without items, in order. MoreMissed is set if there were more.
 	Missed     []time.Time
 	MoreMissed bool
-	// Start, Followed and Last are the values of status.startTime, observedSchedule and lastDueTime once the items have
+	// Start, ObservedSchedule and Last are the values of status.startTime, observedSchedule and lastDueTime once the items have
 	// been created. A zero value means that the field is absent.
-	Start    time.Time
-	Followed string
-	Last     time.Time
+	Start            time.Time
+	ObservedSchedule string
+	Last             time.Time
 	// base is the value of Last if none of the items is created.
 	base time.Time
-	// Next is the following due time, or zero if there is none. Wake is when to call Decide again, normally the time at
+	// Next is the following due time, or zero if there is none. RequeueAt is when to call Decide again, normally the time at
 	// which the items for Next are created.
-	Next, Wake time.Time
+	Next, RequeueAt time.Time
 }
 
 // Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The decision is
 // valid even with an error: an invalid schedule is treated as suspended.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
-	idle := Decision{Followed: s.Status.ObservedSchedule}
+	idle := Decision{ObservedSchedule: s.Status.ObservedSchedule}
 	if s.Status.LastDueTime != nil {
 		idle.Last, idle.base = s.Status.LastDueTime.Time, s.Status.LastDueTime.Time
 	}
@@ -60,15 +60,15 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 		return idle, nil
 	}
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
-		idle.Wake = now.Add(time.Hour) // There may be fewer due times later in the year.
+		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
 		return idle, fmt.Errorf("more than %d due times lie between now and the longest reminder: shorten the reminders, or let schedule come less often", maxAhead)
 	}
 	return newDecisionBuilder(s, idle, now).build(rule, lead, now), nil
 }
 
-// Reached returns the value of Last if only the first count entries of Due have their items. ok is false if a remaining
+// LastDueTimeAfter returns the value of Last if only the first count entries of Due have their items. ok is false if a remaining
 // entry belongs to the previous rule, in which case the status must keep that rule.
-func (d Decision) Reached(count int) (last time.Time, ok bool) {
+func (d Decision) LastDueTimeAfter(count int) (last time.Time, ok bool) {
 	switch {
 	case count == len(d.Due):
 		return d.Last, true
@@ -84,7 +84,7 @@ func (d Decision) Reached(count int) (last time.Time, ok bool) {
 func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	var lead time.Duration
 	for _, reminder := range template.Reminders {
-		before, err := period.Of(reminder.Before)
+		before, err := period.Parse(reminder.Before)
 		if err != nil {
 			return 0, fmt.Errorf("template.spec.reminders has before: %q: %w", reminder.Before, err)
 		}
@@ -114,18 +114,18 @@ type decisionBuilder struct {
 // now, so that past due times are not backfilled. An outstanding due time of the previous rule is added first.
 func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, base Decision, now time.Time) *decisionBuilder {
 	d := &decisionBuilder{Decision: base}
-	d.Followed = formatObservedSchedule(s.Spec.Schedule, s.Spec.TimeZone)
+	d.ObservedSchedule = formatObservedSchedule(s.Spec.Schedule, s.Spec.TimeZone)
 	if s.Status.ObservedGeneration <= 0 { // The schedule has never been reconciled.
 		d.Start = s.CreationTimestamp.Time
 		return d
 	}
-	if base.Followed != "" && (base.Followed != d.Followed || s.Status.StartTime == nil) {
-		d.previous, _ = parseObservedSchedule(base.Followed) // On error, a deleted item may be recreated.
+	if base.ObservedSchedule != "" && (base.ObservedSchedule != d.ObservedSchedule || s.Status.StartTime == nil) {
+		d.previous, _ = parseObservedSchedule(base.ObservedSchedule) // On error, a deleted item may be recreated.
 	}
 	switch {
 	case s.Status.StartTime == nil:
 		d.Start = now
-	case base.Followed != d.Followed:
+	case base.ObservedSchedule != d.ObservedSchedule:
 		d.catchUp(d.previous, datetime.Later(s.Status.StartTime.Time, d.Last), now)
 		d.Start = now
 	default:
@@ -173,7 +173,7 @@ func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) De
 		d.Last = at
 	}
 	if !at.IsZero() {
-		d.Next, d.Wake = at, at.Add(-lead)
+		d.Next, d.RequeueAt = at, at.Add(-lead)
 	}
 	return d.Decision
 }
@@ -194,8 +194,8 @@ func parseObservedSchedule(text string) (Rule, error) {
 	return Parse(text[:i], text[i+1:])
 }
 
-// Upcoming returns the next due time that needs items, or zero if there is none. It ignores spec.suspend.
-func Upcoming(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, error) {
+// UpcomingDueTime returns the next due time that needs items, or zero if there is none. It ignores spec.suspend.
+func UpcomingDueTime(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, error) {
 	s = s.DeepCopy()
 	s.Spec.Suspend = false
 	d, err := Decide(s, now)

@@ -50,9 +50,9 @@ func (f *simulation) reconcile(now time.Time) time.Time {
 	for _, due := range d.Missed {
 		f.missed = append(f.missed, due.Format(time.RFC3339))
 	}
-	f.Status.ObservedGeneration, f.Status.ObservedSchedule = f.Generation, d.Followed
+	f.Status.ObservedGeneration, f.Status.ObservedSchedule = f.Generation, d.ObservedSchedule
 	f.Status.StartTime, f.Status.LastDueTime = toAPITime(d.Start), toAPITime(d.Last)
-	return d.Wake
+	return d.RequeueAt
 }
 
 // toAPITime converts t to the form that the status stores.
@@ -220,7 +220,7 @@ func TestReached(t *testing.T) {
 		t.Fatalf("%+v, %v", d, err)
 	}
 	for n, want := range []time.Time{{}, d.Due[0], d.Due[1]} {
-		if got, ok := d.Reached(n); !ok || !got.Equal(want) {
+		if got, ok := d.LastDueTimeAfter(n); !ok || !got.Equal(want) {
 			t.Errorf("with %d of 2 the last one is %s, want %s", n, got, want)
 		}
 	}

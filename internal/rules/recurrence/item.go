@@ -35,8 +35,8 @@ func ItemName(schedule, each string, due time.Time) string {
 	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
 }
 
-// LabelOf returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
-func LabelOf(schedule string) string { return shortenName(schedule, maxLabelLength) }
+// LabelValue returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
+func LabelValue(schedule string) string { return shortenName(schedule, maxLabelLength) }
 
 // shortenName truncates a name that exceeds limit, and appends a digest to keep it unique.
 func shortenName(name string, limit int) string {
@@ -56,9 +56,9 @@ func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
 	return s.Spec.Each
 }
 
-// Owed returns the entries whose items for a due time have not been created, according to the status. Some may exist
+// PendingEntries returns the entries whose items for a due time have not been created, according to the status. Some may exist
 // anyway, if a replica stopped before it wrote the status.
-func Owed(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
+func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
 	entries := Entries(s)
 	for _, started := range s.Status.StartedDueTimes {
 		if started.DueTime.Time.Equal(due) {
@@ -70,13 +70,13 @@ func Owed(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
 	return entries
 }
 
-// Item builds a schedule's item for a due time and an entry. The item has no owner reference: it is the record that the
+// NewItem builds a schedule's item for a due time and an entry. The item has no owner reference: it is the record that the
 // work was done, and outlives the schedule.
-func Item(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
+func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	from := s.Spec.Template.DeepCopy()
 	meta := from.Metadata.ObjectMeta()
 	meta.Name, meta.Namespace = ItemName(s.Name, entry.Name, due), s.Namespace
-	meta.Labels[v1alpha1.LabelSchedule] = LabelOf(s.Name)
+	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
 	return &v1alpha1.WorkItem{
 		ObjectMeta: meta,
 		Spec: v1alpha1.WorkItemSpec{
@@ -88,11 +88,11 @@ func Item(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Ti
 	}
 }
 
-// Made reports whether an item belongs to a schedule: it has the schedule's label and a name that ItemName could
+// BelongsToSchedule reports whether an item belongs to a schedule: it has the schedule's label and a name that ItemName could
 // return.
-func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
+func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	end := len(item.Name) - len("-"+nameTimeLayout)
-	if end < 1 || item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelOf(s.Name) || item.Name[end] != '-' {
+	if end < 1 || item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelValue(s.Name) || item.Name[end] != '-' {
 		return false
 	}
 	if _, err := time.Parse(nameTimeLayout, item.Name[end+1:]); err != nil {
@@ -104,12 +104,12 @@ func Made(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") || hasTruncatedPrefix
 }
 
-// Expires returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
+// ExpiryTime returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
 // finished and its notifications are delivered.
-func Expires(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
-	keep, err := period.Of(s.Spec.KeepFinished)
+func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
+	keep, err := period.Parse(s.Spec.KeepFinished)
 	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
-	if err != nil || !Made(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||
+	if err != nil || !BelongsToSchedule(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||
 		!isTerminal || !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}
 	}

@@ -33,11 +33,11 @@ func TestItemName(t *testing.T) {
 			}
 			names[name] = true
 			s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: schedule}}
-			if item := recurrence.Item(s, v1alpha1.ScheduledFor{Name: each}, due); !recurrence.Made(s, item) {
+			if item := recurrence.NewItem(s, v1alpha1.ScheduledFor{Name: each}, due); !recurrence.BelongsToSchedule(s, item) {
 				t.Errorf("%s is not taken for an item of its schedule", name)
 			}
 		}
-		if errs := validation.IsValidLabelValue(recurrence.LabelOf(schedule)); len(errs) > 0 {
+		if errs := validation.IsValidLabelValue(recurrence.LabelValue(schedule)); len(errs) > 0 {
 			t.Errorf("the label of %s: %v", schedule, errs)
 		}
 	}
@@ -49,14 +49,14 @@ func TestItem_CopiesTheTemplate(t *testing.T) {
 	s.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"team": "sre", v1alpha1.LabelSchedule: "forged"}
 	s.Spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{Title: "Review access", Assignee: "ada", Priority: v1alpha1.PriorityHigh, RepeatEvery: "1d"}
 	due := mustParseTime(t, "2027-01-15T08:00:00Z")
-	item := recurrence.Item(s, v1alpha1.ScheduledFor{Name: "billing", Assignee: "bob"}, due)
+	item := recurrence.NewItem(s, v1alpha1.ScheduledFor{Name: "billing", Assignee: "bob"}, due)
 	if item.Spec.Title != "Review access" || item.Spec.Assignee != "bob" || item.Spec.Priority != v1alpha1.PriorityHigh || item.Spec.RepeatEvery != "1d" || !item.Spec.DueTime.Time.Equal(due) {
 		t.Errorf("%+v", item.Spec)
 	}
 	if item.Labels["team"] != "sre" || item.Labels[v1alpha1.LabelSchedule] != "review" || len(item.OwnerReferences) > 0 || len(s.Spec.Template.Metadata.Labels) != 2 {
 		t.Errorf("%+v", item.ObjectMeta)
 	}
-	if got := recurrence.Item(s, v1alpha1.ScheduledFor{Name: "billing"}, due).Spec.Assignee; got != "ada" {
+	if got := recurrence.NewItem(s, v1alpha1.ScheduledFor{Name: "billing"}, due).Spec.Assignee; got != "ada" {
 		t.Errorf("the assignee is %q", got)
 	}
 }
@@ -67,7 +67,7 @@ func TestExpiry_RequiresFinishedAndFullyDeliveredItem(t *testing.T) {
 	s.Spec.KeepFinished = "4w"
 	ended := mustParseTime(t, "2027-01-15T08:00:00Z")
 	finished := func(change func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {
-		item := recurrence.Item(s, v1alpha1.ScheduledFor{}, ended)
+		item := recurrence.NewItem(s, v1alpha1.ScheduledFor{}, ended)
 		item.Spec.State, item.Generation = v1alpha1.StateCompleted, 2
 		item.Status = v1alpha1.WorkItemStatus{
 			Phase: v1alpha1.PhaseCompleted, ObservedGeneration: 2, TransitionTime: &metav1.Time{Time: ended},
@@ -76,7 +76,7 @@ func TestExpiry_RequiresFinishedAndFullyDeliveredItem(t *testing.T) {
 		change(item)
 		return item
 	}
-	if got := recurrence.Expires(s, finished(func(*v1alpha1.WorkItem) {})); !got.Equal(ended.Add(28 * 24 * time.Hour)) {
+	if got := recurrence.ExpiryTime(s, finished(func(*v1alpha1.WorkItem) {})); !got.Equal(ended.Add(28 * 24 * time.Hour)) {
 		t.Errorf("a completed item expires at %s", got)
 	}
 	for why, item := range map[string]*v1alpha1.WorkItem{
@@ -96,12 +96,12 @@ func TestExpiry_RequiresFinishedAndFullyDeliveredItem(t *testing.T) {
 			i.Spec.Completion = &v1alpha1.Completion{DueTime: &metav1.Time{Time: ended.Add(-time.Hour)}}
 		}),
 	} {
-		if got := recurrence.Expires(s, item); !got.IsZero() {
+		if got := recurrence.ExpiryTime(s, item); !got.IsZero() {
 			t.Errorf("%s, and it expires at %s", why, got)
 		}
 	}
 	s.Spec.KeepFinished = ""
-	if got := recurrence.Expires(s, finished(func(*v1alpha1.WorkItem) {})); !got.IsZero() {
+	if got := recurrence.ExpiryTime(s, finished(func(*v1alpha1.WorkItem) {})); !got.IsZero() {
 		t.Errorf("without keepFinished it expires at %s", got)
 	}
 }

@@ -51,7 +51,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	header.Set("X-Frame-Options", "DENY")
 	start := h.clock.Now()
 	r := h.handleRequest(w, req)
-	metrics.AnswerRequests(classifyRequest(req.Method, r.status)).Observe(h.clock.Since(start).Seconds())
+	metrics.AnswerRequestObserver(classifyRequest(req.Method, r.status)).Observe(h.clock.Since(start).Seconds())
 	var body bytes.Buffer
 	if err := r.page.Write(&body); err != nil {
 		h.log.Error(err, "Page could not be written")
@@ -99,7 +99,7 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 		w.Header().Set("Allow", "GET, HEAD, POST")
 		return noticeResponse(http.StatusMethodNotAllowed, "This does not work", "This page can be opened and answered, and nothing else.", "")
 	}
-	token := signedlink.TokenIn(req.URL.Path)
+	token := signedlink.TokenFromPath(req.URL.Path)
 	if token == "" {
 		return noticeResponse(http.StatusNotFound, "There is no page here", "A link in a message about a work item leads to its page.", "Open the link in the message.")
 	}
@@ -110,11 +110,11 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	if len(keys) == 0 {
 		return noticeResponse(http.StatusServiceUnavailable, "This does not work at the moment", "The links in messages cannot be checked.", "Try again later. Nothing was changed.")
 	}
-	grant, err := signedlink.Read(token, keys)
+	grant, err := signedlink.Verify(token, keys)
 	if err != nil {
 		return noticeResponse(http.StatusNotFound, "This link does not work", "The link is not complete, or no longer valid.", "Open it from the message again. If you copied it, copy all of it.")
 	}
-	if grant.Expired(h.clock.Now()) {
+	if grant.IsExpired(h.clock.Now()) {
 		return noticeResponse(http.StatusGone, "This link is too old", "A link can be used for "+formatDuration(signedlink.Lifetime)+".", "Open the link in the latest message.")
 	}
 	var parseErr error
@@ -186,7 +186,7 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 			return response{http.StatusOK, ui.Notice{Title: item.Spec.Title, Says: a.describeSuccess(item), Good: true}}
 		}
 		p := h.buildActionPage(item, a.grant, keys)
-		p.News = &ui.News{Good: true, Says: a.describeSuccess(item)}
+		p.News = &ui.ActionResult{Good: true, Says: a.describeSuccess(item)}
 		return response{http.StatusOK, p}
 	case resultLinkObsolete:
 		notice := obsoleteLinkNotice(item, a.grant, a.receivedAt)
@@ -194,7 +194,7 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 		return response{http.StatusConflict, *notice}
 	case resultItemChanged:
 		p := h.buildActionPage(item, a.grant, keys)
-		p.News = &ui.News{Says: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
+		p.News = &ui.ActionResult{Says: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
 		if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
 			p.News.Says = ui.Sentence{Before: "Your answer was not written: this is not due before", At: item.Spec.DueTime.Time, After: ". Choose a later time."}
 		} else if p.Holder != nil {

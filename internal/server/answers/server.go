@@ -58,7 +58,7 @@ func (s *Server) Start(ctx context.Context) error {
 		s.Log.Error(err, "Links cannot be read until this is corrected")
 	}
 	for _, outcome := range []string{outcomeShown, outcomeAnswered, outcomeRefused, outcomeUnavailable} {
-		metrics.AnswerRequests(outcome) // Initialize the series, or rate() would miss its first request.
+		metrics.AnswerRequestObserver(outcome) // Initialize the series, or rate() would miss its first request.
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
 	if err != nil {

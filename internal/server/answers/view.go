@@ -48,7 +48,7 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	}
 	if ack := spec.Acknowledgement; state.isAcknowledged {
 		name := describeActor(ack.By)
-		p.Holder = &ui.Holder{Who: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
+		p.Holder = &ui.Acknowledgement{Who: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
 		if name == ack.By {
 			p.Holder.Who = name // Do not capitalize a user name.
 		}
@@ -101,7 +101,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 			out = append(out, event)
 		}
 	}
-	if every, err := period.Of(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
+	if every, err := period.Parse(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
 		out = append(out, ui.Event{What: "Whoever was told last is told again every " + formatDuration(every) + unlessIncident + "."})
 	}
 	return out

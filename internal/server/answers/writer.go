@@ -92,7 +92,7 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 			return item, resultWritten
 		case apierrors.IsConflict(err), apierrors.IsNotFound(err):
 			continue
-		case kube.Refused(err):
+		case kube.IsPermanentRejection(err):
 			w.log.Error(err, "API server refuses an answer", "namespace", a.grant.Namespace, "name", a.grant.Name, "answer", a.kind)
 			return item, classifyRejection(err)
 		case item != nil:

@@ -5,8 +5,8 @@ package signedlink
 
 import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
 
-// OfIntent returns the grant for an item's intent. ok is false if the intent has no transition time.
-func OfIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {
+// GrantForIntent returns the grant for an item's intent. ok is false if the intent has no transition time.
+func GrantForIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {
 	if in.TransitionTime == nil {
 		return Grant{}, false
 	}
@@ -16,8 +16,8 @@ func OfIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {
 	}, true
 }
 
-// OfOutbox returns the grant for an outbox. It equals the grant that OfIntent returns for the outbox's intent.
-func OfOutbox(ob *v1alpha1.NotificationOutbox) (g Grant, ok bool) {
+// GrantForOutbox returns the grant for an outbox. It equals the grant that GrantForIntent returns for the outbox's intent.
+func GrantForOutbox(ob *v1alpha1.NotificationOutbox) (g Grant, ok bool) {
 	if ob.Spec.TransitionTime == nil {
 		return Grant{}, false
 	}

@@ -47,8 +47,8 @@ type Grant struct {
 	Since time.Time
 }
 
-// Expired reports whether the link has reached its Lifetime.
-func (g Grant) Expired(now time.Time) bool { return !now.Before(g.Since.Add(Lifetime)) }
+// IsExpired reports whether the link has reached its Lifetime.
+func (g Grant) IsExpired(now time.Time) bool { return !now.Before(g.Since.Add(Lifetime)) }
 
 // encode returns the grant part of a token. The provider comes last because its name may contain a slash.
 func (g Grant) encode() string {
@@ -78,9 +78,9 @@ func decodeGrant(text string) (Grant, error) {
 	}, nil
 }
 
-// Frozen returns the unsigned link under the base URL address, as stored in the frozen message body. It is unusable
+// UnsignedURL returns the unsigned link under the base URL address, as stored in the frozen message body. It is unusable
 // until it is signed.
-func (g Grant) Frozen(address string) string {
+func (g Grant) UnsignedURL(address string) string {
 	return strings.TrimSuffix(address, "/") + pathPrefix + g.encode() + signaturePlaceholder
 }
 
@@ -97,8 +97,8 @@ func (g Grant) Sign(body []byte, keys Keys) []byte {
 	return bytes.ReplaceAll(body, unsigned, []byte(g.Token(keys)))
 }
 
-// Hide redacts the grant's token from text that may echo a message, even if the signature is truncated.
-func (g Grant) Hide(text string) string {
+// Redact redacts the grant's token from text that may echo a message, even if the signature is truncated.
+func (g Grant) Redact(text string) string {
 	const hidden = "[REDACTED]"
 	before, rest, found := strings.Cut(text, g.encode())
 	if !found {
@@ -107,11 +107,11 @@ func (g Grant) Hide(text string) string {
 	rest = strings.TrimLeftFunc(rest, func(c rune) bool {
 		return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z')
 	})
-	return before + hidden + g.Hide(rest)
+	return before + hidden + g.Redact(rest)
 }
 
-// Read verifies a token and returns its grant. The only possible error is ErrInvalid.
-func Read(token string, keys Keys) (Grant, error) {
+// Verify verifies a token and returns its grant. The only possible error is ErrInvalid.
+func Verify(token string, keys Keys) (Grant, error) {
 	if len(token) <= signatureLength || len(keys) == 0 {
 		return Grant{}, ErrInvalid
 	}
@@ -126,8 +126,8 @@ func Read(token string, keys Keys) (Grant, error) {
 	return g, nil
 }
 
-// TokenIn returns the token in a URL path, or "" if there is none.
-func TokenIn(urlPath string) string {
+// TokenFromPath returns the token in a URL path, or "" if there is none.
+func TokenFromPath(urlPath string) string {
 	at := strings.LastIndex(urlPath, pathPrefix)
 	if at < 0 {
 		return ""

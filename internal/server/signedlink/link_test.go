@@ -26,11 +26,11 @@ const address = "https://workitems.example.com"
 
 func TestTokenRoundTripAndExpiry(t *testing.T) {
 	t.Parallel()
-	got, err := signedlink.Read(grant.Token(keys), keys)
+	got, err := signedlink.Verify(grant.Token(keys), keys)
 	if err != nil || got != grant {
 		t.Errorf("got %+v, %v", got, err)
 	}
-	if got.Expired(noon.Add(signedlink.Lifetime-time.Second)) || !got.Expired(noon.Add(signedlink.Lifetime)) {
+	if got.IsExpired(noon.Add(signedlink.Lifetime-time.Second)) || !got.IsExpired(noon.Add(signedlink.Lifetime)) {
 		t.Error("it does not expire after 30 days")
 	}
 }
@@ -39,7 +39,7 @@ func TestTokenRoundTripAndExpiry(t *testing.T) {
 func TestTamperedTokensAreRejected(t *testing.T) {
 	t.Parallel()
 	token := grant.Token(keys)
-	frozen := strings.TrimPrefix(grant.Frozen(address), address+"/a/")
+	frozen := strings.TrimPrefix(grant.UnsignedURL(address), address+"/a/")
 	other := grant
 	other.Name = "approve-payment"
 	forged := other.Token(keys)
@@ -51,11 +51,11 @@ func TestTamperedTokensAreRejected(t *testing.T) {
 		invalid["cut off at "+token[:cut]] = token[:cut]
 	}
 	for name, text := range invalid {
-		if got, err := signedlink.Read(text, keys); !errors.Is(err, signedlink.ErrInvalid) || got != (signedlink.Grant{}) {
+		if got, err := signedlink.Verify(text, keys); !errors.Is(err, signedlink.ErrInvalid) || got != (signedlink.Grant{}) {
 			t.Errorf("%s: got %+v, %v", name, got, err)
 		}
 	}
-	if _, err := signedlink.Read(token, nil); !errors.Is(err, signedlink.ErrInvalid) {
+	if _, err := signedlink.Verify(token, nil); !errors.Is(err, signedlink.ErrInvalid) {
 		t.Errorf("without keys: %v", err)
 	}
 }
@@ -63,7 +63,7 @@ func TestTamperedTokensAreRejected(t *testing.T) {
 // A receiver that stores idempotency keys compares the bodies of all attempts.
 func TestLinkIsStableAcrossKeyRotation(t *testing.T) {
 	t.Parallel()
-	frozen := []byte(`{"url":"` + grant.Frozen(address+"/") + `","again":"` + grant.Frozen(address) + `"}`)
+	frozen := []byte(`{"url":"` + grant.UnsignedURL(address+"/") + `","again":"` + grant.UnsignedURL(address) + `"}`)
 	dir := fstest.MapFS{"key": {Data: []byte(secret + "\n")}, "..data": {Data: []byte("no key")}}
 	read := func() signedlink.Keys {
 		t.Helper()
@@ -84,14 +84,14 @@ func TestLinkIsStableAcrossKeyRotation(t *testing.T) {
 	later := grant
 	later.Since = noon.Add(24 * time.Hour)
 	token := later.Token(read())
-	if got, err := signedlink.Read(token, read()); err != nil || got != later || token == later.Token(keys) {
+	if got, err := signedlink.Verify(token, read()); err != nil || got != later || token == later.Token(keys) {
 		t.Errorf("the new key does not sign what comes after its day: %+v, %v", got, err)
 	}
-	if got, err := signedlink.Read(grant.Token(keys), read()); err != nil || got != grant {
+	if got, err := signedlink.Verify(grant.Token(keys), read()); err != nil || got != grant {
 		t.Errorf("the earlier link is %+v, %v", got, err)
 	}
 	delete(dir, "key")
-	if _, err := signedlink.Read(grant.Token(keys), read()); !errors.Is(err, signedlink.ErrInvalid) {
+	if _, err := signedlink.Verify(grant.Token(keys), read()); !errors.Is(err, signedlink.ErrInvalid) {
 		t.Errorf("the earlier link without its key: %v", err)
 	}
 }
@@ -100,7 +100,7 @@ func TestSignLeavesBodyWithoutLinkUnchanged(t *testing.T) {
 	t.Parallel()
 	other := grant
 	other.Occurrence++
-	body := []byte(other.Frozen(address))
+	body := []byte(other.UnsignedURL(address))
 	if got := grant.Sign(body, keys); string(got) != string(body) {
 		t.Errorf("got %s", got)
 	}
@@ -116,12 +116,12 @@ func TestSignatureIsRedactedFromResponses(t *testing.T) {
 	signature := token[len(token)-24:]
 	response := `400 "` + address + "/a/" + token + `" and ` + token
 	for cut := len(response) - 23; cut <= len(response); cut++ {
-		got := grant.Hide(response[:cut])
+		got := grant.Redact(response[:cut])
 		if strings.Contains(got, signature[:1]+signature[1:4]) || strings.Count(got, "[REDACTED]") != 2 {
 			t.Errorf("got %s", got)
 		}
 	}
-	if got := grant.Hide("503 busy"); got != "503 busy" {
+	if got := grant.Redact("503 busy"); got != "503 busy" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -150,7 +150,7 @@ func TestReadKeysReportsInvalidKeys(t *testing.T) {
 func TestTokenIn(t *testing.T) {
 	t.Parallel()
 	for path, want := range map[string]string{"/a/abc": "abc", "/duties/items/a/abc": "abc", "/": "", "/a": "", "/a/": "", "/favicon.ico": ""} {
-		if got := signedlink.TokenIn(path); got != want {
+		if got := signedlink.TokenFromPath(path); got != want {
 			t.Errorf("%s: got %q", path, got)
 		}
 	}

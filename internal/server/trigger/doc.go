@@ -10,7 +10,7 @@
 // openapi.yaml specifies the API. Errors are returned as problem details (RFC 9457) that include the remedy.
 //
 // The server makes no decisions about items. It authenticates the caller (TokenReview) and checks that the caller may
-// "process" "workitems" in the namespace, or in all namespaces (SubjectAccessReview). A Passer then runs the same
+// "process" "workitems" in the namespace, or in all namespaces (SubjectAccessReview). A Processor then runs the same
 // reconciliation as the controller's timers, and the server reports the counts. If the caller disconnects, processing
 // stops before its next API request, and no work is lost.
 package trigger

@@ -22,8 +22,8 @@ import (
 const (
 	// Path is the endpoint that processes due items.
 	Path = "/v1/overdue:process"
-	// ContractPath is where openapi.yaml is served.
-	ContractPath = "/openapi.yaml"
+	// OpenAPIPath is where openapi.yaml is served.
+	OpenAPIPath = "/openapi.yaml"
 	// Verb is the RBAC verb that a caller needs on workitems.
 	Verb = "process"
 )
@@ -45,11 +45,11 @@ type Result struct {
 	FailedNotificationWorkItemIDs []string `json:"failedNotificationWorkItemIds"`
 }
 
-// Passer processes due items.
-type Passer interface {
-	// Pass processes the due items in namespace, or in all namespaces if it is empty. It waits up to wait for their
+// Processor processes due items.
+type Processor interface {
+	// ProcessDue processes the due items in namespace, or in all namespaces if it is empty. It waits up to wait for their
 	// notifications to reach a terminal phase. An error means that processing was incomplete.
-	Pass(ctx context.Context, namespace string, wait time.Duration) (Result, error)
+	ProcessDue(ctx context.Context, namespace string, wait time.Duration) (Result, error)
 }
 
 // Reviewer authenticates and authorizes callers.
@@ -57,11 +57,11 @@ type Reviewer interface {
 	// Authenticate returns the user who sent req.
 	Authenticate(ctx context.Context, req *http.Request) (authenticationv1.UserInfo, error)
 	// Authorize checks that user may perform the action.
-	Authorize(ctx context.Context, user authenticationv1.UserInfo, wanted auth.Wanted) error
+	Authorize(ctx context.Context, user authenticationv1.UserInfo, wanted auth.Attributes) error
 }
 
 type handler struct {
-	processor Passer
+	processor Processor
 	reviewer  Reviewer
 	limiter   *limiter
 	watched   []string
@@ -74,7 +74,7 @@ type handler struct {
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	switch req.URL.Path {
-	case ContractPath:
+	case OpenAPIPath:
 		serveOpenAPISpec(w, req)
 	case Path:
 		// Processing time is unbounded, so the write deadline starts only when the response is ready. Otherwise HTTP/2
@@ -90,7 +90,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		}
 		writeJSON(w, http.StatusOK, "application/json", result)
 	default:
-		newProblem(http.StatusNotFound, "this path does not exist: use POST "+Path+" or GET "+ContractPath).write(w)
+		newProblem(http.StatusNotFound, "this path does not exist: use POST "+Path+" or GET "+OpenAPIPath).write(w)
 	}
 }
 
@@ -126,8 +126,8 @@ func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *p
 	if prob := h.authorize(req.Context(), user, params.namespace); prob != nil {
 		return nil, prob
 	}
-	ctx, done := tracing.Request(req.Context(), req, Path)
-	result, err := h.processor.Pass(ctx, params.namespace, params.wait)
+	ctx, done := tracing.StartRequest(req.Context(), req, Path)
+	result, err := h.processor.ProcessDue(ctx, params.namespace, params.wait)
 	if err != nil {
 		done(http.StatusServiceUnavailable)
 		h.log.Info("Pass was not finished", "user", user.Username, "namespace", params.namespace, "cause", err.Error())
@@ -164,7 +164,7 @@ func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo,
 		namespaces = h.watched
 	}
 	for _, ns := range namespaces {
-		err := h.reviewer.Authorize(ctx, user, auth.Wanted{Resource: &authorizationv1.ResourceAttributes{
+		err := h.reviewer.Authorize(ctx, user, auth.Attributes{Resource: &authorizationv1.ResourceAttributes{
 			Namespace: ns, Verb: Verb, Group: "workitem.dev", Version: "v1alpha1", Resource: "workitems",
 		}})
 		switch {

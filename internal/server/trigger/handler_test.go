@@ -35,7 +35,7 @@ func (p fakeReviewer) Authenticate(_ context.Context, req *http.Request) (authen
 	return authenticationv1.UserInfo{Username: "ann"}, p.err
 }
 
-func (p fakeReviewer) Authorize(_ context.Context, user authenticationv1.UserInfo, wanted auth.Wanted) error {
+func (p fakeReviewer) Authorize(_ context.Context, user authenticationv1.UserInfo, wanted auth.Attributes) error {
 	a := wanted.Resource
 	if user.Username != "ann" || a.Verb != "process" || a.Resource != "workitems" || a.Group != "workitem.dev" || !slices.Contains(p.namespaces, a.Namespace) {
 		return auth.ErrForbidden
@@ -52,13 +52,13 @@ type fakeProcessor struct {
 	calls     int
 }
 
-func (p *fakeProcessor) Pass(_ context.Context, namespace string, wait time.Duration) (Result, error) {
+func (p *fakeProcessor) ProcessDue(_ context.Context, namespace string, wait time.Duration) (Result, error) {
 	p.namespace, p.wait = namespace, wait
 	p.calls++
 	return p.result, p.err
 }
 
-func newHandler(p Passer, r Reviewer, watched ...string) *handler {
+func newHandler(p Processor, r Reviewer, watched ...string) *handler {
 	return &handler{processor: p, reviewer: r, limiter: newLimiter(clock.RealClock{}), watched: watched, log: logr.Discard(), clock: clock.RealClock{}}
 }
 
@@ -90,7 +90,7 @@ func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 		"a right in one only":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, status: 403, words: "?namespace="},
 		"not in each watched":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, words: "in namespace dev"},
 		"GET":                    {method: "GET", target: Path, token: "good", reviewer: everywhere, status: 405, words: "POST", header: [2]string{"Allow", "POST"}},
-		"writing the contract":   {method: "POST", target: ContractPath, status: 405, words: "GET", header: [2]string{"Allow", "GET, HEAD"}},
+		"writing the contract":   {method: "POST", target: OpenAPIPath, status: 405, words: "GET", header: [2]string{"Allow", "GET, HEAD"}},
 		"another path":           {method: "POST", target: "/v1/overdue", token: "good", status: 404, words: Path},
 		"an unknown parameter":   {method: "POST", target: Path + "?dryRun=true", token: "good", reviewer: everywhere, status: 400, words: `"dryRun"`},
 		"a parameter twice":      {method: "POST", target: Path + "?wait=1s&wait=2s", token: "good", reviewer: everywhere, status: 400, words: "once"},
@@ -105,7 +105,7 @@ func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 		"a large body":           {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: everywhere, status: 413, words: "4096"},
 		"an unfinished pass":     {method: "POST", target: Path, token: "good", reviewer: everywhere, passer: fakeProcessor{err: errors.New("stopped")}, status: 503, words: "nothing is lost"},
 		"nobody to ask":          {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, words: "API server"},
-		"the contract elsewhere": {method: "GET", target: "/openapi.json", status: 404, words: ContractPath},
+		"the contract elsewhere": {method: "GET", target: "/openapi.json", status: 404, words: OpenAPIPath},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

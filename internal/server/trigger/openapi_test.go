@@ -34,7 +34,7 @@ type openAPIDocument struct {
 
 func fetchOpenAPISpec(t *testing.T) openAPIDocument {
 	t.Helper()
-	response := doRequest(newHandler(nil, nil), http.MethodGet, ContractPath, "", "")
+	response := doRequest(newHandler(nil, nil), http.MethodGet, OpenAPIPath, "", "")
 	if response.Code != http.StatusOK || response.Header().Get("Content-Type") != "application/yaml" {
 		t.Fatalf("the contract is answered %d %v", response.Code, response.Header())
 	}

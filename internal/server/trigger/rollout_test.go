@@ -14,8 +14,8 @@ import (
 // stoppingProcessor stops the server during a request, and returns once the listener is closed.
 type stoppingProcessor struct{ stop func() }
 
-// Pass implements Passer.
-func (p stoppingProcessor) Pass(ctx context.Context, _ string, _ time.Duration) (Result, error) {
+// ProcessDue implements Processor.
+func (p stoppingProcessor) ProcessDue(ctx context.Context, _ string, _ time.Duration) (Result, error) {
 	stopping := make(chan struct{})
 	ctx.Value(http.ServerContextKey).(*http.Server).RegisterOnShutdown(sync.OnceFunc(func() { close(stopping) }))
 	p.stop()
@@ -27,7 +27,7 @@ func TestInFlightRequestCompletesDuringShutdown(t *testing.T) {
 	t.Parallel()
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	server := &Server{Options: Options{Passer: stoppingProcessor{stop}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
+	server := &Server{Options: Options{Processor: stoppingProcessor{stop}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
 	if status, body := postTrigger(t, startServerWithContext(ctx, t, server, ioTimeout), "good"); status != http.StatusOK {
 		t.Errorf("got the status %d: %s", status, body)
 	}

@@ -42,11 +42,11 @@ type Options struct {
 	CertDir string
 	// Namespaces lists the watched namespaces. Empty means all.
 	Namespaces []string
-	// Passer processes the due items, and Reviewer authenticates and authorizes callers.
-	Passer   Passer
-	Reviewer Reviewer
-	Clock    clock.PassiveClock
-	Log      logr.Logger
+	// Processor processes the due items, and Reviewer authenticates and authorizes callers.
+	Processor Processor
+	Reviewer  Reviewer
+	Clock     clock.PassiveClock
+	Log       logr.Logger
 }
 
 // Server serves the trigger. Every replica runs one.
@@ -87,7 +87,7 @@ func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error 
 	defer cancelRequests()
 	server := &http.Server{
 		Handler: &handler{
-			processor: s.Passer, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock, writeTimeout: timeout,
+			processor: s.Processor, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock, writeTimeout: timeout,
 		},
 		BaseContext:       func(net.Listener) context.Context { return requests },
 		ReadHeaderTimeout: timeout, ReadTimeout: timeout, WriteTimeout: timeout, IdleTimeout: idleTimeout,

@@ -30,7 +30,7 @@ const testTimeout = time.Minute
 // startServerWithCertDir starts a Server that stops when the test ends, and returns its address.
 func startServerWithCertDir(t *testing.T, dir string) string {
 	t.Helper()
-	return startServer(t, &Server{Options: Options{CertDir: dir, Passer: &fakeProcessor{}, Reviewer: fakeReviewer{}}})
+	return startServer(t, &Server{Options: Options{CertDir: dir, Processor: &fakeProcessor{}, Reviewer: fakeReviewer{}}})
 }
 
 // startServer sets the address, clock and logger of server and starts it.
@@ -94,7 +94,7 @@ func writeKeyPair(t *testing.T, dir, name string) *x509.CertPool {
 func getOverTLS(t *testing.T, address string, pool *x509.CertPool) error {
 	t.Helper()
 	c := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}, DisableKeepAlives: true}}
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+address+ContractPath, http.NoBody)
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+address+OpenAPIPath, http.NoBody)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -151,8 +151,8 @@ func TestMissingCertificateFailsStart(t *testing.T) {
 // slowProcessor responds after a delay, unless the request is cancelled first.
 type slowProcessor struct{ delay time.Duration }
 
-// Pass implements Passer.
-func (s slowProcessor) Pass(ctx context.Context, _ string, _ time.Duration) (Result, error) {
+// ProcessDue implements Processor.
+func (s slowProcessor) ProcessDue(ctx context.Context, _ string, _ time.Duration) (Result, error) {
 	select {
 	case <-time.After(s.delay):
 		return Result{ProcessedCount: 1}, nil
@@ -199,7 +199,7 @@ func TestProcessingMayExceedWriteTimeout(t *testing.T) {
 	for name, protocols := range map[string]*http.Protocols{"HTTP/1.1": only1, "only HTTP/2": only2} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			server := &Server{Options: Options{Passer: slowProcessor{delay: 4 * timeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
+			server := &Server{Options: Options{Processor: slowProcessor{delay: 4 * timeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
 			if status, body := postTriggerWithProtocols(t, protocols, startServerWithTimeout(t, server, timeout), "good"); status != http.StatusOK {
 				t.Errorf("the pass is answered %d: %s", status, body)
 			}
@@ -231,7 +231,7 @@ func TestLargeTokensAreAcceptedUpToHeaderLimit(t *testing.T) {
 		t.Run(fmt.Sprintf("%d KiB", bytes>>10), func(t *testing.T) {
 			t.Parallel()
 			address := startServer(t, &Server{Options: Options{
-				Passer: &fakeProcessor{}, Reviewer: tokenLengthReviewer{fakeReviewer: fakeReviewer{namespaces: []string{""}}, bytes: bytes},
+				Processor: &fakeProcessor{}, Reviewer: tokenLengthReviewer{fakeReviewer: fakeReviewer{namespaces: []string{""}}, bytes: bytes},
 			}})
 			if status, body := postTrigger(t, address, strings.Repeat("x", bytes)); status != want {
 				t.Errorf("answered %d, want %d: %s", status, want, body)

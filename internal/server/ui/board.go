@@ -46,13 +46,13 @@ type Board struct {
 	// Old is a warning that the data is stale or incomplete. It is empty otherwise.
 	Old string
 	// Parts are groups of items, the most urgent first.
-	Parts []Part
+	Parts []Section
 	// Rest describes the items that are not listed.
 	Rest string
 }
 
-// Part is a section of a Board.
-type Part struct {
+// Section is a section of a Board.
+type Section struct {
 	// Name is the heading. Count includes the items that are not in Rows.
 	Name  string
 	Count int

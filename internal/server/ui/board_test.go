@@ -20,17 +20,17 @@ func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	process := ui.Process{Letter: "A", Colour: 1, Name: text}
 	return map[string]interface{ Write(w io.Writer) error }{
 		"board": ui.Board{
-			Place: text, Sum: text, Old: text, Rest: text, Parts: []ui.Part{{Name: text, Count: 1, None: text}, {Name: text, Count: 2, More: text, Rows: []ui.Row{{
+			Place: text, Sum: text, Old: text, Rest: text, Parts: []ui.Section{{Name: text, Count: 1, None: text}, {Name: text, Count: 2, More: text, Rows: []ui.Row{{
 				Link: "items/ops/a", Title: text, Place: text, Priority: text, Due: text, At: noon, Late: true, Holder: text, Assignee: text, Next: text, Told: text, Trouble: true,
 			}}}},
 		},
 		"notice": ui.LiveNotice{Title: text, Says: ui.Sentence{Before: text}, Do: text, Board: "../../"},
 		"delivery": ui.Delivery{
 			Board: "../../", State: text, Late: true, Due: noon, Since: text, Title: text, Place: text, Old: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,
-			Processes: []ui.Process{process}, More: text, Unread: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Strips: []ui.Strip{{
-				Provider: text, State: text, Kind: "good", Says: text, Repeated: true, Taken: true, Holds: []ui.Hold{{Process: process, X: "3.00%", Width: "9.00%"}},
+			Processes: []ui.Process{process}, More: text, Unread: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Strips: []ui.Timeline{{
+				Provider: text, State: text, Kind: "good", Says: text, Repeated: true, Taken: true, Holds: []ui.Claim{{Process: process, X: "3.00%", Width: "9.00%"}},
 				Marks: []ui.Mark{{X: "3.00%", Kind: "good", Sign: "✓"}}, Gaps: []ui.Gap{{X: "9.00%", Length: text}},
-				Calls: []ui.Call{{Process: process, Kind: "good", Sign: "✓", At: noon, Says: text}}, Notes: []string{text}, Advice: &advice,
+				Calls: []ui.Attempt{{Process: process, Kind: "good", Sign: "✓", At: noon, Says: text}}, Notes: []string{text}, Advice: &advice,
 			}}}},
 		},
 	}

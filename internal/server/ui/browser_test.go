@@ -54,11 +54,11 @@ func TestPagesAreAccessible(t *testing.T) {
 	}
 	for name, page := range pages {
 		address, _ := servePage(t, page)
-		must(t, window.Look(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address))
+		must(t, window.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address))
 		for _, view := range []browser.View{{Width: 320, Scale: 1}, {Width: 640, Scale: 2, Dark: true}, {Width: 1280, Scale: 1}} {
 			view.Zone = "Asia/Kolkata"
 			var found []string
-			must(t, window.Look(view), window.Evaluate(accessibilityScript, &found))
+			must(t, window.SetView(view), window.Evaluate(accessibilityScript, &found))
 			if len(found) > 0 {
 				t.Errorf("%s, %+v:\n%s", name, view, strings.Join(found, "\n"))
 			}
@@ -100,18 +100,18 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)
 	board := func(sum string, items ...string) ui.Board {
-		part := ui.Part{Name: "Overdue"}
+		part := ui.Section{Name: "Overdue"}
 		for _, item := range items {
 			part.Rows = append(part.Rows, ui.Row{Link: item, Title: item, At: noon})
 		}
-		return ui.Board{Sum: sum, Parts: []ui.Part{part}}
+		return ui.Board{Sum: sum, Parts: []ui.Section{part}}
 	}
 	address, replace := servePage(t, board("1 is overdue", "mine"))
 	await := func(what string) {
 		t.Helper()
 		must(t, window.Evaluate("new Promise(seen => { const look = () => "+what+" ? seen() : setTimeout(look, 50); look(); })", nil))
 	}
-	must(t, window.Look(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
+	must(t, window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
 	await(`document.activeElement.id === "mine"`)
 	replace(board("40 are overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
 	await(`document.querySelector("h1").innerText === "40 are overdue" && document.title.startsWith("40")`)

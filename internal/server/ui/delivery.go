@@ -51,11 +51,11 @@ type Process struct {
 type Step struct {
 	Name   string
 	At     time.Time
-	Strips []Strip
+	Strips []Timeline
 }
 
-// Strip is the timeline of one notification, drawn from left to right. Positions and widths are percentages.
-type Strip struct {
+// Timeline is the timeline of one notification, drawn from left to right. Positions and widths are percentages.
+type Timeline struct {
 	// Provider is the notified provider, and State the delivery state. Kind is good, bad, unsure or open.
 	Provider, State, Kind string
 	// Says is the text alternative of the diagram.
@@ -63,18 +63,18 @@ type Strip struct {
 	// Repeated is true if there were several attempts, and Taken if another process took over the claim.
 	Repeated, Taken bool
 	// Holds are the claims, Marks the attempts, and Gaps the delays between attempts.
-	Holds []Hold
+	Holds []Claim
 	Marks []Mark
 	Gaps  []Gap
 	// Calls describe the attempts as text, and Notes add further details.
-	Calls []Call
+	Calls []Attempt
 	Notes []string
 	// Advice is nil if there is no problem.
 	Advice *Advice
 }
 
-// Hold is the period during which a process holds the claim on a notification.
-type Hold struct {
+// Claim is the period during which a process holds the claim on a notification.
+type Claim struct {
 	Process
 
 	X, Width string
@@ -86,8 +86,8 @@ type Mark struct{ X, Kind, Sign string }
 // Gap is the delay between two attempts.
 type Gap struct{ X, Length string }
 
-// Call describes a delivery attempt as text.
-type Call struct {
+// Attempt describes a delivery attempt as text.
+type Attempt struct {
 	Process
 
 	Sign, Kind string

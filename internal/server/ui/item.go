@@ -11,7 +11,7 @@ import (
 // Item is the answer page of one work item. Its strings are unescaped user input.
 type Item struct {
 	// News is the result of the submitted action, or nil if there was none.
-	News *News
+	News *ActionResult
 	// State is a short label such as Overdue. Late is true once the due time has passed.
 	State string
 	Late  bool
@@ -23,7 +23,7 @@ type Item struct {
 	Description string
 	Links       []Link
 	// Holder is nil if the item is unacknowledged.
-	Holder *Holder
+	Holder *Acknowledgement
 	// Form is nil if no action is available.
 	Form *Form
 	// Ahead lists the notifications that will be sent if the user takes no action.
@@ -34,8 +34,8 @@ type Item struct {
 	Place string
 }
 
-// News is the result of a submitted action.
-type News struct {
+// ActionResult is the result of a submitted action.
+type ActionResult struct {
 	// Good is true if the action was applied.
 	Good bool
 	Says Sentence
@@ -47,8 +47,8 @@ type Fact struct{ Name, Value string }
 // Link is a link attached to an item. URL has the scheme http or https.
 type Link struct{ Title, URL string }
 
-// Holder describes the acknowledgement of an item.
-type Holder struct {
+// Acknowledgement describes the acknowledgement of an item.
+type Acknowledgement struct {
 	// Who is the user's name or, without one, the channel they used.
 	Who string
 	// Since and Until are zero if unknown.

@@ -21,9 +21,9 @@ var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 // fullItem returns an item that uses every section of the page, populated with text.
 func fullItem(text string) ui.Item {
 	return ui.Item{
-		News: &ui.News{Says: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, Snoozed: noon,
+		News: &ui.ActionResult{Says: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, Snoozed: noon,
 		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
-		Holder: &ui.Holder{Who: text, Since: noon, Until: noon, Note: text},
+		Holder: &ui.Acknowledgement{Who: text, Since: noon, Until: noon, Note: text},
 		Form:   &ui.Form{Seal: "1.Open", Name: text, Note: text, Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}}},
 		Ahead:  []ui.Event{{What: text}}, Told: []ui.Event{{At: noon, Who: text, What: text, Problem: text}}, Place: "ops/" + text,
 	}

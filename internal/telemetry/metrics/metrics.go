@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
-// CountWithin limits how long a scrape waits for the cache.
-const CountWithin = 5 * time.Second
+// ScrapeTimeout limits how long a scrape waits for the cache.
+const ScrapeTimeout = 5 * time.Second
 
 // sinceDueBuckets are the histogram buckets for latencies measured from the due time.
 var sinceDueBuckets = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400}
@@ -86,7 +86,7 @@ var (
 	}, []string{"version", "commit", "goversion", "platform"})
 )
 
-// Register registers all metrics except the collectors that need a cache, such as Outboxes, Untold and Planner.
+// Register registers all metrics except the collectors that need a cache, such as OutboxCollector.
 func Register(registry prometheus.Registerer) error {
 	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, inFlight, breakerOpen, lateResults, answerRequests, missingPermissions, controllerInfo, buildInfo} {
 		if err := registry.Register(c); err != nil {
@@ -98,55 +98,55 @@ func Register(registry prometheus.Registerer) error {
 	return nil
 }
 
-// Transition counts a committed transition.
-func Transition(to string) { transitions.WithLabelValues(to).Inc() }
+// RecordTransition counts a committed transition.
+func RecordTransition(to string) { transitions.WithLabelValues(to).Inc() }
 
-// Conflict counts a status write that conflicted with another write.
-func Conflict(kind string) { conflicts.WithLabelValues(kind).Inc() }
+// RecordConflict counts a status write that conflicted with another write.
+func RecordConflict(kind string) { conflicts.WithLabelValues(kind).Inc() }
 
-// Attempt counts an attempt whose outcome was recorded.
-func Attempt(namespace, provider, outcome, reason string) {
+// RecordAttempt counts an attempt whose outcome was recorded.
+func RecordAttempt(namespace, provider, outcome, reason string) {
 	attempts.WithLabelValues(namespace, provider, outcome, reason).Inc()
 }
 
-// Finished counts a notification that reached a terminal phase.
-func Finished(namespace, provider, phase string) {
+// RecordFinished counts a notification that reached a terminal phase.
+func RecordFinished(namespace, provider, phase string) {
 	finished.WithLabelValues(namespace, provider, phase).Inc()
 }
 
-// Sent observes the time from a transition until the provider accepted its notification.
-func Sent(namespace, provider string, latency time.Duration) {
+// ObserveTransitionToSent observes the time from a transition until the provider accepted its notification.
+func ObserveTransitionToSent(namespace, provider string, latency time.Duration) {
 	transitionToSent.WithLabelValues(namespace, provider).Observe(latency.Seconds())
 }
 
-// Called observes the time from the due time until the first delivery attempt.
-func Called(namespace, provider string, delay time.Duration) {
+// ObserveDueToFirstAttempt observes the time from the due time until the first delivery attempt.
+func ObserveDueToFirstAttempt(namespace, provider string, delay time.Duration) {
 	dueToCall.WithLabelValues(namespace, provider).Observe(delay.Seconds())
 }
 
-// Accepted observes the time from the due time until the provider accepted the notification.
-func Accepted(namespace, provider string, delay time.Duration) {
+// ObserveDueToAccepted observes the time from the due time until the provider accepted the notification.
+func ObserveDueToAccepted(namespace, provider string, delay time.Duration) {
 	dueToAccepted.WithLabelValues(namespace, provider).Observe(delay.Seconds())
 }
 
-// Runs records which controllers this process runs.
-func Runs(controllers []string) {
+// SetControllers records which controllers this process runs.
+func SetControllers(controllers []string) {
 	for _, controller := range controllers {
 		controllerInfo.WithLabelValues(controller).Set(1)
 	}
 }
 
-// Claim counts an attempt to claim an outbox. result is created, renewed, takenOver, lost or
+// RecordClaim counts an attempt to claim an outbox. result is created, renewed, takenOver, lost or
 // preempted.
-func Claim(result string) { claims.WithLabelValues(result).Inc() }
+func RecordClaim(result string) { claims.WithLabelValues(result).Inc() }
 
-// InFlight adds delta to the number of this replica's in-flight requests to a provider.
-func InFlight(namespace, provider string, delta float64) {
+// AddInFlight adds delta to the number of this replica's in-flight requests to a provider.
+func AddInFlight(namespace, provider string, delta float64) {
 	inFlight.WithLabelValues(namespace, provider).Add(delta)
 }
 
-// BreakerOpen records whether the circuit breaker of a provider is open.
-func BreakerOpen(namespace, provider string, open bool) {
+// SetBreakerOpen records whether the circuit breaker of a provider is open.
+func SetBreakerOpen(namespace, provider string, open bool) {
 	value := 0.0
 	if open {
 		value = 1
@@ -154,9 +154,9 @@ func BreakerOpen(namespace, provider string, open bool) {
 	breakerOpen.WithLabelValues(namespace, provider).Set(value)
 }
 
-// ForgetProvider removes the series of a deleted provider, so that they do not accumulate in clusters with short-lived
+// DeleteProviderSeries removes the series of a deleted provider, so that they do not accumulate in clusters with short-lived
 // namespaces. The in-flight gauge is kept because requests may still be running.
-func ForgetProvider(namespace, provider string) {
+func DeleteProviderSeries(namespace, provider string) {
 	local := prometheus.Labels{"namespace": namespace, "provider": provider}
 	crossNamespace := prometheus.Labels{"provider": namespace + "/" + provider}
 	for _, vector := range []*prometheus.MetricVec{
@@ -167,16 +167,16 @@ func ForgetProvider(namespace, provider string) {
 	}
 }
 
-// LateResult counts an outcome that arrived too late to be recorded.
-func LateResult() { lateResults.Inc() }
+// RecordLateResult counts an outcome that arrived too late to be recorded.
+func RecordLateResult() { lateResults.Inc() }
 
-// AnswerRequests returns the observer for the duration, in seconds, of answer page requests with the given outcome. The
+// AnswerRequestObserver returns the observer for the duration, in seconds, of answer page requests with the given outcome. The
 // first call creates the series.
-func AnswerRequests(outcome string) prometheus.Observer {
+func AnswerRequestObserver(outcome string) prometheus.Observer {
 	return answerRequests.WithLabelValues(outcome)
 }
 
-// MissingRights records how many permissions this process lacks in a namespace. An empty namespace means cluster scope.
-func MissingRights(namespace string, n int) {
+// SetMissingPermissions records how many permissions this process lacks in a namespace. An empty namespace means cluster scope.
+func SetMissingPermissions(namespace string, n int) {
 	missingPermissions.WithLabelValues(namespace).Set(float64(n))
 }

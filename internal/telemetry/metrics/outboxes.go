@@ -5,26 +5,26 @@ package metrics
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// Depth is the label set of the workitem_outboxes metric.
-type Depth struct {
+// OutboxLabels is the label set of the workitem_outboxes metric.
+type OutboxLabels struct {
 	Namespace, Provider, Phase string
 }
 
-// Outboxes collects the number of outboxes. It counts at scrape time, so the value cannot drift and costs nothing
+// OutboxCollector collects the number of outboxes. It counts at scrape time, so the value cannot drift and costs nothing
 // between scrapes.
-type Outboxes struct {
+type OutboxCollector struct {
 	// Count returns the number of outboxes per label set, or nil if they cannot be counted.
-	Count func() map[Depth]int
+	Count func() map[OutboxLabels]int
 }
 
 var outboxesDesc = prometheus.NewDesc("workitem_outboxes", "NotificationOutboxes that exist now, by provider and phase.",
 	[]string{"namespace", "provider", "phase"}, nil)
 
 // Describe implements prometheus.Collector.
-func (o Outboxes) Describe(ch chan<- *prometheus.Desc) { ch <- outboxesDesc }
+func (o OutboxCollector) Describe(ch chan<- *prometheus.Desc) { ch <- outboxesDesc }
 
 // Collect implements prometheus.Collector.
-func (o Outboxes) Collect(ch chan<- prometheus.Metric) {
+func (o OutboxCollector) Collect(ch chan<- prometheus.Metric) {
 	for d, n := range o.Count() {
 		ch <- prometheus.MustNewConstMetric(outboxesDesc, prometheus.GaugeValue, float64(n), d.Namespace, d.Provider, d.Phase)
 	}

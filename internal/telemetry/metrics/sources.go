@@ -11,8 +11,8 @@ type SourceProblems struct {
 	FailedObjects, OutdatedItems, OrphanedItems int32
 }
 
-// Sources is a collector that counts the problems of each source, by name, at every scrape.
-type Sources func() map[string]SourceProblems
+// SourceCollector is a collector that counts the problems of each source, by name, at every scrape.
+type SourceCollector func() map[string]SourceProblems
 
 var (
 	failedObjectsDesc = prometheus.NewDesc("workitem_source_failed_objects",
@@ -24,14 +24,14 @@ var (
 )
 
 // Describe implements prometheus.Collector.
-func (Sources) Describe(ch chan<- *prometheus.Desc) {
+func (SourceCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- failedObjectsDesc
 	ch <- outdatedItemsDesc
 	ch <- orphanedItemsDesc
 }
 
 // Collect implements prometheus.Collector.
-func (s Sources) Collect(ch chan<- prometheus.Metric) {
+func (s SourceCollector) Collect(ch chan<- prometheus.Metric) {
 	for source, n := range s() {
 		ch <- prometheus.MustNewConstMetric(failedObjectsDesc, prometheus.GaugeValue, float64(n.FailedObjects), source)
 		ch <- prometheus.MustNewConstMetric(outdatedItemsDesc, prometheus.GaugeValue, float64(n.OutdatedItems), source)

@@ -9,31 +9,31 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Untold collects metrics about undelivered notifications. It computes them at scrape time, so a series exists only
+// UndeliveredCollector collects metrics about undelivered notifications. It computes them at scrape time, so a series exists only
 // while it applies and deleted items leave no stale series.
-type Untold struct {
-	// Look returns the current statistics, or the zero value if they are unavailable.
-	Look func() Silence
+type UndeliveredCollector struct {
+	// Stats returns the current statistics, or the zero value if they are unavailable.
+	Stats func() UndeliveredStats
 }
 
-// Silence holds statistics about undelivered notifications.
-type Silence struct {
+// UndeliveredStats holds statistics about undelivered notifications.
+type UndeliveredStats struct {
 	// MissingProvider counts, by namespace, the items with a notification that is undelivered because its provider does
 	// not exist.
 	MissingProvider map[string]int
 	// Items counts the overdue items that have an undelivered notification.
-	Items map[Unheard]int
+	Items map[UndeliveredLabels]int
 	// Oldest is the age of the oldest waiting notification.
-	Oldest map[Waiting]time.Duration
+	Oldest map[WaitingLabels]time.Duration
 }
 
-// Unheard is the label set of the workitem_items_untold metric.
-type Unheard struct {
+// UndeliveredLabels is the label set of the workitem_items_untold metric.
+type UndeliveredLabels struct {
 	Namespace, Priority, Reason string
 }
 
-// Waiting is the label set of the workitem_notification_oldest_wait_seconds metric.
-type Waiting struct {
+// WaitingLabels is the label set of the workitem_notification_oldest_wait_seconds metric.
+type WaitingLabels struct {
 	Namespace, Provider, Reason string
 }
 
@@ -50,15 +50,15 @@ var (
 )
 
 // Describe implements prometheus.Collector.
-func (u Untold) Describe(ch chan<- *prometheus.Desc) {
+func (u UndeliveredCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- missingProviderDesc
 	ch <- undeliveredItemsDesc
 	ch <- oldestWaitDesc
 }
 
 // Collect implements prometheus.Collector.
-func (u Untold) Collect(ch chan<- prometheus.Metric) {
-	stats := u.Look()
+func (u UndeliveredCollector) Collect(ch chan<- prometheus.Metric) {
+	stats := u.Stats()
 	for namespace, n := range stats.MissingProvider {
 		ch <- prometheus.MustNewConstMetric(missingProviderDesc, prometheus.GaugeValue, float64(n), namespace)
 	}

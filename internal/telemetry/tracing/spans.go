@@ -31,9 +31,9 @@ func startSpan(ctx context.Context, seed, name string, at time.Time, options ...
 	return tracer.Start(context.WithValue(ctx, seedKey{}, seed), name, options...)
 }
 
-// Request starts the server span of an authorized HTTP trigger request. It continues the caller's trace and is the
+// StartRequest starts the server span of an authorized HTTP trigger request. It continues the caller's trace and is the
 // parent of the transitions that the request commits. Call done with the response status.
-func Request(ctx context.Context, req *http.Request, route string) (_ context.Context, done func(status int)) {
+func StartRequest(ctx context.Context, req *http.Request, route string) (_ context.Context, done func(status int)) {
 	if tracer == nil {
 		return ctx, func(int) {}
 	}
@@ -50,9 +50,9 @@ func Request(ctx context.Context, req *http.Request, route string) (_ context.Co
 	}
 }
 
-// Committed records the spans of a status write that added intents to an item. before is the item as it was before the
+// RecordCommit records the spans of a status write that added intents to an item. before is the item as it was before the
 // write.
-func Committed(ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.Intent, reconcileStart, writeStart time.Time) {
+func RecordCommit(ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.Intent, reconcileStart, writeStart time.Time) {
 	if tracer == nil {
 		return
 	}
@@ -86,10 +86,10 @@ func startCommitSpans(ctx context.Context, key string, reconcileStart, writeStar
 	return ctx, schedule, transition
 }
 
-// Outbox starts the span for creating an outbox and stores its trace context in an annotation. Call created once the
+// StartOutbox starts the span for creating an outbox and stores its trace context in an annotation. Call created once the
 // API server has accepted the outbox. If committedHere is true, the current reconcile committed the intent, and the
 // span joins the trace in ctx, if any.
-func Outbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committedHere bool) (created func()) {
+func StartOutbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committedHere bool) (created func()) {
 	if tracer == nil {
 		return func() {}
 	}
@@ -110,9 +110,9 @@ func Outbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committedHere 
 // Attempt holds the spans of a delivery attempt. The zero value is a no-op.
 type Attempt struct{ attempt, call trace.Span }
 
-// Begin starts the spans of a delivery attempt whose claim phase lasted from began to claimed. The returned context
+// StartAttempt starts the spans of a delivery attempt whose claim phase lasted from began to claimed. The returned context
 // propagates the trace to the receiver.
-func Begin(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, claimed time.Time) (context.Context, Attempt) {
+func StartAttempt(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, claimed time.Time) (context.Context, Attempt) {
 	if tracer == nil {
 		return ctx, Attempt{}
 	}
@@ -137,8 +137,8 @@ func attemptSeed(ob *v1alpha1.NotificationOutbox, number int32) string {
 	return ob.Spec.IdempotencyKey + ":" + strconv.Itoa(int(number))
 }
 
-// Answered records the result of the request and ends the "call" span.
-func (a Attempt) Answered(res outcome.Result) {
+// EndRequest records the result of the request and ends the "call" span.
+func (a Attempt) EndRequest(res outcome.Result) {
 	if a.call == nil {
 		return
 	}
@@ -149,17 +149,17 @@ func (a Attempt) Answered(res outcome.Result) {
 	a.call.End()
 }
 
-// Recorded ends the "attempt" span, once the outcome is stored in the outbox.
-func (a Attempt) Recorded() {
+// End ends the "attempt" span, once the outcome is stored in the outbox.
+func (a Attempt) End() {
 	if a.attempt != nil {
 		a.attempt.End()
 	}
 }
 
-// Abandoned exports the spans of an attempt that another process left without an outcome. That process may have died,
+// RecordAbandonedAttempt exports the spans of an attempt that another process left without an outcome. That process may have died,
 // and the receiver's own spans may refer to the "call" span as their parent. observed and updated are the outbox before
 // and after the outcome was assigned.
-func Abandoned(observed, updated *v1alpha1.NotificationOutbox) {
+func RecordAbandonedAttempt(observed, updated *v1alpha1.NotificationOutbox) {
 	last := updated.Status.LastAttempt
 	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost {
 		return

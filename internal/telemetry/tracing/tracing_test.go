@@ -88,12 +88,12 @@ func TestDisabledTracingDoesNotAllocate(t *testing.T) {
 	item, fired := &v1alpha1.WorkItem{}, []v1alpha1.Intent{{IdempotencyKey: ob.Spec.IdempotencyKey}}
 	ctx, now := t.Context(), time.Unix(1796115600, 0)
 	allocations := testing.AllocsPerRun(100, func() {
-		Committed(ctx, item, fired, now, now)
-		Outbox(ctx, ob, true)()
-		Abandoned(ob, ob)
-		callCtx, attempt := Begin(ctx, ob, 1, now, now)
-		attempt.Answered(outcome.Result{})
-		attempt.Recorded()
+		RecordCommit(ctx, item, fired, now, now)
+		StartOutbox(ctx, ob, true)()
+		RecordAbandonedAttempt(ob, ob)
+		callCtx, attempt := StartAttempt(ctx, ob, 1, now, now)
+		attempt.EndRequest(outcome.Result{})
+		attempt.End()
 		if callCtx != ctx {
 			t.Error("the context of a call has changed")
 		}

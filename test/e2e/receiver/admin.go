@@ -30,18 +30,18 @@ type endpoint struct {
 }
 
 // script accepts every call, after the delay, and not while calls are held.
-func (e *endpoint) script(deliverytest.Call) deliverytest.Answer {
+func (e *endpoint) script(deliverytest.Call) deliverytest.Response {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.held != nil {
-		return deliverytest.Answer{Hold: e.held}
+		return deliverytest.Response{Hold: e.held}
 	}
 	if e.delay == 0 {
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}
 	over := make(chan struct{})
 	time.AfterFunc(e.delay, func() { close(over) })
-	return deliverytest.Answer{Hold: over}
+	return deliverytest.Response{Hold: over}
 }
 
 // admin is the handler of the port for the tests.

@@ -202,7 +202,7 @@ func (s State) covers(wanted map[string]string) error {
 		note(o)
 	}
 	for uid, version := range wanted {
-		if kube.Older(shown[uid], version) || shown[uid] == "" {
+		if kube.IsOlder(shown[uid], version) || shown[uid] == "" {
 			return fmt.Errorf("the version %s of %s is not shown yet", version, uid)
 		}
 	}

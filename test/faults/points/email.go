@@ -30,12 +30,12 @@ func isLetter(req *http.Request) bool { return req.Context().Value(letterKey{}) 
 func (w *World) MailServer(t *testing.T, path string) (host string, port int32) {
 	t.Helper()
 	server, err := channels.StartMailServer(t.Context(), channels.NoTLS, func(s *channels.MailServer) {
-		s.Answer = func(letter providertest.Arrival) string { return w.take(t.Context(), path, letter.Body) }
+		s.MessageReply = func(letter providertest.Arrival) string { return w.take(t.Context(), path, letter.Body) }
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(server.Leave)
+	t.Cleanup(server.Close)
 	_, address, _ := strings.Cut(server.Target().URL, "://")
 	host, text, err := net.SplitHostPort(address)
 	if err != nil {

@@ -36,7 +36,7 @@ func (all *Worlds) SecondPass(ctx context.Context, t *testing.T, namespaces map[
 	done := newPasses()
 	e := &framework.Env{T: t, Client: all.Client, Journal: framework.NewJournal(), Gateway: all.gateway}
 	//nolint:contextcheck // It lives until Crash, as every manager of a test.
-	m := e.BeginManager(all.economical(), framework.Adjust(done.watched), framework.Everywhere, framework.Unattended)
+	m := e.BeginManager(all.economical(), framework.Adjust(done.watched), framework.WatchAllNamespaces, framework.Unattended)
 	defer m.Crash()
 	if !m.Synced(ctx) {
 		return nil, 0, errors.New("the caches of the fresh manager do not sync")

@@ -106,7 +106,7 @@ type request struct {
 
 // again is the same request, on its way to the API server without the manager.
 func (r request) again() (status int, err error) {
-	ctx, stop := framework.Afterwards()
+	ctx, stop := framework.CleanupContext()
 	defer stop()
 	req := r.http.Clone(ctx)
 	req.Body = io.NopCloser(bytes.NewReader(r.parsed.Body))

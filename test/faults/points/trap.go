@@ -133,7 +133,7 @@ func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 
 // away takes the API server away from a manager. The trap is sprung when it is back.
 func (t *Trap) away(m *Manager) {
-	heal := m.Wire.Part()
+	heal := m.Wire.Partition()
 	time.AfterFunc(outage, func() {
 		heal()
 		t.done(nil)
@@ -142,7 +142,7 @@ func (t *Trap) away(m *Manager) {
 
 // refusal is the API server's answer to a request that it does not carry out.
 func refusal(req *http.Request, code int) *http.Response {
-	resp := wire.Refusal(req, code)
+	resp := wire.NewErrorResponse(req, code)
 	if code == http.StatusTooManyRequests {
 		resp.Header.Set("Retry-After", "1")
 	}

@@ -19,7 +19,7 @@ import (
 func accepting(env *framework.Env, names ...string) map[string]*deliverytest.Endpoint {
 	out := map[string]*deliverytest.Endpoint{}
 	for _, name := range names {
-		out[name] = env.Provider(name, deliverytest.Always(deliverytest.Answer{}))
+		out[name] = env.Provider(name, deliverytest.Always(deliverytest.Response{}))
 	}
 	return out
 }
@@ -28,7 +28,7 @@ func accepting(env *framework.Env, names ...string) map[string]*deliverytest.End
 func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	pager := env.Provider("pager", deliverytest.Always(deliverytest.Answer{}), wrappers.Suspended)
+	pager := env.Provider("pager", deliverytest.Always(deliverytest.Response{}), wrappers.Suspended)
 	others := accepting(env, "a", "b")
 	env.StartManager()
 	env.StartManager()
@@ -46,7 +46,7 @@ func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 	if key := calls[0].Key; key != ob.Spec.IdempotencyKey {
 		t.Errorf("the pager is told under the key %s, want the one of before, %s", key, ob.Spec.IdempotencyKey)
 	}
-	item := env.Reported("renew", v1alpha1.NotificationSent, 3)
+	item := env.AwaitReported("renew", v1alpha1.NotificationSent, 3)
 	if item.Status.Occurrence != 1 || len(others["a"].Calls()) != 1 || len(others["b"].Calls()) != 1 {
 		t.Errorf("somebody heard twice: occurrence %d, %d and %d calls", item.Status.Occurrence, len(others["a"].Calls()), len(others["b"].Calls()))
 	}
@@ -58,13 +58,13 @@ func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 func TestNothingIsSentDuringASnooze(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	pager := env.Provider("pager", deliverytest.Always(deliverytest.Answer{}), wrappers.Suspended)
+	pager := env.Provider("pager", deliverytest.Always(deliverytest.Response{}), wrappers.Suspended)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("pager"))
 	ob := env.OutboxOf("renew", "pager")
 	until := wrappers.DueTime(time.Now().Add(15 * time.Second))
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = until })
-	env.EventuallyOutbox(ob.Name, "is superseded", framework.Soon, framework.Because(v1alpha1.ReasonSnoozed))
+	env.EventuallyOutbox(ob.Name, "is superseded", framework.Soon, framework.HasReason(v1alpha1.ReasonSnoozed))
 	env.ChangeProvider("pager", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 
 	call := env.AwaitCalls(pager, 1)[0]
@@ -97,7 +97,7 @@ func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 		env.EventuallyItem(name, "is completed", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseCompleted })
 		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })
 	}
-	env.Reported("evidence", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("evidence", v1alpha1.NotificationSent, 1)
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "state-alone", "DueTimeMoved")
 	if it := env.GetItem("state-alone"); it.Status.Phase != v1alpha1.PhaseCompleted || len(a.Calls()) != 1 {
 		t.Errorf("state alone is %s, %d calls", it.Status.Phase, len(a.Calls()))

@@ -68,9 +68,9 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 	}
 	for name, fail := range map[string]func(*framework.Manager, wire.Match){
 		"the API server cannot be reached": inject(wire.Unreachable()),
-		"its answer is lost":               inject(wire.LoseAnswer()),
+		"its answer is lost":               inject(wire.DropResponse()),
 		"it answers 500":                   inject(wire.FailWith(http.StatusInternalServerError)),
-		"it answers 504 after the work":    inject(wire.AnswerAfterwards(http.StatusGatewayTimeout)),
+		"it answers 504 after the work":    inject(wire.ReplaceResponse(http.StatusGatewayTimeout)),
 		"the process ends before":          func(m *framework.Manager, match wire.Match) { m.CrashBefore(match) },
 		"the process ends after":           func(m *framework.Manager, match wire.Match) { m.CrashAfter(match) },
 	} {
@@ -79,18 +79,18 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 				t.Parallel()
 				env := framework.New(t)
 				item := env.Item("approve")
-				first, second := env.NewAnswerPage(), env.NewAnswerPage()
-				keys, err := first.Read()
+				first, second := env.NewActionPage(), env.NewActionPage()
+				keys, err := first.ReadKeys()
 				if err != nil {
 					t.Fatal(err)
 				}
 				path := "/a/" + signedlink.Grant{
 					Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now(),
 				}.Token(keys)
-				m := env.StartManager(framework.Run(options.Answers), framework.Linked(first))
-				env.StartManager(framework.Run(options.Answers), framework.Linked(second))
+				m := env.StartManager(framework.Run(options.Answers), framework.WithActionPage(first))
+				env.StartManager(framework.Run(options.Answers), framework.WithActionPage(second))
 				var page string
-				for _, at := range []*framework.AnswerPage{first, second} {
+				for _, at := range []*framework.ActionPage{first, second} {
 					env.Eventually("the page opens", framework.Soon, func() error {
 						status, text := ask(t, at.URL+path, nil)
 						if page = text; status != http.StatusOK {
@@ -123,21 +123,21 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 func TestEveryAttemptHasTheSameLink(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	page := env.NewAnswerPage()
-	receiver := env.Provider("ops", func(call deliverytest.Call) deliverytest.Answer {
+	page := env.NewActionPage()
+	receiver := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth < 3 {
-			return deliverytest.Answer{Status: http.StatusTooEarly, Body: string(call.Body)}
+			return deliverytest.Response{Status: http.StatusTooEarly, Body: string(call.Body)}
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}, wrappers.Retry(time.Hour, 2*time.Second, 3*time.Second), func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.AnswerURL = v1alpha1.AnswerURLInclude })
-	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.Linked(page))
+	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.WithActionPage(page))
 	env.Item("approve", wrappers.Notify("ops"))
 	env.AwaitCalls(receiver, 1)
 	tomorrow := filepath.Join(page.Keys, time.Now().UTC().AddDate(0, 0, 1).Format(time.DateOnly))
 	if err := os.WriteFile(tomorrow, []byte(strings.Repeat("n", 32)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	env.Reported("approve", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("approve", v1alpha1.NotificationSent, 1)
 	calls := receiver.Calls()
 	for _, call := range calls {
 		if string(call.Body) != string(calls[0].Body) || len(calls) != 3 {

@@ -207,11 +207,11 @@ func testTools(t *testing.T, a answered) {
 		deploy(env, manifest{name: tool, title: "Renew", due: due})
 	}
 	for tool := range tools {
-		env.Reported(tool, v1alpha1.NotificationSent, 1)
+		env.AwaitReported(tool, v1alpha1.NotificationSent, 1)
 		merge(env, tool, plugin, a.answer(due))
 	}
 	for tool, deploy := range tools {
-		env.Reported(tool, v1alpha1.NotificationSent, len(a.calls))
+		env.AwaitReported(tool, v1alpha1.NotificationSent, len(a.calls))
 		deploy(env, manifest{name: tool, title: "Renew", due: due})
 		deploy(env, manifest{name: tool, title: "Renew soon", due: due})
 	}

@@ -38,7 +38,7 @@ func mailbox(env *framework.Env) *channels.MailServer {
 	if err != nil {
 		env.T.Fatal(err)
 	}
-	env.T.Cleanup(server.Leave)
+	env.T.Cleanup(server.Close)
 	at, err := url.Parse(server.Target().URL)
 	if err != nil {
 		env.T.Fatal(err)
@@ -76,7 +76,7 @@ func workspace(env *framework.Env) *channels.Channel {
 // pager makes a provider that opens incidents in PagerDuty.
 func pager(env *framework.Env) *deliverytest.Endpoint {
 	env.T.Helper()
-	endpoint := env.Endpoint("enqueue", deliverytest.None, deliverytest.Always(deliverytest.Answer{Status: 202, Body: `{"status":"success"}`}))
+	endpoint := env.Endpoint("enqueue", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: 202, Body: `{"status":"success"}`}))
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": strings.Repeat("k", 32)}})
 	env.Create(env.NewProvider("pager", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderPagerDuty, nil
@@ -110,13 +110,13 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
 	}
 	env := framework.New(t)
-	page := env.NewAnswerPage()
+	page := env.NewActionPage()
 	inbox, ops, incidents, boss := mailbox(env), workspace(env), pager(env), env.Provider("boss", deliverytest.Sequence())
-	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.Linked(page))
+	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.WithActionPage(page))
 	env.Item("approve", wrappers.Notify("mail", "slack", "pager"), wrappers.Escalate(time.Hour, "boss"), func(it *v1alpha1.WorkItem) {
 		it.Spec.Title = "Approve release <4.2>"
 	})
-	env.Reported("approve", v1alpha1.NotificationSent, 3)
+	env.AwaitReported("approve", v1alpha1.NotificationSent, 3)
 	window, err := browser.Start(t.Context(), path, t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -140,7 +140,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	}
 
 	// By keyboard alone, and in the time zone of the reader.
-	must(window.Look(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}))
+	must(window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}))
 	must(window.Open(linkIn(t, inbox.Mails()[0])))
 	says("Overdue", "Approve release <4.2>", "boss will be told that it is still overdue", "slack was told that it is overdue", "CE") // CET or CEST.
 	must(window.Evaluate(`document.querySelector("input[name=name]").focus()`, nil))
@@ -152,7 +152,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	says("Your answer was written: you have it", "Somebody with the message to mail has it", "Ada: I look at it")
 
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
-	env.Stays("the boss is not told", 3*time.Second, func() error {
+	env.Consistently("the boss is not told", 3*time.Second, func() error {
 		if n := len(boss.Calls()); n > 0 {
 			return fmt.Errorf("%d calls", n)
 		}
@@ -184,7 +184,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		return nil
 	})
 	var told []string
-	for _, fact := range timeline.Of(&snapshot.Dossier{Item: env.GetItem("approve"), Outboxes: env.Outboxes(), Now: time.Now()}).Facts {
+	for _, fact := range timeline.Build(&snapshot.Snapshot{Item: env.GetItem("approve"), Outboxes: env.Outboxes(), Now: time.Now()}).Facts {
 		told = append(told, fmt.Sprintf("%s by %s: %s", fact.What, fact.By, fact.Detail))
 	}
 	if story := strings.Join(told, "\n"); !strings.Contains(story, "Acknowledged by link:mail: Ada: I look at it") || !strings.Contains(story, "Done by link:slack: ") {
@@ -195,7 +195,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	}
 
 	// Whoever can read everything in the cluster, but for Secrets, cannot answer.
-	keys, err := page.Read()
+	keys, err := page.ReadKeys()
 	must(err)
 	for _, raw := range inbox.Mails() {
 		link := linkIn(t, raw)

@@ -30,7 +30,7 @@ func missing(item *v1alpha1.WorkItem, reason, provider string) bool {
 // wantUntold waits until the metric counts n items whose provider is missing.
 func wantUntold(env *framework.Env, m *framework.Manager, n int) {
 	env.T.Helper()
-	m.EventuallyUntold(fmt.Sprintf("%d items lack their provider", n), func(now metrics.Silence) bool {
+	m.EventuallyUnnotified(fmt.Sprintf("%d items lack their provider", n), func(now metrics.UndeliveredStats) bool {
 		return now.MissingProvider[env.Namespace] == n
 	})
 }
@@ -58,8 +58,8 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	}
 	wantUntold(env, manager, 1)
 
-	endpoint := env.Provider("ops-webhok", deliverytest.Always(deliverytest.Answer{}))
-	item = env.Reported("typo", v1alpha1.NotificationSent, 1)
+	endpoint := env.Provider("ops-webhok", deliverytest.Always(deliverytest.Response{}))
+	item = env.AwaitReported("typo", v1alpha1.NotificationSent, 1)
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing); c != nil {
 		t.Errorf("the provider is there, and the complaint stays: %+v", c)
 	}
@@ -72,7 +72,7 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 func TestWarningClearsWhenTheProviderNameIsFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	env.Provider("ops-webhook", deliverytest.Always(deliverytest.Answer{}))
+	env.Provider("ops-webhook", deliverytest.Always(deliverytest.Response{}))
 	env.StartManager()
 	env.Item("corrected", wrappers.Notify("ops-webhok"))
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "corrected", v1alpha1.ReasonNotTold)
@@ -98,8 +98,8 @@ func TestItemAppliedWithItsProviderCausesNoWarning(t *testing.T) {
 	env.EventuallyItem("first", "is overdue without its provider", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOverdue
 	})
-	env.Provider("late", deliverytest.Always(deliverytest.Answer{}))
-	env.Reported("first", v1alpha1.NotificationSent, 1)
+	env.Provider("late", deliverytest.Always(deliverytest.Response{}))
+	env.AwaitReported("first", v1alpha1.NotificationSent, 1)
 	for _, ev := range env.Events() {
 		if slices.Contains([]string{v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonNotTold}, ev.Reason) {
 			t.Errorf("a false alarm: %s", ev.Note)
@@ -110,7 +110,7 @@ func TestItemAppliedWithItsProviderCausesNoWarning(t *testing.T) {
 func TestEvents_StepsThatFireTogetherAreAllNamed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	env.Provider("boss", deliverytest.Always(deliverytest.Answer{}))
+	env.Provider("boss", deliverytest.Always(deliverytest.Response{}))
 	env.StartManager()
 	env.Item("late", wrappers.Escalate(0, "boss"), wrappers.Escalate(time.Second, "boss"), wrappers.Escalate(2*time.Second, "boss"))
 	ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "late", string(v1alpha1.TransitionEscalated))

@@ -22,15 +22,15 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	t.Parallel()
 	env := framework.NewPlane(t).New(t)
 	env.RemoveSpecFields(v1alpha1.KindWorkItem, "snoozedUntil", "acknowledgement", "completion")
-	item, site := env.Item("approve"), env.NewAnswerPage()
-	keys, err := site.Read()
+	item, site := env.Item("approve"), env.NewActionPage()
+	keys, err := site.ReadKeys()
 	if err != nil {
 		t.Fatal(err)
 	}
 	address := site.URL + "/a/" + signedlink.Grant{
 		Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now(),
 	}.Token(keys)
-	env.StartManager(framework.Run(options.Answers), framework.Linked(site))
+	env.StartManager(framework.Run(options.Answers), framework.WithActionPage(site))
 	var page string
 	env.Eventually("the page opens", framework.Soon, func() error {
 		status, text := ask(t, address, nil)

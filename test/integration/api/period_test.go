@@ -80,7 +80,7 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	}
 	accepted := 0
 	for _, text := range periods {
-		length, err := period.Of(text)
+		length, err := period.Parse(text)
 		for patch, readable := range map[string]bool{
 			`spec: {reminders: [{before: %q}]}`: err == nil,
 			`spec: {repeatEvery: %q}`:           err == nil && length >= 5*time.Minute,

@@ -79,7 +79,7 @@ func (term *terminal) seen(address string, texts ...string) {
 func TestBoard(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	term.Provider("ops-webhook", nil, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	term.Provider("ops-webhook", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	address := term.board()
 	term.keep("board")
 	term.seen(address, "Nothing is overdue")
@@ -94,6 +94,6 @@ func TestBoard(t *testing.T) {
 	term.seen(item, "A has it, and no call is recorded yet")
 
 	m := term.StartManager(framework.Run(options.Dispatcher))
-	term.Reported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
+	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.seen(item, "Called again", "Taken over", "2 calls, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
 }

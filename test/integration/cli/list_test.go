@@ -28,7 +28,7 @@ func TestList(t *testing.T) {
 	term.Item("upgrade-cluster", func(item *v1alpha1.WorkItem) {
 		item.Spec.State, item.Spec.Title = v1alpha1.StateCompleted, "Upgrade the cluster"
 	})
-	term.Reported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
+	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	for _, name := range []string{"rotate-database-password", "upgrade-cluster"} {
 		term.EventuallyItem(name, "it was looked at", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase != "" })
 	}

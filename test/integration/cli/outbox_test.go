@@ -16,16 +16,16 @@ import (
 )
 
 // refusing refuses the first call of each notification for good, and accepts a replay.
-var refusing = deliverytest.Sequence(deliverytest.Answer{Status: 400, Body: "channel is archived"}, deliverytest.Answer{})
+var refusing = deliverytest.Sequence(deliverytest.Response{Status: 400, Body: "channel is archived"}, deliverytest.Response{})
 
 // stuck puts an item into the namespace whose only notification was refused, and returns
 // the name of that.
 func stuck(term *terminal) string {
 	term.T.Helper()
-	term.Provider("ops-webhook", refusing, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	term.Provider("ops-webhook", refusing, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
-	return term.Reported("renew-ingress-certificate", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName
+	return term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName
 }
 
 func TestOutboxList(t *testing.T) {
@@ -58,7 +58,7 @@ func TestOutboxReplay(t *testing.T) {
 	term := open(t)
 	name := stuck(term)
 	term.shows("kubectl workitem outbox replay " + name + ` --reason "the channel is open again"`)
-	term.Reported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
+	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.shows("kubectl workitem outbox list")
 	term.shows("kubectl workitem outbox replay " + name)
 	term.keep("outbox-replay")
@@ -80,7 +80,7 @@ func TestOutboxResolve(t *testing.T) {
 func TestProviderTest(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	provider := term.Provider("ops-webhook", deliverytest.Sequence(deliverytest.Answer{}), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := term.Provider("ops-webhook", deliverytest.Sequence(deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.calls["hooks.example.com"] = strings.TrimPrefix(term.Gateway.URL(""), "http://")
 	term.shows("kubectl workitem provider test ops-webhook --dry-run")
 	term.shows("kubectl workitem provider test ops-webhook")

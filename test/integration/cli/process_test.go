@@ -31,7 +31,7 @@ func TestProcess(t *testing.T) {
 		}
 	}
 	// A replica that led would be faster than anybody who types.
-	m := term.OnCall(framework.TriggerCertificate(term.dir))
+	m := term.StartTriggerOnlyManager(framework.TriggerCertificate(term.dir))
 	term.Provider("ops-webhook", nil)
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	m.AwaitCached(&v1alpha1.WorkItem{}, "renew-ingress-certificate")
@@ -42,7 +42,7 @@ func TestProcess(t *testing.T) {
 	command := "kubectl workitem process --url https://workitem-operator.example:9443 --url-ca ca.crt"
 	term.shows(command)
 	term.shows(command + " --service-account importer")
-	term.MayProcess("importer")
+	term.GrantTrigger("importer")
 	term.shows(command + " --service-account importer --wait 30s")
 	term.keep("process")
 

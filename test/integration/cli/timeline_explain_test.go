@@ -31,11 +31,11 @@ func (term *terminal) keepElsewhere(name string) {
 func TestTimeline(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	lost := deliverytest.Answer{Effect: true, Drop: true}
-	term.Provider("ops-webhook", deliverytest.Sequence(lost, deliverytest.Answer{}), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	lost := deliverytest.Response{Effect: true, Drop: true}
+	term.Provider("ops-webhook", deliverytest.Sequence(lost, deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
-	term.Reported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
+	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.EventuallyEvent(v1alpha1.KindWorkItem, "renew-ingress-certificate", "Overdue")
 	term.shows("kubectl workitem timeline renew-ingress-certificate")
 	term.keepElsewhere("timeline")
@@ -54,7 +54,7 @@ func TestExplain(t *testing.T) {
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook", "pager"))
 	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "ops-webhook").Name, "dead-lettered", framework.Soon, framework.InPhase(v1alpha1.OutboxDeadLettered))
-	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "pager").Name, "suspended", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "pager").Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	term.shows("kubectl workitem explain renew-ingress-certificate")
 	term.keepElsewhere("explain")
 	term.text.Reset()

@@ -42,7 +42,7 @@ func evaluatePreset(t *testing.T, file, fields string) string {
 			t.Fatal(err)
 		}
 		// A preset must return null explicitly, or applying a new version of it could look like a typo.
-		switch task, err := compiled.TaskOf(object); {
+		switch task, err := compiled.Evaluate(object); {
 		case err == nil:
 			results = append(results, src.Name+" "+task.Due.Format(time.DateTime))
 		case errors.Is(err, rules.ErrMissingField) || !errors.Is(err, rules.ErrNoDate):

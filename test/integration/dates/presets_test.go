@@ -33,7 +33,7 @@ func apply(env *framework.Env, manifest string) []string {
 			env.T.Fatalf("applying %s %s: %v", object.GetKind(), object.GetName(), err)
 		}
 		env.T.Cleanup(func() {
-			ctx, stop := framework.Afterwards()
+			ctx, stop := framework.CleanupContext()
 			defer stop()
 			if err := env.Client.Delete(ctx, object); client.IgnoreNotFound(err) != nil {
 				env.T.Error("deleting a part of a manifest:", err)

@@ -58,7 +58,7 @@ func beforeTheMinute() *shifted {
 // planner starts a manager that makes the items of schedules.
 func planner(env *framework.Env, clk clock.WithTicker, opts ...framework.ManagerOption) *framework.Manager {
 	env.T.Helper()
-	return env.StartOther(func(mgr ctrl.Manager, _ string) error {
+	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-planner"))
 		return schedule.New(mgr.GetClient(), mgr.GetAPIReader(), clk, recorder).SetupWithManager(context.Background(), mgr, nil)
 	}, opts...)
@@ -152,7 +152,7 @@ func TestSchedule_TwoReplicasCreateEachItemOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	barrier := wire.NewBarrier(2)
-	both := framework.OnWire(func(w *wire.Wire) { w.Inject(createItem, 1, wire.Meet(barrier)) })
+	both := framework.OnWire(func(w *wire.Wire) { w.Inject(createItem, 1, wire.HoldAtBarrier(barrier)) })
 	clk := &shifted{}
 	a, b := planner(env, clk, both), planner(env, clk, both)
 	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead, each("billing", "shop", "web")))
@@ -191,7 +191,7 @@ func TestSchedule_LostCreateResponseCausesNoDuplicate(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := planner(env, &shifted{})
-	lost := m.Wire.Inject(createItem, 1, wire.LoseAnswer())
+	lost := m.Wire.Inject(createItem, 1, wire.DropResponse())
 	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead))
 	eventually(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return reached(st) && st.OpenItems == 1 })
 	if names := itemNames(env); len(names) != 1 || lost.Hits() != 1 {
@@ -243,7 +243,7 @@ func TestSchedule_ItemWithTheSameNameIsNotAdopted(t *testing.T) {
 	env := framework.New(t)
 	s := newSchedule(env, "review", "0 9 * * *", aDayAhead)
 	s.CreationTimestamp = metav1.Time{Time: time.Now()}
-	due, err := recurrence.Upcoming(s, time.Now())
+	due, err := recurrence.UpcomingDueTime(s, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -39,10 +39,10 @@ const certManager = "cert-manager.io"
 func startSources(env *framework.Env) *framework.Manager {
 	env.T.Helper()
 	env.T.Cleanup(func() { deleteSourceItems(env) })
-	return env.StartOther(func(mgr ctrl.Manager, _ string) error {
+	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-source"))
 		return source.New(mgr, clock.RealClock{}, recorder).SetupWithManager(env.T.Context(), mgr, nil)
-	}, framework.Everywhere)
+	}, framework.WatchAllNamespaces)
 }
 
 // deleteSourceItems keeps the next test's manager from emitting Warnings about the orphans of this one.
@@ -50,7 +50,7 @@ func deleteSourceItems(env *framework.Env) {
 	if env.T.Failed() {
 		return // The failure report shows them.
 	}
-	ctx, stop := framework.Afterwards()
+	ctx, stop := framework.CleanupContext()
 	defer stop()
 	var items v1alpha1.WorkItemList
 	err := env.Client.List(ctx, &items, client.HasLabels{v1alpha1.LabelSource})
@@ -79,7 +79,7 @@ func newSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemSo
 		env.T.Fatal("making a source:", err)
 	}
 	env.T.Cleanup(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		if err := env.Client.Delete(ctx, src); client.IgnoreNotFound(err) != nil {
 			env.T.Error("deleting a source:", err)
@@ -232,11 +232,11 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 	env := framework.New(t)
 	install(env, certManager)
 	var repaired atomic.Bool
-	pager := env.Provider("pager", func(call deliverytest.Call) deliverytest.Answer {
+	pager := env.Provider("pager", func(call deliverytest.Call) deliverytest.Response {
 		if !repaired.Load() && strings.Contains(string(call.Body), "dev.workitem.cleared.v1") {
-			return deliverytest.Answer{Status: http.StatusBadRequest}
+			return deliverytest.Response{Status: http.StatusBadRequest}
 		}
-		return deliverytest.Answer{Status: http.StatusOK}
+		return deliverytest.Response{Status: http.StatusOK}
 	}, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 	web, mail := certificate(env, certManager, "web", day(-1)), certificate(env, certManager, "mail", day(-1))
 	env.StartManager()
@@ -455,7 +455,7 @@ func TestIdleSourceCausesNoAPIRequests(t *testing.T) {
 	src := newSource(env, "idle", nil)
 	awaitSource(env, src.Name, "is ready", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.OpenItems == 10 })
 	mark, next := m.Wire.Mark(), startSources(env)
-	env.Stays("the managers are idle", 2*reportEvery, func() error {
+	env.Consistently("the managers are idle", 2*reportEvery, func() error {
 		if written := next.Wire.Since(0, wire.AnyWrite); len(written) > 0 {
 			return fmt.Errorf("the one that started wrote %s", &written[0])
 		}

@@ -115,7 +115,7 @@ func TestAcknowledgementReturnsWithTheDate(t *testing.T) {
 	startSources(env)
 	newSource(env, "cm", configMapSpec)
 	name := awaitItems(env, "the item is created", 1, nil)[0].Name
-	env.Reported(name, v1alpha1.NotificationSent, 1)
+	env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	env.ChangeItem(name, func(item *v1alpha1.WorkItem) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", UID: item.UID, Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 	})

@@ -21,13 +21,13 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 	for name, c := range map[string]struct {
 		// answer is that to the first call for the notification; preparing is the request that
 		// is under way when the other one is refused.
-		answer    deliverytest.Answer
+		answer    deliverytest.Response
 		preparing wire.Match
 		calls     int
 		attempts  int32
 	}{
-		"the first":   {deliverytest.Answer{}, createLease, 3, 1},
-		"a later one": {deliverytest.Answer{Status: http.StatusTooEarly}, beginning, 4, 3},
+		"the first":   {deliverytest.Response{}, createLease, 3, 1},
+		"a later one": {deliverytest.Response{Status: http.StatusTooEarly}, beginning, 4, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -35,15 +35,15 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 			refusal, prepared := wire.NewGate(), wire.NewGate()
 			t.Cleanup(refusal.Open)
 			t.Cleanup(prepared.Open)
-			limit := deliverytest.Answer{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"10"}}, Hold: refusal.Opened()}
-			provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Answer {
+			limit := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"10"}}, Hold: refusal.Opened()}
+			provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 				switch call.Nth {
 				case 1:
 					return limit
 				case 2:
 					return c.answer
 				}
-				return deliverytest.Answer{}
+				return deliverytest.Response{}
 			}, wrappers.HoldAmbiguous)
 			first := env.StartManager()
 			env.Item("other", wrappers.Notify("ops"))
@@ -58,8 +58,8 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 			env.Await("the end of that request", first.Wire.WaitFor(env.Within(framework.Soon), 1, succeeded(c.preparing).And(wire.Named(ob.Name))))
 			first.Stop()
 			env.StartManager()
-			env.Reported("report", v1alpha1.NotificationSent, 1)
-			env.Reported("other", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("other", v1alpha1.NotificationSent, 1)
 			ob = env.GetOutbox(ob.Name)
 			if ob.Status.Attempts != c.attempts {
 				t.Errorf("%d attempts are counted, want %d: %+v", ob.Status.Attempts, c.attempts, ob.Status.History)

@@ -19,9 +19,9 @@ import (
 // dialects are the four ways in which providers treat keys, and how a
 // NotificationProvider says so.
 var dialects = map[deliverytest.Dialect][]wrappers.ProviderChange{
-	deliverytest.IETF:         {wrappers.KeepsKeys(v1alpha1.DialectIETF)},
-	deliverytest.Raw:          {wrappers.KeepsKeys(v1alpha1.DialectRaw)},
-	deliverytest.SilentReplay: {wrappers.KeepsKeys(v1alpha1.DialectIETF)},
+	deliverytest.IETF:         {wrappers.KeyedIdempotency(v1alpha1.DialectIETF)},
+	deliverytest.Raw:          {wrappers.KeyedIdempotency(v1alpha1.DialectRaw)},
+	deliverytest.SilentReplay: {wrappers.KeyedIdempotency(v1alpha1.DialectIETF)},
 	deliverytest.None:         nil,
 }
 
@@ -32,10 +32,10 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			env.Create(env.NewProvider("ops", how...))
-			provider := env.Endpoint("ops", dialect, deliverytest.Sequence(deliverytest.Answer{Effect: true, Drop: true}, deliverytest.Answer{}))
+			provider := env.Endpoint("ops", dialect, deliverytest.Sequence(deliverytest.Response{Effect: true, Drop: true}, deliverytest.Response{}))
 			manager := env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
-			item := env.Reported("report", v1alpha1.NotificationSent, 1)
+			item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 
 			effects, guarantee := 1, v1alpha1.GuaranteeEffectivelyOnce
 			if dialect == deliverytest.None {
@@ -59,13 +59,13 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 
 func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 	t.Parallel()
-	for name, answer := range map[string]deliverytest.Answer{
+	for name, answer := range map[string]deliverytest.Response{
 		"500": {Status: 500}, "502": {Status: 502}, "504": {Status: 504}, "409": {Status: 409}, "599": {Status: 599},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider := env.Provider("ops", deliverytest.Sequence(answer, deliverytest.Answer{}))
+			provider := env.Provider("ops", deliverytest.Sequence(answer, deliverytest.Response{}))
 			first, second := env.StartManager(), env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
@@ -76,7 +76,7 @@ func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 			if *lease.Spec.HolderIdentity != ob.Status.LastAttempt.Holder {
 				t.Errorf("the claim was given up: %+v", lease.Spec)
 			}
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
 			if pause := calls[1].Time.Sub(lease.Spec.RenewTime.Time); pause < framework.MinLease {
 				t.Errorf("the second call came %s after the last renewal", pause)
@@ -98,7 +98,7 @@ func TestI12_ADefiniteRejectionIsRetriedByItsHolderAtOnce(t *testing.T) {
 	env.StartManager()
 	env.StartManager(framework.Run(options.Dispatcher))
 	env.Item("report", wrappers.Notify("ops"))
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	if ob.Status.Attempts != 4 || len(ob.Status.History) != 4 {
 		t.Errorf("there were %d attempts, %d of them in the history, want 4", ob.Status.Attempts, len(ob.Status.History))
@@ -120,7 +120,7 @@ func TestI12_HoldRequiresAManualDecisionOnAnAmbiguousOutcome(t *testing.T) {
 	provider := env.Provider("ops", failing(1, 500), wrappers.HoldAmbiguous)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	item := env.Reported("report", v1alpha1.NotificationHeld, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationHeld, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	if got := framework.DeliveredReason(ob); got != v1alpha1.ReasonAmbiguousOutcome {
 		t.Errorf("the reason is %s", got)
@@ -131,14 +131,14 @@ func TestI12_HoldRequiresAManualDecisionOnAnAmbiguousOutcome(t *testing.T) {
 	if ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, "Held"); ev.Type != "Warning" {
 		t.Errorf("the Event is %s", ev.Type)
 	}
-	env.Stays("nothing more is sent", framework.MinLease+2*time.Second, func() error { return nil })
+	env.Consistently("nothing more is sent", framework.MinLease+2*time.Second, func() error { return nil })
 	wantCalls(t, provider, 1, 0)
 }
 
 func TestOutboxIsNotMarkedSentWithoutAnAcceptance(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	first := env.StartManager()
 	crashed := first.CrashBefore(recordOutbox) // Between the answer and the record of it.
 	env.Item("report", wrappers.Notify("ops"))
@@ -149,7 +149,7 @@ func TestOutboxIsNotMarkedSentWithoutAnAcceptance(t *testing.T) {
 		t.Errorf("something was recorded without its write (-want +got):\n%s", diff)
 	}
 	env.StartManager()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob = env.GetOutbox(ob.Name)
 	if last := ob.Status.LastAttempt; last.Outcome != v1alpha1.OutcomeAccepted || last.HTTPStatus != 200 || last.Number != 2 {
 		t.Errorf("it is Sent by %+v", last)

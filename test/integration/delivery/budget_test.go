@@ -44,15 +44,15 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 			env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"))
 			env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 			mark := m.Wire.Mark()
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			// What comes afterwards would be too much as well.
-			env.Stays("the delivery is over", 2*time.Second, func() error { return nil })
+			env.Consistently("the delivery is over", 2*time.Second, func() error { return nil })
 
 			var got []string
 			reads, confirmed := 0, false
 			for _, r := range m.Wire.Since(mark, notWatch) {
 				switch {
-				case r.Write():
+				case r.IsWrite():
 					got = append(got, r.Verb+" "+r.Resource)
 				case r.Resource == "events":
 				case secret && r.Resource == "secrets":
@@ -87,7 +87,7 @@ func TestBudget_NearbyOutcomesAreReportedTogether(t *testing.T) {
 	}
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify(names...))
-	env.Reported("report", v1alpha1.NotificationSent, len(names))
+	env.AwaitReported("report", v1alpha1.NotificationSent, len(names))
 	writes := m.Wire.Requests(succeeded(commitItem))
 	ends := m.Wire.Requests(succeeded(recordOutbox))
 	if len(ends) != len(names) {
@@ -113,12 +113,12 @@ func TestIdleItemsCauseNoAPIRequests(t *testing.T) {
 	env.Item("later", wrappers.DueIn(time.Hour), wrappers.Notify("ops"))
 	env.Item("never", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = nil })
 	for n := range items {
-		env.Reported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 	}
 	settled(env)
 	before := versions(env)
 	mark := m.Wire.Mark()
-	env.Stays("nothing is asked or written", long(20*time.Second, 60*time.Second), func() error {
+	env.Consistently("nothing is asked or written", long(20*time.Second, 60*time.Second), func() error {
 		if got := m.Wire.Since(mark, notWatch); len(got) != 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}

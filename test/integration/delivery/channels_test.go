@@ -31,8 +31,8 @@ func channels(env *framework.Env, slack deliverytest.Script) map[string]*deliver
 	env.T.Helper()
 	paths := map[string]string{"slack": "slack/chat.postMessage", "hook": "hook", "teams": "teams", "pager": "pager"}
 	accept := map[string]deliverytest.Script{
-		"slack": slack, "hook": deliverytest.Always(deliverytest.Answer{Body: "ok"}),
-		"teams": deliverytest.AlwaysStatus(202), "pager": deliverytest.Always(deliverytest.Answer{Status: 202, Body: `{"status":"success"}`}),
+		"slack": slack, "hook": deliverytest.Always(deliverytest.Response{Body: "ok"}),
+		"teams": deliverytest.AlwaysStatus(202), "pager": deliverytest.Always(deliverytest.Response{Status: 202, Body: `{"status":"success"}`}),
 	}
 	endpoints, values := map[string]*deliverytest.Endpoint{}, map[string]string{}
 	for name, path := range paths {
@@ -59,8 +59,8 @@ func channels(env *framework.Env, slack deliverytest.Script) map[string]*deliver
 }
 
 // posted answers as Slack does to a bot.
-func posted(deliverytest.Call) deliverytest.Answer {
-	return deliverytest.Answer{Body: `{"ok":true,"channel":"C1","ts":"1796115600.000100"}`}
+func posted(deliverytest.Call) deliverytest.Response {
+	return deliverytest.Response{Body: `{"ok":true,"channel":"C1","ts":"1796115600.000100"}`}
 }
 
 func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) {
@@ -69,10 +69,10 @@ func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) 
 	endpoints := channels(env, posted)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack", "hook", "teams", "pager"), wrappers.Escalate(time.Hour, "slack", "pager"))
-	env.Reported("renew", v1alpha1.NotificationSent, 4)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 4)
 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
-	env.Reported("renew", v1alpha1.NotificationSent, 6)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 6)
 	for name, want := range map[string]int{"slack": 2, "hook": 1, "teams": 1, "pager": 2} {
 		if got := len(endpoints[name].Calls()); got != want {
 			t.Errorf("%s got %d calls, want %d", name, got, want)
@@ -111,13 +111,13 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	all := 50
-	if framework.Full() {
+	if framework.IsFullRun() {
 		all = 1000
 	}
 	var mu sync.Mutex
 	var last time.Time
 	refused := 0
-	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Answer {
+	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Response {
 		mu.Lock()
 		defer mu.Unlock()
 		if now := time.Now(); now.Sub(last) >= 700*time.Millisecond { // Slack lets short bursts through.
@@ -134,7 +134,7 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	}
 	env.StartManager()
 	begun := time.Now()
-	if missing := env.Unsent(items, time.Duration(all)*1500*time.Millisecond); len(missing) > 0 {
+	if missing := env.AwaitAllSent(items, time.Duration(all)*1500*time.Millisecond); len(missing) > 0 {
 		t.Fatalf("%d of %d are missing: %v", len(missing), all, missing[:min(len(missing), 5)])
 	}
 	calls, repeated := len(endpoints["slack"].Calls()), map[string]int{}
@@ -160,11 +160,11 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Answer {
+	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), `"channel":"C2"`) {
 			return posted(call)
 		}
-		return deliverytest.Answer{Body: `{"ok":false,"error":"not_in_channel"}`}
+		return deliverytest.Response{Body: `{"ok":false,"error":"not_in_channel"}`}
 	})
 	// With the short default backoff, a probe could come before the fix and add a request.
 	env.ChangeProvider("slack", wrappers.Retry(time.Hour, 100*time.Millisecond, time.Hour))
@@ -178,7 +178,7 @@ func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 		return nil
 	})
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Slack.Channel = "C2" })
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if calls := endpoints["slack"].Calls(); len(calls) != 2 {
 		t.Errorf("%d calls, want the refused one and another", len(calls))
 	}

@@ -18,7 +18,7 @@ import (
 
 // long is how long a test waits: the short time, unless the full one is asked for.
 func long(short, full time.Duration) time.Duration {
-	if framework.Full() {
+	if framework.IsFullRun() {
 		return full
 	}
 	return short
@@ -62,7 +62,7 @@ func renewalsIn(durations int) int { return 3 * durations }
 func (p *pair) finish() {
 	p.env.T.Helper()
 	p.gate.Open()
-	p.env.Reported("report", v1alpha1.NotificationSent, 1)
+	p.env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(p.env.T, p.provider, 1, 1)
 	if n := len(p.other.Wire.Requests(succeeded(updateLease))); n != 0 {
 		p.env.T.Errorf("the other manager wrote the Lease %d times, want never", n)
@@ -137,7 +137,7 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
-			provider := env.Provider("ops", held(gate), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+			provider := env.Provider("ops", held(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 			first := env.StartManager(framework.OnWire(func(w *wire.Wire) { w.Inject(updateLease, 0, fault(hang)) }))
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
@@ -155,7 +155,7 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 				t.Errorf("the attempt is recorded as %+v", ob.Status.LastAttempt)
 			}
 			gate.Open() // The provider did have the effect, after all.
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
 			sameRequest(t, calls)
 			if calls[1].Header.Get("User-Agent") != second.Identity {

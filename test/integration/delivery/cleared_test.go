@@ -66,13 +66,13 @@ func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 	env.ChangeProvider("slack", tellEnd)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack", "hook", "pager"), wrappers.Escalate(0, "slack", "pager"))
-	env.Reported("renew", v1alpha1.NotificationSent, 5)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 5)
 	if open := stillOpen(t, endpoints["pager"]); len(open) != 2 {
 		t.Fatalf("the open incidents are %v, want 2", open)
 	}
 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
-	env.Reported("renew", v1alpha1.NotificationSent, 8)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 8)
 	if open := stillOpen(t, endpoints["pager"]); len(open) > 0 {
 		t.Errorf("these incidents are open: %v", open)
 	}
@@ -94,8 +94,8 @@ func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("pager"))
 	env.Item("rotate", wrappers.Notify("pager"))
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
-	env.Reported("rotate", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("rotate", v1alpha1.NotificationSent, 1)
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "rotated"}, StringData: map[string]string{
 		"both": "r0uting-new " + credentials["key"], "new": "r0uting-new",
 	}})
@@ -120,7 +120,7 @@ func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 
 	use("both")
 	env.ChangeItem("renew", complete)
-	env.Reported("renew", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
 	if diff := cmp.Diff(incident{Action: "resolve", Dedup: first, Key: credentials["key"]}, incidentsAt(t, endpoints["pager"])[2]); diff != "" {
 		t.Errorf("the event that resolves it (-want +got):\n%s", diff)
 	}

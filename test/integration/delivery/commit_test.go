@@ -51,10 +51,10 @@ func counter(t *testing.T, name string, labels map[string]string) float64 {
 func race(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
 	t.Helper()
 	barrier := wire.NewBarrier(2)
-	meet := framework.OnWire(func(w *wire.Wire) { w.Inject(transition, 1, wire.Meet(barrier)) })
+	meet := framework.OnWire(func(w *wire.Wire) { w.Inject(transition, 1, wire.HoldAtBarrier(barrier)) })
 	a, b = env.StartManager(meet), env.StartManager(meet)
 	env.Item("report", wrappers.DueIn(time.Second), wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if !barrier.Passed() {
 		t.Fatal("the two managers did not meet at the commit: the test proves nothing")
 	}
@@ -154,7 +154,7 @@ func TestW2_ACrashBetweenTransitionAndOutboxIsRepaired(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
 	crashAndRepair(env, func(m *framework.Manager) *wire.Injection { return m.CrashBefore(createOutbox) })
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 	if n := len(env.Outboxes()); n != 1 {
 		t.Errorf("there are %d outboxes, want 1", n)
@@ -166,7 +166,7 @@ func TestW2_ACrashAfterTheTransitionWasWrittenLosesNothing(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
 	crashAndRepair(env, func(m *framework.Manager) *wire.Injection { return m.CrashAfter(transition) })
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 	if item.Status.Occurrence != 1 {
 		t.Errorf("the repair began occurrence %d", item.Status.Occurrence)
@@ -185,7 +185,7 @@ func TestARestartBeforeTheOutboxExistsLosesNothing(t *testing.T) {
 		t.Fatalf("there are %d outboxes before the restart, want none", n)
 	}
 	second := env.StartManager()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if n := len(second.Wire.Requests(createOutbox)); n != 1 {
 		t.Errorf("the repair took %d creates, want 1", n)
 	}

@@ -69,7 +69,7 @@ func TestProviderChangeTakesEffectImmediately(t *testing.T) {
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = env.Gateway.URL("/ops") })
 	env.AwaitCalls(provider, 1)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 }
 
@@ -88,7 +88,7 @@ func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
 	framework.Change(env, &corev1.Secret{}, "hook", func(s *corev1.Secret) { s.Data["url"] = []byte(env.Gateway.URL("/ops")) })
 	env.AwaitCalls(provider, 1)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 }
 
@@ -104,7 +104,7 @@ func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "unclear", framework.Soon, tried)
 	provider.SetScript(ok)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.MaxInFlight++ })
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	expectAfterFirstClaim(t, provider.Calls()[1], first, second)
 	wantCalls(t, provider, 2, 1)
 }
@@ -122,7 +122,7 @@ func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 	framework.ChangeStatus(env, &v1alpha1.NotificationProvider{}, "ops", func(p *v1alpha1.NotificationProvider) { p.Status.Correction = nil })
 	framework.ChangeStatus(env, &v1alpha1.NotificationOutbox{}, env.OutboxOf("report", "ops").Name, func(ob *v1alpha1.NotificationOutbox) { ob.Status.ObservedCorrectionTime = nil })
 	env.StartManager()
-	env.Stays("nothing is sent again", framework.MinLease+2*time.Second, func() error {
+	env.Consistently("nothing is sent again", framework.MinLease+2*time.Second, func() error {
 		if n := len(provider.Calls()); n != 1 {
 			return fmt.Errorf("there are %d calls", n)
 		}
@@ -149,8 +149,8 @@ func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 	provider.SetScript(ok)
 	sendNow(env)
 	env.AwaitCalls(provider, refused+2)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
-	env.Reported("another", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
 	if c := providerReady(env); c.Status != metav1.ConditionTrue {
 		t.Errorf("the provider is %+v", c)
 	}
@@ -165,7 +165,7 @@ func TestAReplayEndsTheBackoff(t *testing.T) {
 	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "there is room again", "jo")
 	env.AwaitCalls(provider, 2)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantDecision(env, taken(env, ob.Name), v1alpha1.DecisionReplay, "there is room again", "jo")
 	// Asked once more, it was carried out.
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "there is room again", "jo")
@@ -189,7 +189,7 @@ func TestAReplayTriesAProviderThatIsNotReady(t *testing.T) {
 		return delivered(ob).Reason == v1alpha1.ReasonProviderNotReady
 	})
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the clock is right again", "jo")
-	env.Reported("another", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
 	env.AwaitCalls(provider, 2)
 }
 

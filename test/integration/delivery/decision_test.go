@@ -50,11 +50,11 @@ func wantDecision(env *framework.Env, ob *v1alpha1.NotificationOutbox, action v1
 // deadLettered is an item whose only notification was refused for good.
 func deadLettered(env *framework.Env) (*deliverytest.Endpoint, *v1alpha1.NotificationOutbox) {
 	env.T.Helper()
-	provider := env.Provider("ops", failing(1, 400), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", failing(1, 400), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	env.StartManager()
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	item := env.Reported("report", v1alpha1.NotificationDeadLettered, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1)
 	return provider, env.GetOutbox(item.Status.Notifications[0].OutboxName)
 }
 
@@ -62,13 +62,13 @@ func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider, ob := deadLettered(env)
-	dead := metrics.Depth{Namespace: env.Namespace, Provider: "ops", Phase: string(v1alpha1.OutboxDeadLettered)}
+	dead := metrics.OutboxLabels{Namespace: env.Namespace, Provider: "ops", Phase: string(v1alpha1.OutboxDeadLettered)}
 	// Listing the outboxes of all tests can take longer than the gauge waits.
 	if n := dispatcher.Outboxes(client.NewNamespacedClient(env.Client, env.Namespace)).Count()[dead]; n != 1 {
 		t.Errorf("the gauge counts %d dead letters, want 1", n)
 	}
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the endpoint is repaired", "jo")
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob = taken(env, ob.Name)
 	wantDecision(env, ob, v1alpha1.DecisionReplay, "the endpoint is repaired", "jo")
 	if ob.Status.Attempts != 2 || len(ob.Status.History) != 2 {
@@ -82,14 +82,14 @@ func TestReplayAfterAnEffectIsDeduplicatedByTheReceiver(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// It had the effect, said 500, and its policy is Hold: a person decides.
-	provider := env.Provider("ops", deliverytest.Sequence(deliverytest.Answer{Status: 500, Effect: true}, deliverytest.Answer{}),
-		wrappers.HoldAmbiguous, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", deliverytest.Sequence(deliverytest.Response{Status: 500, Effect: true}, deliverytest.Response{}),
+		wrappers.HoldAmbiguous, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	item := env.Reported("report", v1alpha1.NotificationHeld, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationHeld, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "nobody was told", "jo")
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	sameRequest(t, calls)
 	if !calls[1].Replayed {
@@ -112,7 +112,7 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 			env := framework.New(t)
 			provider, ob := deadLettered(env)
 			env.Decide(ob.Name, action, "told by phone", "jo")
-			item := env.Reported("report", v1alpha1.NotificationPhase(want.phase), 1)
+			item := env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
 			ob = taken(env, ob.Name)
 			wantDecision(env, ob, action, "told by phone", "jo")
 			if framework.DeliveredReason(ob) != want.reason {
@@ -131,14 +131,14 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 			env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			ob := env.OutboxOf("report", "ops")
-			env.EventuallyOutbox(ob.Name, "suspended", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+			env.EventuallyOutbox(ob.Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 			env.Decide(ob.Name, action, "told by phone", "jo")
-			env.Reported("report", v1alpha1.NotificationPhase(want.phase), 1)
+			env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
 			wantDecision(env, taken(env, ob.Name), action, "told by phone", "jo")
 			env.GetLease(ob.Name) // It was claimed.
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 			env.Item("marker", wrappers.Notify("ops"))
-			env.Reported("marker", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 1, 1)
 		})
 	}
@@ -175,7 +175,7 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 		t.Errorf("a decision took effect during a call: %+v", now.Status)
 	}
 	gate.Open()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob = taken(env, ob.Name)
 	if ob.Status.Phase != v1alpha1.OutboxSent || ob.Status.Decision != nil {
 		t.Errorf("the outbox is %+v", ob.Status)
@@ -207,7 +207,7 @@ func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 				provider = env.Provider("ops", ok)
 				env.StartManager()
 				env.Item("report", wrappers.Notify("ops"))
-				ob = env.GetOutbox(env.Reported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName)
+				ob = env.GetOutbox(env.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName)
 				effects = 1
 			} else {
 				provider, ob = deadLettered(env)
@@ -232,10 +232,10 @@ func TestDecision_IsAppliedOnceDespiteALostResponse(t *testing.T) {
 	provider := env.Provider("ops", failing(1, 400))
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	ob := env.GetOutbox(env.Reported("report", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName)
-	lost := m.Wire.Inject(recordOutbox.And(wire.BodyHas(`"reason":"Replayed"`)), 1, wire.LoseAnswer())
+	ob := env.GetOutbox(env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName)
+	lost := m.Wire.Inject(recordOutbox.And(wire.BodyHas(`"reason":"Replayed"`)), 1, wire.DropResponse())
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "repaired", "jo")
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	taken(env, ob.Name)
 	if lost.Hits() != 1 {
 		t.Fatalf("the fault was met %d times: the test proves nothing", lost.Hits())

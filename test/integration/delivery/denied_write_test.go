@@ -53,7 +53,7 @@ func refuse(env *framework.Env, group, resource, expression string, probe client
 	}
 	env.Create(binding)
 	env.T.Cleanup(func() {
-		ctx, stop := framework.Afterwards()
+		ctx, stop := framework.CleanupContext()
 		defer stop()
 		for _, obj := range []client.Object{binding, policy} {
 			if err := env.Client.Delete(ctx, obj); err != nil {
@@ -94,7 +94,7 @@ func TestDeniedOutboxCreationIsReportedAsACondition(t *testing.T) {
 		t.Errorf("the Event is %s", ev.Type)
 	}
 	env.Item("accepted", wrappers.Notify("ops"))
-	env.Reported("accepted", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("accepted", v1alpha1.NotificationSent, 1)
 	if n := len(m.Wire.Requests(createOutbox.And(wire.BodyHas(`"name":"refused"`)))); n > 2 {
 		t.Errorf("the create was tried %d times within seconds, want a slow retry", n)
 	}
@@ -119,8 +119,8 @@ func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	refused := m.Wire.Inject(createLease, 0, wire.FailWith(403))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
-	env.EventuallyOutbox(ob.Name, "the claim is refused", framework.Soon, framework.Because(v1alpha1.ReasonClaimRefused))
-	env.Stays("the retry is slow", framework.MinLease, func() error {
+	env.EventuallyOutbox(ob.Name, "the claim is refused", framework.Soon, framework.HasReason(v1alpha1.ReasonClaimRefused))
+	env.Consistently("the retry is slow", framework.MinLease, func() error {
 		if n := refused.Hits(); n > 2 {
 			return errors.New("the claim is tried again and again")
 		}
@@ -128,7 +128,7 @@ func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	})
 	wantCalls(t, provider, 0, 0)
 	refused.Remove()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
 		t.Errorf("a refused claim was counted: %d attempts", ob.Status.Attempts)
 	}

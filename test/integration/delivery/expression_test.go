@@ -55,7 +55,7 @@ func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 	wantCalls(t, hook, 0, 0)
 
 	env.ChangeProvider("ops", tells("{'to': event.data.assignee.split('@')[1]}"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, hook, 1, 1)
 	call := hook.Calls()[0]
 	if kind := call.Header.Get("Content-Type"); !strings.HasPrefix(kind, "application/cloudevents+json") || !strings.Contains(string(call.Body), `"title":"Do report"`) {
@@ -76,7 +76,7 @@ func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 		return nil
 	})
 	env.Item("another", wrappers.Notify("ops"))
-	env.Reported("another", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
 	if call := hook.Calls()[1]; string(call.Body) != `{"text":"Do another"}` || call.Header.Get("Content-Type") != "application/json" {
 		t.Errorf("it was sent %s", call.Body)
 	}

@@ -51,11 +51,11 @@ func inPhases(env *framework.Env) map[v1alpha1.OutboxPhase]int {
 
 // refusing answers with a status if the title of an item has a word in it.
 func refusing(word string, status int) deliverytest.Script {
-	return func(call deliverytest.Call) deliverytest.Answer {
+	return func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), word) {
-			return deliverytest.Answer{Status: status}
+			return deliverytest.Response{Status: status}
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}
 }
 
@@ -68,7 +68,7 @@ func TestMovedAddressIsAttributedToTheProvider(t *testing.T) {
 			const items = 4
 			moved := env.Endpoint("moved", deliverytest.None, ok)
 			address := env.Gateway.URL("/moved")
-			env.Provider("ops", deliverytest.Always(deliverytest.Answer{Status: status, Header: http.Header{"Location": {address}}}), slowly)
+			env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: status, Header: http.Header{"Location": {address}}}), slowly)
 			env.StartManager()
 			for n := range items {
 				env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
@@ -76,7 +76,7 @@ func TestMovedAddressIsAttributedToTheProvider(t *testing.T) {
 			notReady(env, "Redirected", address)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = address })
 			for n := range items {
-				env.Reported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
+				env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 			}
 			wantCalls(t, moved, items, items)
 		})
@@ -93,7 +93,7 @@ func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 		env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 	}
 	notReady(env, v1alpha1.ReasonRefusesAll, "400", "provider test ops")
-	env.Stays("nothing is given up", 7*time.Second, func() error {
+	env.Consistently("nothing is given up", 7*time.Second, func() error {
 		if got := inPhases(env); got[v1alpha1.OutboxDeadLettered] != 0 {
 			return fmt.Errorf("there are %v", got)
 		}
@@ -105,7 +105,7 @@ func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 	provider.SetScript(ok)
 	sendNow(env)
 	for n := range items {
-		env.Reported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 	}
 	if n := provider.Effects(); n != items {
 		t.Errorf("there were %d effects, want %d", n, items)
@@ -136,10 +136,10 @@ func TestRejectedNotificationDoesNotBlockOthers(t *testing.T) {
 				env.Item(fmt.Sprintf("plain-%d", n), wrappers.Notify("ops"))
 			}
 			for n := range 3 {
-				env.Reported(fmt.Sprintf("plain-%d", n), v1alpha1.NotificationSent, 1)
+				env.AwaitReported(fmt.Sprintf("plain-%d", n), v1alpha1.NotificationSent, 1)
 			}
 			for n := range odd {
-				env.Reported(fmt.Sprintf("odd-%d", n), v1alpha1.NotificationDeadLettered, 1)
+				env.AwaitReported(fmt.Sprintf("odd-%d", n), v1alpha1.NotificationDeadLettered, 1)
 			}
 			if n := provider.Effects(); n != 3 {
 				t.Errorf("there were %d effects, want 3", n)
@@ -165,7 +165,7 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 			if items > 1 {
 				notReady(env, v1alpha1.ReasonTimesOut, "spec.timeout", "500ms", "answer before")
 			}
-			env.Stays("it is called seldom", 3*framework.MinLease, func() error {
+			env.Consistently("it is called seldom", 3*framework.MinLease, func() error {
 				if n := len(provider.Calls()); n > 3 {
 					return fmt.Errorf("there are %d calls", n)
 				}
@@ -179,7 +179,7 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 			gate.Open()
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Timeout.Duration = time.Minute })
 			for n := range items {
-				env.Reported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
+				env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 			}
 		})
 	}
@@ -193,9 +193,9 @@ func TestOversizedBodyIsReportedWithARemedy(t *testing.T) {
 	for _, name := range []string{"report", "long", "another"} {
 		env.Item(name, wrappers.Notify("ops"))
 	}
-	env.Reported("report", v1alpha1.NotificationSent, 1)
-	env.Reported("another", v1alpha1.NotificationSent, 1)
-	item := env.Reported("long", v1alpha1.NotificationDeadLettered, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("long", v1alpha1.NotificationDeadLettered, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	for _, words := range []string{"413", "a replay sends the same", "shorten", "snooze long --for"} {
 		if c := delivered(ob); !strings.Contains(c.Message, words) {

@@ -18,20 +18,20 @@ import (
 func TestI6_LateSuccessOfAFencedHolderChangesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	var heal func()
 	first := env.StartManager()
 	// The answer to the claim gets through, and then nothing.
-	provider.SetScript(func(call deliverytest.Call) deliverytest.Answer {
+	provider.SetScript(func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth == 1 {
-			heal = first.Wire.Part()
+			heal = first.Wire.Partition()
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	})
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
 	second := env.StartManager()
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	before := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	heal()
 
@@ -59,11 +59,11 @@ func TestALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 	gates := [2]*wire.Gate{wire.NewGate(), wire.NewGate()}
 	t.Cleanup(gates[0].Open)
 	t.Cleanup(gates[1].Open)
-	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Answer {
+	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth == 1 {
-			return deliverytest.Answer{Status: 400}
+			return deliverytest.Response{Status: 400}
 		}
-		return deliverytest.Answer{Hold: gates[1].Opened()}
+		return deliverytest.Response{Hold: gates[1].Opened()}
 	})
 	first := env.StartManager()
 	held := first.Wire.Inject(recordOutbox, 0, wire.HoldUntil(gates[0]))
@@ -81,7 +81,7 @@ func TestALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 		t.Errorf("the running attempt was touched: %+v", ob.Status)
 	}
 	gates[1].Open()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 2, 1)
 }
 
@@ -108,7 +108,7 @@ func TestTakeoverDoesNotOverwriteATerminalPhase(t *testing.T) {
 	begin.Open()
 	env.Await("the refusal", second.Wire.WaitFor(env.Within(framework.Soon), 1, conflicted(recordOutbox)))
 
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	after := env.GetOutbox(ob.Name)
 	if after.ResourceVersion != before.ResourceVersion || after.Status.Attempts != 1 || after.Status.LastAttempt.Holder != first.Identity {
 		t.Errorf("the end was overwritten: %+v", after.Status)
@@ -122,18 +122,18 @@ func TestStalledHolderCannotResumeItsFormerClaim(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", held(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	stalled := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
-	heal := stalled.Wire.Part()
+	heal := stalled.Wire.Partition()
 	gone := env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitCalls(provider, 2)
 	gone.Crash()
 	last := env.StartManager()
 	env.AwaitCalls(provider, 3)
 	gate.Open()
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	name := item.Status.Notifications[0].OutboxName
 	lease := env.GetLease(name)
 	mark := stalled.Wire.Mark()
@@ -170,7 +170,7 @@ func TestI6_AClaimIsKeptUntilTheOutcomeIsRecorded(t *testing.T) {
 	second := env.StartManager(framework.Run(options.Dispatcher))
 	env.Await("renewals", first.Wire.WaitFor(env.Within(framework.Later), renewalsIn(3), succeeded(updateLease)))
 	record.Open()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 	wantNoComplaint(t, env, first, second)
 }

@@ -25,8 +25,8 @@ func TestW5_GracefulShutdownLeavesARetryToOtherReplicas(t *testing.T) {
 	refused := wire.NewGate()
 	t.Cleanup(refused.Open)
 	provider := env.Provider("ops",
-		deliverytest.Sequence(deliverytest.Answer{Status: http.StatusTooEarly, Hold: refused.Opened()}, deliverytest.Answer{}),
-		wrappers.KeepsKeys(v1alpha1.DialectIETF), func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = time.Hour })
+		deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly, Hold: refused.Opened()}, deliverytest.Response{}),
+		wrappers.KeyedIdempotency(v1alpha1.DialectIETF), func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = time.Hour })
 	first := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
@@ -45,7 +45,7 @@ func TestW5_GracefulShutdownLeavesARetryToOtherReplicas(t *testing.T) {
 	first.AwaitCached(&coordinationv1.Lease{}, ob.Name)
 	first.Stop()
 	env.ChangeProvider("ops", suspend(false))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if lease := env.GetLease(ob.Name); *lease.Spec.LeaseTransitions != 1 || *lease.Spec.LeaseDurationSeconds != 3600 {
 		t.Errorf("the claim is %+v", lease.Spec)
 	}

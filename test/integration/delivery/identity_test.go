@@ -62,13 +62,13 @@ func TestI3_ForeignOutboxIsReportedAndNeverSent(t *testing.T) {
 	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "report", v1alpha1.ReasonOutboxNameTaken); ev.Type != "Warning" {
 		t.Errorf("the Event is %s", ev.Type)
 	}
-	env.EventuallyOutbox(squatter.Name, "NotRequested", framework.Soon, framework.Because(v1alpha1.ReasonNotRequested))
+	env.EventuallyOutbox(squatter.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
 	wantCalls(t, provider, 0, 0)
 
 	if err := env.Client.Delete(t.Context(), squatter); err != nil {
 		t.Fatal(err)
 	}
-	item = env.Reported("report", v1alpha1.NotificationSent, 1)
+	item = env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionTrue {
 		t.Errorf("the condition Ready is %+v", c)
 	}
@@ -84,11 +84,11 @@ func TestI2_AnOutboxWithoutAnIntentIsNeverSent(t *testing.T) {
 	provider := env.Provider("ops", ok)
 	m := env.StartManager()
 	item := env.Item("report", wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	// All is as the operator would make it, but for the seventh occurrence.
 	ob := desired(env, item, 7)
 	env.Create(ob)
-	env.EventuallyOutbox(ob.Name, "NotRequested", framework.Soon, framework.Because(v1alpha1.ReasonNotRequested))
+	env.EventuallyOutbox(ob.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
 	env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, v1alpha1.ReasonNotRequested)
 	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "report", v1alpha1.ReasonNotRequested); !strings.Contains(ev.Note, ob.Name) {
 		t.Errorf("the Event on the WorkItem says %s", ev.Note)
@@ -107,7 +107,7 @@ func TestI3_OneOutboxForEachIntentAndOneKeyForEachOutbox(t *testing.T) {
 	env.StartManager()
 	env.StartManager()
 	item := env.Item("report", wrappers.Notify("ops", "pager"), wrappers.Escalate(0, "ops"), wrappers.Escalate(time.Second, "pager"))
-	done := env.Reported("report", v1alpha1.NotificationSent, 4)
+	done := env.AwaitReported("report", v1alpha1.NotificationSent, 4)
 	prefix := "work-item:" + string(item.UID) + ":status:"
 	want := map[string]bool{prefix + "Overdue:1:ops": true, prefix + "Overdue:1:pager": true, prefix + "Escalated-1:1:ops": true, prefix + "Escalated-2:1:pager": true}
 	for _, in := range done.Status.Notifications {
@@ -164,7 +164,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(signingSecret(env, keyA))
-	provider := env.Provider("ops", failing(2, 425), wrappers.SignedWith("hook", "whsec"), wrappers.KeepsKeys(v1alpha1.DialectIETF),
+	provider := env.Provider("ops", failing(2, 425), wrappers.SignedWith("hook", "whsec"), wrappers.KeyedIdempotency(v1alpha1.DialectIETF),
 		wrappers.Retry(time.Hour, 2*time.Second, 3*time.Second))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
@@ -172,7 +172,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) {
 		it.Spec.Title, it.Spec.Description, it.Spec.Assignee = "Another title", "Another description", "somebody-else"
 	})
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	sameRequest(t, calls)
 	wantCalls(t, provider, 3, 1)

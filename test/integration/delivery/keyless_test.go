@@ -16,13 +16,13 @@ import (
 func TestKeyless_RepeatedAmbiguousResponseIsHeld(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	slack := channels(env, deliverytest.Always(deliverytest.Answer{Body: "<html>Posted</html>"}))["slack"]
+	slack := channels(env, deliverytest.Always(deliverytest.Response{Body: "<html>Posted</html>"}))["slack"]
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack"))
 	for n := 1; n <= 3; n++ {
 		env.AwaitCalls(slack, n)
 	}
-	item := env.Reported("renew", v1alpha1.NotificationHeld, 1)
+	item := env.AwaitReported("renew", v1alpha1.NotificationHeld, 1)
 	if reason := item.Status.Notifications[0].Reason; reason != "DuplicateLimitReached" {
 		t.Errorf("the reason is %s", reason)
 	}
@@ -34,7 +34,7 @@ func TestKeyless_Status422IsAnOrdinaryRejection(t *testing.T) {
 	env.Provider("unprocessable", deliverytest.AlwaysStatus(422))
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("unprocessable"))
-	for _, in := range env.Reported("renew", v1alpha1.NotificationDeadLettered, 1).Status.Notifications {
+	for _, in := range env.AwaitReported("renew", v1alpha1.NotificationDeadLettered, 1).Status.Notifications {
 		if in.Reason != outcome.ReasonRefused {
 			t.Errorf("%s: the reason is %s", in.ProviderName, in.Reason)
 		}

@@ -70,7 +70,7 @@ func TestIdempotencyKeyReusedWithAnotherBody(t *testing.T) {
 			ob := recorded(env, dialects[dialect]...)
 			stranger(env, sentAs(dialect, ob.Spec.IdempotencyKey), "another body")
 			env.StartManager(framework.Run(options.Dispatcher))
-			env.Reported("report", v1alpha1.NotificationPhase(want.phase), 1)
+			env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
 			ob = env.GetOutbox(ob.Name)
 			if framework.DeliveredReason(ob) != want.reason || ob.Status.LastAttempt.HTTPStatus != want.status {
 				t.Errorf("it ended because of %s with status %d, want %s and %d", framework.DeliveredReason(ob), ob.Status.LastAttempt.HTTPStatus, want.reason, want.status)
@@ -107,7 +107,7 @@ func TestIdempotencyKeyInProgressIsRetried(t *testing.T) {
 			}
 			gate.Open()
 			<-done
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			if n := provider.Effects(); n != 1 {
 				t.Errorf("the calls had %d effects, want 1", n)
 			}

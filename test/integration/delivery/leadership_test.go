@@ -54,18 +54,18 @@ func TestI9_ALostLeadershipLosesNoOutcome(t *testing.T) {
 	leader := env.StartProcessWith(launch.Options{Proxy: proxy, Flags: elected(env)})
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
-	heal := proxy.Wire.Part()
+	heal := proxy.Wire.Partition()
 	gate.Open()
-	env.Stays("the process runs while the API server is away", beyondTheLock, runs(leader))
+	env.Consistently("the process runs while the API server is away", beyondTheLock, runs(leader))
 	heal()
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob := env.GetOutbox(item.Status.Notifications[0].OutboxName); ob.Status.Attempts != 1 {
 		t.Errorf("%d attempts are counted for 1 call", ob.Status.Attempts)
 	}
 	env.Item("next", wrappers.Notify("ops"))
-	env.Reported("next", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("next", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 2, 2)
-	env.Stays("the process runs", time.Second, runs(leader))
+	env.Consistently("the process runs", time.Second, runs(leader))
 }
 
 // A replica of an earlier version elects by controller-runtime's own means, and may lead while
@@ -94,9 +94,9 @@ func TestLeaderElectionIsCompatibleWithEarlierVersions(t *testing.T) {
 	case <-env.Within(framework.Soon).Done():
 		t.Fatal("the earlier version does not lead")
 	}
-	m := env.StartManager(framework.Elected(env))
+	m := env.StartManager(framework.WithLeaderElection(env))
 	env.Item("report")
-	env.Stays("the follower writes nothing", 5*time.Second, func() error {
+	env.Consistently("the follower writes nothing", 5*time.Second, func() error {
 		if n := len(m.Wire.Requests(wire.AnyWrite)); n != 0 {
 			return fmt.Errorf("it has made %d writes", n)
 		}

@@ -55,7 +55,7 @@ func forEachEnd(t *testing.T, test func(ending)) {
 // sent.
 func superseded(t *testing.T, env *framework.Env, phase v1alpha1.WorkItemPhase, reason string) {
 	t.Helper()
-	item := env.Reported("report", v1alpha1.NotificationSuperseded, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSuperseded, 1)
 	if item.Status.Phase != phase || item.Status.Notifications[0].Reason != reason {
 		t.Errorf("the item is %s and its notification ended because of %s", item.Status.Phase, item.Status.Notifications[0].Reason)
 	}
@@ -72,7 +72,7 @@ func TestTerminalPhase_BeforeTheOutboxExists(t *testing.T) {
 		superseded(t, env, phase, reason)
 		provider := env.Provider("ops", ok)
 		env.Item("marker", wrappers.Notify("ops"))
-		env.Reported("marker", v1alpha1.NotificationSent, 1)
+		env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
 		wantCalls(t, provider, 1, 1)
 		if n := len(env.Outboxes()); n != 1 {
 			t.Errorf("there are %d outboxes, want that of the marker alone", n)
@@ -138,7 +138,7 @@ func TestTerminalPhase_DuringAnAttempt(t *testing.T) {
 		env.EventuallyItem("report", string(phase), framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == phase })
 		gate.Open()
 		// The truth is that it was sent.
-		item := env.Reported("report", v1alpha1.NotificationSent, 1)
+		item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 		if item.Status.Phase != phase {
 			t.Errorf("the item is %s", item.Status.Phase)
 		}
@@ -153,7 +153,7 @@ func TestTerminalPhase_AfterDelivery(t *testing.T) {
 		provider := env.Provider("ops", ok)
 		env.StartManager()
 		env.Item("report", wrappers.Notify("ops"))
-		item := env.Reported("report", v1alpha1.NotificationSent, 1)
+		item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 		before := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 		end()
 		item = env.EventuallyItem("report", string(phase), framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == phase })
@@ -182,7 +182,7 @@ func TestDeletedItemSendsNoNotification(t *testing.T) {
 	// A new item of the same name is another one.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.Item("report", wrappers.Notify("ops"))
-	again := env.Reported("report", v1alpha1.NotificationSent, 1)
+	again := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if again.Status.Notifications[0].OutboxName == ob.Name {
 		t.Error("the new item has the outbox of the old one")
 	}
@@ -200,7 +200,7 @@ func TestDue_MovedIntoTheFutureOpensTheItemAgain(t *testing.T) {
 		env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now().Add(d)) })
 	}
 	move(-time.Minute)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	move(time.Hour)
 	item := env.EventuallyItem("report", "Open again", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 	if item.Status.Occurrence != 1 {
@@ -222,7 +222,7 @@ func TestDue_MovedIntoTheFutureOpensTheItemAgain(t *testing.T) {
 func TestBecomingOverdueAgainIsANewOccurrence(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	for occurrence := int32(1); occurrence <= 3; occurrence++ {
@@ -262,7 +262,7 @@ func TestEscalation_FiresInOrderAndEndsWithTheItem(t *testing.T) {
 	item := env.NewItem("report", wrappers.DueIn(time.Second), wrappers.Notify("ops"),
 		wrappers.Escalate(2*time.Second, "pager"), wrappers.Escalate(time.Hour, "pager", "ops"))
 	env.Create(item)
-	env.Reported("report", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 2)
 	due := item.Spec.DueTime.Time
 	if at := ops.Calls()[0].Time; at.Before(due) {
 		t.Errorf("the first was told at %s, before %s", at, due)
@@ -286,8 +286,8 @@ func TestOutboxFinishedBeforeARestartIsCollected(t *testing.T) {
 	first := env.StartManager()
 	env.Item("old", wrappers.Notify("ops"))
 	env.Item("young", wrappers.Notify("ops"))
-	old := env.Reported("old", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
-	young := env.Reported("young", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	old := env.AwaitReported("old", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	young := env.AwaitReported("young", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	first.Stop()
 	ob := env.GetOutbox(old)
 	ob.Status.FinishedTime = &metav1.Time{Time: time.Now().Add(-11 * time.Minute)}

@@ -22,7 +22,7 @@ func TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate(t *testing.T) {
 		"report":     commitItem.And(wire.BodyHas(`"phase":"Sent"`)),
 	}
 	faults := map[string]wire.Fault{
-		"is lost": wire.LoseAnswer(), "becomes a 500": wire.AnswerAfterwards(500), "becomes a 409": wire.AnswerAfterwards(409),
+		"is lost": wire.DropResponse(), "becomes a 500": wire.ReplaceResponse(500), "becomes a 409": wire.ReplaceResponse(409),
 	}
 	for write, match := range writes {
 		for how, fault := range faults {
@@ -33,7 +33,7 @@ func TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate(t *testing.T) {
 				m := env.StartManager()
 				hit := m.Wire.Inject(match, 1, fault)
 				env.Item("report", wrappers.Notify("ops"))
-				item := env.Reported("report", v1alpha1.NotificationSent, 1)
+				item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 				if hit.Hits() != 1 {
 					t.Fatalf("the fault was met %d times: the test proves nothing", hit.Hits())
 				}
@@ -53,7 +53,7 @@ func TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate(t *testing.T) {
 func TestI9_APIServerOutageDelaysButLosesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	m := env.StartManager()
 	away := m.Wire.Inject(wire.AnyWrite, 0, wire.FailWith(503))
 	env.Item("report", wrappers.Notify("ops"))
@@ -64,6 +64,6 @@ func TestI9_APIServerOutageDelaysButLosesNothing(t *testing.T) {
 		}
 		env.Await("two refusals", refused.WaitHits(env.Within(framework.Later), 2))
 	}
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 }

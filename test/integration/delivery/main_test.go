@@ -48,17 +48,17 @@ var ok deliverytest.Script
 
 // failing answers the first n calls with a status, and the others with 200.
 func failing(n, status int) deliverytest.Script {
-	return func(call deliverytest.Call) deliverytest.Answer {
+	return func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth <= n {
-			return deliverytest.Answer{Status: status}
+			return deliverytest.Response{Status: status}
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}
 }
 
 // held holds every answer until the gate is open.
 func held(gate *wire.Gate) deliverytest.Script {
-	return deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()})
+	return deliverytest.Always(deliverytest.Response{Hold: gate.Opened()})
 }
 
 // succeeded narrows a match to requests that the API server carried out.

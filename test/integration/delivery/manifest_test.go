@@ -42,6 +42,6 @@ func startMailServer(t *testing.T, mode string, options ...func(*mocks.MailServe
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(server.Leave)
+	t.Cleanup(server.Close)
 	return server
 }

@@ -58,9 +58,9 @@ func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	}
 
 	for provider, reason := range map[string]diagnosis.Obstacle{"ghost": diagnosis.ObstacleProviderNotFound, "night": diagnosis.ObstacleProviderSuspended} {
-		manager.EventuallyUntold("an item and its notification wait for "+provider, func(now metrics.Silence) bool {
-			return now.Items[metrics.Unheard{Namespace: env.Namespace, Priority: "Normal", Reason: string(reason)}] == 1 &&
-				now.Oldest[metrics.Waiting{Namespace: env.Namespace, Provider: provider, Reason: string(reason)}] > 0
+		manager.EventuallyUnnotified("an item and its notification wait for "+provider, func(now metrics.UndeliveredStats) bool {
+			return now.Items[metrics.UndeliveredLabels{Namespace: env.Namespace, Priority: "Normal", Reason: string(reason)}] == 1 &&
+				now.Oldest[metrics.WaitingLabels{Namespace: env.Namespace, Provider: provider, Reason: string(reason)}] > 0
 		})
 	}
 }

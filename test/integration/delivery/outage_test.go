@@ -25,7 +25,7 @@ func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// During the outage the calls do have their effect, and say 500.
-	provider := env.Provider("ops", deliverytest.Always(deliverytest.Answer{Status: 500, Effect: true}), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: 500, Effect: true}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	managers := map[string]*framework.Manager{}
 	for range 3 {
 		m := env.StartManager()
@@ -34,7 +34,7 @@ func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	first := env.AwaitCalls(provider, 1)[0].Header.Get("User-Agent")
 	managers[first].Crash()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	sameRequest(t, calls)
 	wantCalls(t, provider, len(calls), 1)
@@ -74,7 +74,7 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 				t.Errorf("a live claim was taken over %d times", n)
 			}
 			gate.Open()
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 1, 1)
 			wantNoComplaint(t, env, stale, holder)
 		})
@@ -90,16 +90,16 @@ func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 		crash bool
 		fault wire.Fault
 	}{
-		"the answer is lost":        {false, wire.LoseAnswer()},
-		"the answer becomes a 500":  {false, wire.AnswerAfterwards(500)},
-		"the answer becomes a 409":  {false, wire.AnswerAfterwards(409)},
+		"the answer is lost":        {false, wire.DropResponse()},
+		"the answer becomes a 500":  {false, wire.ReplaceResponse(500)},
+		"the answer becomes a 409":  {false, wire.ReplaceResponse(409)},
 		"it never gets there":       {false, wire.Unreachable()},
 		"the process dies after it": {true, wire.Fault{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider := env.Provider("ops", failing(1, 425), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+			provider := env.Provider("ops", failing(1, 425), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 			m := env.StartManager()
 			var hit *wire.Injection
 			if c.crash {
@@ -112,7 +112,7 @@ func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 			if c.crash {
 				env.StartManager()
 			}
-			item := env.Reported("report", v1alpha1.NotificationSent, 1)
+			item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 2, 1)
 			// One that was counted and not made is no harm; one that was made and not counted is.
 			if ob := env.GetOutbox(item.Status.Notifications[0].OutboxName); ob.Status.Attempts < 2 || ob.Status.Attempts > 3 {
@@ -129,15 +129,15 @@ func TestI9_ADueTimeThatPassesDuringAPartitionIsNotMissed(t *testing.T) {
 	m := env.StartManager()
 	item := env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"))
 	env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
-	heal := m.Wire.Part()
-	env.Stays("nothing happens", time.Until(item.Spec.DueTime.Add(2*time.Second)), func() error {
+	heal := m.Wire.Partition()
+	env.Consistently("nothing happens", time.Until(item.Spec.DueTime.Add(2*time.Second)), func() error {
 		if n := len(provider.Calls()); n != 0 {
 			return fmt.Errorf("there are %d calls", n)
 		}
 		return nil
 	})
 	heal()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 }
 
@@ -158,14 +158,14 @@ func TestI10_UnreportedOutboxIsNotCollected(t *testing.T) {
 	if err := env.Client.Status().Update(t.Context(), ob); err != nil {
 		t.Fatal(err)
 	}
-	env.Stays("the outbox stays", 4*time.Second, func() error {
+	env.Consistently("the outbox stays", 4*time.Second, func() error {
 		if n := len(sends.Wire.Requests(wire.Is("delete", "notificationoutboxes"))); n != 0 {
 			return fmt.Errorf("it was deleted %d times", n)
 		}
 		return nil
 	})
 	away.Remove()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	awaitCollected(env, sends, clk, ob.Name)
 	wantCalls(t, provider, 1, 1)
 	if n := len(commits.Wire.Requests(succeeded(createOutbox))); n != 1 {
@@ -193,11 +193,11 @@ func TestProvider_WrongAddressPausesItUntilItsSpecChanges(t *testing.T) {
 				return nil
 			})
 			env.Item("second", wrappers.Notify("ops"))
-			env.EventuallyOutbox(env.OutboxOf("second", "ops").Name, "it waits", framework.Soon, framework.Because(v1alpha1.ReasonProviderNotReady))
+			env.EventuallyOutbox(env.OutboxOf("second", "ops").Name, "it waits", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderNotReady))
 			wantCalls(t, wrong, 1, 0)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = env.Gateway.URL("/right") })
-			env.Reported("first", v1alpha1.NotificationSent, 1)
-			env.Reported("second", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("first", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("second", v1alpha1.NotificationSent, 1)
 			wantCalls(t, wrong, 1, 0)
 			wantCalls(t, right, 2, 2)
 		})
@@ -213,7 +213,7 @@ func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
 	// None is answered before each has made a call: each is refused then.
-	provider := env.Provider("ops", deliverytest.Always(deliverytest.Answer{Status: 401, Hold: gate.Opened()}),
+	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: 401, Hold: gate.Opened()}),
 		wrappers.Retry(deadline, 100*time.Millisecond, time.Second))
 	m := env.StartManager()
 	for i := range items {
@@ -230,7 +230,7 @@ func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	}
 	provider.SetScript(ok)
 	for i := range items {
-		env.Reported(fmt.Sprintf("report-%d", i), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("report-%d", i), v1alpha1.NotificationSent, 1)
 	}
 }
 
@@ -246,7 +246,7 @@ func TestI3_TheLongestNamesFit(t *testing.T) {
 		env.Item(name, wrappers.Notify(long), wrappers.Escalate(0, long))
 	}
 	for _, name := range names {
-		item := env.Reported(name, v1alpha1.NotificationSent, 2)
+		item := env.AwaitReported(name, v1alpha1.NotificationSent, 2)
 		for _, in := range item.Status.Notifications {
 			env.EventuallyEvent(v1alpha1.KindNotificationOutbox, in.OutboxName, "Sent")
 		}

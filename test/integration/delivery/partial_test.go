@@ -60,7 +60,7 @@ func TestEmail_OnlyDeferredRecipientsAreRetriedAcrossARestart(t *testing.T) {
 	first.Stop()
 	released.Store(true)
 	env.StartManager()
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if n := server.CountCommands("RCPT TO:<ada@x.test>"); n != 1 {
 		t.Errorf("ada received %d copies, want 1", n)
 	}
@@ -75,7 +75,7 @@ func TestEmail_RejectedRecipientIsReportedAndReplayedAlone(t *testing.T) {
 	server := createMailProvider(env, func() string { return "550 5.1.1 unknown user" })
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("mail"))
-	item := env.Reported("renew", v1alpha1.NotificationDeadLettered, 1)
+	item := env.AwaitReported("renew", v1alpha1.NotificationDeadLettered, 1)
 	if reason := item.Status.Notifications[0].Reason; reason != "PartiallyDelivered" {
 		t.Errorf("the reason is %s", reason)
 	}
@@ -92,9 +92,9 @@ func TestEmail_RejectedRecipientIsReportedAndReplayedAlone(t *testing.T) {
 		return nil
 	})
 	env.Decide(item.Status.Notifications[0].OutboxName, v1alpha1.DecisionReplay, "address fixed", "ada")
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if server.CountCommands("RCPT TO:<ada@x.test>") != 1 || server.CountCommands("RCPT TO:<robert@x.test>") != 1 {
-		t.Errorf("want one copy each for ada and robert, got %q", server.Heard())
+		t.Errorf("want one copy each for ada and robert, got %q", server.Commands())
 	}
 }
 
@@ -104,9 +104,9 @@ func TestEmail_PartialDeliveryIsFollowedByCleared(t *testing.T) {
 	server := createMailProvider(env, func() string { return "550 5.1.1 unknown user" })
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("mail"))
-	env.Reported("renew", v1alpha1.NotificationDeadLettered, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationDeadLettered, 1)
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
-	env.Reported("renew", v1alpha1.NotificationDeadLettered, 2)
+	env.AwaitReported("renew", v1alpha1.NotificationDeadLettered, 2)
 	if mails := server.Mails(); len(mails) != 2 || !bytes.Contains(mails[1], []byte("In-Reply-To:")) {
 		t.Errorf("want the completion in the thread of the first message, got %q", mails)
 	}

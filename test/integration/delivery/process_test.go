@@ -41,7 +41,7 @@ func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	env.AwaitCalls(provider, 20)
 	gate.Open()
 	for n := range items {
-		env.Reported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 	}
 	wantCalls(t, provider, items, items)
 	if n := len(provider.EffectsByKey()); n != items {
@@ -76,7 +76,7 @@ func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Pro
 	t.Helper()
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", held(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	p := env.StartProcess(flags...)
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
@@ -102,7 +102,7 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	env.AwaitDisconnect(provider)
 	gate.Open()
 	env.StartManager()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	if waited := calls[1].Time.Sub(lease.Spec.RenewTime.Time); waited < framework.MinLease {
 		t.Errorf("the next call came %s after the last renewal", waited)
@@ -136,8 +136,8 @@ func TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod(t *testing.T) {
 	}
 	wantCalls(t, provider, 1, 1) // Nothing new was begun.
 	env.StartManager()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
-	env.Reported("another", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 2, 2)
 }
 
@@ -149,7 +149,7 @@ func TestRestartOnTheSameHostGetsANewIdentity(t *testing.T) {
 	renewed := env.GetLease(ob.Name).Spec.RenewTime.Time
 	gate.Open()
 	again := env.StartProcess()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	if waited := calls[1].Time.Sub(renewed); waited < framework.MinLease {
 		t.Fatalf("the claim was taken for its own after %s", waited)
@@ -174,7 +174,7 @@ func TestProcessResumedAfterATakeoverChangesNothing(t *testing.T) {
 	m := env.StartManager()
 	env.AwaitCalls(provider, 2)
 	gate.Open() // Both are answered; one of them cannot hear it.
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	lease, before := env.GetLease(ob.Name), env.GetOutbox(ob.Name)
 	stopped.Signal(syscall.SIGCONT)
 	env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, "LateResult")

@@ -26,18 +26,18 @@ func TestASuspendedProviderDefersAndSendsOnceAfterwards(t *testing.T) {
 	provider := env.Provider("ops", ok, wrappers.Suspended)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "suspended", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	if ob.Status.Phase != v1alpha1.OutboxPending || ob.Status.Attempts != 0 || ob.Status.ExcusedSince == nil {
 		t.Errorf("the outbox is %+v", ob.Status)
 	}
 	wantCalls(t, provider, 0, 0)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 	// Suspended again: what is sent stays sent.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = true })
 	env.Item("another", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("another", "ops").Name, "suspended", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+	env.EventuallyOutbox(env.OutboxOf("another", "ops").Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	if ob := env.GetOutbox(ob.Name); ob.Status.Phase != v1alpha1.OutboxSent {
 		t.Errorf("what was sent is %s", ob.Status.Phase)
 	}
@@ -52,7 +52,7 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 			env := framework.New(t)
 			const pause = 6 * time.Second
 			limited := env.Provider("limited", deliverytest.Sequence(
-				deliverytest.Answer{Status: status, Header: http.Header{"Retry-After": {"6"}}}, deliverytest.Answer{},
+				deliverytest.Response{Status: status, Header: http.Header{"Retry-After": {"6"}}}, deliverytest.Response{},
 			), wrappers.Retry(time.Hour, 100*time.Millisecond, time.Minute))
 			other := env.Provider("other", ok)
 			first := env.StartManager()
@@ -73,12 +73,12 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 			limited.SetScript(ok)
 			env.Item("second", wrappers.Notify("limited"))
 			env.Item("third", wrappers.Notify("other"))
-			env.Reported("third", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("third", v1alpha1.NotificationSent, 1)
 			if took := other.Calls()[0].Time.Sub(refused.Time); took >= pause {
 				t.Logf("the other provider was called after %s: this machine is too slow to tell", took)
 			}
-			env.Reported("second", v1alpha1.NotificationSent, 1)
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("second", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			for _, call := range limited.Calls()[1:] {
 				if waited := call.Time.Sub(refused.Time); waited < pause {
 					t.Errorf("the provider was called again after %s, want not before %s", waited, pause)
@@ -99,11 +99,11 @@ func TestInvalidRetryAfterDoesNotBlockDelivery(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Provider("ops", deliverytest.Sequence(
-				deliverytest.Answer{Status: 429, Header: http.Header{"Retry-After": {value}}}, deliverytest.Answer{},
+				deliverytest.Response{Status: 429, Header: http.Header{"Retry-After": {value}}}, deliverytest.Response{},
 			)) // Its longest backoff is a second, to which an enormous value is cut.
 			env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 2, 1)
 		})
 	}
@@ -124,12 +124,12 @@ func TestProvider_ASlowOneDoesNotDelayAnother(t *testing.T) {
 	}
 	env.AwaitCalls(slow, 1)
 	env.Item("quick", wrappers.Notify("quick"))
-	env.Reported("quick", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("quick", v1alpha1.NotificationSent, 1)
 	wantCalls(t, quick, 1, 1)
 	wantCalls(t, slow, 1, 0)
 	gate.Open()
 	for n := range waiting {
-		env.Reported(fmt.Sprintf("slow-%d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("slow-%d", n), v1alpha1.NotificationSent, 1)
 	}
 	wantCalls(t, slow, waiting, waiting)
 	if _, all := slow.Peak(); all != 1 {
@@ -153,7 +153,7 @@ func TestAnOpenBreakerUsesUpNoAttempts(t *testing.T) {
 	}
 	provider.SetScript(ok)
 	for n := range items {
-		env.Reported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 	}
 	counted := 0
 	for _, ob := range env.Outboxes() {
@@ -184,7 +184,7 @@ func TestUnavailableProviderIsProbedAndNothingIsDeadLettered(t *testing.T) {
 		t.Errorf("the outbox is %s", ob.Status.Phase)
 	}
 	provider.SetScript(ok)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 }
 
 func TestRetriesBackOffAndStopAtTheDeadline(t *testing.T) {
@@ -194,7 +194,7 @@ func TestRetriesBackOffAndStopAtTheDeadline(t *testing.T) {
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), wrappers.Retry(5*time.Second, base, time.Second))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationDeadLettered, 1)
+	env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1)
 	calls := provider.Calls()
 	for n := 1; n < len(calls); n++ {
 		if gap := calls[n].Time.Sub(calls[n-1].Time); gap < base {
@@ -204,7 +204,7 @@ func TestRetriesBackOffAndStopAtTheDeadline(t *testing.T) {
 	if n := len(calls); n < 2 || n > 11 {
 		t.Errorf("there were %d attempts in five seconds", n)
 	}
-	env.Stays("nothing more is sent", 3*time.Second, func() error {
+	env.Consistently("nothing more is sent", 3*time.Second, func() error {
 		if n := len(provider.Calls()); n != len(calls) {
 			return fmt.Errorf("there are %d calls", n)
 		}
@@ -219,7 +219,7 @@ func TestDeadLetterIsReportedOnTheWorkItem(t *testing.T) {
 	refusing := env.Provider("refusing", deliverytest.AlwaysStatus(400))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops", "refusing"))
-	item := env.Reported("report", v1alpha1.NotificationDeadLettered, 2)
+	item := env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 2)
 	if c := framework.Condition(item, v1alpha1.ConditionNotified); c.Status != metav1.ConditionFalse || c.Reason != v1alpha1.ReasonNotAllSent {
 		t.Errorf("the condition Notified is %+v", c)
 	}
@@ -257,14 +257,14 @@ func TestI11_StatusReportsTheEffectiveGuarantee(t *testing.T) {
 		want    v1alpha1.Guarantee
 	}{
 		"none":      {nil, ok, v1alpha1.GuaranteeAtLeastOnce},
-		"keyed":     {[]wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF)}, ok, v1alpha1.GuaranteeEffectivelyOnce},
-		"in-window": {[]wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF), window(time.Hour)}, failing(1, 500), v1alpha1.GuaranteeEffectivelyOnce},
-		"forgotten": {[]wrappers.ProviderChange{wrappers.KeepsKeys(v1alpha1.DialectIETF), window(2 * time.Second)}, failing(1, 500), v1alpha1.GuaranteeAtLeastOnce},
+		"keyed":     {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, ok, v1alpha1.GuaranteeEffectivelyOnce},
+		"in-window": {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF), window(time.Hour)}, failing(1, 500), v1alpha1.GuaranteeEffectivelyOnce},
+		"forgotten": {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF), window(2 * time.Second)}, failing(1, 500), v1alpha1.GuaranteeAtLeastOnce},
 	} {
 		env.Provider(name, c.script, c.options...)
 		env.Item("item-"+name, wrappers.Notify(name))
 		defer func() {
-			item := env.Reported("item-"+name, v1alpha1.NotificationSent, 1)
+			item := env.AwaitReported("item-"+name, v1alpha1.NotificationSent, 1)
 			if ob := env.GetOutbox(item.Status.Notifications[0].OutboxName); ob.Status.Guarantee != c.want {
 				t.Errorf("%s: the guarantee is %s, want %s", name, ob.Status.Guarantee, c.want)
 			}
@@ -283,11 +283,11 @@ func TestMisconfiguredProviderDoesNotBlockOthers(t *testing.T) {
 	env.StartManager(framework.AlsoWatch(neighbour))
 	env.Item("report", wrappers.Notify("ops", "pager"))
 	neighbour.Item("report", wrappers.Notify("ops"))
-	neighbour.Reported("report", v1alpha1.NotificationSent, 1)
+	neighbour.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, far, 1, 1)
 	env.EventuallyOutbox(env.OutboxOf("report", "pager").Name, "Sent", framework.Soon, sent)
 	wantCalls(t, good, 1, 1)
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "the bad one says why", framework.Soon, framework.Because(v1alpha1.ReasonSecretInvalid))
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "the bad one says why", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretInvalid))
 	env.Eventually("the provider says why", framework.Soon, func() error {
 		if c := providerReady(env); c.Reason != v1alpha1.ReasonSecretInvalid || c.Status != metav1.ConditionFalse {
 			return errUnexpected(c)

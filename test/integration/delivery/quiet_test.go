@@ -29,7 +29,7 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 	env.Item("renew", wrappers.Notify("team"), wrappers.Escalate(0, "team", "boss"))
 	// A provider without quiet hours is not delayed.
 	env.AwaitCalls(boss, 1)
-	waiting := framework.Because(v1alpha1.ReasonQuietHours)
+	waiting := framework.HasReason(v1alpha1.ReasonQuietHours)
 	var boxes []string
 	for _, in := range env.GetItem("renew").Status.Notifications {
 		if in.ProviderName == "team" {
@@ -46,7 +46,7 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 
 	settled(env)
 	mark := m.Wire.Mark()
-	env.Stays("waiting costs nothing", 5*time.Second, func() error {
+	env.Consistently("waiting costs nothing", 5*time.Second, func() error {
 		if got := m.Wire.Since(mark, notWatch); len(got) > 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}
@@ -63,8 +63,8 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 	if body := string(env.AwaitCalls(team, 1)[0].Body); !strings.Contains(body, `"transition":"Escalated"`) {
 		t.Errorf("the team heard %s", body)
 	}
-	env.EventuallyOutbox(boxes[1], "it is sent", framework.Soon, framework.Because(v1alpha1.ReasonSent))
-	older := env.EventuallyOutbox(boxes[0], "it is needless", framework.Soon, framework.Because(v1alpha1.ReasonOutdated))
+	env.EventuallyOutbox(boxes[1], "it is sent", framework.Soon, framework.HasReason(v1alpha1.ReasonSent))
+	older := env.EventuallyOutbox(boxes[0], "it is needless", framework.Soon, framework.HasReason(v1alpha1.ReasonOutdated))
 	if older.Status.Phase != v1alpha1.OutboxSuperseded {
 		t.Errorf("the older outbox is %s", older.Status.Phase)
 	}
@@ -77,9 +77,9 @@ func TestQuietHours_RemovalResumesDeliveryImmediately(t *testing.T) {
 	team := env.Provider("team", ok, quietNow())
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("team"))
-	env.EventuallyOutbox(env.OutboxOf("renew", "team").Name, "it waits", framework.Soon, framework.Because(v1alpha1.ReasonQuietHours))
+	env.EventuallyOutbox(env.OutboxOf("renew", "team").Name, "it waits", framework.Soon, framework.HasReason(v1alpha1.ReasonQuietHours))
 	wantCalls(t, team, 0, 0)
 	env.ChangeProvider("team", func(p *v1alpha1.NotificationProvider) { p.Spec.Quiet = nil })
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	wantCalls(t, team, 1, 1)
 }

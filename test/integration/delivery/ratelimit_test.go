@@ -56,8 +56,8 @@ func TestRateLimit_IsSharedByReplicasAndSurvivesARestart(t *testing.T) {
 	third := env.StartManager()
 	createItems(env, "hook", 8, 9)
 	awaitReasons(env, map[string]int{"Sent": 3, "WaitingForRateLimit": 6})
-	third.EventuallyUntold("all waits have the reason RateLimited", func(s metrics.Silence) bool {
-		_, found := s.Oldest[metrics.Waiting{Namespace: env.Namespace, Provider: "hook", Reason: "RateLimited"}]
+	third.EventuallyUnnotified("all waits have the reason RateLimited", func(s metrics.UndeliveredStats) bool {
+		_, found := s.Oldest[metrics.WaitingLabels{Namespace: env.Namespace, Provider: "hook", Reason: "RateLimited"}]
 		return found && len(s.Oldest) == 1
 	})
 	wantCalls(t, hook, 3, 3)

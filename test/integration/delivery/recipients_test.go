@@ -48,16 +48,16 @@ func byItem(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost
 func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	slack := channels(env, func(call deliverytest.Call) deliverytest.Answer {
+	slack := channels(env, func(call deliverytest.Call) deliverytest.Response {
 		var post slackPost
 		_ = json.Unmarshal(call.Body, &post)
 		switch post.Channel {
 		case "#payments", "C9":
-			return deliverytest.Answer{Body: `{"ok":true,"channel":"C9","ts":"1796115600.000900"}`}
+			return deliverytest.Response{Body: `{"ok":true,"channel":"C9","ts":"1796115600.000900"}`}
 		case "C1":
 			return posted(call)
 		}
-		return deliverytest.Answer{Body: `{"ok":false,"error":"channel_not_found"}`}
+		return deliverytest.Response{Body: `{"ok":false,"error":"channel_not_found"}`}
 	})["slack"]
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
 		tellEnd(p)
@@ -71,7 +71,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 		})
 	}
 	for name := range items {
-		env.Reported(name, v1alpha1.NotificationSent, 1)
+		env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	}
 	if ready := readyOf(env, "slack"); ready.Status != metav1.ConditionTrue {
 		t.Errorf("the provider is not Ready: %s", ready.Message)
@@ -82,7 +82,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	}
 
 	env.ChangeItem("pay", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
-	env.Reported("pay", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("pay", v1alpha1.NotificationSent, 2)
 	// The end is told where the beginning was, wherever the next message would go.
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Recipients = nil })
 	for name := range items {
@@ -99,7 +99,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 		if name == "lost" {
 			sent--
 		}
-		env.Reported(name, v1alpha1.NotificationSent, sent)
+		env.AwaitReported(name, v1alpha1.NotificationSent, sent)
 		if diff := cmp.Diff(want, byItem(t, slack, name)); diff != "" {
 			t.Errorf("the messages about %s (-want +got):\n%s", name, diff)
 		}

@@ -44,7 +44,7 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	env.StartManager()
 	due := time.Now().Add(24 * time.Hour).Truncate(time.Second)
 	env.Item("renew", wrappers.Due(due), wrappers.Notify("hook"), remind("30d", "slack"), remind("7d", "hook", "pager"), remind("1h"))
-	item := env.Reported("renew", v1alpha1.NotificationSent, 2)
+	item := env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
 	if item.Status.Phase != v1alpha1.PhaseOpen || len(endpoints["slack"].Calls()) > 0 {
 		t.Errorf("the item is %s, and Slack got %d messages; only the nearest reminder is sent", item.Status.Phase, len(endpoints["slack"].Calls()))
 	}
@@ -127,7 +127,7 @@ func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 		return in.Phase == v1alpha1.NotificationSuperseded && in.Reason == v1alpha1.ReasonLapsed
 	})
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Acknowledgement = nil })
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if calls := boss.Calls(); len(calls) != 2 || calls[1].Key != refused[0].Key || string(calls[1].Body) != string(refused[0].Body) {
 		t.Errorf("the boss is not told with the same key and the same bytes: %s", describe(boss))
 	}
@@ -140,7 +140,7 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	endpoints := channels(env, posted)
 	env.StartManager()
 	env.Item("review", wrappers.Due(time.Now().Add(-32*time.Minute)), wrappers.Notify("hook", "pager"), func(it *v1alpha1.WorkItem) { it.Spec.RepeatEvery = "5m" })
-	env.Reported("review", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("review", v1alpha1.NotificationSent, 2)
 
 	// The last message is moved into the past: a test cannot wait for five minutes.
 	framework.ChangeStatus(env, &v1alpha1.WorkItem{}, "review", func(it *v1alpha1.WorkItem) {
@@ -149,7 +149,7 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 		}
 		it.Status.OccurrenceTime = &metav1.Time{Time: time.Now().Add(-20 * time.Minute).Truncate(time.Second)}
 	})
-	item := env.Reported("review", v1alpha1.NotificationSent, 3)
+	item := env.AwaitReported("review", v1alpha1.NotificationSent, 3)
 	last := item.Status.Notifications[len(item.Status.Notifications)-1]
 	if last.Transition != v1alpha1.TransitionRepeated || last.ProviderName != "hook" || !strings.Contains(last.IdempotencyKey, ":Repeated-1:1:") {
 		t.Errorf("the last notification is %s", last.IdempotencyKey)
@@ -171,11 +171,11 @@ func TestReminder_WaitingCausesNoAPIRequests(t *testing.T) {
 	}
 	for i := range 10 {
 		env.EventuallyItem(fmt.Sprintf("ahead-%d", i), "the operator has looked at it", framework.Later, func(it *v1alpha1.WorkItem) bool { return it.Status.ReminderDueTime != nil })
-		env.Reported(fmt.Sprintf("late-%d", i), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("late-%d", i), v1alpha1.NotificationSent, 1)
 	}
 	settled(env)
 	mark := m.Wire.Mark()
-	env.Stays("waiting costs nothing", 5*time.Second, func() error {
+	env.Consistently("waiting costs nothing", 5*time.Second, func() error {
 		if got := m.Wire.Since(mark, notWatch); len(got) > 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}

@@ -82,7 +82,7 @@ func TestDeliveryWaitsForAMissingProviderAndSecret(t *testing.T) {
 	}
 	provider := env.Provider("ops", ok, wrappers.SignedWith("hook", "whsec"))
 	ob := env.OutboxOf("report", "ops")
-	env.EventuallyOutbox(ob.Name, "it waits for the Secret", framework.Soon, framework.Because(v1alpha1.ReasonSecretNotFound))
+	env.EventuallyOutbox(ob.Name, "it waits for the Secret", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretNotFound))
 	env.Eventually("the provider is not Ready", framework.Soon, func() error {
 		if c := providerReady(env); c.Reason != v1alpha1.ReasonSecretNotFound {
 			return errUnexpected(c)
@@ -98,7 +98,7 @@ func TestDeliveryWaitsForAMissingProviderAndSecret(t *testing.T) {
 		t.Errorf("the Secret was used after %s, want within %s", took, within)
 	}
 	verifies(t, keyA, call)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob := env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
 		t.Errorf("waiting for the Secret used up %d attempts", ob.Status.Attempts-1)
 	}
@@ -133,7 +133,7 @@ func TestSecret_ARotatedKeyIsUsedSoon(t *testing.T) {
 		}
 	}
 	provider.SetScript(ok)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	last := calls[len(calls)-1]
 	verifies(t, keyB, last)
@@ -146,11 +146,11 @@ func TestSecret_UpdateResumesAPausedProvider(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(signingSecret(env, keyA))
-	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Answer {
+	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 		if signedBy(keyB, call) != nil {
-			return deliverytest.Answer{Status: 401}
+			return deliverytest.Response{Status: 401}
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}, wrappers.SignedWith("hook", "whsec"), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
@@ -167,7 +167,7 @@ func TestSecret_UpdateResumesAPausedProvider(t *testing.T) {
 	if took := calls[1].Time.Sub(changed); took > within {
 		t.Errorf("the Secret was tried after %s, want within %s", took, within)
 	}
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.Eventually("the provider is Ready again", framework.Soon, func() error {
 		if c := providerReady(env); c.Status != metav1.ConditionTrue {
 			return errUnexpected(c)

@@ -27,13 +27,13 @@ func TestSettings_MethodFormBodyAndHelloReachTheReceiver(t *testing.T) {
 		email: {host: 127.0.0.1, port: %d, tls: {mode: None}, hello: egress.x.test, from: work@x.test, to: [ada@x.test]}`, server.Port())
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("hook", "mail"), func(it *v1alpha1.WorkItem) { it.Spec.Title = "a&b=c d" })
-	env.Reported("renew", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
 
 	call := hook.Calls()[0]
 	if call.Method != http.MethodPut || call.Header.Get("Content-Type") != "application/x-www-form-urlencoded" || string(call.Body) != "text=a%26b%3Dc+d" {
 		t.Errorf("the request is %s %v %s", call.Method, call.Header, call.Body)
 	}
-	if got := server.Heard()[0]; got != "EHLO egress.x.test" {
+	if got := server.Commands()[0]; got != "EHLO egress.x.test" {
 		t.Errorf("the greeting is %q", got)
 	}
 }
@@ -42,10 +42,10 @@ func TestSettings_OAuth2AuthenticatesWebhooksAndEmail(t *testing.T) {
 	t.Parallel()
 	const token = "acce55-t0ken"
 	env := framework.New(t)
-	env.Endpoint("token", deliverytest.None, deliverytest.Always(deliverytest.Answer{
+	env.Endpoint("token", deliverytest.None, deliverytest.Always(deliverytest.Response{
 		Header: http.Header{"Content-Type": {"application/json"}}, Body: `{"access_token":"` + token + `","expires_in":3600}`,
 	}))
-	hook := env.Endpoint("hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Body: "thanks for " + token}))
+	hook := env.Endpoint("hook", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: "thanks for " + token}))
 	server := startMailServer(t, mocks.StartTLS, func(s *mocks.MailServer) {
 		s.Replies["EHLO"] = "250-mail.test\r\n250-STARTTLS\r\n250 AUTH LOGIN XOAUTH2"
 	})
@@ -56,14 +56,14 @@ func TestSettings_OAuth2AuthenticatesWebhooksAndEmail(t *testing.T) {
 		auth: {username: work@x.test, %s}, from: work@x.test, to: [ada@x.test]}`, server.Port(), settings)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("hook", "mail"))
-	env.Reported("renew", v1alpha1.NotificationSent, 2)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
 
 	if got := hook.Calls()[0].Header.Get("Authorization"); got != "Bearer "+token {
 		t.Errorf("Authorization is %q", got)
 	}
 	login := base64.StdEncoding.EncodeToString([]byte("user=work@x.test\x01auth=Bearer " + token + "\x01\x01"))
 	if server.CountCommands("AUTH XOAUTH2 "+login) == 0 {
-		t.Errorf("no XOAUTH2 login in %q", server.Heard())
+		t.Errorf("no XOAUTH2 login in %q", server.Commands())
 	}
 	if state := env.State(); strings.Contains(state, token) || strings.Contains(state, "cl1ent-s3cret") {
 		t.Error("a credential is in an object or in the log")
@@ -84,5 +84,5 @@ func TestSettings_InvalidAddressNamesItsField(t *testing.T) {
 		return nil
 	})
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.Email.To = p.Spec.Email.To[:1] })
-	env.Reported("renew", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 }

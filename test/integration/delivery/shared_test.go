@@ -56,7 +56,7 @@ func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 	name := platform.Namespace + "/pager"
 	m := platform.StartManager(framework.AlsoWatch(team))
 	team.Item("report", wrappers.Notify(name))
-	item := team.Reported("report", v1alpha1.NotificationSent, 1)
+	item := team.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	in := item.Status.Notifications[0]
 	if key := fmt.Sprintf("work-item:%s:status:Overdue:1:%s", item.UID, name); in.IdempotencyKey != key || in.ProviderName != name {
 		t.Errorf("the intent has the key %s and the provider %s", in.IdempotencyKey, in.ProviderName)
@@ -66,7 +66,7 @@ func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 	}
 	// In its own namespace it has both names.
 	platform.Item("own", wrappers.Notify(name))
-	platform.Reported("own", v1alpha1.NotificationSent, 1)
+	platform.AwaitReported("own", v1alpha1.NotificationSent, 1)
 	wantCalls(t, pager, 2, 2)
 	wantNoComplaint(t, team, m)
 }
@@ -100,17 +100,17 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	if !strings.Contains(said["none"], "must also be shared with this one") || len(team.Outboxes()) > 0 {
 		t.Errorf("%d outboxes, and it says %s", len(team.Outboxes()), said["none"])
 	}
-	lacking := metrics.Unheard{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderNotFound)}
-	manager.EventuallyUntold("3 items lack their provider", func(now metrics.Silence) bool { return now.Items[lacking] == 3 })
+	lacking := metrics.UndeliveredLabels{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderNotFound)}
+	manager.EventuallyUnnotified("3 items lack their provider", func(now metrics.UndeliveredStats) bool { return now.Items[lacking] == 3 })
 	sharedWith(team)
-	team.Reported("pager", v1alpha1.NotificationSent, 1)
+	team.AwaitReported("pager", v1alpha1.NotificationSent, 1)
 	platform.ChangeProvider("mine", sharedByTier)
-	team.Reported("mine", v1alpha1.NotificationSent, 1)
+	team.AwaitReported("mine", v1alpha1.NotificationSent, 1)
 	wantCalls(t, pager, 1, 1)
 }
 
 // Once a provider is not shared any more, an outbox that waits reads as if it had been deleted.
-func TestProviderAppearsDeletedWhenSharingIsRevoked(t *testing.T) {
+func TestRevokedSharingLooksLikeAMissingProvider(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
@@ -121,15 +121,15 @@ func TestProviderAppearsDeletedWhenSharingIsRevoked(t *testing.T) {
 		full := platform.Namespace + "/" + name
 		team.Item(name, wrappers.Notify(full))
 		ob := team.OutboxOf(name, full)
-		team.EventuallyOutbox(ob.Name, "it is suspended", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
-		suspended := metrics.Unheard{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderSuspended)}
-		manager.EventuallyUntold("an item waits for it", func(now metrics.Silence) bool { return now.Items[suspended] == 1 })
+		team.EventuallyOutbox(ob.Name, "it is suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
+		suspended := metrics.UndeliveredLabels{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderSuspended)}
+		manager.EventuallyUnnotified("an item waits for it", func(now metrics.UndeliveredStats) bool { return now.Items[suspended] == 1 })
 		if name == "withdrawn" {
 			platform.ChangeProvider(name, func(p *v1alpha1.NotificationProvider) { p.Spec.SharedWith = nil })
 		} else if err := platform.Client.Delete(t.Context(), platform.NewProvider(name)); err != nil {
 			t.Fatal(err)
 		}
-		ob = team.EventuallyOutbox(ob.Name, "there is none", framework.Soon, framework.Because(v1alpha1.ReasonProviderNotFound))
+		ob = team.EventuallyOutbox(ob.Name, "there is none", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderNotFound))
 		for _, c := range ob.Status.Conditions {
 			said[name] += c.Type + " " + c.Reason + ": " + strings.ReplaceAll(c.Message, name, "X") + "\n"
 		}
@@ -164,7 +164,7 @@ func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	wantCalls(t, pager, 0, 0)
 	wantCalls(t, chat, 0, 0)
 	denied.Remove()
-	team.Reported("report", v1alpha1.NotificationSent, 3)
+	team.AwaitReported("report", v1alpha1.NotificationSent, 3)
 }
 
 // While the API server does not list the namespaces, what concerns a team's own providers goes on. The shared one
@@ -177,7 +177,7 @@ func TestSharedProviderDoesNotBlockLocalProviders(t *testing.T) {
 	own := team.Provider("own", ok, tellEnd)
 	first := platform.StartManager(framework.AlsoWatch(team))
 	team.Item("report", wrappers.Notify("own", platform.Namespace+"/pager"))
-	team.Reported("report", v1alpha1.NotificationSent, 2)
+	team.AwaitReported("report", v1alpha1.NotificationSent, 2)
 	first.Stop()
 
 	var failing *wire.Injection
@@ -197,7 +197,7 @@ func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
-	platform.Provider("refusing", deliverytest.Always(deliverytest.Answer{Status: http.StatusBadRequest, Body: "room 4711 is closed"}), sharedByTier)
+	platform.Provider("refusing", deliverytest.Always(deliverytest.Response{Status: http.StatusBadRequest, Body: "room 4711 is closed"}), sharedByTier)
 	platform.Provider("keyless", ok, wrappers.SignedWith("vault", "whsec"), sharedByTier)
 	platform.StartManager(framework.AlsoWatch(team))
 	refusing, keyless := platform.Namespace+"/refusing", platform.Namespace+"/keyless"
@@ -208,7 +208,7 @@ func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	if last := ended.Status.LastAttempt; last.HTTPStatus != http.StatusBadRequest || last.Message != "the provider answered with the status 400; the Events of its own namespace say more" {
 		t.Errorf("the outbox says %d %s", last.HTTPStatus, last.Message)
 	}
-	team.EventuallyOutbox(team.OutboxOf("report", keyless).Name, "no Secret", framework.Soon, framework.Because(v1alpha1.ReasonSecretNotFound))
+	team.EventuallyOutbox(team.OutboxOf("report", keyless).Name, "no Secret", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretNotFound))
 	team.EventuallyEvent(v1alpha1.KindNotificationOutbox, ended.Name, string(v1alpha1.OutboxDeadLettered))
 	state := team.State()
 	for _, secret := range []string{"room 4711", "vault", "whsec", platform.Gateway.URL("")} {
@@ -228,11 +228,11 @@ func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	platform, team, other := framework.New(t), framework.New(t), framework.New(t)
 	sharedWith(team)
 	sharedWith(other)
-	platform.Provider("pager", func(call deliverytest.Call) deliverytest.Answer {
+	platform.Provider("pager", func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), "DROP TABLE") {
-			return deliverytest.Answer{Status: http.StatusForbidden}
+			return deliverytest.Response{Status: http.StatusForbidden}
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}, sharedByTier)
 	platform.StartManager(framework.AlsoWatch(team), framework.AlsoWatch(other))
 	name := platform.Namespace + "/pager"
@@ -246,7 +246,7 @@ func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 		t.Errorf("its deadline does not count: %+v", ob.Status)
 	}
 	other.Item("good", wrappers.Notify(name))
-	other.Reported("good", v1alpha1.NotificationSent, 1)
+	other.AwaitReported("good", v1alpha1.NotificationSent, 1)
 	if p := providerOf(platform, "pager"); p.Status.Pause != nil {
 		t.Errorf("one team has parked the provider: %+v", p.Status.Pause)
 	}
@@ -265,11 +265,11 @@ func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 	platform, team := framework.New(t), framework.New(t)
 	sharedWith(team)
 	var repaired atomic.Bool
-	pager := platform.Provider("pager", func(deliverytest.Call) deliverytest.Answer {
+	pager := platform.Provider("pager", func(deliverytest.Call) deliverytest.Response {
 		if repaired.Load() {
-			return deliverytest.Answer{}
+			return deliverytest.Response{}
 		}
-		return deliverytest.Answer{Status: http.StatusBadRequest}
+		return deliverytest.Response{Status: http.StatusBadRequest}
 	}, sharedByTier, wrappers.Retry(time.Hour, 100*time.Millisecond, time.Second))
 	platform.StartManager(framework.AlsoWatch(team))
 	items := []string{"first", "second", "third"}
@@ -293,7 +293,7 @@ func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 	})
 	repaired.Store(true)
 	for _, name := range items {
-		team.Reported(name, v1alpha1.NotificationSent, 1)
+		team.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	}
 }
 

@@ -27,7 +27,7 @@ func TestShutdownDuringAWriteLogsNoError(t *testing.T) {
 			// A controller that is stopped before its cache has synced logs an error, so let all three start.
 			env.Provider("ops", ok)
 			env.Item("first", wrappers.Notify("ops"))
-			env.Reported("first", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("first", v1alpha1.NotificationSent, 1)
 			awaitProviderBaseline(env)
 
 			manager.ExpectCleanShutdownDuring(write, func() {

@@ -56,7 +56,7 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 			// Watches that are late but not silent look alive, and so do these to a clock set back.
 			clk.leap(-time.Minute)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-			env.Reported("report", v1alpha1.NotificationSent, 1)
+			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			before := env.GetOutbox(ob.Name)
 			mark := stale.Wire.Mark()
 			thaw()
@@ -66,7 +66,7 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 			if n := len(stale.Wire.Since(mark, succeeded(updateLease))); n != 1 {
 				t.Errorf("the stale manager took the claim over %d times, want once", n)
 			}
-			env.Stays("the outbox is as it was", 2*time.Second, func() error { return nil })
+			env.Consistently("the outbox is as it was", 2*time.Second, func() error { return nil })
 			if after := env.GetOutbox(ob.Name); after.ResourceVersion != before.ResourceVersion {
 				t.Errorf("the stale manager changed the outbox: %+v", after.Status)
 			}
@@ -93,7 +93,7 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 		stale.Wire.Freeze(resource)
 	}
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
 	for _, obj := range []client.Object{item, ob, lease} { // No garbage collector runs here.
 		if err := env.Client.Delete(t.Context(), obj); err != nil {
@@ -103,7 +103,7 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 	clk.leap(5 * time.Second)
 	thaw()
 	env.Await("the read after the claim", stale.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
-	env.Stays("nobody is told again", 2*time.Second, func() error {
+	env.Consistently("nobody is told again", 2*time.Second, func() error {
 		if n := len(provider.Calls()); n != 1 {
 			return fmt.Errorf("%d calls", n)
 		}
@@ -123,7 +123,7 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 		return stale.Client().Get(t.Context(), client.ObjectKeyFromObject(item), &v1alpha1.WorkItem{})
 	})
 	stale.Wire.Freeze("workitems")
-	settled := env.Reported("report", v1alpha1.NotificationSent, 1)
+	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	mark := stale.Wire.Mark()
 
 	// The first passes have no memory of one another, which is the worst case.
@@ -161,15 +161,15 @@ func TestI10_SecondReconcileSendsAndWritesNothing(t *testing.T) {
 	provider := env.Provider("ops", ok)
 	first := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	settled := env.Reported("report", v1alpha1.NotificationSent, 1)
+	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	first.Stop()
 
 	second := env.StartManager()
 	// A later item of the same kind shows that the second pass is through.
 	env.Item("marker", wrappers.Notify("ops"))
-	env.Reported("marker", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
 	about := func(r *wire.Request) bool {
-		return r.Write() && (r.Name == "report" || r.Name == settled.Status.Notifications[0].OutboxName)
+		return r.IsWrite() && (r.Name == "report" || r.Name == settled.Status.Notifications[0].OutboxName)
 	}
 	if again := second.Wire.Requests(about); len(again) != 0 {
 		t.Errorf("the second pass wrote %v", again)
@@ -192,11 +192,11 @@ func TestI9_StaleOutboxDoesNotReopenAReportedNotification(t *testing.T) {
 	stale.Wire.Freeze("notificationoutboxes")
 	mark := stale.Wire.Mark()
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	settled := env.Reported("report", v1alpha1.NotificationSent, 1)
+	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 
 	// The stale one sees the report, and an outbox that was not sent yet: it asks.
 	env.Await("a look at the outbox", stale.Wire.WaitFor(env.Within(framework.Soon), 1, readOutbox))
-	env.Stays("the item is as it was", 2*time.Second, func() error {
+	env.Consistently("the item is as it was", 2*time.Second, func() error {
 		if n := len(stale.Wire.Since(mark, commitItem)); n != 0 {
 			return fmt.Errorf("the stale manager wrote it %d times", n)
 		}
@@ -224,7 +224,7 @@ func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 	stale.Wire.Freeze("workitems")
 	stale.Wire.Inject(commitItem, 0, wire.FailWith(503)) // It is not the one that reports.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	mark := stale.Wire.Mark()
 	framework.ChangeStatus(env, &v1alpha1.NotificationOutbox{}, ob.Name, func(ob *v1alpha1.NotificationOutbox) {
 		ob.Status.FinishedTime.Time = time.Now().Add(-time.Hour)
@@ -233,7 +233,7 @@ func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 
 	// The stale one still believes that it is to be sent.
 	env.Await("a look at the item", stale.Wire.WaitFor(env.Within(framework.Soon), 1, wire.Is("get", "workitems")))
-	env.Stays("no outbox is made", 2*time.Second, func() error {
+	env.Consistently("no outbox is made", 2*time.Second, func() error {
 		if n := len(stale.Wire.Since(mark, createOutbox)); n != 0 {
 			return fmt.Errorf("%d were", n)
 		}

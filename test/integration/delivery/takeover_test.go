@@ -46,7 +46,7 @@ func TestOrphanedClaimIsTakenOverAfterItsObservedExpiry(t *testing.T) {
 	orphan(env, ob, ob.UID, "dead")
 	start := time.Now()
 	m := env.StartManager(framework.Run(options.Dispatcher))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
 		t.Errorf("the claim was taken over after %s: its renewTime was believed", waited)
 	}
@@ -82,7 +82,7 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 			t.Fatalf("a live claim was taken over: %d calls", n)
 		}
 	}
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(renewed); waited < framework.MinLease {
 		t.Errorf("the claim was taken over %s after its last renewal", waited)
 	}
@@ -97,7 +97,7 @@ func TestI7_ClaimOfAnEarlierOutboxMustExpireFirst(t *testing.T) {
 	orphan(env, ob, "11111111-2222-3333-4444-555555555555", "former")
 	start := time.Now()
 	env.StartManager(framework.Run(options.Dispatcher))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
 		t.Errorf("the Lease was not waited out: %s", waited)
 	}
@@ -119,7 +119,7 @@ func TestClaimWithAnEmptyHolderMustExpireFirst(t *testing.T) {
 	orphan(env, ob, ob.UID, "")
 	start := time.Now()
 	env.StartManager(framework.Run(options.Dispatcher))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
 		t.Errorf("a Lease without a holder was taken for its own after %s", waited)
 	}
@@ -130,9 +130,9 @@ func TestI8_CrashDuringARequestCountsAsAnAttempt(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// An endpoint that kept keys would answer the second call at once, with 409.
-	stuck := deliverytest.Answer{Hold: make(chan struct{}), Status: 503}
-	provider := env.Endpoint("ops", deliverytest.None, deliverytest.Sequence(stuck, stuck, deliverytest.Answer{}))
-	env.Create(env.NewProvider("ops", wrappers.KeepsKeys(v1alpha1.DialectIETF)))
+	stuck := deliverytest.Response{Hold: make(chan struct{}), Status: 503}
+	provider := env.Endpoint("ops", deliverytest.None, deliverytest.Sequence(stuck, stuck, deliverytest.Response{}))
+	env.Create(env.NewProvider("ops", wrappers.KeyedIdempotency(v1alpha1.DialectIETF)))
 	var crashed []string
 	// The first attempt is known from the Lease, the second from the outbox.
 	for n := range 2 {
@@ -145,7 +145,7 @@ func TestI8_CrashDuringARequestCountsAsAnAttempt(t *testing.T) {
 		m.Crash()
 	}
 	last := env.StartManager()
-	item := env.Reported("report", v1alpha1.NotificationSent, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	if ob.Status.Attempts != 3 || len(ob.Status.History) != 3 {
 		t.Fatalf("%d attempts are counted, %d in the history, want 3", ob.Status.Attempts, len(ob.Status.History))
@@ -183,14 +183,14 @@ func TestW5_ACrashAtAnyWriteIsResumed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider := env.Provider("ops", ok, wrappers.KeepsKeys(v1alpha1.DialectIETF))
+			provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 			crashAndRepair(env, func(m *framework.Manager) *wire.Injection {
 				if c.after {
 					return m.CrashAfter(c.match)
 				}
 				return m.CrashBefore(c.match)
 			})
-			item := env.Reported("report", v1alpha1.NotificationSent, 1)
+			item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, c.calls, 1)
 			if item.Status.Occurrence != 1 || len(env.Outboxes()) != 1 {
 				t.Errorf("there are %d occurrences and %d outboxes, want one of each", item.Status.Occurrence, len(env.Outboxes()))

@@ -26,15 +26,15 @@ func priority(p v1alpha1.WorkItemPriority) wrappers.ItemChange {
 }
 
 // later answers that the caller is to come back in a second.
-func later(status int) deliverytest.Answer {
-	return deliverytest.Answer{Status: status, Header: http.Header{"Retry-After": {"1"}}}
+func later(status int) deliverytest.Response {
+	return deliverytest.Response{Status: status, Header: http.Header{"Retry-After": {"1"}}}
 }
 
 // limited takes n calls in any second, and refuses what is more.
 func limited(n int) deliverytest.Script {
 	var mu sync.Mutex
 	var taken []time.Time
-	return func(deliverytest.Call) deliverytest.Answer {
+	return func(deliverytest.Call) deliverytest.Response {
 		mu.Lock()
 		defer mu.Unlock()
 		now := time.Now()
@@ -42,7 +42,7 @@ func limited(n int) deliverytest.Script {
 			return later(http.StatusTooManyRequests)
 		}
 		taken = append(taken, now)
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}
 }
 
@@ -84,7 +84,7 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 	}
 	before := provider.Effects()
 	for n := range all {
-		env.Reported(fmt.Sprintf("item-%03d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("item-%03d", n), v1alpha1.NotificationSent, 1)
 	}
 	calls := provider.Calls()
 	if refused := len(calls) - all; refused > all/5 {
@@ -116,7 +116,7 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	items := byKey{}
 	wait := func(name string, p v1alpha1.WorkItemPriority) {
 		items.add(env.Item(name, wrappers.Notify("ops"), priority(p)), "ops")
-		env.EventuallyOutbox(env.OutboxOf(name, "ops").Name, "held up", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+		env.EventuallyOutbox(env.OutboxOf(name, "ops").Name, "held up", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	}
 	// Their names are in another order than the one in which they are to go.
 	for n := range 20 {
@@ -130,7 +130,7 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	items.add(env.Item("a-new", wrappers.Notify("ops")), "ops")
 	env.StartManager()
 	for _, name := range items {
-		env.Reported(name, v1alpha1.NotificationSent, 1)
+		env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	}
 	got := items.order(provider.Calls())
 	place := func(name string) int { return slices.Index(got, name) }
@@ -151,21 +151,21 @@ func TestSporadicRejectionDelaysOnlyItsNotification(t *testing.T) {
 	const all = 60
 	var mu sync.Mutex
 	seen := map[string]int{}
-	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Answer {
+	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 		mu.Lock()
 		defer mu.Unlock()
 		seen[call.Key]++
 		if len(seen)%10 == 5 && seen[call.Key] == 1 {
 			return later(http.StatusServiceUnavailable)
 		}
-		return deliverytest.Answer{}
+		return deliverytest.Response{}
 	}, wrappers.Retry(time.Hour, 100*time.Millisecond, time.Minute))
 	env.StartManager()
 	for n := range all {
 		env.Item(fmt.Sprintf("item-%02d", n), wrappers.Notify("ops"))
 	}
 	for n := range all {
-		env.Reported(fmt.Sprintf("item-%02d", n), v1alpha1.NotificationSent, 1)
+		env.AwaitReported(fmt.Sprintf("item-%02d", n), v1alpha1.NotificationSent, 1)
 	}
 	wantCalls(t, provider, all+all/10, all)
 	p := &v1alpha1.NotificationProvider{}

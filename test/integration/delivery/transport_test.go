@@ -26,7 +26,7 @@ func TestPendingNotificationIsSentInTheUpdatedFormat(t *testing.T) {
 	provider := env.Provider("ops", ok, wrappers.Suspended)
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
-	env.EventuallyOutbox(ob.Name, "it waits", framework.Soon, framework.Because(v1alpha1.ReasonProviderSuspended))
+	env.EventuallyOutbox(ob.Name, "it waits", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.Format, p.Spec.Suspend = v1alpha1.FormatJSON, false
 	})
@@ -37,7 +37,7 @@ func TestPendingNotificationIsSentInTheUpdatedFormat(t *testing.T) {
 	if string(call.Body) != ob.Spec.Payload.Body {
 		t.Errorf("the body is %s, and %s was frozen", call.Body, ob.Spec.Payload.Body)
 	}
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 }
 
 // The Secret is one as cert-manager and kubectl make it. It comes late, is broken once, and
@@ -88,7 +88,7 @@ func TestDeliveryWithAClientCertificate(t *testing.T) {
 	notReady(v1alpha1.ReasonSecretInvalid)
 	framework.Change(env, &corev1.Secret{}, "client", func(s *corev1.Secret) { s.Data[corev1.TLSPrivateKeyKey] = identity.PrivateKey })
 	env.AwaitCalls(hook, 1)
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, hook, 1, 1)
 }
 
@@ -107,7 +107,7 @@ func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	address := strings.TrimPrefix(server.URL(), "http://")
 	target := strings.Replace(address, "127.0.0.1", "0.0.0.0", 1)
 	proxy.Route(target, address)
-	proxy.Refuse(407)
+	proxy.RejectWith(407)
 
 	env := framework.New(t)
 	p := env.StartProcess("--allow-provider-cidr=0.0.0.0/32", "--provider-proxy="+strings.Replace(proxy.URL(), "//", "//team:hunter2222@", 1))
@@ -119,8 +119,8 @@ func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	env.Create(env.NewProvider("direct", at(v1alpha1.ProxyNone)))
 	env.Create(env.NewProvider("ops", at("")))
 	env.Item("inside", wrappers.Notify("direct"))
-	env.Reported("inside", v1alpha1.NotificationSent, 1)
-	if asked := proxy.Asked(); len(asked) > 0 {
+	env.AwaitReported("inside", v1alpha1.NotificationSent, 1)
+	if asked := proxy.Requests(); len(asked) > 0 {
 		t.Errorf("the proxy was asked for %v", asked)
 	}
 
@@ -131,10 +131,10 @@ func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	if words := refused.Status.LastAttempt.Message; !strings.Contains(words, "the proxy "+strings.TrimPrefix(proxy.URL(), "http://")) {
 		t.Errorf("%q does not name the proxy", words)
 	}
-	proxy.Refuse(0)
-	env.Reported("outside", v1alpha1.NotificationSent, 1)
+	proxy.RejectWith(0)
+	env.AwaitReported("outside", v1alpha1.NotificationSent, 1)
 	wantCalls(t, hook, 2, 2)
-	if got, want := proxy.Asked()[0].Authorization, "Basic "+base64.StdEncoding.EncodeToString([]byte("team:hunter2222")); got != want {
+	if got, want := proxy.Requests()[0].Authorization, "Basic "+base64.StdEncoding.EncodeToString([]byte("team:hunter2222")); got != want {
 		t.Errorf("the proxy got the credentials %q, want %q", got, want)
 	}
 	for _, line := range p.Log() {

@@ -42,7 +42,7 @@ func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	flaky := env.Provider("flaky", deliverytest.Sequence(
-		deliverytest.Answer{Status: 425}, deliverytest.Answer{Status: 425}, deliverytest.Answer{Status: 429}, deliverytest.Answer{}))
+		deliverytest.Response{Status: 425}, deliverytest.Response{Status: 425}, deliverytest.Response{Status: 429}, deliverytest.Response{}))
 	env.Provider("strict", deliverytest.AlwaysStatus(400))
 	env.Provider("unclear", deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous)
 	env.StartManager()
@@ -103,13 +103,13 @@ func TestEvents_HaveNoSecret(t *testing.T) {
 		p.Spec.Webhook.URLFrom = &v1alpha1.SecretSource{SecretKeyRef: from("url")}
 		p.Spec.Webhook.Headers = []v1alpha1.WebhookHeader{{Name: "Authorization", ValueFrom: &v1alpha1.SecretSource{SecretKeyRef: from("token")}}}
 	})
-	endpoint := env.Endpoint("ops/T0K3N-in-the-path", deliverytest.None, func(call deliverytest.Call) deliverytest.Answer {
-		return deliverytest.Answer{Status: http.StatusBadRequest, Body: fmt.Sprint("bad request: ", values, call.Header)}
+	endpoint := env.Endpoint("ops/T0K3N-in-the-path", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
+		return deliverytest.Response{Status: http.StatusBadRequest, Body: fmt.Sprint("bad request: ", values, call.Header)}
 	})
 	env.Create(provider)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	item := env.Reported("report", v1alpha1.NotificationDeadLettered, 1)
+	item := env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1)
 	ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, item.Status.Notifications[0].OutboxName, "DeadLettered")
 	if !strings.Contains(ev.Note, "bad request") {
 		t.Fatalf("the Event does not have the provider's words, which this is about: %s", ev.Note)

@@ -64,7 +64,7 @@ func reported(phase v1alpha1.NotificationPhase, script deliverytest.Script, opti
 		env.Provider("ops", script, options...)
 		env.StartManager()
 		env.Item("report", wrappers.Notify("ops"))
-		return env.Reported("report", phase, 1).Name
+		return env.AwaitReported("report", phase, 1).Name
 	}
 }
 
@@ -180,7 +180,7 @@ func TestHealth_OfANotificationOutbox(t *testing.T) {
 			item := env.Item("report", wrappers.DueIn(time.Hour))
 			byHand := outboxFor(env, item)
 			env.Create(byHand)
-			return env.EventuallyOutbox(byHand.Name, "NotRequested", framework.Soon, framework.Because(v1alpha1.ReasonNotRequested)).Name
+			return env.EventuallyOutbox(byHand.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested)).Name
 		},
 	})
 }

@@ -26,7 +26,7 @@ func TestKubectlWait_SupportsEveryCondition(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	env.Provider("ops", deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()}))
+	env.Provider("ops", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}))
 	env.Provider("strict", deliverytest.AlwaysStatus(400))
 	env.StartManager()
 	env.Item("report", wrappers.DueIn(time.Hour), wrappers.Notify("ops"))

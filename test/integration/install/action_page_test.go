@@ -20,7 +20,7 @@ func TestActionPageExportsMetrics(t *testing.T) {
 	t.Parallel()
 	i := newInstallation(t, withAnswers(t))
 	i.wantGranted("workitem-operator-answers", []string{"answers"}, true, everybodys(i.Env))
-	site := i.NewAnswerPage()
+	site := i.NewActionPage()
 	page := i.start(options.Answers, "--answer-key-dir="+site.Keys, "--answer-bind-address="+strings.TrimPrefix(site.URL, "http://"))
 	scraper := i.Token("scraper")
 	metrics := "https://" + page.metrics + "/metrics"
@@ -31,9 +31,9 @@ func TestActionPageExportsMetrics(t *testing.T) {
 		}
 		return err
 	})
-	i.BindEverywhere("workitem-metrics-reader", "scraper")
+	i.BindClusterWide("workitem-metrics-reader", "scraper")
 
-	keys, err := site.Read()
+	keys, err := site.ReadKeys()
 	if err != nil {
 		t.Fatal(err)
 	}

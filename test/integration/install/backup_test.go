@@ -21,7 +21,7 @@ func TestBackupExcludesObjectsCreatedByTheOperator(t *testing.T) {
 	operate(env)
 	env.Provider("ops", deliverytest.Sequence())
 	env.Item("report", wrappers.Notify("ops"))
-	name := env.Reported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	name := env.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	for what, obj := range map[string]client.Object{"the outbox": env.GetOutbox(name), "its Lease": env.GetLease(name)} {
 		if got := obj.GetLabels()["velero.io/exclude-from-backup"]; got != "true" {
 			t.Errorf("%s has the label with %q, want true", what, got)

@@ -57,7 +57,7 @@ func (i *installation) start(controller string, more ...string) *instance {
 	i.T.Helper()
 	for _, d := range i.deployments {
 		args := d.Spec.Template.Spec.Containers[0].Args
-		if o := flags(i.T, args); o.Runs(controller) {
+		if o := flags(i.T, args); o.IsEnabled(controller) {
 			return i.run(d.Spec.Template.Spec.ServiceAccountName, o, append(args, more...))
 		}
 	}
@@ -69,14 +69,14 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 	i.T.Helper()
 	name := fmt.Sprintf("%s-%d", account, len(i.proxies[account])+1)
 	in := &instance{proxy: i.Proxy(name), metrics: i.FreeAddress(), health: i.FreeAddress()}
-	if err := in.proxy.LeadTo(i.Account(i.home, account)); err != nil {
+	if err := in.proxy.SetTarget(i.Account(i.home, account)); err != nil {
 		i.T.Fatal(err)
 	}
 	i.proxies[account] = append(i.proxies[account], in.proxy)
 	local := []string{
 		"--metrics-bind-address=" + in.metrics, "--health-probe-bind-address=" + in.health, "--leader-election-namespace=" + i.home,
 	}
-	if o.Triggers() {
+	if o.IsTriggerEnabled() {
 		local = append(local, framework.TriggerFlag)
 	}
 	process, err := i.LaunchProcess(launch.Options{

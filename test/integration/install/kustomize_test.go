@@ -58,7 +58,7 @@ func TestANamespaceGivenByKustomizeWorks(t *testing.T) {
 			i.replicas()
 			i.Provider("ops", deliverytest.Sequence())
 			i.Item("due", wrappers.Notify("ops"))
-			i.Reported("due", v1alpha1.NotificationSent, 1)
+			i.AwaitReported("due", v1alpha1.NotificationSent, 1)
 			i.keepsOthersAway()
 		})
 	}

@@ -62,7 +62,7 @@ func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 			}
 			i.live()
 			if c.wide {
-				i.Reported("lent", v1alpha1.NotificationSent, 1)
+				i.AwaitReported("lent", v1alpha1.NotificationSent, 1)
 			}
 			for account, parts := range c.parts {
 				wantSame(t, account+" uses", documented(t, outside(parts)...), used(t, i.proxies[account], false).without(all))
@@ -152,7 +152,7 @@ func (i *installation) takeOver(worker, sender *instance) (newWorker, newSender 
 	i.T.Helper()
 	ends := make(chan struct{})
 	i.T.Cleanup(func() { close(ends) })
-	slow := i.Provider("slow", deliverytest.Sequence(deliverytest.Answer{Hold: ends}, deliverytest.Answer{}))
+	slow := i.Provider("slow", deliverytest.Sequence(deliverytest.Response{Hold: ends}, deliverytest.Response{}))
 	i.Item("taken-over", wrappers.Notify("slow"))
 	i.AwaitCalls(slow, 1)
 	sender.Kill()
@@ -160,7 +160,7 @@ func (i *installation) takeOver(worker, sender *instance) (newWorker, newSender 
 	if worker == sender {
 		newWorker = newSender
 	}
-	i.Reported("taken-over", v1alpha1.NotificationSent, 1)
+	i.AwaitReported("taken-over", v1alpha1.NotificationSent, 1)
 	return newWorker, newSender
 }
 
@@ -172,11 +172,11 @@ func (i *installation) retry() (outbox string) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: "hook"},
 		StringData: map[string]string{"whsec": "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"},
 	})
-	i.Provider("ops", deliverytest.Sequence(deliverytest.Answer{Status: http.StatusTooEarly}, deliverytest.Answer{}),
+	i.Provider("ops", deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly}, deliverytest.Response{}),
 		wrappers.SignedWith("hook", "whsec"),
 		func(p *v1alpha1.NotificationProvider) { p.Spec.TTLAfterFinished.Duration = 10 * time.Minute })
 	i.Item("retried", wrappers.Notify("ops"))
-	outbox = i.Reported("retried", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	outbox = i.AwaitReported("retried", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	operator := i.As("system:serviceaccount:" + system + ":" + i.account(options.Dispatcher))
 	i.Eventually("the outbox ended long ago", framework.Soon, func() error {
 		ob := i.GetOutbox(outbox)
@@ -189,7 +189,7 @@ func (i *installation) retry() (outbox string) {
 // account is the ServiceAccount that runs a controller.
 func (i *installation) account(controller string) string {
 	for _, d := range i.deployments {
-		if o := flags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.Runs(controller) {
+		if o := flags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.IsEnabled(controller) {
 			return d.Spec.Template.Spec.ServiceAccountName
 		}
 	}
@@ -257,8 +257,8 @@ func (i *installation) forget(worker *instance) {
 func (i *installation) callers(worker, sender *instance) {
 	i.T.Helper()
 	scraper, editor := i.Token("scraper"), i.Token("editor")
-	i.BindEverywhere("workitem-metrics-reader", "scraper")
-	i.BindEverywhere("workitem-editor", "editor")
+	i.BindClusterWide("workitem-metrics-reader", "scraper")
+	i.BindClusterWide("workitem-editor", "editor")
 	for _, in := range []*instance{worker, sender} {
 		i.wantAnswer(http.MethodGet, "https://"+in.metrics+"/metrics", scraper, http.StatusOK)
 		i.wantAnswer(http.MethodGet, "https://"+in.metrics+"/metrics", editor, http.StatusForbidden)

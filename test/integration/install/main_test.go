@@ -81,7 +81,7 @@ func operate(env *framework.Env) (*framework.Process, *launch.Proxy) {
 	env.T.Helper()
 	apply(env, released(env.T))
 	proxy := env.Proxy("manager")
-	if err := proxy.LeadTo(env.Account(system, "workitem-operator")); err != nil {
+	if err := proxy.SetTarget(env.Account(system, "workitem-operator")); err != nil {
 		env.T.Fatal(err)
 	}
 	return env.StartProcessWith(launch.Options{Name: "manager", Proxy: proxy}), proxy

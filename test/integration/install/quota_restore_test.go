@@ -90,7 +90,7 @@ func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	operate(env)
 	ops := env.Provider("ops", deliverytest.Sequence())
 	old := env.Item("report", wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if err := env.Client.Delete(t.Context(), old); err != nil {
 		t.Fatal(err)
 	}
@@ -115,11 +115,11 @@ func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	if err := patch(env.GetOutbox(waiting), told)(t.Context(), env.As("anna", masters)); err != nil {
 		t.Fatal(err)
 	}
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	suspend(false)
 
 	env.Item("later", wrappers.Notify("ops"))
-	env.Reported("later", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("later", v1alpha1.NotificationSent, 1)
 	if calls := env.AwaitCalls(ops, 2); len(calls) != 2 {
 		t.Errorf("there were %d calls, want one for the old item and one for the later one", len(calls))
 	}

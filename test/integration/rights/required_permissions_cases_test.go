@@ -33,7 +33,7 @@ import (
 )
 
 // notify makes a signed provider, and an item that is to be told there.
-func (w *without) notify(answers ...deliverytest.Answer) {
+func (w *without) notify(answers ...deliverytest.Response) {
 	w.T.Helper()
 	w.Create(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: "hook"},
@@ -102,7 +102,7 @@ func (w *without) sendsLate() {
 func (w *without) waits(provider string) (outbox string) {
 	w.T.Helper()
 	w.Item("report", wrappers.Notify(provider))
-	return w.Reported("report", v1alpha1.NotificationRecorded, 1).Status.Notifications[0].OutboxName
+	return w.AwaitReported("report", v1alpha1.NotificationRecorded, 1).Status.Notifications[0].OutboxName
 }
 
 // forgets: a notification that never had an outbox ends with its item.
@@ -114,14 +114,14 @@ func (w *without) forgets() {
 
 // retries: a notification that was refused once is sent in the end.
 func (w *without) retries() {
-	w.notify(deliverytest.Answer{Status: http.StatusTooEarly}, deliverytest.Answer{})
+	w.notify(deliverytest.Response{Status: http.StatusTooEarly}, deliverytest.Response{})
 	w.breaks(w.is(v1alpha1.NotificationSent))
 }
 
 // decides: what was decided is removed from the outbox.
 func (w *without) decides() {
 	w.notify()
-	name := w.Reported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	name := w.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	w.Decide(name, v1alpha1.DecisionReplay, "a try", "anna")
 	w.breaks(func() bool { return w.GetOutbox(name).Annotations[v1alpha1.AnnotationDecision] == "" })
 }
@@ -129,7 +129,7 @@ func (w *without) decides() {
 // collects: an outbox goes when its time is up.
 func (w *without) collects() {
 	w.notify()
-	name := w.Reported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	name := w.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	framework.ChangeStatus(w.Env, &v1alpha1.NotificationOutbox{}, name, func(ob *v1alpha1.NotificationOutbox) {
 		ob.Status.FinishedTime = &metav1.Time{Time: time.Now().Add(-time.Hour)}
 	})
@@ -173,7 +173,7 @@ func (w *without) counted() bool {
 // countsRefusals: a decision that is refused twice is one Event.
 func (w *without) countsRefusals() {
 	w.notify()
-	name := w.Reported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
+	name := w.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	refuse := func() {
 		w.manager.Wire.Inject(wire.Is("patch", "notificationoutboxes"), 1, wire.Unreachable())
 		w.Decide(name, v1alpha1.DecisionReplay, "a try", "anna")
@@ -188,7 +188,7 @@ var caller = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Confi
 // answers: whoever may ask for a pass is answered.
 func (w *without) answers() {
 	url, token := w.manager.TriggerURL()+"?namespace="+w.Namespace, w.Token("editor")
-	w.MayProcess("editor")
+	w.GrantTrigger("editor")
 	answered := func() bool {
 		req, err := http.NewRequestWithContext(w.T.Context(), http.MethodPost, url, http.NoBody)
 		if err != nil {
@@ -210,7 +210,7 @@ func (w *without) answers() {
 func (w *without) open() (url, seal string, ok bool) {
 	w.T.Helper()
 	item := w.GetItem("report")
-	keys, err := w.page.Read()
+	keys, err := w.page.ReadKeys()
 	if err != nil {
 		w.T.Fatal(err)
 	}
@@ -268,12 +268,12 @@ func (w *without) closes() {
 	w.Token("manager")
 	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: w.Namespace}, Rules: []rbacv1.PolicyRule{rule}}
 	w.Create(role)
-	w.BindEverywhere(role.Name, "manager")
+	w.BindClusterWide(role.Name, "manager")
 	cfg := w.Account(w.Namespace, "manager")
 	look := func() (problem error) {
 		servers := kube.NewAPIServers(cfg, net.DefaultResolver.LookupNetIP)
 		ctx, stop := context.WithCancel(w.T.Context())
-		servers.Follow(ctx, clock.RealClock{}, func(_ []netip.AddrPort, err error) {
+		servers.Watch(ctx, clock.RealClock{}, func(_ []netip.AddrPort, err error) {
 			problem = err
 			stop()
 		})
@@ -313,6 +313,6 @@ func (w *without) tellsWhoLeads() {
 			slices.ContainsFunc(events.Items, func(e corev1.Event) bool { return e.Reason == "LeaderElection" })
 	}, func() {
 		w.manager.Stop()
-		w.BeginManager(framework.Run("workitem"), framework.Elected(w.Env))
+		w.BeginManager(framework.Run("workitem"), framework.WithLeaderElection(w.Env))
 	})
 }

@@ -91,7 +91,7 @@ type without struct {
 	// manager is the one that lacks the right.
 	manager *framework.Manager
 	// page is the one that it serves, if it has the part answers.
-	page *framework.AnswerPage
+	page *framework.ActionPage
 }
 
 // TestEachPermissionIsRequired takes one right after the other away. Something breaks each time,
@@ -139,12 +139,12 @@ func (w *without) start() {
 	case "dispatcher":
 		part[0], rest = framework.Run(options.Dispatcher), options.WorkItem
 	case "answers":
-		w.page = w.NewAnswerPage()
-		part = []framework.ManagerOption{framework.Run(options.Answers), framework.Linked(w.page)}
+		w.page = w.NewActionPage()
+		part = []framework.ManagerOption{framework.Run(options.Answers), framework.WithActionPage(w.page)}
 	case "callers":
-		part = append(part, framework.Triggered())
+		part = append(part, framework.WithTrigger())
 	case "election":
-		part = append(part, framework.Elected(w.Env))
+		part = append(part, framework.WithLeaderElection(w.Env))
 	case "sharing":
 		w.platform = framework.New(w.T)
 		also := framework.AlsoWatch(w.platform)
@@ -178,7 +178,7 @@ func (w *without) matches(verb string) wire.Match {
 func (w *without) breaks(works func() bool, again ...func()) {
 	w.T.Helper()
 	w.Await("a request that needs the right", w.denied.WaitHits(w.Within(framework.Later), 1))
-	w.Stays("it does not work without the right", time.Second, func() error {
+	w.Consistently("it does not work without the right", time.Second, func() error {
 		if works() {
 			return errors.New("it works")
 		}

@@ -35,7 +35,7 @@ func restricted(env *framework.Env, rules []rbacv1.PolicyRule, others ...string)
 	env.Token("manager")
 	allow(env, env.Namespace, rules)
 	proxy := env.Proxy("manager")
-	if err := proxy.LeadTo(env.Account(env.Namespace, "manager")); err != nil {
+	if err := proxy.SetTarget(env.Account(env.Namespace, "manager")); err != nil {
 		env.T.Fatal(err)
 	}
 	health := env.FreeAddress()
@@ -83,7 +83,7 @@ func TestOneMissingNamespace(t *testing.T) {
 	manager := restricted(env, everything, other.Namespace)
 	env.Provider("ops", nil)
 	env.Item("report", wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.Eventually("it is ready", framework.Soon, manager.ready)
 	env.Eventually("it complains", framework.Soon, func() error {
 		for _, line := range manager.ErrorLog() {
@@ -96,8 +96,8 @@ func TestOneMissingNamespace(t *testing.T) {
 	other.Provider("ops", nil)
 	other.Item("report", wrappers.Notify("ops"))
 	allow(env, other.Namespace, everything)
-	other.Reported("report", v1alpha1.NotificationSent, 1)
-	env.Eventually("it says that all is well", framework.Soon, manager.Says("has the rights that were missing"))
+	other.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	env.Eventually("it says that all is well", framework.Soon, manager.HasLogged("has the rights that were missing"))
 }
 
 // A manager whose role is bound in the wrong place, or is too narrow, is not ready and says why.
@@ -110,7 +110,7 @@ func TestNotReadyWithoutStatusWrites(t *testing.T) {
 	}
 	manager := restricted(env, narrow)
 	manager.AwaitRunning()
-	env.Eventually("it says why", framework.Soon, manager.Says("update workitems.workitem.dev/status"))
+	env.Eventually("it says why", framework.Soon, manager.HasLogged("update workitems.workitem.dev/status"))
 	if err := manager.ready(); err == nil || !strings.Contains(err.Error(), "rights") {
 		t.Errorf("the readiness check says %v", err)
 	}

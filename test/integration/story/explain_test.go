@@ -24,7 +24,7 @@ func (u user) says(item, provider string, want explain.State) {
 	u.T.Helper()
 	u.Eventually("the explanation of "+item, framework.Soon, func() error {
 		var said []string
-		for _, a := range reads[explain.Explanation](u, "explain", item).Answers {
+		for _, a := range reads[explain.Explanation](u, "explain", item).Findings {
 			about := provider != "" && a.Notification == provider+"/overdue-1"
 			if (about || provider == a.Notification) && a.State == want {
 				return nil
@@ -48,16 +48,16 @@ func TestExplain_ReportsWhatBlocksANotification(t *testing.T) {
 	u := login(env, framework.Config())
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	limited := deliverytest.Always(deliverytest.Answer{Status: 429, Header: http.Header{"Retry-After": {"300"}}})
+	limited := deliverytest.Always(deliverytest.Response{Status: 429, Header: http.Header{"Retry-After": {"300"}}})
 	env.Provider("suspended", nil, wrappers.Suspended)
 	env.Provider("secretless", nil, wrappers.SignedWith("absent", "whsec"))
 	env.Provider("limited", limited, wrappers.Retry(time.Hour, 100*time.Millisecond, 10*time.Minute))
 	env.Provider("parked", status(401), slow)
 	env.Provider("failing", status(500), slow)
-	env.Provider("ambiguous", deliverytest.Always(deliverytest.Answer{Drop: true}), wrappers.HoldAmbiguous)
+	env.Provider("ambiguous", deliverytest.Always(deliverytest.Response{Drop: true}), wrappers.HoldAmbiguous)
 	env.Provider("refusing", status(400))
 	env.Provider("accepting", nil)
-	env.Provider("busy", deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()}), wrappers.MaxInFlight(1))
+	env.Provider("busy", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), wrappers.MaxInFlight(1))
 	env.StartManager()
 	for provider, want := range map[string]explain.State{
 		"missing":    explain.State(v1alpha1.ReasonProviderNotFound),
@@ -120,10 +120,10 @@ func TestExplain_ReportsAnOpenCircuitBreaker(t *testing.T) {
 	u := login(env, framework.Config())
 	endpoint := env.Provider("ops", status(503), slow)
 	env.StartManager()
-	for n := range providerhealth.TripAfter {
+	for n := range providerhealth.BreakerThreshold {
 		env.Item(fmt.Sprintf("failed-%d", n), wrappers.Notify("ops"))
 	}
-	env.AwaitCalls(endpoint, providerhealth.TripAfter)
+	env.AwaitCalls(endpoint, providerhealth.BreakerThreshold)
 	// One of them at a time probes the provider, every 15 seconds, and backs off then.
 	const waiting = 6
 	for n := range waiting {
@@ -132,7 +132,7 @@ func TestExplain_ReportsAnOpenCircuitBreaker(t *testing.T) {
 	env.Eventually("an item waits for the circuit breaker", framework.Soon, func() error {
 		var said []explain.State
 		for n := range waiting {
-			for _, a := range reads[explain.Explanation](u, "explain", fmt.Sprintf("waiting-%d", n)).Answers {
+			for _, a := range reads[explain.Explanation](u, "explain", fmt.Sprintf("waiting-%d", n)).Findings {
 				if a.State == explain.BreakerOpen {
 					return nil
 				}
@@ -149,7 +149,7 @@ func TestExplain_ReportsThatNoManagerIsRunning(t *testing.T) {
 	u := login(env, framework.Config())
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	endpoint := env.Provider("ops", deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()}))
+	endpoint := env.Provider("ops", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}))
 	m := env.StartManager()
 	env.Item("called", wrappers.Notify("ops"))
 	env.AwaitCalls(endpoint, 1)

@@ -49,11 +49,11 @@ func (u user) tells(item, want string) []timeline.Fact {
 func TestTimeline_ShowsALostResponse(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	lost := deliverytest.Answer{Effect: true, Drop: true}
-	endpoint := env.Provider("ops", deliverytest.Sequence(lost, deliverytest.Answer{}), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	lost := deliverytest.Response{Effect: true, Drop: true}
+	endpoint := env.Provider("ops", deliverytest.Sequence(lost, deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	facts := login(env, framework.Config()).tells("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous Accepted Sent Guarantee")
 	if by := facts[2].By; !strings.HasPrefix(by, m.Name) {
@@ -69,14 +69,14 @@ func TestTimeline_ShowsATakeoverAfterACrash(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	endpoint := env.Provider("ops", deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()}), wrappers.KeepsKeys(v1alpha1.DialectIETF))
+	endpoint := env.Provider("ops", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	first := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(endpoint, 1)
 	first.Crash()
 	gate.Open()
 	second := env.StartManager()
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	facts := login(env, framework.Config()).tells("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous TakenOver Accepted Sent Guarantee")
 	if facts[5].By != first.Identity || facts[6].Until == nil || facts[7].By != second.Identity {
@@ -90,7 +90,7 @@ func TestTimeline_RequiresOnlyPermissionToReadTheItem(t *testing.T) {
 	env.Provider("ops", nil)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	env.Reported("report", v1alpha1.NotificationSent, 1)
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "reader"}})
 	env.Allow("reader", rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"workitems"}, Verbs: []string{"get"}})
 	u := login(env, env.Account(env.Namespace, "reader"))

@@ -16,7 +16,7 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 	t.Parallel()
 	env, other := framework.New(t), framework.New(t)
 	env.Provider("ops", nil)
-	m := env.OnCall(framework.AlsoWatch(other))
+	m := env.StartTriggerOnlyManager(framework.AlsoWatch(other))
 	overdueItem(env, "report", "ops", m)
 	here, stranger := callerWithRight(env), env.Token("stranger")
 	url := m.TriggerURL()
@@ -77,11 +77,11 @@ func wantProblem(t *testing.T, got answer, says string) {
 func TestTokenIsDeniedAfterItsPermissionIsRevoked(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	m := env.OnCall()
+	m := env.StartTriggerOnlyManager()
 	token := callerWithRight(env)
 	url := m.TriggerURL()
 	passes(env, url, token)
-	env.MayProcessNoMore("caller")
+	env.RevokeTrigger("caller")
 	env.Eventually("the caller is refused", framework.Soon, func() error {
 		got, err := asks(t.Context(), url, token)
 		if err != nil {

@@ -17,12 +17,12 @@ import (
 func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 	t.Parallel()
 	crowd := 60 // Each caller looks at every item: two hundred take a minute under the race detector.
-	if framework.Full() {
+	if framework.IsFullRun() {
 		crowd = 200
 	}
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)
-	a, b := env.OnCall(), env.OnCall()
+	a, b := env.StartTriggerOnlyManager(), env.StartTriggerOnlyManager()
 	for n := range crowd {
 		overdueItem(env, fmt.Sprintf("report-%d", n), "ops", a, b)
 	}

@@ -26,7 +26,7 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	const items = 20
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)
-	m := env.OnCall()
+	m := env.StartTriggerOnlyManager()
 	for n := range items {
 		overdueItem(env, fmt.Sprintf("report-%d", n), "ops", m)
 	}
@@ -75,8 +75,8 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 func TestShutdownDuringARequestReturns503(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", deliverytest.Always(deliverytest.Answer{}))
-	m := env.OnCall()
+	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{}))
+	m := env.StartTriggerOnlyManager()
 	overdueItem(env, "report", "ops", m)
 	token := callerWithRight(env)
 	url := m.TriggerURL()

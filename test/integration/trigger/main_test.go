@@ -101,7 +101,7 @@ func wantResult(t *testing.T, got answer, processed, notifications int, failed .
 func callerWithRight(env *framework.Env) (token string) {
 	env.T.Helper()
 	token = env.Token("caller")
-	env.MayProcess("caller")
+	env.GrantTrigger("caller")
 	return token
 }
 
@@ -123,7 +123,7 @@ func schedule(env *framework.Env) {
 // sent waits until an item reports its one notification as sent.
 func sent(env *framework.Env, name string) {
 	env.T.Helper()
-	env.Reported(name, v1alpha1.NotificationSent, 1)
+	env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 }
 
 // wantCalls fails the test unless a provider had so many calls, and as many effects.

@@ -16,9 +16,9 @@ func TestWaitReportsFailures(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	env.Provider("good", nil)
-	env.Provider("refusing", deliverytest.Always(deliverytest.Answer{Status: 400}))
-	env.Provider("slow", deliverytest.Always(deliverytest.Answer{Hold: gate.Opened()}))
-	m := env.OnCall()
+	env.Provider("refusing", deliverytest.Always(deliverytest.Response{Status: 400}))
+	env.Provider("slow", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}))
+	m := env.StartTriggerOnlyManager()
 	for name, provider := range map[string]string{"a-good": "good", "b-refused": "refusing", "c-slow": "slow", "d-nowhere": "missing"} {
 		overdueItem(env, name, provider, m)
 	}
@@ -41,7 +41,7 @@ func TestWaitReportsFailures(t *testing.T) {
 func TestMissingProviderIsReportedWithoutWait(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	m := env.OnCall()
+	m := env.StartTriggerOnlyManager()
 	overdueItem(env, "report", "missing", m)
 	token := callerWithRight(env)
 	wantResult(t, passes(env, m.TriggerURL(), token), 1, 1, env.Namespace+"/report")

@@ -242,8 +242,8 @@ type View struct {
 	Zone string
 }
 
-// Look applies a view to the open page and to later ones.
-func (b *Browser) Look(v View) error {
+// SetView applies a view to the open page and to later ones.
+func (b *Browser) SetView(v View) error {
 	scheme := map[bool]string{false: "light", true: "dark"}[v.Dark]
 	return errors.Join(
 		b.runCommand("Emulation.setDeviceMetricsOverride", map[string]any{"width": v.Width, "height": 400, "deviceScaleFactor": v.Scale, "mobile": v.Width < 600}, nil),
@@ -252,8 +252,8 @@ func (b *Browser) Look(v View) error {
 	)
 }
 
-// Picture returns a PNG screenshot of the whole page.
-func (b *Browser) Picture() ([]byte, error) {
+// Screenshot returns a PNG screenshot of the whole page.
+func (b *Browser) Screenshot() ([]byte, error) {
 	var layout struct {
 		Size struct{ Width, Height float64 } `json:"cssContentSize"`
 	}

@@ -39,8 +39,8 @@ type MailServer struct {
 	// Replies overrides the default success replies by command prefix. An empty reply closes the connection. The key ""
 	// selects the greeting, and "." the reply to a message.
 	Replies map[string]string
-	// Answer returns the reply to a message. An empty reply closes the connection. If it is nil, the Inbox decides.
-	Answer func(message providertest.Arrival) string
+	// MessageReply returns the reply to a message. An empty reply closes the connection. If it is nil, the Inbox decides.
+	MessageReply func(message providertest.Arrival) string
 	// Recipient returns the reply to RCPT TO for an address. If it is nil, Replies applies.
 	Recipient func(address string) string
 	// Login checks the credentials. If it is nil, AUTH is accepted like any other command.
@@ -104,14 +104,14 @@ func (s *MailServer) Port() int32 {
 
 // CountCommands returns how often the server received a command line.
 func (s *MailServer) CountCommands(line string) int {
-	return len(slices.DeleteFunc(s.Heard(), func(other string) bool { return other != line }))
+	return len(slices.DeleteFunc(s.Commands(), func(other string) bool { return other != line }))
 }
 
-// Leave closes the listener.
-func (s *MailServer) Leave() { _ = s.listener.Close() }
+// Close closes the listener.
+func (s *MailServer) Close() { _ = s.listener.Close() }
 
-// Heard returns the commands received on all connections.
-func (s *MailServer) Heard() []string {
+// Commands returns the commands received on all connections.
+func (s *MailServer) Commands() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.commands)
@@ -189,8 +189,8 @@ func (s *MailServer) receive(text *textproto.Conn) bool {
 	s.mu.Lock()
 	s.mails = append(s.mails, raw)
 	s.mu.Unlock()
-	if s.Answer != nil {
-		reply := s.Answer(parseArrival(raw))
+	if s.MessageReply != nil {
+		reply := s.MessageReply(parseArrival(raw))
 		return reply != "" && text.PrintfLine("%s", reply) == nil
 	}
 	gone := make(chan struct{})
@@ -198,14 +198,14 @@ func (s *MailServer) receive(text *textproto.Conn) bool {
 		_, _ = text.R.Peek(1)
 		close(gone)
 	}()
-	switch s.Take(parseArrival(raw), gone) {
+	switch s.Receive(parseArrival(raw), gone) {
 	case providertest.Accept:
 		if !s.reply(text, ".", "250 2.0.0 queued as 4711") {
 			return false
 		}
-	case providertest.Refuse:
+	case providertest.Reject:
 		_ = text.PrintfLine("554 5.7.1 this looks like spam")
-	case providertest.BreakOff, providertest.Wait:
+	case providertest.Disconnect, providertest.Wait:
 		return false
 	}
 	<-gone

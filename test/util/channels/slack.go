@@ -110,18 +110,18 @@ type element struct {
 }
 
 // PostMessage implements the Web API method chat.postMessage.
-func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
+func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Response {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	fail := func(code string) deliverytest.Answer {
-		return deliverytest.Answer{Body: `{"ok":false,"error":"` + code + `"}`}
+	fail := func(code string) deliverytest.Response {
+		return deliverytest.Response{Body: `{"ok":false,"error":"` + code + `"}`}
 	}
 	if call.Header.Get("Authorization") != "Bearer "+Token {
 		return fail("invalid_auth")
 	}
 	req, err := parseRequest(call.Body)
 	if err != nil {
-		return deliverytest.Answer{Body: fmt.Sprintf(`{"ok":false,"error":"invalid_blocks","response_metadata":{"messages":[%q]}}`, err)}
+		return deliverytest.Response{Body: fmt.Sprintf(`{"ok":false,"error":"invalid_blocks","response_metadata":{"messages":[%q]}}`, err)}
 	}
 	at := slices.IndexFunc(w.Channels, func(c *Channel) bool { return c.ID == req.Channel || "#"+c.Name == req.Channel })
 	if at < 0 {
@@ -136,28 +136,28 @@ func (w *Workspace) PostMessage(call deliverytest.Call) deliverytest.Answer {
 	case c.Locked && req.ThreadTS != "":
 		return fail("restricted_action_thread_locked")
 	case w.Now().Sub(c.last) < time.Second:
-		return deliverytest.Answer{Status: 429, Header: http.Header{"Retry-After": {"30"}}, Body: `{"ok":false,"error":"ratelimited"}`}
+		return deliverytest.Response{Status: 429, Header: http.Header{"Retry-After": {"30"}}, Body: `{"ok":false,"error":"ratelimited"}`}
 	}
 	p := w.post(c, req)
 	// Slack echoes the full message with the bot's profile, which the padding stands in for.
 	echo := string(call.Body) + strings.Repeat(" ", 20000)
-	return deliverytest.Answer{Body: fmt.Sprintf(`{"ok":true,"channel":%q,"ts":%q,"message":%s}`, c.ID, p.Time, echo)}
+	return deliverytest.Response{Body: fmt.Sprintf(`{"ok":true,"channel":%q,"ts":%q,"message":%s}`, c.ID, p.Time, echo)}
 }
 
-func (w *Workspace) webhook(call deliverytest.Call) deliverytest.Answer {
+func (w *Workspace) webhook(call deliverytest.Call) deliverytest.Response {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	req, err := parseRequest(call.Body)
 	switch c := w.Channels[0]; {
 	case err != nil:
-		return deliverytest.Answer{Status: 400, Body: "invalid_payload"}
+		return deliverytest.Response{Status: 400, Body: "invalid_payload"}
 	case c.Closed:
-		return deliverytest.Answer{Status: 404, Body: "no_service"}
+		return deliverytest.Response{Status: 404, Body: "no_service"}
 	case c.Archived:
-		return deliverytest.Answer{Status: 410, Body: "channel_is_archived"}
+		return deliverytest.Response{Status: 410, Body: "channel_is_archived"}
 	default:
 		w.post(c, req)
-		return deliverytest.Answer{Body: "ok"}
+		return deliverytest.Response{Body: "ok"}
 	}
 }
 

@@ -5,11 +5,11 @@ package framework
 
 import ctrl "sigs.k8s.io/controller-runtime"
 
-// StartOther starts a manager with custom reconcilers and waits until its caches are synced. setup registers the
+// StartCustomManager starts a manager with custom reconcilers and waits until its caches are synced. setup registers the
 // reconcilers. They must send identity as their User-Agent, because the gateway identifies the manager by it. The Wire,
 // client, crash and shutdown work as for a production manager. Options that select or tune the production controllers
 // have no effect.
-func (e *Env) StartOther(setup func(mgr ctrl.Manager, identity string) error, opts ...ManagerOption) *Manager {
+func (e *Env) StartCustomManager(setup func(mgr ctrl.Manager, identity string) error, opts ...ManagerOption) *Manager {
 	e.T.Helper()
 	other := func(c *managerConfig) {
 		c.setup = setup

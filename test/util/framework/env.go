@@ -101,7 +101,7 @@ func (e *Env) State() string {
 		fmt.Fprintf(&out, "--- %T\n%s\n", list, formatList(list))
 	}
 	if e.Gateway != nil {
-		fmt.Fprintf(&out, "--- calls to paths without an endpoint: %v\n", e.Gateway.provider.Strays())
+		fmt.Fprintf(&out, "--- calls to paths without an endpoint: %v\n", e.Gateway.provider.UnmatchedRequests())
 	}
 	fmt.Fprintf(&out, "--- journal\n%s\n", e.Journal)
 	return out.String()

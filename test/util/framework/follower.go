@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Following runs a manager as a replica that never becomes leader, so its timer commits no transitions.
-func Following() ManagerOption {
+// AsFollower runs a manager as a replica that never becomes leader, so its timer commits no transitions.
+func AsFollower() ManagerOption {
 	return func(c *managerConfig) {
 		c.options.LeaderElect, c.lock = true, foreignLeaderLock{}
 	}

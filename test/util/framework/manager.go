@@ -75,13 +75,13 @@ func Run(names ...string) ManagerOption {
 	return func(c *managerConfig) { c.options.Controllers = names }
 }
 
-// Elected enables leader election, with the Lease in the test's namespace. Only the leader commits transitions.
-func Elected(e *Env) ManagerOption {
+// WithLeaderElection enables leader election, with the Lease in the test's namespace. Only the leader commits transitions.
+func WithLeaderElection(e *Env) ManagerOption {
 	return func(c *managerConfig) { c.options.LeaderElect, c.options.LeaderElectionNamespace = true, e.Namespace }
 }
 
-// Grace sets how long in-flight deliveries may continue during a graceful shutdown.
-func Grace(d time.Duration) ManagerOption {
+// WithGracePeriod sets how long in-flight deliveries may continue during a graceful shutdown.
+func WithGracePeriod(d time.Duration) ManagerOption {
 	return func(c *managerConfig) { c.options.GracePeriod = d }
 }
 
@@ -100,8 +100,8 @@ func Adjust(change func(o *ctrl.Options)) ManagerOption {
 	return func(c *managerConfig) { c.adjust = append(c.adjust, change) }
 }
 
-// Everywhere makes a manager watch all namespaces.
-func Everywhere(c *managerConfig) { c.options.WatchNamespaces = nil }
+// WatchAllNamespaces makes a manager watch all namespaces.
+func WatchAllNamespaces(c *managerConfig) { c.options.WatchNamespaces = nil }
 
 // Unattended disables stopping the manager at the end of the test. The caller must stop it.
 func Unattended(c *managerConfig) { c.unattended = true }
@@ -219,13 +219,13 @@ func (m *Manager) options(c managerConfig) ctrl.Options {
 // Client returns the manager's cached client.
 func (m *Manager) Client() client.Client { return m.manager.GetClient() }
 
-// EventuallyUntold waits until the manager's metrics about unnotified items match expected. Like a scrape, it reads
+// EventuallyUnnotified waits until the manager's metrics about unnotified items match expected. Like a scrape, it reads
 // from the caches, which may lag behind what the test has observed.
-func (m *Manager) EventuallyUntold(what string, expected func(metrics.Silence) bool) {
+func (m *Manager) EventuallyUnnotified(what string, expected func(metrics.UndeliveredStats) bool) {
 	m.env.T.Helper()
 	untold := workitem.Untold(m.Client(), clock.RealClock{})
 	m.env.Eventually(what, Soon, func() error {
-		if now := untold.Look(); !expected(now) {
+		if now := untold.Stats(); !expected(now) {
 			return fmt.Errorf("the metrics say %+v", now)
 		}
 		return nil

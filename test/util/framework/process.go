@@ -116,8 +116,8 @@ func (p *Process) Wait(limit time.Duration) error {
 	return p.Err()
 }
 
-// Says returns a condition for Eventually that succeeds once the process has logged text.
-func (p *Process) Says(text string) func() error {
+// HasLogged returns a condition for Eventually that succeeds once the process has logged text.
+func (p *Process) HasLogged(text string) func() error {
 	return func() error {
 		if p.Count(text) == 0 {
 			return fmt.Errorf("%s has not said %q", p.Name(), text)

@@ -35,8 +35,8 @@ func (e *Env) Bind(role string, subject rbacv1.Subject) {
 	e.awaitPermission(subject, e.Namespace, e.firstRule(role))
 }
 
-// BindEverywhere grants an installed ClusterRole cluster-wide to a ServiceAccount of the test's namespace.
-func (e *Env) BindEverywhere(role, account string) {
+// BindClusterWide grants an installed ClusterRole cluster-wide to a ServiceAccount of the test's namespace.
+func (e *Env) BindClusterWide(role, account string) {
 	e.T.Helper()
 	subject := e.accountSubject(account)
 	e.Create(&rbacv1.ClusterRoleBinding{

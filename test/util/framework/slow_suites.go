@@ -13,13 +13,13 @@ import (
 // the full-length variants of tests that wait.
 const FullVariable = "WORKITEM_TEST_FULL"
 
-// Full reports whether slow tests are enabled.
-func Full() bool { return os.Getenv(FullVariable) != "" }
+// IsFullRun reports whether slow tests are enabled.
+func IsFullRun() bool { return os.Getenv(FullVariable) != "" }
 
-// Proof replaces Main in slow suites. It skips the suite unless slow tests are enabled, and names the make target that
+// MainSlow replaces Main in slow suites. It skips the suite unless slow tests are enabled, and names the make target that
 // runs it.
-func Proof(m *testing.M, target string) int {
-	if !Full() {
+func MainSlow(m *testing.M, target string) int {
+	if !IsFullRun() {
 		fmt.Printf("left out: %s runs these tests\n", target) //nolint:forbidigo // There is no testing.T to log to.
 		return 0
 	}

@@ -17,15 +17,15 @@ import (
 // TriggerFlag makes a process serve the HTTP trigger on a free port.
 const TriggerFlag = "--trigger-bind-address=127.0.0.1:0"
 
-// Triggered makes a manager serve the HTTP trigger on a free port.
-func Triggered() ManagerOption {
+// WithTrigger makes a manager serve the HTTP trigger on a free port.
+func WithTrigger() ManagerOption {
 	return func(c *managerConfig) { c.options.TriggerAddress = "127.0.0.1:0" }
 }
 
-// OnCall starts a non-leader manager that reconciles items only when its HTTP trigger is requested.
-func (e *Env) OnCall(opts ...ManagerOption) *Manager {
+// StartTriggerOnlyManager starts a non-leader manager that reconciles items only when its HTTP trigger is requested.
+func (e *Env) StartTriggerOnlyManager(opts ...ManagerOption) *Manager {
 	e.T.Helper()
-	return e.StartManager(append(opts, Following(), Triggered())...)
+	return e.StartManager(append(opts, AsFollower(), WithTrigger())...)
 }
 
 // TriggerCertificate makes the trigger serve the tls.crt and tls.key in dir.
@@ -61,14 +61,14 @@ func (e *Env) triggerURL(log func() string) (url string) {
 	return url
 }
 
-// MayProcess permits a ServiceAccount of the test's namespace to use the trigger for that namespace.
-func (e *Env) MayProcess(account string) {
+// GrantTrigger permits a ServiceAccount of the test's namespace to use the trigger for that namespace.
+func (e *Env) GrantTrigger(account string) {
 	e.T.Helper()
 	e.Allow(account, rbacv1.PolicyRule{APIGroups: []string{"workitem.dev"}, Resources: []string{"workitems"}, Verbs: []string{trigger.Verb}})
 }
 
-// MayProcessNoMore revokes the permission granted by MayProcess.
-func (e *Env) MayProcessNoMore(account string) {
+// RevokeTrigger revokes the permission granted by GrantTrigger.
+func (e *Env) RevokeTrigger(account string) {
 	e.T.Helper()
 	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
 	if err := e.Client.Delete(e.T.Context(), binding); err != nil {

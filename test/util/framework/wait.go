@@ -51,9 +51,9 @@ func (e *Env) Eventually(what string, limit time.Duration, check func() error) {
 	}
 }
 
-// Stays polls check for the duration d and fails the test on the first error. Use it to assert that something does not
+// Consistently polls check for the duration d and fails the test on the first error. Use it to assert that something does not
 // happen within that time.
-func (e *Env) Stays(what string, d time.Duration, check func() error) {
+func (e *Env) Consistently(what string, d time.Duration, check func() error) {
 	e.T.Helper()
 	deadline := time.NewTimer(d)
 	defer deadline.Stop()
@@ -78,8 +78,8 @@ func (e *Env) Within(limit time.Duration) context.Context {
 	return ctx
 }
 
-// Afterwards returns a context for cleanup work that runs after the test's context is cancelled.
-func Afterwards() (ctx context.Context, stop context.CancelFunc) {
+// CleanupContext returns a context for cleanup work that runs after the test's context is cancelled.
+func CleanupContext() (ctx context.Context, stop context.CancelFunc) {
 	return context.WithTimeout(context.Background(), Soon)
 }
 
@@ -212,8 +212,8 @@ func (e *Env) OutboxOf(item, provider string) *v1alpha1.NotificationOutbox {
 	return ob
 }
 
-// Reported waits until a WorkItem's status lists exactly n notifications, all in the given phase.
-func (e *Env) Reported(item string, phase v1alpha1.NotificationPhase, n int) *v1alpha1.WorkItem {
+// AwaitReported waits until a WorkItem's status lists exactly n notifications, all in the given phase.
+func (e *Env) AwaitReported(item string, phase v1alpha1.NotificationPhase, n int) *v1alpha1.WorkItem {
 	e.T.Helper()
 	return e.EventuallyItem(item, fmt.Sprintf("%d notifications are %s", n, phase), Later, func(it *v1alpha1.WorkItem) bool {
 		count := 0
@@ -226,9 +226,9 @@ func (e *Env) Reported(item string, phase v1alpha1.NotificationPhase, n int) *v1
 	})
 }
 
-// Unsent waits until each item reports its single notification as sent. It returns the items that have not done so
+// AwaitAllSent waits until each item reports its single notification as sent. It returns the items that have not done so
 // within limit.
-func (e *Env) Unsent(items []string, limit time.Duration) []string {
+func (e *Env) AwaitAllSent(items []string, limit time.Duration) []string {
 	e.T.Helper()
 	deadline := time.NewTimer(limit)
 	defer deadline.Stop()
@@ -270,8 +270,8 @@ func DeliveredReason(ob *v1alpha1.NotificationOutbox) string {
 	return apiutil.DeliveredCondition(&ob.Status).Reason
 }
 
-// Because returns a predicate that matches outboxes whose Delivered condition has the given reason.
-func Because(reason string) func(*v1alpha1.NotificationOutbox) bool {
+// HasReason returns a predicate that matches outboxes whose Delivered condition has the given reason.
+func HasReason(reason string) func(*v1alpha1.NotificationOutbox) bool {
 	return func(ob *v1alpha1.NotificationOutbox) bool { return DeliveredReason(ob) == reason }
 }
 

@@ -30,8 +30,8 @@ type World struct {
 	// Stalled holds the identities of processes that were paused for longer than their claims, or partitioned without
 	// noticing. Their requests may reach the network late, which is the documented gap in I5.
 	Stalled map[string]bool
-	// Open indicates that notifications may still be pending. I9 then only checks that none has disappeared.
-	Open bool
+	// InProgress indicates that notifications may still be pending. I9 then only checks that none has disappeared.
+	InProgress bool
 }
 
 // Check returns one line per violation, prefixed with the number of the invariant. It returns an error if the history

@@ -92,7 +92,7 @@ func (c *checker) checkIntentsRetained(item *objectHistory[*v1alpha1.WorkItem]) 
 // checkIntentsFinished checks the other half of I9: every intent has reached a terminal phase with a reason, and that phase matches
 // its outbox.
 func (c *checker) checkIntentsFinished(item *objectHistory[*v1alpha1.WorkItem]) {
-	if c.world.Open || item.deleted != 0 {
+	if c.world.InProgress || item.deleted != 0 {
 		return
 	}
 	last := item.last().obj

@@ -81,7 +81,7 @@ func (c *checker) checkPayloadFrozen(ob *objectHistory[*v1alpha1.NotificationOut
 		}
 	}
 	body := []byte(spec.Payload.Body)
-	if grant, ok := signedlink.OfOutbox(ob.first().obj); ok {
+	if grant, ok := signedlink.GrantForOutbox(ob.first().obj); ok {
 		body = grant.Sign(body, c.world.Keys)
 	}
 	for _, call := range c.callsOf(ob.first().obj) {
@@ -135,7 +135,7 @@ func listAttempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 // the outbox counts the others.
 func (c *checker) checkAttemptsCounted(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	calls := c.callsOf(ob.first().obj)
-	if n := ob.last().obj.Status.Attempts; len(calls) > int(n) && !c.world.Open {
+	if n := ob.last().obj.Status.Attempts; len(calls) > int(n) && !c.world.InProgress {
 		c.addViolation("I8", "%s had %d calls, and %d attempts are counted", ob.first().obj.Name, len(calls), n)
 	}
 	for i, call := range calls[min(1, len(calls)):] {
@@ -173,7 +173,7 @@ func (c *checker) checkGuarantee(ob *objectHistory[*v1alpha1.NotificationOutbox]
 	if last.Status.Phase == v1alpha1.OutboxSent && last.Status.Decision == nil && c.world.Effects != nil && c.world.Effects[last.Spec.IdempotencyKey] == 0 {
 		c.addViolation("I12", "%s is Sent and had no effect", last.Name)
 	}
-	if n, shown := c.world.Effects[last.Spec.IdempotencyKey], maxEffects(&last.Status); n > shown && !c.world.Open {
+	if n, shown := c.world.Effects[last.Spec.IdempotencyKey], maxEffects(&last.Status); n > shown && !c.world.InProgress {
 		c.addViolation("I12", "%s had %d effects, and its attempts show %d", last.Name, n, shown)
 	}
 	for _, p := range c.history.providers {

@@ -22,8 +22,8 @@ type Incident struct {
 	Process string
 	// From and To are the start and end of the fault. To is zero if the fault has not ended.
 	From, To time.Time
-	// Orderly is true if the fault lets the process record the outcomes of its requests.
-	Orderly bool
+	// Graceful is true if the fault lets the process record the outcomes of its requests.
+	Graceful bool
 }
 
 // canExplain reports whether the fault can explain why call was repeated by later.
@@ -33,7 +33,7 @@ func (in *Incident) canExplain(caller string, call, later deliverytest.Call) boo
 	}
 	// The latest time at which the fault can have affected the request or the write of its outcome.
 	until := later.Time
-	if call.ClientGone || in.Orderly {
+	if call.ClientGone || in.Graceful {
 		until = call.EndTime
 	}
 	return !in.From.After(until) && (in.To.IsZero() || !in.To.Before(call.Time))

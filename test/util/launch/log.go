@@ -89,8 +89,8 @@ func (m *Manager) Count(text string) int {
 	return n
 }
 
-// LastWords returns the last lines of the log.
-func (m *Manager) LastWords() string {
+// LogTail returns the last lines of the log.
+func (m *Manager) LogTail() string {
 	lines := m.Log()
 	return strings.Join(lines[max(len(lines)-5, 0):], "\n")
 }

@@ -43,8 +43,8 @@ type Options struct {
 	LogFile string
 	// OnLine, if set, is called for each line of an in-memory log.
 	OnLine func(line string)
-	// Apart runs the manager in its own process group, so that Ctrl-C does not reach it and this process can stop it.
-	Apart bool
+	// OwnProcessGroup runs the manager in its own process group, so that Ctrl-C does not reach it and this process can stop it.
+	OwnProcessGroup bool
 }
 
 // Manager is a manager in a separate process.
@@ -72,7 +72,7 @@ func Start(o Options) (*Manager, error) {
 	}
 	m := &Manager{name: o.Name, cmd: exec.Command(o.Binary, append(args, o.Flags...)...), ready: cmp.Or(o.Controllers, defaultControllers), done: make(chan struct{})}
 	m.cmd.Env = append(os.Environ(), o.Env...)
-	m.cmd.SysProcAttr = processAttributes(o.Apart)
+	m.cmd.SysProcAttr = processAttributes(o.OwnProcessGroup)
 	m.output.onLine = o.OnLine
 	output := io.Writer(&m.output)
 	if o.LogFile != "" {
@@ -102,9 +102,9 @@ func (m *Manager) AwaitReady(ctx context.Context) error {
 		select {
 		case <-tick.C:
 		case <-m.done:
-			return fmt.Errorf("%s ended before it was ready; its last words:\n%s", m.name, m.LastWords())
+			return fmt.Errorf("%s ended before it was ready; its last words:\n%s", m.name, m.LogTail())
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for %s to be ready: %w; its last words:\n%s", m.name, context.Cause(ctx), m.LastWords())
+			return fmt.Errorf("waiting for %s to be ready: %w; its last words:\n%s", m.name, context.Cause(ctx), m.LogTail())
 		}
 	}
 	return nil

@@ -71,7 +71,7 @@ func (p *Plane) Start(ctx context.Context) error {
 	defer p.mu.Unlock()
 	p.plane, p.running = plane, true
 	for _, proxy := range p.proxies {
-		if err := proxy.LeadTo(plane.Config()); err != nil {
+		if err := proxy.SetTarget(plane.Config()); err != nil {
 			return err
 		}
 	}
@@ -105,7 +105,7 @@ func (p *Plane) Proxy(name string, log func(format string, args ...any)) (*Proxy
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.running {
-		if err := proxy.LeadTo(p.plane.Config()); err != nil {
+		if err := proxy.SetTarget(p.plane.Config()); err != nil {
 			return nil, errors.Join(err, proxy.Close())
 		}
 	}

@@ -101,9 +101,9 @@ contexts: [{name: proxy, context: {cluster: proxy}}]
 current-context: proxy
 `
 
-// LeadTo points the proxy at another API server, or at the same one with different credentials. In-flight requests are
+// SetTarget points the proxy at another API server, or at the same one with different credentials. In-flight requests are
 // not affected.
-func (p *Proxy) LeadTo(cfg *rest.Config) error {
+func (p *Proxy) SetTarget(cfg *rest.Config) error {
 	target, err := url.Parse(cfg.Host)
 	if err != nil {
 		return fmt.Errorf("reading the address of the API server: %w", err)

@@ -24,17 +24,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// Operator is the operator's field manager name.
-const Operator = "workitem-operator"
+// FieldManager is the operator's field manager name.
+const FieldManager = "workitem-operator"
 
 // Stage holds the objects in the item's namespace and the simulated time.
-type Stage struct{ snapshot.Dossier }
+type Stage struct{ snapshot.Snapshot }
 
 // New returns a Stage with the given providers and an item that was just created with kubectl.
 func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.NotificationProvider) *Stage {
-	s := &Stage{snapshot.Dossier{Item: item, Now: now, CapabilitiesOfType: provider.DefaultCapabilities}}
+	s := &Stage{snapshot.Snapshot{Item: item, Now: now, CapabilitiesOfType: provider.DefaultCapabilities}}
 	item.CreationTimestamp = metav1.Time{Time: now}
-	s.Wrote(item, "kubectl-create", "", `{"f:spec":{"f:title":{},"f:dueTime":{},"f:state":{}}}`)
+	s.RecordWrite(item, "kubectl-create", "", `{"f:spec":{"f:title":{},"f:dueTime":{},"f:state":{}}}`)
 	for _, p := range providers {
 		p.CreationTimestamp = metav1.Time{Time: now}
 		s.Providers = append(s.Providers, *p)
@@ -42,8 +42,8 @@ func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.Notifica
 	return s
 }
 
-// Wrote adds a managedFields entry that records a write by manager at the current time.
-func (s *Stage) Wrote(obj metav1.Object, manager, subresource, fields string) {
+// RecordWrite adds a managedFields entry that records a write by manager at the current time.
+func (s *Stage) RecordWrite(obj metav1.Object, manager, subresource, fields string) {
 	at := metav1.Time{Time: s.Now}
 	obj.SetManagedFields(append(obj.GetManagedFields(), metav1.ManagedFieldsEntry{
 		Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: subresource, Time: &at,
@@ -51,24 +51,24 @@ func (s *Stage) Wrote(obj metav1.Object, manager, subresource, fields string) {
 	}))
 }
 
-// Wait advances the simulated time.
-func (s *Stage) Wait(d time.Duration) *Stage {
+// AdvanceTime advances the simulated time.
+func (s *Stage) AdvanceTime(d time.Duration) *Stage {
 	s.Now = s.Now.Add(d)
 	return s
 }
 
-// Change applies a user's change to the item's spec and increments its generation.
-func (s *Stage) Change(change func(*v1alpha1.WorkItem)) *Stage {
+// UpdateSpec applies a user's change to the item's spec and increments its generation.
+func (s *Stage) UpdateSpec(change func(*v1alpha1.WorkItem)) *Stage {
 	change(s.Item)
 	s.Item.Generation++
 	return s
 }
 
-// Pass simulates the WorkItem controller: it commits due transitions, creates outboxes and reports their results.
-func (s *Stage) Pass() *Stage {
+// Reconcile simulates the WorkItem controller: it commits due transitions, creates outboxes and reports their results.
+func (s *Stage) Reconcile() *Stage {
 	for range 2 {
 		f := s.facts()
-		if plan := lifecycle.NextStatus(f, lifecycle.Evaluate(s.Item, f.Providers, s.Now)); plan.Write {
+		if plan := lifecycle.NextStatus(f, lifecycle.Evaluate(s.Item, f.Providers, s.Now)); plan.ShouldWrite {
 			s.Item.Status = plan.Status
 		}
 		for i := range s.Item.Status.Notifications {
@@ -81,8 +81,8 @@ func (s *Stage) Pass() *Stage {
 			}
 		}
 	}
-	s.Item.ManagedFields = slices.DeleteFunc(s.Item.ManagedFields, func(m metav1.ManagedFieldsEntry) bool { return m.Manager == Operator })
-	s.Wrote(s.Item, Operator, "status", `{"f:status":{}}`)
+	s.Item.ManagedFields = slices.DeleteFunc(s.Item.ManagedFields, func(m metav1.ManagedFieldsEntry) bool { return m.Manager == FieldManager })
+	s.RecordWrite(s.Item, FieldManager, "status", `{"f:status":{}}`)
 	return s
 }
 
@@ -109,8 +109,8 @@ func (s *Stage) facts() lifecycle.Facts {
 	return f
 }
 
-// To returns the most recent outbox for a provider, or nil.
-func (s *Stage) To(provider string) *v1alpha1.NotificationOutbox {
+// LastOutboxFor returns the most recent outbox for a provider, or nil.
+func (s *Stage) LastOutboxFor(provider string) *v1alpha1.NotificationOutbox {
 	for i := len(s.Outboxes) - 1; i >= 0; i-- {
 		if s.Outboxes[i].Spec.ProviderName == provider {
 			return &s.Outboxes[i]
@@ -119,9 +119,9 @@ func (s *Stage) To(provider string) *v1alpha1.NotificationOutbox {
 	return nil
 }
 
-// Begin claims the provider's outbox for a replica and starts a delivery attempt.
-func (s *Stage) Begin(replica, provider string) outbox.RunningAttempt {
-	ob, p := s.To(provider), s.Provider(provider)
+// BeginAttempt claims the provider's outbox for a replica and starts a delivery attempt.
+func (s *Stage) BeginAttempt(replica, provider string) outbox.RunningAttempt {
+	ob, p := s.LastOutboxFor(provider), s.Provider(provider)
 	duration := p.Spec.LeaseDuration.Duration
 	known := s.Claim(ob)
 	if known == nil {
@@ -137,12 +137,12 @@ func (s *Stage) Begin(replica, provider string) outbox.RunningAttempt {
 	return started
 }
 
-// Call simulates a complete delivery attempt: it claims the provider's outbox, advances the time by took and records
+// RunAttempt simulates a complete delivery attempt: it claims the provider's outbox, advances the time by took and records
 // the result.
-func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Duration) *Stage {
-	started := s.Begin(replica, provider)
-	s.Wait(took)
-	ob, p := s.To(provider), s.Provider(provider)
+func (s *Stage) RunAttempt(replica, provider string, res outcome.Result, took time.Duration) *Stage {
+	started := s.BeginAttempt(replica, provider)
+	s.AdvanceTime(took)
+	ob, p := s.LastOutboxFor(provider), s.Provider(provider)
 	lease := s.Claim(ob)
 	end := lease.Spec.RenewTime.Add(claim.DurationOf(lease, time.Minute))
 	ob.Status = outbox.RecordOutcome(ob, p, started, res, s.Now, end)
@@ -155,7 +155,7 @@ func (s *Stage) Call(replica, provider string, res outcome.Result, took time.Dur
 // Dispatch simulates the dispatcher for the provider's outbox, but only applies decisions that block or finish it
 // without a delivery attempt.
 func (s *Stage) Dispatch(provider string) *Stage {
-	ob, p := s.To(provider), s.Provider(provider)
+	ob, p := s.LastOutboxFor(provider), s.Provider(provider)
 	f := outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
 	switch d := outbox.Decide(f); d.Action {
 	case outbox.Block:
@@ -167,15 +167,15 @@ func (s *Stage) Dispatch(provider string) *Stage {
 	return s
 }
 
-// Decide applies a user's manual decision to the provider's outbox.
-func (s *Stage) Decide(provider string, action v1alpha1.DecisionAction, reason, by string) *Stage {
-	ob := s.To(provider)
+// ApplyDecision applies a user's manual decision to the provider's outbox.
+func (s *Stage) ApplyDecision(provider string, action v1alpha1.DecisionAction, reason, by string) *Stage {
+	ob := s.LastOutboxFor(provider)
 	ob.Status = outbox.RecordDecision(ob, s.Provider(provider), nil, outbox.ManualDecision{Action: action, Reason: reason, By: by}, s.Now)
 	return s
 }
 
-// Collect simulates garbage collection of all outboxes and their Leases.
-func (s *Stage) Collect() *Stage {
+// DeleteOutboxes simulates garbage collection of all outboxes and their Leases.
+func (s *Stage) DeleteOutboxes() *Stage {
 	s.Outboxes, s.Leases = nil, []coordinationv1.Lease{}
 	return s
 }

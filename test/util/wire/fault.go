@@ -30,19 +30,19 @@ func HoldUntil(gate *Gate) Fault {
 	return Fault{Before: func(ctx context.Context, _ *Request) error { return gate.Wait(ctx) }}
 }
 
-// Meet delays a request until all participants have reached the barrier.
-func Meet(barrier *Barrier) Fault {
+// HoldAtBarrier delays a request until all participants have reached the barrier.
+func HoldAtBarrier(barrier *Barrier) Fault {
 	return Fault{Before: func(ctx context.Context, _ *Request) error { return barrier.Arrive(ctx) }}
 }
 
 // FailWith responds with status without forwarding the request.
 func FailWith(status int) Fault { return Fault{Status: status} }
 
-// LoseAnswer forwards a request and drops its response.
-func LoseAnswer() Fault { return Fault{Lose: true} }
+// DropResponse forwards a request and drops its response.
+func DropResponse() Fault { return Fault{Lose: true} }
 
-// AnswerAfterwards forwards a request and replaces the response with status.
-func AnswerAfterwards(status int) Fault { return Fault{Status: status, Forward: true} }
+// ReplaceResponse forwards a request and replaces the response with status.
+func ReplaceResponse(status int) Fault { return Fault{Status: status, Forward: true} }
 
 // Unreachable fails a request as if the API server were unreachable.
 func Unreachable() Fault {
@@ -147,7 +147,7 @@ func (in *Injection) runAfter(w *Wire, r *Request, req *http.Request, resp *http
 	case in.fault.Status != 0:
 		_ = resp.Body.Close()
 		w.log("%s %s: answered %d instead", w.name, r, in.fault.Status)
-		return Refusal(req, in.fault.Status), nil
+		return NewErrorResponse(req, in.fault.Status), nil
 	}
 	return resp, nil
 }

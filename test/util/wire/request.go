@@ -42,8 +42,8 @@ type Request struct {
 	Code int
 }
 
-// Write reports whether the request writes an object other than an Event.
-func (r *Request) Write() bool {
+// IsWrite reports whether the request writes an object other than an Event.
+func (r *Request) IsWrite() bool {
 	return r.Resource != "events" && slices.Contains([]string{"create", "update", "patch", "delete"}, r.Verb)
 }
 
@@ -64,7 +64,7 @@ func Is(verb, resource string) Match {
 }
 
 // AnyWrite matches all writes except those of Events.
-func AnyWrite(r *Request) bool { return r.Write() }
+func AnyWrite(r *Request) bool { return r.IsWrite() }
 
 // AnyRead matches every get and list.
 func AnyRead(r *Request) bool { return r.Verb == "get" || r.Verb == "list" }

@@ -132,8 +132,8 @@ func (w *Wire) Freeze(resource string) (thaw func()) {
 	}
 }
 
-// Part simulates a network partition: it blocks all requests and watch events until heal is called.
-func (w *Wire) Part() (heal func()) {
+// Partition simulates a network partition: it blocks all requests and watch events until heal is called.
+func (w *Wire) Partition() (heal func()) {
 	gate := NewGate()
 	w.mu.Lock()
 	w.partition = gate
@@ -274,7 +274,7 @@ func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) 
 	}
 	if hit.shouldSkipServer() {
 		w.log("%s %s answered %d instead of the API server", w.name, r, hit.fault.Status)
-		return Refusal(req, hit.fault.Status), nil
+		return NewErrorResponse(req, hit.fault.Status), nil
 	}
 	resp, err := w.forward(req, r, next)
 	if err != nil {
@@ -352,8 +352,8 @@ var reasons = map[int]metav1.StatusReason{
 	http.StatusGatewayTimeout:      metav1.StatusReasonTimeout,
 }
 
-// Refusal builds an API server error response with the reason that corresponds to the status code.
-func Refusal(req *http.Request, code int) *http.Response {
+// NewErrorResponse builds an API server error response with the reason that corresponds to the status code.
+func NewErrorResponse(req *http.Request, code int) *http.Response {
 	body, err := json.Marshal(metav1.Status{
 		TypeMeta: metav1.TypeMeta{Kind: "Status", APIVersion: "v1"},
 		Status:   metav1.StatusFailure, Code: int32(code), Message: "a fault of the test", Reason: reasons[code],

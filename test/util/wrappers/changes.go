@@ -68,8 +68,8 @@ func Escalate(after time.Duration, providers ...string) ItemChange {
 	}
 }
 
-// KeepsKeys sets the idempotency mode to Keyed with the given dialect.
-func KeepsKeys(dialect v1alpha1.IdempotencyDialect) ProviderChange {
+// KeyedIdempotency sets the idempotency mode to Keyed with the given dialect.
+func KeyedIdempotency(dialect v1alpha1.IdempotencyDialect) ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Idempotency.Mode, p.Spec.Idempotency.Dialect = v1alpha1.IdempotencyKeyed, dialect
 	}

@@ -15,7 +15,7 @@ import (
 
 // Desired returns the outbox that the operator would create for an intent and a provider.
 func Desired(item *v1alpha1.WorkItem, in *v1alpha1.Intent, p *v1alpha1.NotificationProvider) *v1alpha1.NotificationOutbox {
-	payload, err := provider.Payload(p, message.Of(item, in))
+	payload, err := provider.RenderPayload(p, message.NewEvent(item, in))
 	if err != nil {
 		panic(err)
 	}

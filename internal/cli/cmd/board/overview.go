@@ -62,7 +62,7 @@ func (b *server) buildOverview(ctx context.Context) ui.Board {
 			upcoming = append(upcoming, item)
 		}
 	}
-	out := ui.Board{Place: b.scope, Sum: "Nothing is overdue", Parts: []ui.Part{
+	out := ui.Board{Place: b.scope, Sum: "Nothing is overdue", Parts: []ui.Section{
 		b.buildSection(ctx, "Overdue", "Nothing is overdue.", overdue), b.buildSection(ctx, "Next", "Nothing else has a due time.", upcoming),
 	}}
 	if len(overdue)+len(upcoming)+undated+finished == 0 {
@@ -99,7 +99,7 @@ func (b *server) buildOverview(ctx context.Context) ui.Board {
 	return out
 }
 
-func (b *server) buildSection(ctx context.Context, name, emptyText string, items []*v1alpha1.WorkItem) ui.Part {
+func (b *server) buildSection(ctx context.Context, name, emptyText string, items []*v1alpha1.WorkItem) ui.Section {
 	acknowledged := map[*v1alpha1.WorkItem]int{} // Unacknowledged items sort first, so maxRows drops them last.
 	for _, item := range items {
 		if itemcmd.AcknowledgedBy(item, b.Clock.Now()) != printers.None {
@@ -109,7 +109,7 @@ func (b *server) buildSection(ctx context.Context, name, emptyText string, items
 	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int {
 		return cmp.Or(acknowledged[x]-acknowledged[y], itemcmd.Compare(*x, *y))
 	})
-	out := ui.Part{Name: name, Count: len(items), None: emptyText}
+	out := ui.Section{Name: name, Count: len(items), None: emptyText}
 	for _, item := range items[:min(len(items), maxRows)] {
 		out.Rows = append(out.Rows, b.buildRow(ctx, item))
 	}

@@ -204,7 +204,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	explained := loader.Explain(ctx)
 	p := ui.Delivery{
 		Board: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), Late: item.Status.Phase == v1alpha1.PhaseOverdue,
-		Title: item.Spec.Title, Place: key.String(), Facts: b.buildFacts(item), Advice: *diagram.Advice(&explained.Answers[0]),
+		Title: item.Spec.Title, Place: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explained.Findings[0]),
 	}
 	if at := item.Spec.DueAt(); !at.IsZero() {
 		p.Due, p.Since = at.Local(), printers.RelativeTime(at, b.Clock.Now())
@@ -213,7 +213,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 		p.Unread = append(p.Unread, "Not shown: "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
 	}
 	var more int
-	if p.Steps, p.Processes, more = diagram.Of(loader.Snapshot, &explained); more > 0 {
+	if p.Steps, p.Processes, more = diagram.Build(loader.Snapshot, &explained); more > 0 {
 		p.More = pluralize(more, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
 	}
 	entry.page = p

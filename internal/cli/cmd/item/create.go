@@ -162,7 +162,7 @@ func (o *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now t
 		spec.Notify = addTarget(spec.Notify, name)
 	}
 	if o.repeat != "" {
-		if _, err := period.Of(o.repeat); err != nil {
+		if _, err := period.Parse(o.repeat); err != nil {
 			return cmdutil.UsageErrorf("--repeat is %q: %w", o.repeat, err)
 		}
 		spec.RepeatEvery = o.repeat
@@ -196,7 +196,7 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	lengths := map[time.Duration]int{}
 	for _, text := range texts {
 		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
-		length, err := period.Of(before)
+		length, err := period.Parse(before)
 		if err != nil {
 			return nil, cmdutil.UsageErrorf("--remind has %q: %w", text, err)
 		}
@@ -269,7 +269,7 @@ func warnAboutProviders(ctx context.Context, f *cmdutil.Factory, c client.Client
 		}
 		reported[name] = true
 		hint := "kubectl workitem provider create makes one"
-		if similar := snapshot.Similar(name, names); similar != "" {
+		if similar := snapshot.FindSimilar(name, names); similar != "" {
 			hint = "there is one called " + similar
 		}
 		f.Notef("the notification provider %s does not exist: %s", name, hint)

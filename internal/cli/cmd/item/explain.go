@@ -51,7 +51,7 @@ name what you may not read.`,
 }
 
 func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
-	for i, a := range explanation.Answers {
+	for i, a := range explanation.Findings {
 		about := a.Notification
 		if i > 0 {
 			fmt.Fprintln(w)

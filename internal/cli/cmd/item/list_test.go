@@ -113,7 +113,7 @@ func TestList_OmitsRepeatsThatTheControllerSkips(t *testing.T) {
 	} {
 		item := wrappers.MakeWorkItem("renew", "ops").Due(clitest.Now).Notify("ops-team").Obj()
 		item.Spec.RepeatEvery = "1h"
-		out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, tc.provider.Obj()).Pass(), tc.funcs).Run("list")
+		out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, tc.provider.Obj()).Reconcile(), tc.funcs).Run("list")
 		if code != cmdutil.ExitOK || errOut != "" || strings.Contains(out, "repeat 60m") != tc.wantRepeat {
 			t.Errorf("%s: exit code %d, want a repeat: %t\n%s%s", name, code, tc.wantRepeat, errOut, out)
 		}

@@ -47,13 +47,13 @@ was opened again, is gone after an hour, in most clusters.`,
 		if err != nil {
 			return err
 		}
-		history := timeline.Of(loader.Snapshot)
+		history := timeline.Build(loader.Snapshot)
 		return output.Print(f.Out, history, func(w io.Writer) error {
 			if f.IsColorEnabled() {
 				w = term.NewColorWriter(w)
 			}
 			// Other unreadable kinds are reported in the timeline entries themselves.
-			if why := loader.Snapshot.WhyUnread(snapshot.KindEvent); why != "" {
+			if why := loader.Snapshot.UnreadCause(snapshot.KindEvent); why != "" {
 				fmt.Fprintln(f.MessageWriter(), "Warning: Events are left out:", term.Sanitize(why))
 			}
 			return printTimeline(w, history, f.Width())
@@ -74,7 +74,7 @@ func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 	for i := range history.Facts {
 		fact := &history.Facts[i]
 		detail := term.Sanitize(fact.Detail)
-		if by := term.Sanitize(snapshot.Replica(fact.By)); by != "" {
+		if by := term.Sanitize(snapshot.ShortReplicaName(fact.By)); by != "" {
 			detail = strings.TrimPrefix(detail+"; by "+by, "; ")
 		}
 		lines = append(lines, []string{formatTimeRange(fact), term.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), kindShortNames[fact.Source.Kind], detail})

@@ -28,8 +28,8 @@ const replica = "manager-7d9f_1b2c3d4e-8f0e-4f3b-9a53-0d6f3a1c9e10"
 func TestTimeline_ShowsAmbiguousAttemptAndRetry(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Keyed(24 * time.Hour))
-	s.Call(replica, "hook", outcome.Unanswered(outcome.ReasonConnectionLost, "the connection ended\x1b[2J\nbefore an answer came"), 3*time.Second)
-	s.Wait(time.Minute).Call(replica, "hook", httpcall.FromStatus(200), 0).Pass()
+	s.RunAttempt(replica, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended\x1b[2J\nbefore an answer came"), 3*time.Second)
+	s.AdvanceTime(time.Minute).RunAttempt(replica, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	out, errOut, code := clitest.NewShellFromStage(t, s, interceptor.Funcs{}).Run("timeline renew")
 	want := `TIME                   WHAT        NOTIFICATION     SOURCE   DETAIL
 2026-12-01T08:00:00Z   Created     -                wi       by kubectl-create
@@ -56,7 +56,7 @@ func TestTimeline_ToleratesForbiddenKinds(t *testing.T) {
 		}
 		return apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "", nil)
 	}}
-	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")).Call(replica, "hook", httpcall.FromStatus(200), 0)
+	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")).RunAttempt(replica, "hook", httpcall.FromStatus(200), 0)
 	out, errOut, code := clitest.NewShellFromStage(t, s, forbidden).Run("timeline renew")
 	if !strings.HasPrefix(errOut, "Warning: Events are left out: ") || strings.Count(errOut, "\n") != 1 {
 		t.Errorf("the warning is %q", errOut)

@@ -207,7 +207,7 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 		if err == nil {
 			continue
 		}
-		if !kube.Refused(err) && !apierrors.IsAlreadyExists(err) {
+		if !kube.IsPermanentRejection(err) && !apierrors.IsAlreadyExists(err) {
 			return err // The object may have been created, in which case it needs the earlier ones.
 		}
 		for _, existing := range objects[:i] {

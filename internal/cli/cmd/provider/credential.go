@@ -61,7 +61,7 @@ func checkCredential(value, prompt, name string, accepted []credentialKind) erro
 func validateSender(p *v1alpha1.NotificationProvider, credential string) error {
 	p = p.DeepCopy()
 	provider.ApplyDefaults(p)
-	t, err := provider.Of(p)
+	t, err := provider.TypeOf(p)
 	if err != nil {
 		return err
 	}

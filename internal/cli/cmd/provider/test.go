@@ -150,7 +150,7 @@ func findRecipient(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recip
 // newTestMessage renders the test event for a provider. expressionError is set if the provider's expression fails for
 // this event, which has no assignee.
 func newTestMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (msg delivery.Message, expressionError string, err error) {
-	payload, err := provider.Payload(p, message.OfTest(p, key, now))
+	payload, err := provider.RenderPayload(p, message.NewTestEvent(p, key, now))
 	msg = delivery.Message{Key: key, Body: []byte(payload.Body), ContentType: payload.ContentType, Time: now}
 	return msg, payload.ExpressionError, err
 }

@@ -85,7 +85,7 @@ func TestProviderTest_ReportsOutcome(t *testing.T) {
 
 func TestProviderTest_ShowsResponseBodyOnSuccess(t *testing.T) {
 	t.Parallel()
-	endpoint := clitest.StartReceiver(t, deliverytest.Sequence(deliverytest.Answer{Body: "delivery failed, the channel answered 429"}))
+	endpoint := clitest.StartReceiver(t, deliverytest.Sequence(deliverytest.Response{Body: "delivery failed, the channel answered 429"}))
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())
 	if out, errOut, code := s.Run("provider test ops" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, "200: delivery failed, the channel answered 429\n") {
 		t.Errorf("got %d %q %q", code, out, errOut)
@@ -202,7 +202,7 @@ func TestProviderTest_FailsUnlessAllRecipientsAreAccepted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(server.Leave)
+		t.Cleanup(server.Close)
 		p := wrappers.MakeProvider("mail", "ops").Type(v1alpha1.ProviderEmail).With(wrappers.Timeout(time.Minute)).Obj()
 		p.Spec.Email = &v1alpha1.EmailProvider{
 			Host: "127.0.0.1", Port: server.Port(), TLS: &v1alpha1.EmailTLS{Mode: v1alpha1.EmailNoTLS},

@@ -41,13 +41,13 @@ early. They are due when they would have been, and the schedule does not make th
 		if err != nil {
 			return err
 		}
-		due, err := recurrence.Upcoming(s, f.Clock.Now())
+		due, err := recurrence.UpcomingDueTime(s, f.Clock.Now())
 		if err != nil {
 			return fmt.Errorf("schedule %s makes no items: %w", s.Name, err)
 		}
 		var errs []error
 		for _, entry := range recurrence.Entries(s) {
-			item, operation, err := createIfMissing(cmd.Context(), c, recurrence.Item(s, entry, due))
+			item, operation, err := createIfMissing(cmd.Context(), c, recurrence.NewItem(s, entry, due))
 			if err == nil {
 				err = output.Print(f, operation, item)
 			}

@@ -144,7 +144,7 @@ func (e *Endpoint) serve(w http.ResponseWriter, req *http.Request, body []byte) 
 	e.mu.Lock()
 	copied := call.clone()
 	e.mu.Unlock()
-	response := Answer{}
+	response := Response{}
 	if script != nil {
 		response = script(copied)
 	}
@@ -213,7 +213,7 @@ func (e *Endpoint) endCall(call *Call) bool {
 }
 
 // execute applies the side effect, before or after any Hold, and records the result in the key store.
-func (e *Endpoint) execute(call *Call, response Answer) {
+func (e *Endpoint) execute(call *Call, response Response) {
 	if response.Effect {
 		e.recordEffect(call)
 	}
@@ -243,7 +243,7 @@ func (e *Endpoint) recordEffect(call *Call) {
 	e.notify()
 }
 
-func (e *Endpoint) writeResponse(w http.ResponseWriter, req *http.Request, response Answer) {
+func (e *Endpoint) writeResponse(w http.ResponseWriter, req *http.Request, response Response) {
 	maps.Copy(w.Header(), response.Header)
 	w.WriteHeader(response.status())
 	_, _ = io.WriteString(w, response.Body)

@@ -61,7 +61,7 @@ func (s *keyStore) admit(call *Call) admission {
 }
 
 // recordResult records the result of an executed request.
-func (s *keyStore) recordResult(call *Call, response Answer) {
+func (s *keyStore) recordResult(call *Call, response Response) {
 	key, ok := s.keyOf(call)
 	known := s.entries[key]
 	if !ok || known == nil {
@@ -117,7 +117,7 @@ func (s *keyStore) conflictStatus() int {
 
 // wasExecuted reports whether a Raw server started executing the request. A 4xx or 503 without a side effect means
 // that it did not.
-func wasExecuted(response Answer) bool {
+func wasExecuted(response Response) bool {
 	status := response.status()
 	return response.Effect || (status != http.StatusServiceUnavailable && (status < 400 || status > 499))
 }

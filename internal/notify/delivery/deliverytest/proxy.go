@@ -67,15 +67,15 @@ func (p *Proxy) Route(target, address string) {
 	p.routes[target] = address
 }
 
-// Refuse makes the Proxy respond to every request with the given status. 0 restores forwarding.
-func (p *Proxy) Refuse(status int) {
+// RejectWith makes the Proxy respond to every request with the given status. 0 restores forwarding.
+func (p *Proxy) RejectWith(status int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.rejectStatus = status
 }
 
-// Asked returns the requests that the Proxy received, in order of arrival.
-func (p *Proxy) Asked() []ProxyRequest {
+// Requests returns the requests that the Proxy received, in order of arrival.
+func (p *Proxy) Requests() []ProxyRequest {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.requests)

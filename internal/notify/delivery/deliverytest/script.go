@@ -57,8 +57,8 @@ type Call struct {
 	ClientGone bool
 }
 
-// Answer is a scripted response. The zero value is a 200 with a side effect.
-type Answer struct {
+// Response is a scripted response. The zero value is a 200 with a side effect.
+type Response struct {
 	// Status is the response status. 0 means 200.
 	Status int
 	// Header and Body are the response headers and body.
@@ -78,35 +78,35 @@ type Answer struct {
 }
 
 // Script returns the response to a request. It is called concurrently, with a copy of the log entry that it may keep.
-type Script func(call Call) Answer
+type Script func(call Call) Response
 
 // Always returns a Script that gives the same response to every request.
-func Always(response Answer) Script {
-	return func(Call) Answer { return response }
+func Always(response Response) Script {
+	return func(Call) Response { return response }
 }
 
 // AlwaysStatus returns a Script that responds to every request with only a status.
-func AlwaysStatus(status int) Script { return Always(Answer{Status: status}) }
+func AlwaysStatus(status int) Script { return Always(Response{Status: status}) }
 
 // Unavailable returns a 503 with a Retry-After of one second, which is a definite rejection. A 503 without that
 // header is ambiguous.
-func Unavailable() Answer {
-	return Answer{Status: http.StatusServiceUnavailable, Header: http.Header{"Retry-After": {"1"}}}
+func Unavailable() Response {
+	return Response{Status: http.StatusServiceUnavailable, Header: http.Header{"Retry-After": {"1"}}}
 }
 
 // Sequence returns a Script that gives the nth response to the nth request for each key, and then repeats the last
 // one. Without arguments it gives the zero value.
-func Sequence(responses ...Answer) Script {
-	return func(call Call) Answer {
+func Sequence(responses ...Response) Script {
+	return func(call Call) Response {
 		if len(responses) == 0 {
-			return Answer{}
+			return Response{}
 		}
 		return responses[min(call.NthForKey, len(responses))-1]
 	}
 }
 
 // status returns the status sent to the client, or 0 if the connection is dropped.
-func (a Answer) status() int {
+func (a Response) status() int {
 	switch {
 	case a.Drop:
 		return 0
@@ -117,7 +117,7 @@ func (a Answer) status() int {
 }
 
 // hasEffect reports whether the request has a side effect.
-func (a Answer) hasEffect() bool {
+func (a Response) hasEffect() bool {
 	return a.Effect || isSuccess(a.status())
 }
 

@@ -143,8 +143,8 @@ func (s *Server) TLSConfig(protocols ...string) *tls.Config {
 	return &tls.Config{Certificates: []tls.Certificate{*s.identity}, MinVersion: tls.VersionTLS12, NextProtos: protocols}
 }
 
-// Strays returns the requests to paths without an endpoint, as "METHOD path". They received a 404.
-func (s *Server) Strays() []string {
+// UnmatchedRequests returns the requests to paths without an endpoint, as "METHOD path". They received a 404.
+func (s *Server) UnmatchedRequests() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.strays)

@@ -53,8 +53,8 @@ func TestDialects(t *testing.T) {
 		key, body string
 		want      int
 	}
-	ok := deliverytest.Answer{}
-	fails := func(status int) deliverytest.Answer { return deliverytest.Answer{Status: status} }
+	ok := deliverytest.Response{}
+	fails := func(status int) deliverytest.Response { return deliverytest.Response{Status: status} }
 	cases := map[string]struct {
 		dialect deliverytest.Dialect
 		script  deliverytest.Script
@@ -63,7 +63,7 @@ func TestDialects(t *testing.T) {
 	}{
 		"IETF wants quotes": {deliverytest.IETF, nil, []step{{"", "a", 400}, {"k", "a", 400}, {`"`, "a", 400}, {`""`, "a", 400}, {`"k"`, "a", 200}}, 1},
 		"IETF replays and compares": {
-			deliverytest.IETF, deliverytest.Always(deliverytest.Answer{Status: 201}),
+			deliverytest.IETF, deliverytest.Always(deliverytest.Response{Status: 201}),
 			[]step{{`"k"`, "a", 201}, {`"k"`, "a", 201}, {`"k"`, "b", 422}, {`"l"`, "b", 201}},
 			2,
 		},
@@ -73,17 +73,17 @@ func TestDialects(t *testing.T) {
 			1,
 		},
 		"IETF remembers an effect though failing": {
-			deliverytest.IETF, deliverytest.Always(deliverytest.Answer{Status: 504, Effect: true}),
+			deliverytest.IETF, deliverytest.Always(deliverytest.Response{Status: 504, Effect: true}),
 			[]step{{`"k"`, "a", 504}, {`"k"`, "a", 200}},
 			1,
 		},
 		"IETF remembers an effect though dropped": {
-			deliverytest.IETF, deliverytest.Sequence(deliverytest.Answer{Drop: true, Effect: true}),
+			deliverytest.IETF, deliverytest.Sequence(deliverytest.Response{Drop: true, Effect: true}),
 			[]step{{`"k"`, "a", 0}, {`"k"`, "a", 200}},
 			1,
 		},
 		"IETF forgets a call dropped before the effect": {
-			deliverytest.IETF, deliverytest.Sequence(deliverytest.Answer{Drop: true}, ok),
+			deliverytest.IETF, deliverytest.Sequence(deliverytest.Response{Drop: true}, ok),
 			[]step{{`"k"`, "a", 0}, {`"k"`, "a", 200}},
 			1,
 		},
@@ -94,12 +94,12 @@ func TestDialects(t *testing.T) {
 			0,
 		},
 		"Raw keeps nothing of what it did not execute": {
-			deliverytest.Raw, deliverytest.Sequence(fails(429), fails(503), fails(400), deliverytest.Answer{Drop: true}, ok),
+			deliverytest.Raw, deliverytest.Sequence(fails(429), fails(503), fails(400), deliverytest.Response{Drop: true}, ok),
 			[]step{{"k", "a", 429}, {"k", "a", 503}, {"k", "a", 400}, {"k", "a", 0}, {"k", "a", 200}, {"k", "a", 200}},
 			1,
 		},
 		"Raw keeps a failure with an effect": {
-			deliverytest.Raw, deliverytest.Always(deliverytest.Answer{Status: 503, Effect: true}),
+			deliverytest.Raw, deliverytest.Always(deliverytest.Response{Status: 503, Effect: true}),
 			[]step{{"k", "a", 503}, {"k", "a", 503}},
 			1,
 		},
@@ -130,7 +130,7 @@ func TestConflictComesBeforeProgress(t *testing.T) {
 		deliverytest.IETF: {422, 409}, deliverytest.Raw: {400, 409}, deliverytest.SilentReplay: {409, 409},
 	} {
 		server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})
-		endpoint := server.Endpoint("/hook", dialect, deliverytest.Always(deliverytest.Answer{Hold: release}))
+		endpoint := server.Endpoint("/hook", dialect, deliverytest.Always(deliverytest.Response{Hold: release}))
 		first := make(chan reply, 1)
 		go func() { first <- post(t.Context(), &http.Client{}, endpoint.URL(), `"k"`, "a") }()
 		if err := endpoint.WaitForCalls(t.Context(), 1); err != nil {
@@ -156,7 +156,7 @@ func TestRequestLog(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, time.December, 1, 9, 0, 0, 0, time.UTC)
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{Now: func() time.Time { return now }})
-	endpoint := server.Endpoint("/hook", deliverytest.IETF, deliverytest.Always(deliverytest.Answer{
+	endpoint := server.Endpoint("/hook", deliverytest.IETF, deliverytest.Always(deliverytest.Response{
 		Status: 202, Body: "taken", Header: http.Header{"X-A": {"b"}},
 	}))
 	for _, key := range []string{`"k"`, `"l"`, `"k"`} {
@@ -188,7 +188,7 @@ func TestRequestLog(t *testing.T) {
 	if diff := cmp.Diff(map[string]int{"k": 1, "l": 1}, endpoint.EffectsByKey()); diff != "" {
 		t.Errorf("effects (-want +got):\n%s", diff)
 	}
-	if diff := cmp.Diff([]string{"POST /stray"}, server.Strays()); diff != "" {
+	if diff := cmp.Diff([]string{"POST /stray"}, server.UnmatchedRequests()); diff != "" {
 		t.Errorf("strays (-want +got):\n%s", diff)
 	}
 	if perKey, all := endpoint.Peak(); perKey != 1 || all != 1 {
@@ -200,7 +200,7 @@ func TestRequestLog(t *testing.T) {
 func TestClientGone(t *testing.T) {
 	t.Parallel()
 	server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})
-	endpoint := server.Endpoint("/hook", deliverytest.IETF, deliverytest.Always(deliverytest.Answer{Hold: release}))
+	endpoint := server.Endpoint("/hook", deliverytest.IETF, deliverytest.Always(deliverytest.Response{Hold: release}))
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan reply, 1)
 	go func() { done <- post(ctx, &http.Client{}, endpoint.URL(), `"k"`, "a") }()
@@ -255,7 +255,7 @@ func TestWaitEndsWithItsContext(t *testing.T) {
 func TestClose(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-	held := server.Endpoint("/held", deliverytest.Raw, deliverytest.Always(deliverytest.Answer{Hold: make(chan struct{})}))
+	held := server.Endpoint("/held", deliverytest.Raw, deliverytest.Always(deliverytest.Response{Hold: make(chan struct{})}))
 	done := make(chan reply, 1)
 	go func() { done <- post(t.Context(), &http.Client{}, held.URL(), "k", "a") }()
 	if err := held.WaitForCalls(t.Context(), 1); err != nil {

@@ -41,7 +41,7 @@ func (s *Sender) addLoginAdvice(result outcome.Result, mechanisms []string) outc
 	advice := "; offered authentication mechanisms: " + cmp.Or(strings.Join(mechanisms, ", "), "none")
 	if s.tokens == nil && slices.Contains(mechanisms, xoauth2) {
 		advice += "; if the server has disabled password authentication, set spec.email.auth.oauth2, otherwise check spec.email.auth"
-		result.Advised = true
+		result.HasAdvice = true
 	}
 	result.Message = s.redactor.Text(result.Message + advice)
 	return result

@@ -120,7 +120,7 @@ func TestNoPasswordWithoutTLS(t *testing.T) {
 	cfg = configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	newSender(t, cfg).Send(t.Context(), overdueMessage())
-	if commands := server.Heard(); slices.ContainsFunc(commands, func(line string) bool { return strings.HasPrefix(line, "AUTH") }) {
+	if commands := server.Commands(); slices.ContainsFunc(commands, func(line string) bool { return strings.HasPrefix(line, "AUTH") }) {
 		t.Errorf("said %q", commands)
 	}
 }
@@ -128,7 +128,7 @@ func TestNoPasswordWithoutTLS(t *testing.T) {
 func TestAuthenticationErrorsListTheOfferedMechanisms(t *testing.T) {
 	t.Parallel()
 	const token = "a-long-acce55-t0ken"
-	issuer := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/token", deliverytest.None, deliverytest.Always(deliverytest.Answer{
+	issuer := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/token", deliverytest.None, deliverytest.Always(deliverytest.Response{
 		Header: http.Header{"Content-Type": {"application/json"}}, Body: `{"access_token":"` + token + `"}`,
 	}))
 	for _, tc := range []struct {

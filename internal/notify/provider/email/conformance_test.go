@@ -29,7 +29,7 @@ func startServer(t *testing.T, mode email.TLSMode, how ...func(*channels.MailSer
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(server.Leave)
+	t.Cleanup(server.Close)
 	return server
 }
 
@@ -85,7 +85,7 @@ func TestSenderConformance(t *testing.T) {
 		}
 	}
 	body, _ := email.Type{}.Render(nil, overdue())
-	providertest.Exercise(t, providertest.Subject{
+	providertest.RunConformance(t, providertest.Subject{
 		SendsKeys: true, Body: []byte(body), Receivers: receivers,
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {
 			t.Helper()

@@ -52,7 +52,7 @@ func cleared() message.Event {
 }
 
 func testEvent() message.Event {
-	return message.OfTest(wrappers.MakeProvider("mail", "ops").Obj(), key, noon)
+	return message.NewTestEvent(wrappers.MakeProvider("mail", "ops").Obj(), key, noon)
 }
 
 // The golden files contain the messages as sent.
@@ -72,7 +72,7 @@ func TestGoldenEmails(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		providertest.Golden(t, name+".txt", got+"\n")
+		providertest.CheckGolden(t, name+".txt", got+"\n")
 	}
 }
 

@@ -22,10 +22,10 @@ func TestRecipientOverride(t *testing.T) {
 	msg := overdueMessage()
 	msg.Recipient = "ada@example.com"
 	got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg)
-	if got.Class != outcome.Accepted || !got.Apart {
+	if got.Class != outcome.Accepted || !got.IsRecipientSpecific {
 		t.Errorf("got %+v", got)
 	}
-	commands := slices.DeleteFunc(server.Heard(), func(line string) bool { return !strings.HasPrefix(line, "RCPT") })
+	commands := slices.DeleteFunc(server.Commands(), func(line string) bool { return !strings.HasPrefix(line, "RCPT") })
 	if header := readSingleMessage(t, server).Header.Get("To"); header != "<ada@example.com>" || !slices.Equal(commands, []string{"RCPT TO:<ada@example.com>"}) {
 		t.Errorf("sent to %q, for %q", commands, header)
 	}
@@ -49,7 +49,7 @@ func TestRejectionAttribution(t *testing.T) {
 		server := startServer(t, email.None, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
 		msg := overdueMessage()
 		msg.Recipient = tc.recipient
-		if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Class == outcome.Accepted || got.Apart != tc.apart {
+		if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Class == outcome.Accepted || got.IsRecipientSpecific != tc.apart {
 			t.Errorf("%s %s to %q: got %+v", tc.command, tc.reply, tc.recipient, got)
 		}
 	}
@@ -87,7 +87,7 @@ func TestResumedDeliverySkipsSettledRecipients(t *testing.T) {
 			t.Errorf("%s: got %+v, want %s", name, got, tc.want)
 		}
 		if server.CountCommands("RCPT TO:<"+ada+">")+server.CountCommands("RCPT TO:<"+gone+">") > 0 {
-			t.Errorf("%s: a settled recipient is in %q", name, server.Heard())
+			t.Errorf("%s: a settled recipient is in %q", name, server.Commands())
 		}
 		if mails := server.Mails(); len(mails) > 0 && slices.Equal(tc.to, cfg.To) && !bytes.Equal(mails[0], first.Mails()[0]) {
 			t.Errorf("%s: the retry has different bytes", name)

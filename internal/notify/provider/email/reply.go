@@ -77,7 +77,7 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 		result.Message = text
 		return result
 	case errors.Is(err, errNoXOAuth2):
-		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized, Message: text}
+		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonUnauthorized, Message: text}
 	case ctx.Err() != nil:
 		result := delivery.StoppedBefore(ctx, s.redactor)
 		result.Message += "; " + at.description
@@ -89,7 +89,7 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 	case at == stepTLS:
 		return outcome.NotSent(outcome.ReasonTLSFailed, text)
 	}
-	return outcome.NotSent(delivery.Unconnected(err), text)
+	return outcome.NotSent(delivery.ClassifyDialError(err), text)
 }
 
 // classifyCommandReply classifies a negative reply received before the terminating dot.
@@ -102,7 +102,7 @@ func classifyCommandReply(reply *textproto.Error, at step) outcome.Result {
 	case strings.HasPrefix(reply.Msg, "5.7.30 Basic auth"): // Exchange Online has disabled passwords.
 		at = stepAuth
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: at.reason}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: at.reason}
 }
 
 // classifyDataReply classifies the reply to the terminating dot.
@@ -114,11 +114,11 @@ func classifyDataReply(reply *textproto.Error) outcome.Result {
 		return classifyTransientReply(reply)
 	case 5:
 		if strings.Contains(reply.Msg, "SendAsDenied") { // Exchange checks the sender last.
-			return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonForbidden}
+			return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonForbidden}
 		}
 		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
 	}
-	return outcome.Unanswered(outcome.ReasonUnclearAnswer, "")
+	return outcome.NoResponse(outcome.ReasonUnclearAnswer, "")
 }
 
 // rateLimitPattern matches replies that indicate rate limiting. The reply code is not enough, because most replies

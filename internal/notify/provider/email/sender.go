@@ -101,7 +101,7 @@ func New(cfg Config) (*Sender, error) {
 	if err != nil {
 		return nil, &delivery.FieldError{Field: "spec.email.from", Err: err}
 	}
-	roots, err := delivery.Roots(cfg.CABundle)
+	roots, err := delivery.ParseCABundle(cfg.CABundle)
 	if err != nil {
 		return nil, err
 	}
@@ -156,7 +156,7 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	result := s.send(ctx, msg)
 	switch result.Reason {
 	case outcome.ReasonAccepted, outcome.ReasonEndpointNotFound, outcome.ReasonRefused, outcome.ReasonInvalidMessage:
-		result.Apart = msg.Recipient != ""
+		result.IsRecipientSpecific = msg.Recipient != ""
 	}
 	return result
 }
@@ -228,7 +228,7 @@ func (s *Sender) finishTransfer(ctx context.Context, t transfer, out outgoingMes
 	case !replied && ctx.Err() != nil:
 		return delivery.StoppedInFlight(ctx, s.redactor)
 	case !replied:
-		return outcome.Unanswered(outcome.ReasonConnectionLost, "the mail server has the e-mail, and did not reply: "+s.redactor.Error(err))
+		return outcome.NoResponse(outcome.ReasonConnectionLost, "the mail server has the e-mail, and did not reply: "+s.redactor.Error(err))
 	}
 	sendQuit(t.client)
 	return s.classifyFinalReply(reply, out)

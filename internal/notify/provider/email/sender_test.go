@@ -38,7 +38,7 @@ func expectResult(t *testing.T, what string, got, want outcome.Result, words ...
 }
 
 func pauseResult(reason string) outcome.Result {
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: reason}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: reason}
 }
 
 func retryResult(reason string) outcome.Result { return outcome.NotSent(reason, "") }
@@ -74,9 +74,9 @@ func TestReplyClassification(t *testing.T) {
 		{".", "451 4.3.0 try again", retryResult(outcome.ReasonUnavailable)},
 		{".", "450 4.7.1 rate limit exceeded", retryResult(outcome.ReasonRateLimited)},
 		{".", "552 5.3.4 too large", refused},
-		{".", "354 what", outcome.Unanswered(outcome.ReasonUnclearAnswer, "")},
-		{".", "well", outcome.Unanswered(outcome.ReasonConnectionLost, "")},
-		{".", "", outcome.Unanswered(outcome.ReasonConnectionLost, "")},
+		{".", "354 what", outcome.NoResponse(outcome.ReasonUnclearAnswer, "")},
+		{".", "well", outcome.NoResponse(outcome.ReasonConnectionLost, "")},
+		{".", "", outcome.NoResponse(outcome.ReasonConnectionLost, "")},
 	} {
 		server := startServer(t, email.StartTLS, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
 		cfg := configFor(t, server.Target())
@@ -89,10 +89,10 @@ func TestReplyClassification(t *testing.T) {
 			word = "the mail server"
 		}
 		expectResult(t, tc.command+" "+tc.reply, got, tc.want, word)
-		if sent := len(server.Arrived()) > 0; sent != (tc.command == ".") {
+		if sent := len(server.Received()) > 0; sent != (tc.command == ".") {
 			t.Errorf("%s %s: sent is %t", tc.command, tc.reply, sent)
 		}
-		if commands := server.Heard(); tc.want.Reason == outcome.ReasonTLSFailed && len(commands) > 2 {
+		if commands := server.Commands(); tc.want.Reason == outcome.ReasonTLSFailed && len(commands) > 2 {
 			t.Errorf("%s: went on without TLS: %q", tc.reply, commands)
 		}
 	}
@@ -140,10 +140,10 @@ func TestTimeouts(t *testing.T) {
 	expectResult(t, "no greeting", newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonTimeout), "spec.timeout (100ms)", "Implicit")
 
 	server := startServer(t, email.None)
-	server.Do(providertest.Wait)
+	server.SetBehaviour(providertest.Wait)
 	cfg = configFor(t, server.Target())
 	cfg.ReplyTimeout = 100 * time.Millisecond
-	expectResult(t, "no reply", newSender(t, cfg).Send(t.Context(), overdueMessage()), outcome.Unanswered(outcome.ReasonTimeout, ""), "spec.email.replyTimeout (100ms)")
+	expectResult(t, "no reply", newSender(t, cfg).Send(t.Context(), overdueMessage()), outcome.NoResponse(outcome.ReasonTimeout, ""), "spec.email.replyTimeout (100ms)")
 }
 
 // A server must not be able to exhaust memory or CPU.
@@ -179,7 +179,7 @@ func TestConnectionFailureReasons(t *testing.T) {
 		tc.change(&cfg)
 		expectResult(t, name, newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(tc.reason))
 	}
-	server.Leave()
+	server.Close()
 	expectResult(t, "nobody there", newSender(t, good).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonConnectionRefused))
 }
 
@@ -190,7 +190,7 @@ func TestAddresses(t *testing.T) {
 	cfg.From, cfg.To = `"Zoë, ops" <zoe@müller.example>`, []string{`"a b"@example.com`, "<c@example.com>"}
 	newSender(t, cfg).Send(t.Context(), overdueMessage())
 	want := []string{"EHLO xn--mller-kva.example", "MAIL FROM:<zoe@xn--mller-kva.example> BODY=8BITMIME", `RCPT TO:<"a b"@example.com>`, "RCPT TO:<c@example.com>", "DATA"}
-	if commands := server.Heard(); !slices.Equal(commands[:min(5, len(commands))], want) {
+	if commands := server.Commands(); !slices.Equal(commands[:min(5, len(commands))], want) {
 		t.Errorf("said %q, want %q", commands, want)
 	}
 	from, err := readSingleMessage(t, server).Header.AddressList("From")
@@ -218,7 +218,7 @@ func TestInvalidMessageIsNotSent(t *testing.T) {
 		change(&msg)
 		expectResult(t, name, newSender(t, configFor(t, server.Target())).Send(context.WithoutCancel(t.Context()), msg), outcome.Unsendable(""))
 	}
-	if commands := server.Heard(); len(commands) > 0 {
+	if commands := server.Commands(); len(commands) > 0 {
 		t.Errorf("said %q", commands)
 	}
 }

@@ -37,8 +37,8 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return append(refs, spec.Auth.PasswordFrom.SecretKeyRef)
 }
 
-// KeepsKeys returns 0 because SMTP servers do not deduplicate messages.
-func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+// IdempotencyWindow returns 0 because SMTP servers do not deduplicate messages.
+func (Type) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
 // Timeout returns spec.timeout, which covers sending the message, plus the timeout for the final reply.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration {

@@ -52,7 +52,7 @@ func New(cfg Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	roots, err := delivery.Roots(cfg.CABundle)
+	roots, err := delivery.ParseCABundle(cfg.CABundle)
 	if err != nil {
 		return nil, err
 	}
@@ -95,8 +95,8 @@ type Request struct {
 	Time time.Time
 }
 
-// Answer is the part of an HTTP response that is used to classify it.
-type Answer struct {
+// Response is the part of an HTTP response that is used to classify it.
+type Response struct {
 	// Status is the final status code.
 	Status int
 	// RetryAfter is the delay that the receiver requested, or 0.
@@ -110,7 +110,7 @@ type Answer struct {
 // bodyRecorder copies what is read of a response body into an Answer.
 type bodyRecorder struct {
 	from io.Reader
-	to   *Answer
+	to   *Response
 }
 
 // Read implements io.Reader.
@@ -120,26 +120,26 @@ func (r bodyRecorder) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Judge classifies a response. The result's message must not quote the body: the Client appends a redacted excerpt.
-type Judge func(answer Answer) outcome.Result
+// Classifier classifies a response. The result's message must not quote the body: the Client appends a redacted excerpt.
+type Classifier func(answer Response) outcome.Result
 
-// ByStatus is the Judge for services that report the result in the status and do not store
+// ClassifyByStatus is the Judge for services that report the result in the status and do not store
 // idempotency keys. For them, 422 is an ordinary validation error.
-func ByStatus(response Answer) outcome.Result {
-	result := ByKeyedStatus(response)
+func ClassifyByStatus(response Response) outcome.Result {
+	result := ClassifyByKeyedStatus(response)
 	if result.Reason == outcome.ReasonIdempotencyKeyConflict {
 		result.Reason = outcome.ReasonRefused
 	}
 	return result
 }
 
-// ByKeyedStatus is ByStatus for receivers that store the header Idempotency-Key.
-func ByKeyedStatus(response Answer) outcome.Result {
-	return FromAnswer(response.Status, response.RetryAfter)
+// ClassifyByKeyedStatus is ClassifyByStatus for receivers that store the header Idempotency-Key.
+func ClassifyByKeyedStatus(response Response) outcome.Result {
+	return FromResponse(response.Status, response.RetryAfter)
 }
 
 // Post sends a request and classifies the response. It follows the contract of delivery.Sender.
-func (c *Client) Post(ctx context.Context, r Request, classify Judge) outcome.Result {
+func (c *Client) Post(ctx context.Context, r Request, classify Classifier) outcome.Result {
 	if ctx.Err() != nil {
 		return delivery.StoppedBefore(ctx, c.redactor)
 	}
@@ -183,14 +183,14 @@ func (c *Client) newRequest(r Request) *http.Request {
 }
 
 // classifyResponse returns the result of a request that received a response.
-func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify Judge) outcome.Result {
+func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify Classifier) outcome.Result {
 	if c.proxy != nil && resp.StatusCode == http.StatusProxyAuthRequired {
 		// Only a proxy responds with 407, and it does so instead of forwarding the request.
 		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSentPrefix()+"it answered "+c.redactor.Text(resp.Status))
 		result.HTTPStatus = resp.StatusCode
 		return result
 	}
-	response := Answer{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
+	response := Response{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
 	excerpt := ""
 	// The body of a 101 is the connection itself, so reading it might never end. Every other body is read so that the
 	// connection can be reused. The excerpt is shown even on success, because some receivers report failures with a

@@ -38,7 +38,7 @@ func newSender(t *testing.T, cfg httpcall.Config) sender {
 
 // Send classifies the response by its status code.
 func (s sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
-	return s.Post(ctx, requestFor(msg), httpcall.ByStatus)
+	return s.Post(ctx, requestFor(msg), httpcall.ClassifyByStatus)
 }
 
 func requestFor(msg delivery.Message) httpcall.Request {
@@ -53,9 +53,9 @@ func newMessage() delivery.Message {
 func TestClassifierReceivesResponseBody(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Body: `{"ok":false,"error":"hunter2222 is archived"}`}))
+	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: `{"ok":false,"error":"hunter2222 is archived"}`}))
 	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, HTTPStatus: 200, Message: "it said no"}
-	got := newSender(t, httpcall.Config{URL: endpoint.URL(), Secrets: []string{"hunter2222"}}).Post(t.Context(), requestFor(newMessage()), func(answer httpcall.Answer) outcome.Result {
+	got := newSender(t, httpcall.Config{URL: endpoint.URL(), Secrets: []string{"hunter2222"}}).Post(t.Context(), requestFor(newMessage()), func(answer httpcall.Response) outcome.Result {
 		if answer.Status != 200 || !bytes.Contains(answer.Body, []byte(`"ok":false`)) {
 			t.Errorf("the judge is told %d %s", answer.Status, answer.Body)
 		}

@@ -16,9 +16,9 @@ type Member struct {
 	Value any
 }
 
-// Envelope prepends members to a JSON object and leaves the object's bytes unchanged. Senders use it to add a
+// PrependMembers prepends members to a JSON object and leaves the object's bytes unchanged. Senders use it to add a
 // credential or an address to the body, because those are not stored in the outbox.
-func Envelope(object []byte, members ...Member) ([]byte, error) {
+func PrependMembers(object []byte, members ...Member) ([]byte, error) {
 	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(object, " \t\r\n"), []byte("{"))
 	if !isObject {
 		return nil, errors.New("the body is no JSON object")

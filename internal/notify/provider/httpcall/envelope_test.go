@@ -16,13 +16,13 @@ func TestEnvelopePreservesObjectBytes(t *testing.T) {
 		`{}`:                       `{"key":"a\"b<","n":1}`,
 		` { } `:                    `{"key":"a\"b<","n":1 } `,
 	} {
-		got, err := httpcall.Envelope([]byte(object), httpcall.Member{Name: "key", Value: `a"b<`}, httpcall.Member{Name: "n", Value: 1})
+		got, err := httpcall.PrependMembers([]byte(object), httpcall.Member{Name: "key", Value: `a"b<`}, httpcall.Member{Name: "n", Value: 1})
 		if err != nil || string(got) != want {
 			t.Errorf("%q: got %q, %v, want %q", object, got, err, want)
 		}
 	}
 	for _, object := range []string{"", "[]", `"text"`} {
-		if got, err := httpcall.Envelope([]byte(object)); err == nil {
+		if got, err := httpcall.PrependMembers([]byte(object)); err == nil {
 			t.Errorf("%q is no object, and gave %q", object, got)
 		}
 	}

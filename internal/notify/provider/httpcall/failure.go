@@ -24,7 +24,7 @@ func (c *Client) classifyError(ctx context.Context, tracker *requestTracker, err
 		if ctx.Err() != nil {
 			return delivery.StoppedInFlight(ctx, c.redactor)
 		}
-		return outcome.Unanswered(outcome.ReasonConnectionLost, "no answer came: "+c.describeError(err))
+		return outcome.NoResponse(outcome.ReasonConnectionLost, "no answer came: "+c.describeError(err))
 	}
 	if ctx.Err() != nil {
 		return delivery.StoppedBefore(ctx, c.redactor)
@@ -43,7 +43,7 @@ func (c *Client) notSentPrefix() string {
 
 // connectFailureReason returns the reason for a failure to connect.
 func connectFailureReason(err error, tracker *requestTracker) string {
-	reason := delivery.Unconnected(err)
+	reason := delivery.ClassifyDialError(err)
 	if reason == outcome.ReasonConnectionFailed && tracker.hasHandshakeFailed() {
 		return outcome.ReasonTLSFailed
 	}

@@ -23,10 +23,10 @@ func (c *Client) Preview(r Request) (string, error) {
 	}
 	head, body, _ := strings.Cut(wire.String(), "\r\n\r\n")
 	first, fields, _ := strings.Cut(head, "\r\n")
-	lines := []string{c.redactor.Hide(first)}
+	lines := []string{c.redactor.RedactSecrets(first)}
 	for field := range strings.SplitSeq(fields, "\r\n") {
 		name, value, _ := strings.Cut(field, ": ")
-		lines = append(lines, name+": "+c.redactor.Hide(value)) // Per value: a short secret hides the whole text.
+		lines = append(lines, name+": "+c.redactor.RedactSecrets(value)) // Per value: a short secret hides the whole text.
 	}
-	return strings.Join(append(lines, "", c.redactor.Hide(body)), "\n"), nil
+	return strings.Join(append(lines, "", c.redactor.RedactSecrets(body)), "\n"), nil
 }

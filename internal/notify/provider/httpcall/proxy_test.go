@@ -65,7 +65,7 @@ func TestSendThroughProxy(t *testing.T) {
 			want := deliverytest.ProxyRequest{
 				Method: method, Target: target, Authorization: "Basic " + base64.StdEncoding.EncodeToString([]byte("team:hunter222")),
 			}
-			if diff := cmp.Diff(want, through.Asked()[0]); diff != "" {
+			if diff := cmp.Diff(want, through.Requests()[0]); diff != "" {
 				t.Errorf("what the proxy was asked for (-want +got):\n%s", diff)
 			}
 		})
@@ -89,7 +89,7 @@ func TestProxyRejectionNamesProxy(t *testing.T) {
 		{"https://hooks.test/hook", 502, "502 Bad Gateway", 0},
 		{"http://hooks.test/hook", 407, "407 Proxy Authentication Required", 407},
 	} {
-		through.Refuse(tc.status)
+		through.RejectWith(tc.status)
 		got := newSender(t, httpcall.Config{URL: tc.url, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 		want := outcome.NotSent(outcome.ReasonConnectionFailed, "")
 		want.HTTPStatus = tc.shown
@@ -103,7 +103,7 @@ func TestProxyRejectionNamesProxy(t *testing.T) {
 			t.Errorf("%q shows the password", got.Message)
 		}
 	}
-	through.Refuse(403)
+	through.RejectWith(403)
 	got := newSender(t, httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 	checkResult(t, "an answer that may be the receiver's", got, httpcall.FromStatus(403))
 	if !strings.Contains(got.Message, "or the proxy "+address) {
@@ -127,7 +127,7 @@ func TestBlockedAddressesAreNotProxied(t *testing.T) {
 		got := newSender(t, httpcall.Config{URL: url, Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}).Send(t.Context(), newMessage())
 		checkResult(t, url, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
-	if asked := through.Asked(); len(asked) > 0 {
+	if asked := through.Requests(); len(asked) > 0 {
 		t.Errorf("the proxy was asked for %v", asked)
 	}
 }
@@ -146,7 +146,7 @@ func TestNoProxyHostsAreDialedDirectly(t *testing.T) {
 		cfg.Network.Guard = &delivery.Guard{}
 		checkResult(t, host+", closed", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
-	if calls, asked := len(endpoint.Calls()), through.Asked(); calls != 5 || len(asked) > 0 {
+	if calls, asked := len(endpoint.Calls()), through.Requests(); calls != 5 || len(asked) > 0 {
 		t.Errorf("%d calls, want 5; the proxy was asked for %v", calls, asked)
 	}
 }

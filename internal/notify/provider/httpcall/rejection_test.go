@@ -106,7 +106,7 @@ func TestRefusedStreams(t *testing.T) {
 			return io.EOF
 		}
 	}
-	refused, lost := outcome.NotSent(outcome.ReasonNotProcessed, ""), outcome.Unanswered(outcome.ReasonConnectionLost, "")
+	refused, lost := outcome.NotSent(outcome.ReasonNotProcessed, ""), outcome.NoResponse(outcome.ReasonConnectionLost, "")
 	for name, tc := range map[string]struct {
 		respond func(*http2.Framer, uint32) error
 		want    outcome.Result

@@ -14,7 +14,7 @@ import (
 )
 
 // resultMessage returns the result message for a response, with the receiver's address replaced by {server}.
-func resultMessage(t *testing.T, cfg httpcall.Config, answer deliverytest.Answer) string {
+func resultMessage(t *testing.T, cfg httpcall.Config, answer deliverytest.Response) string {
 	t.Helper()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	cfg.URL = server.Endpoint("/hook", deliverytest.None, deliverytest.Always(answer)).URL() + cfg.URL
@@ -33,7 +33,7 @@ func TestMessageIncludesBodyOf200Response(t *testing.T) {
 		"a secret":      {"no room for hunter2222", "the provider answered 200: no room for [REDACTED]"},
 		"more than fit": {strings.Repeat("no ", 1000), ("the provider answered 200: " + strings.Repeat("no ", 1000))[:delivery.MaxText]},
 	} {
-		if got := resultMessage(t, token, deliverytest.Answer{Body: tc.body}); got != tc.want {
+		if got := resultMessage(t, token, deliverytest.Response{Body: tc.body}); got != tc.want {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)
 		}
 	}
@@ -60,7 +60,7 @@ func TestRedirectMessageIncludesLocation(t *testing.T) {
 		"none":                  {open, "", ""},
 		"nothing that is a URL": {open, "https://exa mple.com:x/", ""},
 	} {
-		answer := deliverytest.Answer{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
+		answer := deliverytest.Response{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
 		want := "the provider answered 308" + tc.want + "; redirects are not followed, so correct the provider's URL"
 		if got := resultMessage(t, tc.cfg, answer); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)

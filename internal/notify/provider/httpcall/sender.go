@@ -18,8 +18,8 @@ type Sender struct {
 	// Request builds the request for a message. Apart from per-attempt values, it must return the same request for the
 	// same message. An error means that the message cannot be sent.
 	Request func(msg delivery.Message) (Request, error)
-	// Judge classifies the response.
-	Judge Judge
+	// Classify classifies the response.
+	Classify Classifier
 }
 
 var _ delivery.Previewer = Sender{}
@@ -33,7 +33,7 @@ func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	if err != nil {
 		return outcome.Unsendable(s.Client.redactor.Error(err))
 	}
-	return s.Client.Post(ctx, req, s.Judge)
+	return s.Client.Post(ctx, req, s.Classify)
 }
 
 // Preview implements delivery.Previewer.

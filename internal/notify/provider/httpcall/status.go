@@ -11,17 +11,17 @@ import (
 
 // FromStatus classifies the final status code of a response without Retry-After. It accepts any value: a status that
 // is invalid, or not known to be definitive, is Ambiguous.
-func FromStatus(status int) outcome.Result { return FromAnswer(status, 0) }
+func FromStatus(status int) outcome.Result { return FromResponse(status, 0) }
 
-// FromAnswer classifies an HTTP response. retryAfter is the result of ParseRetryAfter, and 0 if the header is missing
+// FromResponse classifies an HTTP response. retryAfter is the result of ParseRetryAfter, and 0 if the header is missing
 // or invalid.
-func FromAnswer(status int, retryAfter time.Duration) outcome.Result {
+func FromResponse(status int, retryAfter time.Duration) outcome.Result {
 	result := classifyStatus(status)
 	if rejected, known := retryAfterOverrides[status]; known && retryAfter > 0 {
 		result = rejected
 	}
 	result.HTTPStatus = status
-	result.Message = outcome.StatusWords(status)
+	result.Message = outcome.StatusMessage(status)
 	if result.Follow == outcome.FollowRetry {
 		result.RetryAfter = max(retryAfter, 0)
 	}
@@ -36,7 +36,7 @@ func classifyStatus(status int) outcome.Result {
 	case status >= 200 && status <= 299:
 		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
 	case status >= 300 && status <= 399:
-		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonRedirected}
+		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonRedirected}
 	case status >= 400 && status <= 499:
 		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
 	case status >= 500 && status <= 599:
@@ -47,14 +47,14 @@ func classifyStatus(status int) outcome.Result {
 
 // statusOverrides holds the status codes that are classified differently from the rest of their class.
 var statusOverrides = map[int]outcome.Result{
-	401: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized},
-	403: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonForbidden},
-	404: {Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound},
+	401: {Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonUnauthorized},
+	403: {Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonForbidden},
+	404: {Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound},
 	408: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonRequestTimeout},
 	// draft-ietf-httpapi-idempotency-key-header-07, on errors: the first request with this key is still being
 	// processed.
 	409: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonRequestInProgress},
-	410: {Class: outcome.Rejected, Follow: outcome.FollowClose, Reason: outcome.ReasonEndpointGone},
+	410: {Class: outcome.Rejected, Follow: outcome.FollowDisable, Reason: outcome.ReasonEndpointGone},
 	// Same draft: the key was already used with a different payload.
 	422: {Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonIdempotencyKeyConflict},
 	425: {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonTooEarly},

@@ -28,7 +28,7 @@ func TestFromStatus(t *testing.T) {
 		},
 		"a redirect parks the provider": {
 			statuses: []int{300, 301, 302, 303, 304, 305, 307, 308, 399},
-			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: "Redirected"},
+			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "Redirected"},
 		},
 		"a 4xx without a meaning of its own is a refusal for good": {
 			statuses: []int{400, 402, 405, 406, 407, 411, 412, 413, 414, 415, 418, 421, 423, 424, 426, 428, 431, 451, 499},
@@ -36,19 +36,19 @@ func TestFromStatus(t *testing.T) {
 		},
 		"401 parks the provider": {
 			statuses: []int{401},
-			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: "Unauthorized"},
+			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "Unauthorized"},
 		},
 		"403 parks the provider": {
 			statuses: []int{403},
-			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: "Forbidden"},
+			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "Forbidden"},
 		},
 		"404 parks the provider": {
 			statuses: []int{404},
-			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: "EndpointNotFound"},
+			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "EndpointNotFound"},
 		},
 		"410 closes the provider": {
 			statuses: []int{410},
-			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowClose, Reason: "EndpointGone"},
+			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDisable, Reason: "EndpointGone"},
 		},
 		"422 is a conflict of keys": {
 			statuses: []int{422},
@@ -104,7 +104,7 @@ func TestFromStatus(t *testing.T) {
 func TestFromAnswer(t *testing.T) {
 	t.Parallel()
 	for status := 100; status < 600; status++ {
-		plain, asked := httpcall.FromStatus(status), httpcall.FromAnswer(status, time.Minute)
+		plain, asked := httpcall.FromStatus(status), httpcall.FromResponse(status, time.Minute)
 		want := plain
 		if status == 408 || status == 503 {
 			want.Class = outcome.Rejected
@@ -116,7 +116,7 @@ func TestFromAnswer(t *testing.T) {
 			t.Errorf("%d with a Retry-After (-want +got):\n%s", status, diff)
 		}
 		for _, senseless := range []time.Duration{0, -1, math.MinInt64} {
-			if diff := cmp.Diff(plain, httpcall.FromAnswer(status, senseless)); diff != "" {
+			if diff := cmp.Diff(plain, httpcall.FromResponse(status, senseless)); diff != "" {
 				t.Errorf("%d with a Retry-After of %d (-want +got):\n%s", status, senseless, diff)
 			}
 		}

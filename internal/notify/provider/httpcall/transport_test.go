@@ -47,12 +47,12 @@ func TestNoRetryOnReusedConnection(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			server := deliverytest.StartServer(t, tc.opts)
-			endpoint := server.Endpoint("/hook", deliverytest.IETF, func(call deliverytest.Call) deliverytest.Answer {
-				return deliverytest.Answer{Drop: call.Nth == 3}
+			endpoint := server.Endpoint("/hook", deliverytest.IETF, func(call deliverytest.Call) deliverytest.Response {
+				return deliverytest.Response{Drop: call.Nth == 3}
 			})
 			sender := newSender(t, httpcall.Config{URL: endpoint.URL(), CABundle: server.CABundle()})
 			for n, want := range []outcome.Result{
-				httpcall.FromStatus(200), httpcall.FromStatus(200), outcome.Unanswered(outcome.ReasonConnectionLost, ""),
+				httpcall.FromStatus(200), httpcall.FromStatus(200), outcome.NoResponse(outcome.ReasonConnectionLost, ""),
 			} {
 				msg := newMessage()
 				msg.Key += strings.Repeat("x", n)
@@ -104,7 +104,7 @@ func rawServer(t *testing.T, respond func(conn net.Conn)) (url string, requests 
 
 func TestUnusualResponses(t *testing.T) {
 	t.Parallel()
-	lost := outcome.Unanswered(outcome.ReasonConnectionLost, "")
+	lost := outcome.NoResponse(outcome.ReasonConnectionLost, "")
 	cases := map[string]struct {
 		answer string
 		want   outcome.Result
@@ -184,7 +184,7 @@ func TestCancelDuringWrite(t *testing.T) {
 	msg := newMessage()
 	msg.Body = make([]byte, 64<<20)
 	got := newSender(t, httpcall.Config{URL: "http://" + listener.Addr().String()}).Send(ctx, msg)
-	checkResult(t, "half written", got, outcome.Unanswered(outcome.ReasonTimeout, ""))
+	checkResult(t, "half written", got, outcome.NoResponse(outcome.ReasonTimeout, ""))
 }
 
 // If the server accepts the connection but never completes the TLS handshake, the request was not sent.
@@ -324,7 +324,7 @@ func TestSecretsInMalformedResponsesAreRedacted(t *testing.T) {
 		url, _ := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, answer) })
 		sender := newSender(t, httpcall.Config{URL: url, Secrets: []string{"hunter2222"}})
 		got := sender.Send(t.Context(), newMessage())
-		checkResult(t, answer, got, outcome.Unanswered(outcome.ReasonConnectionLost, ""))
+		checkResult(t, answer, got, outcome.NoResponse(outcome.ReasonConnectionLost, ""))
 		if strings.Contains(got.Message, "hunter") {
 			t.Errorf("%q shows the token", got.Message)
 		}

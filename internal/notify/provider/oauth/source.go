@@ -121,7 +121,7 @@ func (s *Source) classifyError(err error) outcome.Result {
 		status := response.Response.StatusCode
 		cause = strings.TrimSpace(fmt.Sprintf("HTTP %d %s %s", status, response.ErrorCode, response.ErrorDescription))
 		if httpcall.FromStatus(status).Follow != outcome.FollowRetry && response.ErrorCode != "temporarily_unavailable" {
-			result.Follow, result.Reason, result.Advised = outcome.FollowPark, outcome.ReasonUnauthorized, true
+			result.Follow, result.Reason, result.HasAdvice = outcome.FollowPause, outcome.ReasonUnauthorized, true
 			cause += "; check clientID, the client secret, tokenURL and scopes"
 		}
 	}

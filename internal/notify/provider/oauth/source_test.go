@@ -25,13 +25,13 @@ const clientSecret = "cl1ent/s3cret"
 
 var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
-func respondJSON(status int, body string) deliverytest.Answer {
-	return deliverytest.Answer{Status: status, Header: http.Header{"Content-Type": {"application/json"}, "Location": {"/elsewhere"}}, Body: body}
+func respondJSON(status int, body string) deliverytest.Response {
+	return deliverytest.Response{Status: status, Header: http.Header{"Content-Type": {"application/json"}, "Location": {"/elsewhere"}}, Body: body}
 }
 
 // issueTokens numbers the tokens that it issues.
 func issueTokens(lifetimeSeconds int) deliverytest.Script {
-	return func(call deliverytest.Call) deliverytest.Answer {
+	return func(call deliverytest.Call) deliverytest.Response {
 		return respondJSON(200, fmt.Sprintf(`{"access_token":"token-%d","expires_in":%d}`, call.Nth, lifetimeSeconds))
 	}
 }
@@ -81,8 +81,8 @@ func TestTokenIsReusedUntilTheReceiverRejectsIt(t *testing.T) {
 		follow outcome.Follow
 	}{
 		{401, "token-1", outcome.FollowRetry},
-		{401, "token-2", outcome.FollowPark},
-		{403, "token-3", outcome.FollowPark},
+		{401, "token-2", outcome.FollowPause},
+		{403, "token-3", outcome.FollowPause},
 		{200, "token-4", outcome.FollowNone},
 	} {
 		if token, got := attempt(t.Context(), source, step.status); token != step.token || got.Follow != step.follow {

@@ -29,15 +29,15 @@ var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.Mu
 func TestSenderConformance(t *testing.T) {
 	t.Parallel()
 	keyOf := func(target providertest.Target) string { return cmp.Or(target.Credential, newKey) }
-	providertest.Exercise(t, providertest.Subject{
+	providertest.RunConformance(t, providertest.Subject{
 		HTTP: &providertest.HTTP{
 			Dialect: deliverytest.None,
 			Body: func(target providertest.Target, frozen []byte) []byte {
 				return append([]byte(`{"routing_key":"`+keyOf(target)+`",`), frozen[1:]...)
 			},
-			Credential: func(call deliverytest.Call) string { return string(call.Body) },
-			Yes:        successBody,
-			Means: func(status int, body string) outcome.Result {
+			Credential:  func(call deliverytest.Call) string { return string(call.Body) },
+			SuccessBody: successBody,
+			ExpectedResult: func(status int, body string) outcome.Result {
 				result := httpcall.FromStatus(status)
 				if status != http.StatusAccepted && body != successBody {
 					result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer

@@ -47,7 +47,7 @@ func clearedEvent() message.Event {
 }
 
 func testEvent() message.Event {
-	return message.OfTest(wrappers.MakeProvider("pager", "ops").Obj(), "provider-test:1", time.Date(2026, 12, 1, 11, 0, 0, 0, time.UTC))
+	return message.NewTestEvent(wrappers.MakeProvider("pager", "ops").Obj(), "provider-test:1", time.Date(2026, 12, 1, 11, 0, 0, 0, time.UTC))
 }
 
 func render(event message.Event) string {
@@ -79,7 +79,7 @@ func parseBody(t *testing.T, raw string) body {
 func TestBodies(t *testing.T) {
 	t.Parallel()
 	for name, event := range map[string]message.Event{"overdue": overdueEvent(), "escalated": escalatedEvent(), "cleared": clearedEvent(), "test": testEvent()} {
-		providertest.GoldenJSON(t, name+".json", render(event))
+		providertest.CheckGoldenJSON(t, name+".json", render(event))
 	}
 }
 

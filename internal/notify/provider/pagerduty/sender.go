@@ -45,10 +45,12 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 		Client: client,
 		Request: func(msg delivery.Message) (httpcall.Request, error) {
 			key, _, _ := s.selectRoutingKey(msg)
-			body, err := httpcall.Envelope(msg.Body, httpcall.Member{Name: "routing_key", Value: key})
+			body, err := httpcall.PrependMembers(msg.Body, httpcall.Member{Name: "routing_key", Value: key})
 			return httpcall.Request{Body: body, Time: msg.Time}, err
 		},
-		Judge: func(answer httpcall.Answer) outcome.Result { return classifyResponse(answer, keyFingerprint(keys[0])) },
+		Classify: func(answer httpcall.Response) outcome.Result {
+			return classifyResponse(answer, keyFingerprint(keys[0]))
+		},
 	}
 	return s, nil
 }
@@ -65,7 +67,7 @@ func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	switch {
 	case result.Receipt != "":
 		result.Receipt = keyFingerprint(key)
-	case result.Follow == outcome.FollowPark && key != s.keys[0]:
+	case result.Follow == outcome.FollowPause && key != s.keys[0]:
 		return newHeldResult(event, "was opened with an earlier routing key, which PagerDuty refuses", result.Message)
 	}
 	return result
@@ -77,7 +79,7 @@ func newHeldResult(event updateEvent, cause, response string) outcome.Result {
 	if response != "" {
 		text += ": " + response
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: text, Advised: true}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: text, HasAdvice: true}
 }
 
 // selectRoutingKey returns the routing key for an event. ok is false if the event updates an incident whose routing
@@ -124,11 +126,11 @@ func (r apiResponse) isRoutingKeyError() bool {
 	return strings.Contains(text, "routing key") || strings.Contains(text, "routing_key")
 }
 
-func classifyResponse(response httpcall.Answer, receipt string) outcome.Result {
-	result, parsed := httpcall.ByStatus(response), parseResponse(response.Body)
+func classifyResponse(response httpcall.Response, receipt string) outcome.Result {
+	result, parsed := httpcall.ClassifyByStatus(response), parseResponse(response.Body)
 	switch {
 	case response.Status == http.StatusBadRequest && parsed.isRoutingKeyError():
-		result.Follow, result.Reason, result.Advised = outcome.FollowPark, outcome.ReasonUnauthorized, true
+		result.Follow, result.Reason, result.HasAdvice = outcome.FollowPause, outcome.ReasonUnauthorized, true
 		result.Message += " because of the routing key, which must be the integration key of an Events API v2 integration in the region of the provider"
 	case result.Class != outcome.Accepted:
 	case response.Status == http.StatusAccepted || parsed.Status == "success":

@@ -37,11 +37,11 @@ type service struct {
 
 var alphanumeric = regexp.MustCompile("^[0-9A-Za-z]*$")
 
-func (s *service) handle(call deliverytest.Call) deliverytest.Answer {
+func (s *service) handle(call deliverytest.Call) deliverytest.Response {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.budget--; s.budget < 0 {
-		return deliverytest.Answer{Status: http.StatusTooManyRequests, Body: "Request Limit Exceeded"}
+		return deliverytest.Response{Status: http.StatusTooManyRequests, Body: "Request Limit Exceeded"}
 	}
 	var event body
 	if json.Unmarshal(call.Body, &event) != nil {
@@ -65,19 +65,19 @@ func (s *service) handle(call deliverytest.Call) deliverytest.Answer {
 	case len(errs) > 0:
 		return invalidEventResponse(errs...)
 	case event.Routing != s.key:
-		return deliverytest.Answer{Status: http.StatusBadRequest, Body: "Invalid routing key"}
+		return deliverytest.Response{Status: http.StatusBadRequest, Body: "Invalid routing key"}
 	}
 	if event.Action == "resolve" {
 		delete(s.incidents, event.Dedup)
 	} else {
 		s.incidents[event.Dedup]++
 	}
-	return deliverytest.Answer{Status: http.StatusAccepted, Body: successBody}
+	return deliverytest.Response{Status: http.StatusAccepted, Body: successBody}
 }
 
-func invalidEventResponse(errs ...string) deliverytest.Answer {
+func invalidEventResponse(errs ...string) deliverytest.Response {
 	text, _ := json.Marshal(map[string]any{"status": "invalid event", "message": "Event object is invalid", "errors": errs})
-	return deliverytest.Answer{Status: http.StatusBadRequest, Body: string(text)}
+	return deliverytest.Response{Status: http.StatusBadRequest, Body: string(text)}
 }
 
 // manifest is a provider as a user would write it.
@@ -181,7 +181,7 @@ func TestRejectionsAreClassified(t *testing.T) {
 	for name, keys := range map[string]string{"of another region": oldKey, "for another API": "e+kd5BWM-NCknhB3XnYg"} {
 		_, sender := startService(t, keys)
 		got := send(t, sender, overdueEvent())
-		if got.Class != outcome.Rejected || got.Follow != outcome.FollowPark || got.Reason != outcome.ReasonUnauthorized || got.HTTPStatus != 400 ||
+		if got.Class != outcome.Rejected || got.Follow != outcome.FollowPause || got.Reason != outcome.ReasonUnauthorized || got.HTTPStatus != 400 ||
 			!strings.Contains(got.Message, "must be the integration key of") || strings.Contains(got.Message, keys) {
 			t.Errorf("a key %s: got %+v", name, got)
 		}

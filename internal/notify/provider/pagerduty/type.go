@@ -37,8 +37,10 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return []v1alpha1.SecretKeyReference{p.Spec.PagerDuty.RoutingKeyFrom.SecretKeyRef}
 }
 
-// KeepsKeys returns the longest window that the API allows.
-func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return maxIdempotencyWindow }
+// IdempotencyWindow returns the longest window that the API allows.
+func (Type) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration {
+	return maxIdempotencyWindow
+}
 
 // OpensIncidents returns true: each notification opens an incident.
 func (Type) OpensIncidents() bool { return true }

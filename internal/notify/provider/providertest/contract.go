@@ -47,7 +47,7 @@ func timeoutContext(t *testing.T) context.Context {
 // checkAccepted fails the test unless the message was accepted.
 func checkAccepted(t *testing.T, what string, got outcome.Result) {
 	t.Helper()
-	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Well {
+	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Reachable {
 		t.Errorf("%s: got %+v, want it accepted", what, got)
 	}
 }
@@ -62,7 +62,7 @@ func (s suite) testIdenticalAttempts(t *testing.T, receiver Receiver) {
 	if !bytes.Equal(msg.Body, sent) {
 		t.Error("the message's body was changed")
 	}
-	arrived := receiver.Arrived()
+	arrived := receiver.Received()
 	if len(arrived) != 3 {
 		t.Fatalf("%d messages arrived, want 3", len(arrived))
 	}
@@ -74,18 +74,18 @@ func (s suite) testIdenticalAttempts(t *testing.T, receiver Receiver) {
 }
 
 func (s suite) testRejection(t *testing.T, receiver Receiver) {
-	receiver.Do(Refuse)
+	receiver.SetBehaviour(Reject)
 	got := s.New(t, receiver.Target()).Send(timeoutContext(t), s.newSendableMessage("refused"))
-	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.Answered() || outcome.HealthOf(got) != outcome.Well {
+	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.HasResponse() || outcome.HealthOf(got) != outcome.Reachable {
 		t.Errorf("got %+v, want a refusal for good", got)
 	}
 }
 
 func (s suite) testReceiverDown(t *testing.T, receiver Receiver) {
 	target := receiver.Target()
-	receiver.Leave()
+	receiver.Close()
 	got := s.New(t, target).Send(timeoutContext(t), s.newSendableMessage("absent"))
-	if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Answered() {
+	if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.HasResponse() {
 		t.Errorf("got %+v, want a call that was not made", got)
 	}
 }
@@ -111,29 +111,29 @@ func (s suite) testCancelBeforeSend(t *testing.T, receiver Receiver) {
 	ctx, cancel := context.WithDeadline(timeoutContext(t), time.Unix(0, 0))
 	defer cancel()
 	checkResult(t, "deadline", sender.Send(ctx, s.newSendableMessage("before")), outcome.NotSent(outcome.ReasonTimeout, ""))
-	if arrived := receiver.Arrived(); len(arrived) > 0 {
+	if arrived := receiver.Received(); len(arrived) > 0 {
 		t.Errorf("%d messages arrived", len(arrived))
 	}
 }
 
 func (s suite) testCancelInFlight(t *testing.T, receiver Receiver) {
 	sender, calls := s.New(t, receiver.Target()), 0
-	receiver.Do(Wait)
+	receiver.SetBehaviour(Wait)
 	for name, tc := range cancelCauses {
 		ctx, cancel := context.WithCancelCause(timeoutContext(t))
 		result := make(chan outcome.Result, 1)
 		go func() { result <- sender.Send(ctx, s.newSendableMessage("in-flight")) }()
 		calls++
-		if err := receiver.Await(timeoutContext(t), calls); err != nil {
+		if err := receiver.WaitForMessages(timeoutContext(t), calls); err != nil {
 			t.Fatal(err)
 		}
 		cancel(tc.cause)
-		checkResult(t, name, <-result, outcome.Unanswered(tc.reason, ""))
-		if err := receiver.Deserted(timeoutContext(t)); err != nil {
+		checkResult(t, name, <-result, outcome.NoResponse(tc.reason, ""))
+		if err := receiver.WaitForDisconnect(timeoutContext(t)); err != nil {
 			t.Errorf("%s: the call goes on after Send: %v", name, err)
 		}
 	}
-	if arrived := receiver.Arrived(); len(arrived) != calls {
+	if arrived := receiver.Received(); len(arrived) != calls {
 		t.Errorf("%d messages arrived, want %d", len(arrived), calls)
 	}
 }
@@ -145,13 +145,13 @@ func (s suite) testNoImplicitRetry(t *testing.T, receiver Receiver) {
 	for n := range 8 {
 		broken := n%2 == 0
 		if broken {
-			receiver.Do(BreakOff)
-			checkResult(t, "broken off", sender.Send(timeoutContext(t), s.newSendableMessage("once")), outcome.Unanswered(outcome.ReasonConnectionLost, ""))
+			receiver.SetBehaviour(Disconnect)
+			checkResult(t, "broken off", sender.Send(timeoutContext(t), s.newSendableMessage("once")), outcome.NoResponse(outcome.ReasonConnectionLost, ""))
 		} else {
-			receiver.Do(Accept)
+			receiver.SetBehaviour(Accept)
 			checkAccepted(t, "afterwards", sender.Send(timeoutContext(t), s.newSendableMessage("once")))
 		}
-		if arrived := receiver.Arrived(); len(arrived) != n+1 {
+		if arrived := receiver.Received(); len(arrived) != n+1 {
 			t.Fatalf("%d messages arrived after %d times Send", len(arrived), n+1)
 		}
 	}
@@ -161,30 +161,30 @@ func (s suite) testRedaction(t *testing.T, receiver Receiver) {
 	target := receiver.Target()
 	target.URLIsSecret, target.Credential = true, credential
 	sender := s.New(t, target)
-	for name, behaviour := range map[string]Behaviour{"accepted": Accept, "refused": Refuse, "broken off": BreakOff} {
-		receiver.Do(behaviour)
+	for name, behaviour := range map[string]Behaviour{"accepted": Accept, "refused": Reject, "broken off": Disconnect} {
+		receiver.SetBehaviour(behaviour)
 		checkText(t, name, sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
 	}
-	receiver.Leave()
+	receiver.Close()
 	checkText(t, "nobody there", sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
 }
 
 func (s suite) testConcurrency(t *testing.T, receiver Receiver) {
 	const calls = 24
 	sender, ctx := s.New(t, receiver.Target()), timeoutContext(t)
-	receiver.Do(Wait)
+	receiver.SetBehaviour(Wait)
 	results := make(chan outcome.Result, calls)
 	for n := range calls {
 		go func() { results <- sender.Send(ctx, s.newSendableMessage(fmt.Sprint("concurrent-", n))) }()
 	}
-	if err := receiver.Await(ctx, calls); err != nil {
+	if err := receiver.WaitForMessages(ctx, calls); err != nil {
 		t.Fatal(err)
 	}
-	receiver.Do(Accept)
+	receiver.SetBehaviour(Accept)
 	for range calls {
 		checkAccepted(t, "one of many", <-results)
 	}
-	if arrived := receiver.Arrived(); len(arrived) != calls {
+	if arrived := receiver.Received(); len(arrived) != calls {
 		t.Errorf("%d messages arrived, want %d", len(arrived), calls)
 	}
 }

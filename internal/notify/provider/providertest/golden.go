@@ -17,8 +17,8 @@ import (
 
 var update = flag.Bool("update", false, "write what is kept in testdata anew")
 
-// Golden compares a payload with the golden file testdata/<name>.
-func Golden(t *testing.T, name, got string) {
+// CheckGolden compares a payload with the golden file testdata/<name>.
+func CheckGolden(t *testing.T, name, got string) {
 	t.Helper()
 	if *update {
 		if err := os.WriteFile(filepath.Join("testdata", name), []byte(got), 0o600); err != nil {
@@ -34,12 +34,12 @@ func Golden(t *testing.T, name, got string) {
 	}
 }
 
-// GoldenJSON is like Golden, but indents the JSON body first.
-func GoldenJSON(t *testing.T, name, body string) {
+// CheckGoldenJSON is like CheckGolden, but indents the JSON body first.
+func CheckGoldenJSON(t *testing.T, name, body string) {
 	t.Helper()
 	var indented bytes.Buffer
 	if err := json.Indent(&indented, []byte(body+"\n"), "", "  "); err != nil {
 		t.Fatal(err)
 	}
-	Golden(t, name, indented.String())
+	CheckGolden(t, name, indented.String())
 }

@@ -56,7 +56,7 @@ func (s suite) testIdenticalRequests(t *testing.T) {
 	msg := newMessage("request")
 	sent := bytes.Clone(msg.Body)
 	for range 3 {
-		checkResult(t, "sending", sender.Send(timeoutContext(t), msg), s.HTTP.expectedResult(http.StatusOK, s.HTTP.Yes))
+		checkResult(t, "sending", sender.Send(timeoutContext(t), msg), s.HTTP.expectedResult(http.StatusOK, s.HTTP.SuccessBody))
 		msg.Time = msg.Time.Add(time.Minute)
 	}
 	if !bytes.Equal(msg.Body, sent) {
@@ -81,7 +81,7 @@ func (s suite) testIdenticalRequests(t *testing.T) {
 			t.Errorf("call %d: key %q, want %q", call.Nth, call.Key, msg.Key)
 		}
 	}
-	if strays := server.Strays(); len(strays) > 0 {
+	if strays := server.UnmatchedRequests(); len(strays) > 0 {
 		t.Errorf("stray requests: %q", strays)
 	}
 }
@@ -114,7 +114,7 @@ func (s suite) testIdempotencyKeys(t *testing.T) {
 func (s suite) newDialectTest(dialect deliverytest.Dialect, changed outcome.Result) func(*testing.T) {
 	return func(t *testing.T) {
 		server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})
-		endpoint := server.Endpoint("/hook", dialect, deliverytest.Sequence(deliverytest.Answer{Hold: release}, deliverytest.Answer{}))
+		endpoint := server.Endpoint("/hook", dialect, deliverytest.Sequence(deliverytest.Response{Hold: release}, deliverytest.Response{}))
 		sender, msg, ctx := s.newSender(t, server, endpoint), newMessage("dialect"), timeoutContext(t)
 
 		first := make(chan outcome.Result, 1)

@@ -54,11 +54,11 @@ func (s suite) testRetryAfter(t *testing.T) {
 	}
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for name, tc := range cases {
-		response := deliverytest.Answer{Status: tc.status, Header: http.Header{"Retry-After": {tc.value}}}
+		response := deliverytest.Response{Status: tc.status, Header: http.Header{"Retry-After": {tc.value}}}
 		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.wrapScript(deliverytest.Always(response)))
-		got, want := s.newSender(t, server, endpoint).Send(timeoutContext(t), msg), httpcall.FromAnswer(tc.status, tc.want)
+		got, want := s.newSender(t, server, endpoint).Send(timeoutContext(t), msg), httpcall.FromResponse(tc.status, tc.want)
 		if want.Class == outcome.Accepted {
-			want = s.HTTP.expectedResult(tc.status, s.HTTP.Yes)
+			want = s.HTTP.expectedResult(tc.status, s.HTTP.SuccessBody)
 		}
 		checkResult(t, name, got, want)
 		if got.RetryAfter != tc.want {
@@ -72,11 +72,11 @@ func (s suite) testRedirects(t *testing.T) {
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	trap := server.Endpoint("/trap", deliverytest.None, nil)
 	for _, status := range []int{300, 301, 302, 303, 307, 308} {
-		response := deliverytest.Answer{Status: status, Header: http.Header{"Location": {trap.URL()}}}
+		response := deliverytest.Response{Status: status, Header: http.Header{"Location": {trap.URL()}}}
 		endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(response))
 		checkResult(t, http.StatusText(status), s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("redirect")), httpcall.FromStatus(status))
 	}
-	if calls, strays := trap.Calls(), server.Strays(); len(calls) > 0 || len(strays) > 0 {
+	if calls, strays := trap.Calls(), server.UnmatchedRequests(); len(calls) > 0 || len(strays) > 0 {
 		t.Errorf("followed: %d calls, strays %q", len(calls), strays)
 	}
 }

@@ -44,30 +44,30 @@ func (r *httpReceiver) Target() Target {
 	return Target{URL: r.endpoint.URL(), CABundle: r.server.CABundle()}
 }
 
-// Do implements Receiver.
-func (r *httpReceiver) Do(behaviour Behaviour) {
+// SetBehaviour implements Receiver.
+func (r *httpReceiver) SetBehaviour(behaviour Behaviour) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.release != nil {
 		close(r.release)
 		r.release = nil
 	}
-	var response deliverytest.Answer
+	var response deliverytest.Response
 	switch behaviour {
 	case Accept:
-	case Refuse:
+	case Reject:
 		response.Status = http.StatusBadRequest
 	case Wait:
 		r.release = make(chan struct{})
 		response.Hold = r.release
-	case BreakOff:
+	case Disconnect:
 		response.Drop = true
 	}
 	r.endpoint.SetScript(r.service.wrapScript(deliverytest.Always(response)))
 }
 
-// Arrived implements Receiver.
-func (r *httpReceiver) Arrived() []Arrival {
+// Received implements Receiver.
+func (r *httpReceiver) Received() []Arrival {
 	var arrived []Arrival
 	for _, call := range r.endpoint.Calls() {
 		arrived = append(arrived, Arrival{Key: call.Key, Body: call.Body})
@@ -75,15 +75,15 @@ func (r *httpReceiver) Arrived() []Arrival {
 	return arrived
 }
 
-// Await implements Receiver.
-func (r *httpReceiver) Await(ctx context.Context, n int) error {
+// WaitForMessages implements Receiver.
+func (r *httpReceiver) WaitForMessages(ctx context.Context, n int) error {
 	return r.endpoint.WaitForCalls(ctx, n)
 }
 
-// Deserted implements Receiver.
-func (r *httpReceiver) Deserted(ctx context.Context) error {
+// WaitForDisconnect implements Receiver.
+func (r *httpReceiver) WaitForDisconnect(ctx context.Context) error {
 	return r.endpoint.WaitFor(ctx, func(calls []deliverytest.Call) bool { return calls[len(calls)-1].ClientGone })
 }
 
-// Leave implements Receiver.
-func (r *httpReceiver) Leave() { r.server.Close() }
+// Close implements Receiver.
+func (r *httpReceiver) Close() { r.server.Close() }

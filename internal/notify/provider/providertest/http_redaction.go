@@ -54,7 +54,7 @@ func (s suite) testLongResponse(t *testing.T) {
 		"binary":   strings.Repeat("\xff\xfe\x80", 1<<16),
 	} {
 		for _, status := range []int{200, 400, 500} {
-			endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Status: status, Body: body}))
+			endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: status, Body: body}))
 			got := s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("long"))
 			checkResult(t, name, got, s.HTTP.expectedResult(status, body))
 			checkText(t, name, got)
@@ -67,7 +67,7 @@ func (s suite) testLongResponse(t *testing.T) {
 func (s suite) testEndlessResponse(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Answer{Body: "and", HoldBody: make(chan struct{})}))
+	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: "and", HoldBody: make(chan struct{})}))
 	sender := s.newSender(t, server, endpoint)
 	ctx, cancel := context.WithCancel(timeoutContext(t))
 	result := make(chan outcome.Result, 1)
@@ -110,10 +110,10 @@ func (s suite) testSecretsInResponses(t *testing.T) {
 	sender := s.New(t, Target{URL: self, URLIsSecret: true, Credential: credential})
 	for name := range buildEchoBodies(deliverytest.Call{}, "") {
 		for _, status := range []int{200, 302, 400, 401, 500, 503} {
-			endpoint.SetScript(func(call deliverytest.Call) deliverytest.Answer {
+			endpoint.SetScript(func(call deliverytest.Call) deliverytest.Response {
 				text := buildEchoBodies(call, self)[name]
 				header := http.Header{"Location": {self}, "Retry-After": {call.Header.Get("Authorization")}, "X-Echo": {self}}
-				return deliverytest.Answer{Status: status, Body: text, Header: header}
+				return deliverytest.Response{Status: status, Body: text, Header: header}
 			})
 			got := sender.Send(timeoutContext(t), newMessage("secret"))
 			checkResult(t, name, got, s.HTTP.expectedResult(status, "an echo"))
@@ -133,7 +133,7 @@ func (s suite) testSecretsInResponses(t *testing.T) {
 func (s suite) testSecretsInErrors(t *testing.T) {
 	t.Parallel()
 	closed, server := closedURL(t), deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
-	dropped := server.Endpoint("/"+urlToken, deliverytest.None, deliverytest.Always(deliverytest.Answer{Drop: true}))
+	dropped := server.Endpoint("/"+urlToken, deliverytest.None, deliverytest.Always(deliverytest.Response{Drop: true}))
 	for name, target := range map[string]Target{
 		"refused":     {URL: closed + "/" + urlToken},
 		"not trusted": {URL: dropped.URL()},

@@ -9,7 +9,7 @@ import (
 	"sync"
 )
 
-// Inbox implements the protocol-independent part of Receiver. Embed it and pass each incoming message to Take. It
+// Inbox implements the protocol-independent part of Receiver. Embed it and pass each incoming message to Receive. It
 // initially accepts messages, and is safe for concurrent use.
 type Inbox struct {
 	mu        sync.Mutex
@@ -23,9 +23,9 @@ type Inbox struct {
 // NewInbox returns an empty Inbox.
 func NewInbox() *Inbox { return &Inbox{behaviour: Accept, changed: make(chan struct{})} }
 
-// Take records a message, blocks while the behaviour is Wait, and returns the behaviour to apply. The caller closes
-// gone when the client disconnects, which ends the wait with BreakOff.
-func (i *Inbox) Take(message Arrival, gone <-chan struct{}) Behaviour {
+// Receive records a message, blocks while the behaviour is Wait, and returns the behaviour to apply. The caller closes
+// gone when the client disconnects, which ends the wait with Disconnect.
+func (i *Inbox) Receive(message Arrival, gone <-chan struct{}) Behaviour {
 	i.update(func() {
 		i.waiting++
 		i.arrived = append(i.arrived, message)
@@ -41,28 +41,28 @@ func (i *Inbox) Take(message Arrival, gone <-chan struct{}) Behaviour {
 		select {
 		case <-changed:
 		case <-gone:
-			return BreakOff
+			return Disconnect
 		}
 	}
 }
 
-// Do implements Receiver.
-func (i *Inbox) Do(behaviour Behaviour) { i.update(func() { i.behaviour = behaviour }) }
+// SetBehaviour implements Receiver.
+func (i *Inbox) SetBehaviour(behaviour Behaviour) { i.update(func() { i.behaviour = behaviour }) }
 
-// Arrived implements Receiver.
-func (i *Inbox) Arrived() []Arrival {
+// Received implements Receiver.
+func (i *Inbox) Received() []Arrival {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return slices.Clone(i.arrived)
 }
 
-// Await implements Receiver.
-func (i *Inbox) Await(ctx context.Context, n int) error {
+// WaitForMessages implements Receiver.
+func (i *Inbox) WaitForMessages(ctx context.Context, n int) error {
 	return i.waitUntil(ctx, func() bool { return len(i.arrived) >= n })
 }
 
-// Deserted implements Receiver.
-func (i *Inbox) Deserted(ctx context.Context) error {
+// WaitForDisconnect implements Receiver.
+func (i *Inbox) WaitForDisconnect(ctx context.Context) error {
 	return i.waitUntil(ctx, func() bool { return i.waiting == 0 })
 }
 

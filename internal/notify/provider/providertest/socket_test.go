@@ -37,7 +37,7 @@ func (socketType) Secrets(*v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRe
 	return []v1alpha1.SecretKeyReference{password}
 }
 
-func (socketType) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+func (socketType) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
 func (socketType) Timeout(*v1alpha1.NotificationProvider) time.Duration { return 10 * time.Minute }
 
@@ -79,7 +79,7 @@ func (s socketSender) Send(ctx context.Context, msg delivery.Message) outcome.Re
 	case err != nil && ctx.Err() != nil:
 		return delivery.StoppedInFlight(ctx, s.redactor)
 	case err != nil:
-		return outcome.Unanswered(outcome.ReasonConnectionLost, s.redactor.Error(err))
+		return outcome.NoResponse(outcome.ReasonConnectionLost, s.redactor.Error(err))
 	case response == "yes\n":
 		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "it said yes"}
 	}
@@ -104,7 +104,7 @@ func startSocket(t *testing.T) providertest.Receiver {
 	if s.listener, err = (&net.ListenConfig{}).Listen(t.Context(), "unix", s.path); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(s.Leave)
+	t.Cleanup(s.Close)
 	go func() {
 		for {
 			conn, err := s.listener.Accept()
@@ -134,22 +134,22 @@ func (s *socket) serve(conn net.Conn) {
 		_, _ = reader.ReadByte()
 		close(gone)
 	}()
-	switch s.Take(providertest.Arrival{Key: fields[1], Body: []byte(body)}, gone) {
+	switch s.Receive(providertest.Arrival{Key: fields[1], Body: []byte(body)}, gone) {
 	case providertest.Accept:
 		_, _ = io.WriteString(conn, "yes\n")
-	case providertest.Refuse:
+	case providertest.Reject:
 		_, _ = io.WriteString(conn, "no to "+line)
-	case providertest.BreakOff, providertest.Wait:
+	case providertest.Disconnect, providertest.Wait:
 	}
 }
 
 func (s *socket) Target() providertest.Target { return providertest.Target{URL: s.path} }
 
-func (s *socket) Leave() { _ = s.listener.Close() }
+func (s *socket) Close() { _ = s.listener.Close() }
 
 func TestNonHTTPTypeConformance(t *testing.T) {
 	t.Parallel()
-	providertest.Exercise(t, providertest.Subject{
+	providertest.RunConformance(t, providertest.Subject{
 		SendsKeys: true,
 		Receivers: map[string]func(*testing.T) providertest.Receiver{"by a unix socket": startSocket},
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {

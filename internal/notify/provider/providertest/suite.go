@@ -42,10 +42,10 @@ type HTTP struct {
 	// Credential returns the part of a request that carries the target's credential. It is nil if the URL is the only
 	// secret.
 	Credential func(call deliverytest.Call) string
-	// Yes is the response body that signals success, if the service has one.
-	Yes string
-	// Means returns the expected result for a 2xx response with a body. It is nil if the status alone decides.
-	Means func(status int, body string) outcome.Result
+	// SuccessBody is the response body that signals success, if the service has one.
+	SuccessBody string
+	// ExpectedResult returns the expected result for a 2xx response with a body. It is nil if the status alone decides.
+	ExpectedResult func(status int, body string) outcome.Result
 }
 
 // responseBody returns the success body for a 2xx status that allows a body, and "" otherwise.
@@ -53,18 +53,18 @@ func (h *HTTP) responseBody(status int) string {
 	if status < 200 || status > 299 || status == http.StatusNoContent || status == http.StatusResetContent {
 		return ""
 	}
-	return h.Yes
+	return h.SuccessBody
 }
 
 // expectedResult returns the result that a response must produce.
 func (h *HTTP) expectedResult(status int, body string) outcome.Result {
 	if h.Dialect == deliverytest.None && status == http.StatusUnprocessableEntity {
-		return httpcall.ByStatus(httpcall.Answer{Status: status})
+		return httpcall.ClassifyByStatus(httpcall.Response{Status: status})
 	}
-	if h.Means == nil || status < 200 || status > 299 {
+	if h.ExpectedResult == nil || status < 200 || status > 299 {
 		return httpcall.FromStatus(status)
 	}
-	return h.Means(status, body)
+	return h.ExpectedResult(status, body)
 }
 
 // expectedBody returns the body that the receiver must get for a stored payload.
@@ -77,8 +77,8 @@ func (s suite) expectedBody(target Target, frozen []byte) []byte {
 
 // wrapScript fills in the service's success body where a script leaves the body empty.
 func (h *HTTP) wrapScript(script deliverytest.Script) deliverytest.Script {
-	return func(call deliverytest.Call) deliverytest.Answer {
-		response := deliverytest.Answer{}
+	return func(call deliverytest.Call) deliverytest.Response {
+		response := deliverytest.Response{}
 		if script != nil {
 			response = script(call)
 		}
@@ -105,17 +105,17 @@ type Target struct {
 type Receiver interface {
 	// Target returns the receiver's connection settings.
 	Target() Target
-	// Do sets the behaviour for new and waiting messages. The initial behaviour is Accept.
-	Do(behaviour Behaviour)
-	// Arrived returns the messages received so far, in order.
-	Arrived() []Arrival
-	// Await blocks until n messages have arrived. It returns an error if ctx is done first.
-	Await(ctx context.Context, n int) error
-	// Deserted blocks until the client has stopped waiting for the response to the last message. It returns an error
+	// SetBehaviour sets the behaviour for new and waiting messages. The initial behaviour is Accept.
+	SetBehaviour(behaviour Behaviour)
+	// Received returns the messages received so far, in order.
+	Received() []Arrival
+	// WaitForMessages blocks until n messages have arrived. It returns an error if ctx is done first.
+	WaitForMessages(ctx context.Context, n int) error
+	// WaitForDisconnect blocks until the client has stopped waiting for the response to the last message. It returns an error
 	// if ctx is done first.
-	Deserted(ctx context.Context) error
-	// Leave shuts the receiver down.
-	Leave()
+	WaitForDisconnect(ctx context.Context) error
+	// Close shuts the receiver down.
+	Close()
 }
 
 // Behaviour is what a Receiver does with a message.
@@ -124,12 +124,12 @@ type Behaviour int
 const (
 	// Accept responds with success.
 	Accept Behaviour = iota + 1
-	// Refuse responds with a permanent rejection.
-	Refuse
+	// Reject responds with a permanent rejection.
+	Reject
 	// Wait reads the message and delays the response until the behaviour changes.
 	Wait
-	// BreakOff reads the message and closes the connection without a response.
-	BreakOff
+	// Disconnect reads the message and closes the connection without a response.
+	Disconnect
 )
 
 // Arrival is a message that a Receiver received.
@@ -141,8 +141,8 @@ type Arrival struct {
 
 type suite struct{ Subject }
 
-// Exercise verifies that a type's senders follow the contract of delivery.Sender.
-func Exercise(t *testing.T, subject Subject) {
+// RunConformance verifies that a type's senders follow the contract of delivery.Sender.
+func RunConformance(t *testing.T, subject Subject) {
 	t.Helper()
 	s, receivers := suite{subject}, subject.Receivers
 	if subject.HTTP != nil {

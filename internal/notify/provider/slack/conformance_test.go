@@ -47,8 +47,8 @@ func httpConfigFor(target providertest.Target) httpcall.Config {
 
 func TestIncomingWebhookConformance(t *testing.T) {
 	t.Parallel()
-	providertest.Exercise(t, providertest.Subject{
-		HTTP: &providertest.HTTP{Dialect: deliverytest.None, Yes: "ok", Means: acceptOnly("ok", "")},
+	providertest.RunConformance(t, providertest.Subject{
+		HTTP: &providertest.HTTP{Dialect: deliverytest.None, SuccessBody: "ok", ExpectedResult: acceptOnly("ok", "")},
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {
 			t.Helper()
 			return newSender(t, slack.Config{HTTP: httpConfigFor(target)})
@@ -59,9 +59,9 @@ func TestIncomingWebhookConformance(t *testing.T) {
 func TestBotConformance(t *testing.T) {
 	t.Parallel()
 	const yes = `{"ok":true,"channel":"C0123456789","ts":"1796115600.000100"}`
-	providertest.Exercise(t, providertest.Subject{
+	providertest.RunConformance(t, providertest.Subject{
 		HTTP: &providertest.HTTP{
-			Dialect: deliverytest.None, Yes: yes, Means: acceptOnly(yes),
+			Dialect: deliverytest.None, SuccessBody: yes, ExpectedResult: acceptOnly(yes),
 			Body: func(_ providertest.Target, frozen []byte) []byte {
 				return append([]byte(`{"channel":"C0123456789",`), frozen[1:]...)
 			},

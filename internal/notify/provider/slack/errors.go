@@ -53,8 +53,8 @@ func rejectedResult(follow outcome.Follow, reason, message string) outcome.Resul
 }
 
 func pauseResult(reason, advice string) outcome.Result {
-	result := rejectedResult(outcome.FollowPark, reason, advice)
-	result.Advised = true
+	result := rejectedResult(outcome.FollowPause, reason, advice)
+	result.HasAdvice = true
 	return result
 }
 

@@ -46,13 +46,13 @@ func TestGolden(t *testing.T) {
 	t.Parallel()
 	for name, event := range map[string]message.Event{
 		"overdue.json": overdue(), "escalated.json": escalated(), "cleared.json": cleared(),
-		"test.json": message.OfTest(wrappers.MakeProvider("slack", "ops").Obj(), "key", time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)),
+		"test.json": message.NewTestEvent(wrappers.MakeProvider("slack", "ops").Obj(), "key", time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)),
 	} {
 		body, contentType := slack.Type{}.Render(nil, event)
 		if contentType != "application/json; charset=utf-8" {
 			t.Errorf("%s: content type %q", name, contentType)
 		}
-		providertest.GoldenJSON(t, name, body)
+		providertest.CheckGoldenJSON(t, name, body)
 	}
 }
 

@@ -23,7 +23,7 @@ func TestChannelOverride(t *testing.T) {
 		msg.Recipient = own
 		got := send(t, w, sender, msg)
 		receipt := expectAccepted(t, got)
-		if !got.Apart {
+		if !got.IsRecipientSpecific {
 			t.Errorf("%s: an accepted message says something about the usual channel", own)
 		}
 		msg = renderMessage(escalated(), receipt)
@@ -40,7 +40,7 @@ func TestChannelOverride(t *testing.T) {
 
 		w.change(func() { payments.Archived = true })
 		msg.Thread = ""
-		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || !got.Apart || !strings.Contains(got.Message, "is_archived") {
+		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || !got.IsRecipientSpecific || !strings.Contains(got.Message, "is_archived") {
 			t.Errorf("%s: got %+v", own, got)
 		}
 	}
@@ -56,7 +56,7 @@ func TestInvalidTokenIsNotAttributedToRecipient(t *testing.T) {
 	}
 	msg := renderMessage(overdue(), "")
 	msg.Recipient = "#payments"
-	if got := send(t, w, sender, msg); got.Reason != outcome.ReasonUnauthorized || got.Apart {
+	if got := send(t, w, sender, msg); got.Reason != outcome.ReasonUnauthorized || got.IsRecipientSpecific {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -79,7 +79,7 @@ func TestMemberIsMentioned(t *testing.T) {
 		msg.Recipient = "U0614TZR7"
 		got := send(t, w, sender, msg)
 		receipt = expectAccepted(t, got)
-		if post := ops.Posts[i]; got.Apart || !slices.Equal(post.Notified, []string{"U0614TZR7"}) || post.Notification != "Overdue: "+event.Data.Title {
+		if post := ops.Posts[i]; got.IsRecipientSpecific || !slices.Equal(post.Notified, []string{"U0614TZR7"}) || post.Notification != "Overdue: "+event.Data.Title {
 			t.Errorf("%d: got %+v, %+v", i, got, post)
 		}
 	}
@@ -98,7 +98,7 @@ func TestAnIncomingWebhookHasOneChannel(t *testing.T) {
 	}
 	msg := renderMessage(overdue(), "")
 	msg.Recipient = "#payments" // Left over from when the provider used a bot token.
-	if got := send(t, w, hook, msg); got.Class != outcome.Rejected || !got.Apart || len(ops.Posts) > 0 {
+	if got := send(t, w, hook, msg); got.Class != outcome.Rejected || !got.IsRecipientSpecific || len(ops.Posts) > 0 {
 		t.Errorf("got %+v, %+v", got, ops.Posts)
 	}
 }

@@ -46,7 +46,7 @@ func parseResponse(data []byte) responseBody {
 // isCompatibleSuccess reports whether the body of a 2xx response is how a service with Slack-compatible
 // incoming webhooks, such as Rocket.Chat, confirms a message. Other bodies stay unclear: the login page of
 // a proxy has the status 200, too.
-func isCompatibleSuccess(response httpcall.Answer) bool {
+func isCompatibleSuccess(response httpcall.Response) bool {
 	text := strings.Trim(string(response.Body), "\" \t\r\n")
 	if text == "" || text == "{}" || isSuccessValue(text) {
 		return response.IsComplete
@@ -84,8 +84,8 @@ func parseMembers(object []byte) map[any]any {
 
 // classifyResponse classifies a response. It has to inspect the body, because the Web API also reports errors with
 // status 200.
-func (s *Sender) classifyResponse(response httpcall.Answer) outcome.Result {
-	result, parsed := httpcall.ByStatus(response), parseResponse(response.Body)
+func (s *Sender) classifyResponse(response httpcall.Response) outcome.Result {
+	result, parsed := httpcall.ClassifyByStatus(response), parseResponse(response.Body)
 	failure, known := errorResults[parsed.err]
 	switch {
 	case known:

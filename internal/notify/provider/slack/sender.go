@@ -56,7 +56,7 @@ func New(cfg Config) (*Sender, error) {
 		return nil, err
 	}
 	s := &Sender{channel: cfg.Channel}
-	s.Sender = httpcall.Sender{Client: client, Request: s.buildRequest, Judge: s.classifyResponse}
+	s.Sender = httpcall.Sender{Client: client, Request: s.buildRequest, Classify: s.classifyResponse}
 	return s, nil
 }
 
@@ -76,7 +76,7 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	case !strings.HasPrefix(result.Receipt, channel+"/"):
 		result.Receipt += "/" + channel
 	}
-	result.Apart = channel != s.channel && isChannelSpecific(result)
+	result.IsRecipientSpecific = channel != s.channel && isChannelSpecific(result)
 	if threaded && shouldLeaveThread(result) {
 		s.rejectedThreads.Store(msg.Thread, true)
 		// The thread may be the cause, so do not attribute the failure to the provider or the message yet.
@@ -106,6 +106,6 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 		envelope = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: true}}
 	}
 	var err error
-	req.Body, err = httpcall.Envelope(req.Body, envelope...)
+	req.Body, err = httpcall.PrependMembers(req.Body, envelope...)
 	return req, err
 }

@@ -40,12 +40,12 @@ func TestResponseClassification(t *testing.T) {
 		{200, `{"ok":false,"error":"request_timeout"}`, ambiguous, outcome.FollowRetry, outcome.ReasonRequestTimeout, "may have posted"},
 		{200, `{"ok":false,"error":"ratelimited"}`, rejected, outcome.FollowRetry, outcome.ReasonRateLimited, "too many"},
 		{200, `{"ok":false,"error":"service_unavailable"}`, rejected, outcome.FollowRetry, outcome.ReasonUnavailable, "not available"},
-		{200, `{"ok":false,"error":"invalid_auth"}`, rejected, outcome.FollowPark, outcome.ReasonUnauthorized, "xoxb-"},
-		{200, `{"ok":false,"error":"token_expired"}`, rejected, outcome.FollowPark, outcome.ReasonUnauthorized, "token rotation"},
-		{200, `{"ok":false,"error":"missing_scope","needed":"chat:write"}`, rejected, outcome.FollowPark, outcome.ReasonForbidden, "add the scope chat:write"},
-		{200, `{"ok":false,"error":"not_in_channel"}`, rejected, outcome.FollowPark, outcome.ReasonForbidden, "invite the bot"},
-		{200, `{"ok":false,"error":"channel_not_found"}`, rejected, outcome.FollowPark, outcome.ReasonEndpointNotFound, "private"},
-		{200, `{"ok":false,"error":"is_archived"}`, rejected, outcome.FollowPark, outcome.ReasonEndpointNotFound, "archive"},
+		{200, `{"ok":false,"error":"invalid_auth"}`, rejected, outcome.FollowPause, outcome.ReasonUnauthorized, "xoxb-"},
+		{200, `{"ok":false,"error":"token_expired"}`, rejected, outcome.FollowPause, outcome.ReasonUnauthorized, "token rotation"},
+		{200, `{"ok":false,"error":"missing_scope","needed":"chat:write"}`, rejected, outcome.FollowPause, outcome.ReasonForbidden, "add the scope chat:write"},
+		{200, `{"ok":false,"error":"not_in_channel"}`, rejected, outcome.FollowPause, outcome.ReasonForbidden, "invite the bot"},
+		{200, `{"ok":false,"error":"channel_not_found"}`, rejected, outcome.FollowPause, outcome.ReasonEndpointNotFound, "private"},
+		{200, `{"ok":false,"error":"is_archived"}`, rejected, outcome.FollowPause, outcome.ReasonEndpointNotFound, "archive"},
 		{200, `{"ok":false,"error":"invalid_blocks"}`, rejected, outcome.FollowDeadLetter, outcome.ReasonRefused, "does not take this message"},
 		{200, `{"ok":false,"error":"msg_blocks_too_long"}`, rejected, outcome.FollowDeadLetter, outcome.ReasonRefused, "shorten"},
 		{200, `{"ok":false,"error":"a_new_one"}`, rejected, outcome.FollowRetry, outcome.ReasonNotProcessed, "a_new_one"},
@@ -53,17 +53,17 @@ func TestResponseClassification(t *testing.T) {
 		{200, `{"message":{"ok":true}}`, ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer, "does not say"},
 		{200, "<html>Sign in</html>", ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer, "Sign in"},
 		{400, "invalid_payload", rejected, outcome.FollowDeadLetter, outcome.ReasonRefused, "does not take this message"},
-		{400, "user_not_found", rejected, outcome.FollowPark, outcome.ReasonEndpointNotFound, "choose a channel"},
-		{403, "action_prohibited", rejected, outcome.FollowPark, outcome.ReasonForbidden, "administrator"},
-		{403, "invalid_token", rejected, outcome.FollowPark, outcome.ReasonUnauthorized, "another incoming webhook"},
-		{404, "no_service", rejected, outcome.FollowPark, outcome.ReasonUnauthorized, "another incoming webhook"},
-		{410, "channel_is_archived", rejected, outcome.FollowPark, outcome.ReasonEndpointNotFound, "archive"},
+		{400, "user_not_found", rejected, outcome.FollowPause, outcome.ReasonEndpointNotFound, "choose a channel"},
+		{403, "action_prohibited", rejected, outcome.FollowPause, outcome.ReasonForbidden, "administrator"},
+		{403, "invalid_token", rejected, outcome.FollowPause, outcome.ReasonUnauthorized, "another incoming webhook"},
+		{404, "no_service", rejected, outcome.FollowPause, outcome.ReasonUnauthorized, "another incoming webhook"},
+		{410, "channel_is_archived", rejected, outcome.FollowPause, outcome.ReasonEndpointNotFound, "archive"},
 		{429, `{"ok":false,"error":"ratelimited"}`, rejected, outcome.FollowRetry, outcome.ReasonRateLimited, "ratelimited"},
 		{500, "rollup_error", ambiguous, outcome.FollowRetry, outcome.ReasonServerError, "rollup_error"},
 	}
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for _, tc := range cases {
-		endpoint := server.Endpoint("/", deliverytest.None, deliverytest.Always(deliverytest.Answer{Status: tc.status, Body: tc.body}))
+		endpoint := server.Endpoint("/", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: tc.status, Body: tc.body}))
 		for _, channel := range []string{"", "#ops"} {
 			sender := newSender(t, slack.Config{HTTP: httpcall.Config{URL: endpoint.URL()}, Channel: channel})
 			got := sender.Send(t.Context(), newMessage())
@@ -127,7 +127,7 @@ func TestIncomingWebhookAcceptsResponsesOfCompatibleServices(t *testing.T) {
 		{200, `{"success":false,"status":"ok"}`, outcome.Ambiguous},
 		{200, `{"result":"error"}`, outcome.Ambiguous},
 	} {
-		endpoint := server.Endpoint("/", deliverytest.None, deliverytest.Always(deliverytest.Answer{Status: tc.status, Body: tc.body}))
+		endpoint := server.Endpoint("/", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: tc.status, Body: tc.body}))
 		if got := newSender(t, slack.Config{HTTP: httpcall.Config{URL: endpoint.URL()}}).Send(t.Context(), newMessage()); got.Class != tc.want {
 			t.Errorf("%d %q: got %+v, want %s", tc.status, tc.body, got, tc.want)
 		}

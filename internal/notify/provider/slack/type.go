@@ -37,8 +37,8 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return nil
 }
 
-// KeepsKeys returns 0 because Slack does not support idempotency keys.
-func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+// IdempotencyWindow returns 0 because Slack does not support idempotency keys.
+func (Type) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
 // Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }

@@ -162,7 +162,7 @@ func TestBotErrors(t *testing.T) {
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops", Closed: true}
 	w := startWorkspace(t, ops)
 	sender, msg := openBot(t, w, "#ops"), renderMessage(overdue(), "")
-	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "not_in_channel: invite the bot") {
+	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPause || !strings.Contains(got.Message, "not_in_channel: invite the bot") {
 		t.Errorf("got %+v", got)
 	}
 	w.change(func() { ops.Closed = false })
@@ -170,7 +170,7 @@ func TestBotErrors(t *testing.T) {
 	if got := sender.Send(t.Context(), msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.RetryAfter != 30*time.Second {
 		t.Errorf("got %+v", got)
 	}
-	if got := send(t, w, openBot(t, w, "#opps"), msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "channel_not_found") {
+	if got := send(t, w, openBot(t, w, "#opps"), msg); got.Follow != outcome.FollowPause || !strings.Contains(got.Message, "channel_not_found") {
 		t.Errorf("got %+v", got)
 	}
 	if len(ops.Posts) != 1 {
@@ -192,7 +192,7 @@ func TestIncomingWebhookFromManifest(t *testing.T) {
 		t.Errorf("got %q, %+v", receipt, ops.Posts)
 	}
 	w.change(func() { ops.Closed = true })
-	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPark || !strings.Contains(got.Message, "no_service: create another incoming webhook") {
+	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPause || !strings.Contains(got.Message, "no_service: create another incoming webhook") {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -19,7 +19,7 @@ var loopback = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.Mu
 
 func TestSenderConformance(t *testing.T) {
 	t.Parallel()
-	providertest.Exercise(t, providertest.Subject{
+	providertest.RunConformance(t, providertest.Subject{
 		HTTP: &providertest.HTTP{Dialect: deliverytest.None},
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {
 			t.Helper()

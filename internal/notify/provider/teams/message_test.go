@@ -45,7 +45,7 @@ func cleared() message.Event {
 }
 
 func testEvent() message.Event {
-	return message.OfTest(wrappers.MakeProvider("chat", "ops").Obj(), "provider-test:1", time.Date(2026, 12, 1, 11, 0, 0, 0, time.UTC))
+	return message.NewTestEvent(wrappers.MakeProvider("chat", "ops").Obj(), "provider-test:1", time.Date(2026, 12, 1, 11, 0, 0, 0, time.UTC))
 }
 
 func render(event message.Event) string {
@@ -96,7 +96,7 @@ func parseCard(t *testing.T, raw string) (post, []string) {
 func TestGoldenPayloads(t *testing.T) {
 	t.Parallel()
 	for name, event := range map[string]message.Event{"overdue": overdue(), "escalated": escalated(), "cleared": cleared(), "test": testEvent()} {
-		providertest.GoldenJSON(t, name+".json", render(event))
+		providertest.CheckGoldenJSON(t, name+".json", render(event))
 	}
 }
 

@@ -28,7 +28,7 @@ func New(workflow httpcall.Config) (delivery.Sender, error) {
 	if err != nil {
 		return nil, fmt.Errorf("configuring the workflow: %w", err)
 	}
-	return httpcall.Sender{Client: client, Request: buildRequest, Judge: classifyResponse}, nil
+	return httpcall.Sender{Client: client, Request: buildRequest, Classify: classifyResponse}, nil
 }
 
 // isConnector reports whether a URL belongs to a legacy connector, which workflows replaced.
@@ -52,8 +52,8 @@ var remedies = map[string]string{
 	"TriggerInputSchemaMismatch":  "the workflow expects another message; create one that posts when it receives a webhook request, and use its URL",
 }
 
-func classifyResponse(response httpcall.Answer) outcome.Result {
-	result := httpcall.ByStatus(response)
+func classifyResponse(response httpcall.Response) outcome.Result {
+	result := httpcall.ClassifyByStatus(response)
 	var parsed struct {
 		Error struct {
 			Code string `json:"code"`
@@ -64,11 +64,11 @@ func classifyResponse(response httpcall.Answer) outcome.Result {
 	switch {
 	case result.Class != outcome.Rejected || result.Follow == outcome.FollowRetry:
 	case isMisconfigured:
-		result.Follow, result.Reason = outcome.FollowPark, outcome.ReasonEndpointNotFound
-		result.Message, result.Advised = result.Message+", because "+advice, true
-	case result.Follow == outcome.FollowPark && result.Reason != outcome.ReasonRedirected:
+		result.Follow, result.Reason = outcome.FollowPause, outcome.ReasonEndpointNotFound
+		result.Message, result.HasAdvice = result.Message+", because "+advice, true
+	case result.Follow == outcome.FollowPause && result.Reason != outcome.ReasonRedirected:
 		result.Message += ", as it does if a part of the URL is missing; copy the whole URL again from the workflow"
-		result.Advised = true
+		result.HasAdvice = true
 	}
 	return result
 }

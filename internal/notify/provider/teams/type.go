@@ -27,8 +27,8 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return []v1alpha1.SecretKeyReference{p.Spec.MicrosoftTeams.URLFrom.SecretKeyRef}
 }
 
-// KeepsKeys returns 0 because every request posts a new card.
-func (Type) KeepsKeys(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+// IdempotencyWindow returns 0 because every request posts a new card.
+func (Type) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration { return 0 }
 
 // Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }

@@ -42,7 +42,7 @@ type workflow struct {
 	posted []string
 }
 
-func (w *workflow) respond(call deliverytest.Call) deliverytest.Answer {
+func (w *workflow) respond(call deliverytest.Call) deliverytest.Response {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	query, err := url.ParseQuery(call.Query)
@@ -63,11 +63,11 @@ func (w *workflow) respond(call deliverytest.Call) deliverytest.Answer {
 		return errorResponse(http.StatusBadRequest, "TriggerInputSchemaMismatch", "Required properties are missing from object: "+w.expects+".")
 	}
 	w.run(call.Body)
-	return deliverytest.Answer{Status: http.StatusAccepted}
+	return deliverytest.Response{Status: http.StatusAccepted}
 }
 
-func errorResponse(status int, code, text string) deliverytest.Answer {
-	return deliverytest.Answer{Status: status, Body: fmt.Sprintf(`{"error":{"code":%q,"message":%q}}`, code, text)}
+func errorResponse(status int, code, text string) deliverytest.Response {
+	return deliverytest.Response{Status: status, Body: fmt.Sprintf(`{"error":{"code":%q,"message":%q}}`, code, text)}
 }
 
 // run posts the cards that Teams accepts and silently drops the rest.
@@ -143,17 +143,17 @@ func TestWorkflowErrorClassification(t *testing.T) {
 	}{
 		"turned off": {
 			&workflow{state: "Disabled"}, "",
-			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
 			[]string{"WorkflowTriggerIsNotEnabled", "turn it on in Teams"},
 		},
 		"another form": {
 			&workflow{state: "Started", expects: "text"}, "",
-			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
 			[]string{"TriggerInputSchemaMismatch", "create one that posts when it receives a webhook request"},
 		},
 		"a part of the URL": {
 			&workflow{state: "Started"}, "&sig=" + signature,
-			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPark, Reason: outcome.ReasonUnauthorized, HTTPStatus: 401},
+			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonUnauthorized, HTTPStatus: 401},
 			[]string{"AuthorizationRequired", "copy the whole URL again"},
 		},
 		"too many": {
@@ -173,10 +173,10 @@ func TestWorkflowErrorClassification(t *testing.T) {
 				t.Errorf("%s: %q shows a part of the URL", name, got.Message)
 			}
 		}
-		if got.Advised != (got.Follow == outcome.FollowPark) {
-			t.Errorf("%s: it says what to do: %t", name, got.Advised)
+		if got.HasAdvice != (got.Follow == outcome.FollowPause) {
+			t.Errorf("%s: it says what to do: %t", name, got.HasAdvice)
 		}
-		got.Message, got.Advised = "", false
+		got.Message, got.HasAdvice = "", false
 		if !reflect.DeepEqual(got, tc.want) {
 			t.Errorf("%s: got %+v, want %+v", name, got, tc.want)
 		}

@@ -47,7 +47,7 @@ func TestSenderConformance(t *testing.T) {
 	} {
 		t.Run(string(tc.dialect), func(t *testing.T) {
 			t.Parallel()
-			providertest.Exercise(t, providertest.Subject{
+			providertest.RunConformance(t, providertest.Subject{
 				SendsKeys: true,
 				HTTP: &providertest.HTTP{
 					Dialect: tc.keys, WireKey: tc.wire,

@@ -72,9 +72,9 @@ func (c Config) newSender() (*Sender, error) {
 		return nil, err
 	}
 	sender := &Sender{contentType: contentType, dialect: dialect, signer: signer}
-	sender.Sender = httpcall.Sender{Client: client, Request: sender.buildRequest, Judge: httpcall.ByStatus}
+	sender.Sender = httpcall.Sender{Client: client, Request: sender.buildRequest, Classify: httpcall.ClassifyByStatus}
 	if c.Keyed {
-		sender.Judge = httpcall.ByKeyedStatus
+		sender.Classify = httpcall.ClassifyByKeyedStatus
 	}
 	if c.OAuth2 == nil {
 		return sender, nil

@@ -45,8 +45,8 @@ func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyRefere
 	return append(refs, oauth.ListSecrets(hook.OAuth2)...)
 }
 
-// KeepsKeys returns the window from the spec, because only the user knows whether the receiver deduplicates.
-func (Type) KeepsKeys(p *v1alpha1.NotificationProvider) time.Duration {
+// IdempotencyWindow returns the window from the spec, because only the user knows whether the receiver deduplicates.
+func (Type) IdempotencyWindow(p *v1alpha1.NotificationProvider) time.Duration {
 	if p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return 0
 	}

@@ -83,6 +83,7 @@ linters:
             - github.com/robfig/cron/v3$
             # CEL expressions have no access to the clock or to random numbers.
             - cel.dev/cel-go/
+            - google.golang.org/protobuf/types/known/structpb$
             - k8s.io/apimachinery/pkg/labels$
             - k8s.io/apimachinery/pkg/api/equality$
             - k8s.io/api/coordination/v1$
@@ -118,14 +119,14 @@ linters:
           files: ["${base-path}/controllers/**", "!$test"]
           deny:
             - {pkg: net/http$, desc: "only internal/notify/provider talks to receivers"}
-        # A sender knows a message and an address. That it runs in Kubernetes is not its business: in the folder
-        # of a type of provider, only type.go reads the provider.
+        # Senders are independent of Kubernetes. In a provider's directory only type.go and compat.go see its API types.
         delivery:
           list-mode: lax
           files:
             - ${base-path}/internal/notify/delivery/**
             - ${base-path}/internal/notify/provider/*/*.go
             - "!${base-path}/internal/notify/provider/*/type.go"
+            - "!${base-path}/internal/notify/provider/*/compat.go"
             - "!$test"
           deny:
             - {pkg: k8s.io/, desc: "a sender never sees Kubernetes types; translate them in type.go"}

@@ -248,7 +248,7 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
 				w.outboxes[in.OutboxName].Status = outbox.RecordBlocked(ob, f.Provider, d, w.now)
 			case outbox.Wait:
-			case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
+			case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 				t.Fatalf("%s: %+v", in.OutboxName, d)
 			}
 			if !d.At.IsZero() && (next.IsZero() || d.At.Before(next)) {

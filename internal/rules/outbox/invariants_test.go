@@ -108,7 +108,7 @@ func (l *life) reconcile(t *rapid.T, self string) {
 		t.Fatalf("I5: %s and yet %+v", l.outbox.Status.Phase, d)
 	}
 	switch d.Action {
-	case outbox.Ignore, outbox.Wait, outbox.Collect, outbox.Confirm, outbox.ApplyDecision:
+	case outbox.Ignore, outbox.Wait, outbox.Collect, outbox.Confirm, outbox.ApplyDecision, outbox.Revive:
 		if d.Action == outbox.Wait && !d.At.IsZero() && !d.At.After(l.now) {
 			t.Fatalf("waits until %s at %s", d.At, l.now)
 		}

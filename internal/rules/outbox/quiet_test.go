@@ -95,7 +95,7 @@ func (n *night) reconcile(now time.Time) {
 		case outbox.Finish:
 			ob.Status = outbox.RecordFinish(ob, p, nil, d, now)
 		case outbox.Wait:
-		case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
+		case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 			n.t.Fatalf("%s: %+v", ob.Name, d)
 		}
 		n.item.Status.Notification(ob.Name).Phase = v1alpha1.NotificationPhase(ob.Status.Phase)

@@ -97,7 +97,7 @@ func (s *scenario) isPoint(name string) bool {
 	return true
 }
 
-// of are the points among what a manager did, sorted.
+// points returns the fault points among a manager's actions, sorted.
 func (s *scenario) points(did []string) []string {
 	var out []string
 	for _, name := range did {

@@ -18,7 +18,7 @@ type Write struct {
 	Manager string
 	// Time is the manager's last write to the object. The field was written at or before that time.
 	Time time.Time
-	// OtherFields lists the other fields that the manager owns. If it is empty, At is the time of this field's write.
+	// OtherFields lists the other fields that the manager owns. If it is empty, Time is the time of this field's write.
 	OtherFields []string
 }
 

@@ -38,7 +38,7 @@ type adaptiveState struct {
 // slotTiming is the part of a Slot that belongs to the adaptive rate limit.
 type slotTiming struct {
 	pace *ratelimit.Adaptive
-	// holds is the value of pace.Refusals when the slot was granted.
+	// holds is the value of pace.Throttles when the slot was granted.
 	holds   int
 	granted time.Time
 	// hasStarted is true once the request is scheduled for start.
@@ -49,7 +49,7 @@ type slotTiming struct {
 // isLimited reports whether a configured or an adaptive rate limit applies.
 func (pl *providerLimiter) isLimited() bool { return pl.rateLimit != nil || pl.pace.IsLimited() }
 
-// findPrepareTime returns when both limits allow the next request to be prepared. ever is false while that
+// findPrepareTime returns when both limits allow the next request to be prepared. ok is false while that
 // depends on a request in progress.
 func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool) {
 	at, ok = pl.findPacedTime(now)
@@ -60,7 +60,7 @@ func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool
 	return datetime.Later(at, claimAt), ok
 }
 
-// findPacedTime is findPrepareTime for the adaptive limit. ever is false while a request probes the provider.
+// findPacedTime is findPrepareTime for the adaptive limit. ok is false while a request probes the provider.
 func (pl *providerLimiter) findPacedTime(now time.Time) (at time.Time, ok bool) {
 	switch {
 	case !pl.pace.IsLimited():

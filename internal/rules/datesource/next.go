@@ -145,7 +145,7 @@ func restorePreviousDate(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return to
 }
 
-// evaluateDate returns the date that an item has, or had before it was withdrawn.
+// getItemDate returns the date that an item has, or had before it was withdrawn.
 func getItemDate(item *v1alpha1.WorkItem) string {
 	return cmp.Or(item.Annotations[v1alpha1.AnnotationObjectDate], item.Annotations[v1alpha1.AnnotationWithdrawnDate])
 }

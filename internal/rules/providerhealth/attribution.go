@@ -155,7 +155,7 @@ func (s *State) observeRejection(o Observation) outcome.Follow {
 		// notifications probe it at once.
 		s.publish(newPause(class, o, 0), o)
 	}
-	return outcome.FollowRetry // After a permanent rejection this makes the outbox a Suspect.
+	return outcome.FollowRetry // For a permanent rejection, see IsUnattributedRejection.
 }
 
 // ObservePeer returns the state after another replica has recorded the last attempt of an outbox. Each replica sends

@@ -29,7 +29,7 @@ const (
 	classRateLimited
 	// classRetryAfter is any other rejection with Retry-After, such as 503.
 	classRetryAfter
-	// classUnreachable is a request that outcome.HealthOf classifies as Unwell. It is counted in addition to
+	// classUnreachable is a request that outcome.HealthOf classifies as Unreachable. It is counted in addition to
 	// the other classes: a timeout is both.
 	classUnreachable
 )
@@ -62,7 +62,7 @@ var policies = map[failureClass]policy{
 	classRateLimited: {threshold: 1, isPublished: true},
 	classRetryAfter:  {threshold: 3, isPublished: true},
 
-	// This counts requests since the last definite response. Break returns the length of the pause.
+	// This counts requests since the last definite response. BreakDuration returns the length of the pause.
 	classUnreachable: {threshold: BreakerThreshold, isPublished: false},
 }
 

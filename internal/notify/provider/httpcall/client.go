@@ -107,7 +107,7 @@ type Response struct {
 	IsComplete bool
 }
 
-// bodyRecorder copies what is read of a response body into an Answer.
+// bodyRecorder copies what is read of a response body into a Response.
 type bodyRecorder struct {
 	from io.Reader
 	to   *Response
@@ -123,7 +123,7 @@ func (r bodyRecorder) Read(p []byte) (int, error) {
 // Classifier classifies a response. The result's message must not quote the body: the Client appends a redacted excerpt.
 type Classifier func(answer Response) outcome.Result
 
-// ClassifyByStatus is the Judge for services that report the result in the status and do not store
+// ClassifyByStatus is the Classifier for services that report the result in the status and do not store
 // idempotency keys. For them, 422 is an ordinary validation error.
 func ClassifyByStatus(response Response) outcome.Result {
 	result := ClassifyByKeyedStatus(response)

@@ -7,8 +7,11 @@
 //	workitem               WorkItem.status, creates outboxes          the leader, or every replica
 //	notificationprovider   NotificationProvider.status                every replica
 //	dispatcher             NotificationOutbox.status, claims (Leases) every replica
+//	schedule               WorkItemSchedule.status, its items         every replica
+//	source                 WorkItemSource.status, its items           every replica
+//	answers                user actions on a WorkItem                 every replica
 //
-// No two controllers write the same field. They communicate through the API server, with one exception: the dispatcher
+// Each status has one writer. The controllers communicate through the API server, with one exception: the dispatcher
 // reports provider responses to the provider controller in the same replica through providerstate.Store.
 package controllers
 

@@ -9,11 +9,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// isSnoozedByDueTime reports whether the item was snoozed by postponing spec.dueTime, as earlier versions of the plugin
+// isSnoozedByDueTime reports whether the item was snoozed by postponing spec.dueTime, as the plugin of fcd4b56
 // did. That is assumed if the due time is later than the one the item last missed or, for an item that was never
 // overdue, if the plugin wrote the due time.
 //
-// Remove it when items snoozed by those versions are no longer supported.
+// Remove it when items snoozed by fcd4b56 are no longer supported.
 func (e explainer) isSnoozedByDueTime() bool {
 	if missed := e.Item.Status.OverdueTime; missed != nil {
 		return e.Item.Spec.DueTime.After(missed.Time)

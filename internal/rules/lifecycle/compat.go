@@ -57,8 +57,8 @@ func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest
 }
 
-// wasCompletedWithoutDueTime reports whether the status records a completion but no completedDueTime, which earlier
-// versions did not store. The field then stays empty.
+// wasCompletedWithoutDueTime reports whether the status records a completion but no completedDueTime, which fcd4b56
+// did not store. The field then stays empty. Remove it when objects stored by fcd4b56 are no longer supported.
 func wasCompletedWithoutDueTime(st *v1alpha1.WorkItemStatus) bool {
 	return st.Phase == v1alpha1.PhaseCompleted && st.CompletedDueTime == nil
 }

@@ -29,8 +29,8 @@ func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
 // notifications that never arrived. Remove it when objects stored by 0e26efe are no longer supported.
 func wasGivenUp(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonGivenUp }
 
-// TransitionTime returns when an outbox's transition was committed. Earlier versions stored that only in the body. ok
-// is false if neither the spec nor the body has it.
+// TransitionTime returns when an outbox's transition was committed. ok is false if neither the spec nor the body has
+// it. fcd4b56 stored it only in the body; remove that fallback when objects stored by fcd4b56 are no longer supported.
 func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if ob.Spec.TransitionTime != nil {
 		return ob.Spec.TransitionTime.Time, true

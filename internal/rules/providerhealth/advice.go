@@ -48,7 +48,8 @@ func adviceFor(res outcome.Result) string {
 // maxCauseBytes limits the cause, so that the advice also fits into the message of a pause.
 const maxCauseBytes = 1024
 
-// nextSteps begins the general advice at the end of a pause's message.
+// nextSteps begins the general advice at the end of a pause's message. MessageWithoutAdvice cuts stored messages at
+// this text, so after a rewording it must still recognize the old text.
 const nextSteps = ". Waiting notifications are sent when "
 
 // appendAdvice joins the cause, the remedy, and what to do after the fix.

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package outbox_test
+package providerhealth_test
 
 import (
 	"testing"
@@ -20,8 +20,8 @@ import (
 
 func TestPauseAfterResult(t *testing.T) {
 	t.Parallel()
-	provider := hook().Generation(3).Obj()
-	at := func(d time.Duration) *metav1.Time { return stampOf(noon.Add(d)) }
+	provider := wrappers.MakeProvider("hook", "ops").Generation(3).Obj()
+	at := func(d time.Duration) *metav1.Time { return &metav1.Time{Time: noon.Add(d)} }
 	after := httpcall.FromResponse
 	cases := map[string]struct {
 		res  outcome.Result
@@ -75,7 +75,7 @@ func TestStrongerPause(t *testing.T) {
 	until := func(reason string, generation int64, d time.Duration) *v1alpha1.ProviderPause {
 		p := &v1alpha1.ProviderPause{Reason: reason, Generation: generation}
 		if d != 0 {
-			p.Until = stampOf(noon.Add(d))
+			p.Until = &metav1.Time{Time: noon.Add(d)}
 		}
 		return p
 	}
@@ -103,7 +103,7 @@ func TestStrongerPause(t *testing.T) {
 func TestClearsPause(t *testing.T) {
 	t.Parallel()
 	answered := noon.Add(900 * time.Millisecond)
-	parked := wrappers.PauseAfter(httpcall.FromStatus(401), hook().Obj(), "", answered)
+	parked := wrappers.PauseAfter(httpcall.FromStatus(401), wrappers.MakeProvider("hook", "ops").Obj(), "", answered)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
 		start time.Time

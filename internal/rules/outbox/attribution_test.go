@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-var late = outcome.NoResponse(outcome.ReasonTimeout, "no answer within 10s")
+var timedOut = outcome.NoResponse(outcome.ReasonTimeout, "no answer within 10s")
 
 // failInARow lets n notifications of one namespace fail with the same result. It returns the result to record for
 // the last one, and the provider's pause.
@@ -43,7 +43,7 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 	for name, tc := range map[string]struct {
 		rejected   int
 		prior      providerhealth.PriorRejection
-		refusesAll bool
+		rejectsAll bool
 		after      time.Duration
 		want       outbox.Action
 	}{
@@ -57,7 +57,7 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 		ob, start := running(provider, 1)
 		res, pause := failInARow(provider, httpcall.FromStatus(400), tc.rejected, tc.prior)
 		ob.Status = outbox.RecordOutcome(ob, provider, start, res, noon, noon)
-		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, RejectsAll: tc.refusesAll, Now: noon.Add(tc.after)})
+		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, RejectsAll: tc.rejectsAll, Now: noon.Add(tc.after)})
 		if pause != nil || d.Action != tc.want {
 			t.Errorf("%s: %+v and %+v, want %d", name, pause, d, tc.want)
 		}
@@ -68,11 +68,11 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
-	for name, res := range map[string]outcome.Result{"refused": httpcall.FromStatus(400), "too late": late} {
+	for name, res := range map[string]outcome.Result{"rejected": httpcall.FromStatus(400), "timed out": timedOut} {
 		item, _, _ := pair(provider)
 		ob, start := running(provider, 1)
-		booked, pause := failInARow(provider, res, 3, providerhealth.PriorNone)
-		ob.Status = outbox.RecordOutcome(ob, provider, start, booked, noon, noon)
+		recorded, pause := failInARow(provider, res, 3, providerhealth.PriorNone)
+		ob.Status = outbox.RecordOutcome(ob, provider, start, recorded, noon, noon)
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon.Add(time.Second)})
 		if ob.Status.Phase != v1alpha1.OutboxPending || ob.Status.ExcusedSince == nil || d.Action != outbox.Wait || d.CountsTowardsDeadline {
 			t.Errorf("%s: %+v, then %+v", name, ob.Status, d)
@@ -100,17 +100,17 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 		st := outbox.RecordFinish(ob, provider, nil, d, noon)
 		if d.Action != outbox.Finish || st.Phase != v1alpha1.OutboxDeadLettered || delivered(st) != "False "+ob.Status.LastAttempt.Reason ||
 			st.Conditions[0].Message != ob.Status.Conditions[0].Message {
-			t.Errorf("%d: then %+v and %+v, want a dead letter with the answer", status, d, st)
+			t.Errorf("%d: then %+v and %+v, want a dead letter with the response", status, d, st)
 		}
 
 		_, pause := failInARow(provider, httpcall.FromStatus(status), 3, providerhealth.PriorNone)
 		d = decide(ob, provider, pause, time.Second)
 		if d.Action != outbox.Block {
-			t.Fatalf("%d: with a provider that refuses all %+v, want to wait for it", status, d)
+			t.Fatalf("%d: with a provider that rejects all %+v, want to wait for it", status, d)
 		}
 		ob.Status = outbox.RecordBlocked(ob, provider, d, noon.Add(time.Second))
 		if d := decide(ob, corrected(noon.Add(-time.Hour), noon.Add(time.Minute)), nil, time.Minute); d.Action != outbox.Attempt {
-			t.Errorf("%d: after the correction %+v, want to send", status, d)
+			t.Errorf("%d: after the fix %+v, want to send", status, d)
 		}
 		// Another notification was accepted, so this one gets one more attempt.
 		ob.Status, _ = outbox.ResumeDeadline(ob, noon.Add(time.Minute))
@@ -120,11 +120,11 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 		// If it is rejected again, it is at fault. It is dead-lettered and does not pause the provider.
 		healthy, paused := providerhealth.State{}, providerhealth.State{Pause: pause}
 		if healthy.PriorRejection(ob, provider) != providerhealth.PriorIsolated || paused.PriorRejection(ob, provider) != providerhealth.PriorNone {
-			t.Errorf("%d: whose fault it is depends on what the provider accepted", status)
+			t.Errorf("%d: the prior rejection must be isolated only if the provider is not paused", status)
 		}
-		again, parked := failInARow(provider, httpcall.FromStatus(status), 1, providerhealth.PriorIsolated)
-		if st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 2, Holder: "a", At: noon}, again, noon, noon); parked != nil || st.Phase != v1alpha1.OutboxDeadLettered {
-			t.Errorf("%d: refused again %+v, and the provider %+v", status, st, parked)
+		again, secondPause := failInARow(provider, httpcall.FromStatus(status), 1, providerhealth.PriorIsolated)
+		if st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 2, Holder: "a", At: noon}, again, noon, noon); secondPause != nil || st.Phase != v1alpha1.OutboxDeadLettered {
+			t.Errorf("%d: rejected again %+v, and the provider %+v", status, st, secondPause)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func TestRetriesAfterTimeoutsBackOff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)
-	now, calls := noon, 0
+	now, attempts := noon, 0
 	for now.Before(noon.Add(time.Hour)) {
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now})
 		if d.Action == outbox.Wait {
@@ -154,11 +154,11 @@ func TestRetriesAfterTimeoutsBackOff(t *testing.T) {
 		st, start := outbox.BeginAttempt(ob, provider, nil, "a", now)
 		ob.Status = st
 		now = now.Add(10 * time.Second)
-		ob.Status = outbox.RecordOutcome(ob, provider, start, late, now, now.Add(50*time.Second))
-		calls++
+		ob.Status = outbox.RecordOutcome(ob, provider, start, timedOut, now, now.Add(50*time.Second))
+		attempts++
 	}
-	if calls > 9 {
-		t.Errorf("%d calls in an hour", calls)
+	if attempts > 9 {
+		t.Errorf("%d attempts in an hour", attempts)
 	}
 }
 
@@ -172,29 +172,29 @@ func TestProbeChoosesTheLeastRecentlyAttempted(t *testing.T) {
 	last, earlier, never := tried("last", time.Minute), tried("earlier", time.Hour), wrappers.MakeOutbox("never", "ops").Obj()
 	later := wrappers.OutboxFrom(tried("later", 2*time.Hour)).NextAttempt(noon.Add(time.Second)).Obj()
 	sent := wrappers.MakeOutbox("done", "ops").Phase(v1alpha1.OutboxSent).Obj()
-	byHand := wrappers.MakeOutbox("by-hand", "ops").Delivered("False", v1alpha1.ReasonNotRequested).Obj()
-	choose := func(passed string, all ...*v1alpha1.NotificationOutbox) string {
+	unrequested := wrappers.MakeOutbox("unrequested", "ops").Delivered("False", v1alpha1.ReasonNotRequested).Obj()
+	choose := func(skipped string, all ...*v1alpha1.NotificationOutbox) string {
 		var list []v1alpha1.NotificationOutbox
 		for _, ob := range all {
 			list = append(list, *ob)
 		}
-		skip := func(ob *v1alpha1.NotificationOutbox) bool { return strings.Contains(passed, ob.Name) }
+		skip := func(ob *v1alpha1.NotificationOutbox) bool { return strings.Contains(skipped, ob.Name) }
 		if next := outbox.ChooseProbe(list, hook().Obj(), noon, skip); next != nil {
 			return next.Name
 		}
 		return ""
 	}
 	for _, tc := range []struct {
-		passed string
-		all    []*v1alpha1.NotificationOutbox
-		want   string
+		skipped string
+		all     []*v1alpha1.NotificationOutbox
+		want    string
 	}{
-		{"", []*v1alpha1.NotificationOutbox{last, earlier, never, later, sent, byHand}, "never"},
-		{"never", []*v1alpha1.NotificationOutbox{last, earlier, never, later, sent, byHand}, "earlier"},
+		{"", []*v1alpha1.NotificationOutbox{last, earlier, never, later, sent, unrequested}, "never"},
+		{"never", []*v1alpha1.NotificationOutbox{last, earlier, never, later, sent, unrequested}, "earlier"},
 		{"", []*v1alpha1.NotificationOutbox{last}, "last"},
-		{"", []*v1alpha1.NotificationOutbox{later, sent, byHand}, ""},
+		{"", []*v1alpha1.NotificationOutbox{later, sent, unrequested}, ""},
 	} {
-		if got := choose(tc.passed, tc.all...); got != tc.want {
+		if got := choose(tc.skipped, tc.all...); got != tc.want {
 			t.Errorf("chose %q, want %q", got, tc.want)
 		}
 	}

@@ -27,20 +27,20 @@ func TestPauseAfterResult(t *testing.T) {
 		res  outcome.Result
 		want *v1alpha1.ProviderPause
 	}{
-		"accepted":                         {after(204, time.Minute), nil},
-		"401 parks until the longest":      {after(401, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnauthorized, Until: at(10 * time.Minute)}},
-		"403":                              {after(403, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden, Until: at(10 * time.Minute)}},
-		"404":                              {after(404, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointNotFound, Until: at(10 * time.Minute)}},
-		"a redirect":                       {after(308, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonRedirected, Until: at(10 * time.Minute)}},
-		"410 has no end":                   {after(410, time.Second), &v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}},
-		"429 with a wish":                  {after(429, 7*time.Second), &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: at(7 * time.Second)}},
-		"429 without one":                  {after(429, 0), nil},
-		"429 with a senseless one":         {after(429, -time.Second), nil},
-		"429 with one for ever":            {after(429, httpcall.MaxRetryAfter), &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: at(10 * time.Minute)}},
-		"503 with a wish below a second":   {after(503, time.Millisecond), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnavailable, Until: at(time.Second)}},
-		"an unclear answer pauses nobody":  {after(500, time.Minute), nil},
-		"a refusal for good pauses nobody": {after(422, time.Minute), nil},
-		"a lost connection pauses nobody":  {outcome.NoResponse(outcome.ReasonConnectionLost, "x"), nil},
+		"accepted":                            {after(204, time.Minute), nil},
+		"401 pauses for maxBackoff":           {after(401, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnauthorized, Until: at(10 * time.Minute)}},
+		"403":                                 {after(403, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden, Until: at(10 * time.Minute)}},
+		"404":                                 {after(404, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointNotFound, Until: at(10 * time.Minute)}},
+		"a redirect":                          {after(308, 0), &v1alpha1.ProviderPause{Reason: outcome.ReasonRedirected, Until: at(10 * time.Minute)}},
+		"410 has no end":                      {after(410, time.Second), &v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}},
+		"429 with Retry-After":                {after(429, 7*time.Second), &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: at(7 * time.Second)}},
+		"429 without Retry-After":             {after(429, 0), nil},
+		"429 with a negative Retry-After":     {after(429, -time.Second), nil},
+		"429 with the longest Retry-After":    {after(429, httpcall.MaxRetryAfter), &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: at(10 * time.Minute)}},
+		"503 with Retry-After below a second": {after(503, time.Millisecond), &v1alpha1.ProviderPause{Reason: outcome.ReasonUnavailable, Until: at(time.Second)}},
+		"500 does not pause":                  {after(500, time.Minute), nil},
+		"422 does not pause":                  {after(422, time.Minute), nil},
+		"a lost connection does not pause":    {outcome.NoResponse(outcome.ReasonConnectionLost, "x"), nil},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -82,10 +82,10 @@ func TestStrongerPause(t *testing.T) {
 	for name, tc := range map[string]struct{ strong, weak *v1alpha1.ProviderPause }{
 		"something before nothing":         {until(outcome.ReasonRateLimited, 1, time.Second), nil},
 		"the newer spec":                   {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonEndpointGone, 1, 0)},
-		"gone before parked":               {until(outcome.ReasonEndpointGone, 1, 0), until(outcome.ReasonUnauthorized, 1, time.Hour)},
-		"parked before limited":            {until(outcome.ReasonEndpointNotFound, 1, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
+		"gone before misconfigured":        {until(outcome.ReasonEndpointGone, 1, 0), until(outcome.ReasonUnauthorized, 1, time.Hour)},
+		"misconfigured before limited":     {until(outcome.ReasonEndpointNotFound, 1, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
 		"of two of a kind the longer one":  {until(outcome.ReasonUnavailable, 1, time.Hour), until(outcome.ReasonRateLimited, 1, time.Minute)},
-		"of two parked ones the longer":    {until(outcome.ReasonForbidden, 1, time.Hour), until(outcome.ReasonUnauthorized, 1, time.Minute)},
+		"of two faults the longer one":     {until(outcome.ReasonForbidden, 1, time.Hour), until(outcome.ReasonUnauthorized, 1, time.Minute)},
 		"nothing before nothing":           {nil, nil},
 		"a newer spec before a longer one": {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
 	} {
@@ -102,19 +102,19 @@ func TestStrongerPause(t *testing.T) {
 // stores that time in whole seconds.
 func TestClearsPause(t *testing.T) {
 	t.Parallel()
-	answered := noon.Add(900 * time.Millisecond)
-	parked := wrappers.PauseAfter(httpcall.FromStatus(401), wrappers.MakeProvider("hook", "ops").Obj(), "", answered)
+	responded := noon.Add(900 * time.Millisecond)
+	paused := wrappers.PauseAfter(httpcall.FromStatus(401), wrappers.MakeProvider("hook", "ops").Obj(), "", responded)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
 		start time.Time
 		want  bool
 	}{
 		"none":                        {nil, noon, false},
-		"begun after it":              {parked, answered.Add(time.Second), true},
-		"begun long before it":        {parked, answered.Add(-time.Second), false},
-		"begun in the second of it":   {parked, answered.Add(-500 * time.Millisecond), false},
-		"a wish to be left alone":     {&v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited}, answered.Add(time.Hour), false},
-		"an endpoint that is gone":    {&v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}, answered.Add(time.Hour), false},
+		"begun after it":              {paused, responded.Add(time.Second), true},
+		"begun long before it":        {paused, responded.Add(-time.Second), false},
+		"begun in the second of it":   {paused, responded.Add(-500 * time.Millisecond), false},
+		"requested by the provider":   {&v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited}, responded.Add(time.Hour), false},
+		"an endpoint that is gone":    {&v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}, responded.Add(time.Hour), false},
 		"one that does not say since": {&v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden}, noon, true},
 	} {
 		if got := providerhealth.ClearsPause(tc.pause, tc.start); got != tc.want {

@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 )
 
-// answers returns the flags by which a manager also serves the page on which people answer messages. It has a new key and
-// a free port each time, so links of an earlier run do not work.
+// answers returns the manager flags that enable the action page. Each run has a new key and a free port, so links
+// from an earlier run do not work.
 func (s *stage) answers(ctx context.Context) ([]string, error) {
 	keys := filepath.Join(s.root, "bin", "answer-keys")
 	if err := os.MkdirAll(keys, 0o700); err != nil {

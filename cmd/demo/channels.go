@@ -16,20 +16,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// arrival is a notification as the one who is told gets it.
+// arrival is a notification as its recipient receives it.
 type arrival struct {
 	// key is its idempotency key; empty where the service has none.
 	key string
-	// says is what is read of it.
+	// says is the text that the recipient reads.
 	says string
-	// raw is all of it.
+	// raw is the complete message.
 	raw []byte
 }
 
-// channel is a way by which somebody is told.
+// channel is a mock receiver of one provider type.
 type channel struct {
 	name string
-	// kind is how the names of files end that have what arrives.
+	// kind is the file extension for saved messages.
 	kind string
 	// await returns once n notifications have arrived, or with an error when ctx ends.
 	await func(ctx context.Context, n int) error
@@ -39,7 +39,7 @@ type channel struct {
 	effects func() int
 }
 
-// webhook is an endpoint that programs read.
+// webhook returns the channel of the webhook receiver.
 func webhook(endpoint *deliverytest.Endpoint, name string) channel {
 	return channel{name: name, kind: ".json", await: endpoint.WaitForCalls, effects: endpoint.Effects, arrivals: func() []arrival {
 		var all []arrival
@@ -59,7 +59,7 @@ func webhook(endpoint *deliverytest.Endpoint, name string) channel {
 	}}
 }
 
-// chat opens a workspace in Slack with one channel.
+// chat starts a mock Slack workspace with one channel.
 func chat(server *deliverytest.Server) channel {
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	workspace, endpoint := channels.NewWorkspace(server, time.Now, ops)
@@ -87,7 +87,7 @@ func chat(server *deliverytest.Server) channel {
 	}
 }
 
-// mailbox is what a mail server has got.
+// mailbox returns the channel of the mock SMTP server.
 func mailbox(server *channels.MailServer) channel {
 	arrivals := func() []arrival {
 		var all []arrival
@@ -105,8 +105,7 @@ func mailbox(server *channels.MailServer) channel {
 	return channel{name: "e-mail", kind: ".eml", await: server.WaitForMessages, arrivals: arrivals, effects: func() int { return len(arrivals()) }}
 }
 
-// count adds up what has arrived by some channels: all of it, how much took effect, and how many
-// different notifications there are.
+// count sums the arrivals, the effects and the distinct notifications of the given channels.
 func count(all []channel) (calls, effects, different int) {
 	for _, c := range all {
 		keys := map[string]bool{}

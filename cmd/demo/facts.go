@@ -16,8 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// facts prints each fact as it happens, and knows when nothing has happened for a
-// while.
+// facts prints events as they happen and detects when the demo is idle.
 type facts struct {
 	out     *printer
 	cancel  context.CancelFunc
@@ -30,7 +29,7 @@ type facts struct {
 	readers sync.WaitGroup
 }
 
-// watch follows the objects of the demo and what arrives by its channels.
+// watch follows the demo's objects and the notifications that its channels receive.
 func (s *stage) watch(ctx context.Context, all ...channel) *facts {
 	ctx, cancel := context.WithCancel(ctx)
 	f := &facts{out: s.out, cancel: cancel, changed: make(chan struct{}, 1), last: time.Now(), phases: map[string]string{}}
@@ -68,7 +67,7 @@ func (f *facts) follow(ctx context.Context, c client.WithWatch, list client.Obje
 	}
 }
 
-// tell prints an event if it is one that a reader waits for.
+// tell prints a watch event if it is relevant to the user.
 func (f *facts) tell(e watch.Event) {
 	f.note()
 	switch obj := e.Object.(type) {
@@ -108,7 +107,7 @@ func (f *facts) tellOutbox(kind watch.EventType, ob *v1alpha1.NotificationOutbox
 	}
 }
 
-// listen prints what arrives by a channel.
+// listen prints the notifications that a channel receives.
 func (f *facts) listen(ctx context.Context, c channel) {
 	for seen := 0; c.await(ctx, seen+1) == nil; seen++ {
 		f.note()

@@ -1,12 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command demo runs the operator's main job on this machine with real parts: a
-// kube-apiserver with its etcd, the manager as a process, and receivers: of webhooks, of messages in
-// a chat and of e-mails.
+// Command demo runs the operator locally: a real kube-apiserver and etcd, the manager as a process, and receivers
+// for webhooks, Slack messages and e-mail.
 //
-// Without an argument it plays a script and ends by itself; "demo run" leaves
-// everything running for a person with kubectl.
+// Without an argument it runs a script and exits. "demo run" leaves everything running for use with kubectl.
 package main
 
 import (
@@ -26,7 +24,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	// After the first signal the default is back, so that a second one ends the program at once.
 	context.AfterFunc(ctx, stop)
-	// The libraries below log to nobody here: what is shown is said by this program.
+	// Discard the logs of libraries, so that only the output of the demo is shown.
 	log.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	err := run(ctx, os.Args[1:])

@@ -26,7 +26,7 @@ const (
 	sharedTitle = "Renew the wildcard certificate"
 )
 
-// peopleManifests is people.yaml with the addresses of what runs here.
+// peopleManifests returns people.yaml with the addresses of the local receivers.
 func peopleManifests(chat string, mail *channels.MailServer, due time.Time) (string, error) {
 	_, address, _ := strings.Cut(mail.Target().URL, "://")
 	host, port, err := net.SplitHostPort(address)
@@ -39,7 +39,7 @@ func peopleManifests(chat string, mail *channels.MailServer, due time.Time) (str
 	return os.Expand(people, func(name string) string { return values[name] }), nil
 }
 
-// complete says that the shared item is done, as its assignee would, and returns what settled does.
+// complete completes the shared item as its assignee would, and returns the result of settled.
 func (s *stage) complete(ctx context.Context, facts *facts) (items, notifications int, err error) {
 	s.out.say("\nSomebody renews the certificate, and says so:")
 	if err := s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", `{"spec":{"state":"Completed"}}`); err != nil {
@@ -48,8 +48,8 @@ func (s *stage) complete(ctx context.Context, facts *facts) (items, notification
 	return s.settled(ctx, facts)
 }
 
-// heard shows what each channel got of the shared item, and keeps it in files. That it is done has to
-// reach those who want to hear it, and nobody else.
+// heard prints the messages that each channel received for the shared item, and saves them to files. Only providers
+// that opted in may be notified of the completion.
 func (s *stage) heard(program, chat, mail channel) error {
 	dir := filepath.Join(s.root, "bin", "told")
 	if err := os.MkdirAll(dir, 0o750); err != nil {

@@ -20,9 +20,9 @@ import (
 const (
 	// dueIn is how far in the future the samples are due.
 	dueIn = 5 * time.Second
-	// patience is how long the demo waits for all notifications.
+	// patience is the timeout for all notifications.
 	patience = 90 * time.Second
-	// quiet is how long nothing must be written for a pass to be over.
+	// quiet is the time without writes after which reconciliation counts as finished.
 	quiet = 3 * time.Second
 )
 
@@ -71,7 +71,7 @@ func play(ctx context.Context) (err error) {
 	return s.judge(ctx, facts, items, expected, all)
 }
 
-// judge compares what arrived with what was asked for, and has a second pass made.
+// judge compares the received notifications with the expected ones, and then runs secondPass.
 func (s *stage) judge(ctx context.Context, facts *facts, items, expected int, all []channel) error {
 	calls, effects, different := count(all)
 	repeated, err := s.secondPass(ctx, facts, all)
@@ -108,8 +108,8 @@ func (s *stage) settled(ctx context.Context, facts *facts) (items, notifications
 	}
 }
 
-// progress counts the notifications that the items ask for, and tells whether all of
-// them have ended. Of a completed item, these are the ones that it recorded.
+// progress counts the notifications that the items specify, and reports whether all have finished. For a completed
+// item it counts the recorded ones.
 func progress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 	done = true
 	for i := range items {
@@ -144,8 +144,8 @@ func (s *stage) show(ctx context.Context) error {
 	return nil
 }
 
-// secondPass stops the manager and starts a new one over the same data. It has
-// nothing in memory, and must find nothing to do.
+// secondPass restarts the manager on the same data. The new process has no in-memory state and must find nothing to
+// do.
 func (s *stage) secondPass(ctx context.Context, facts *facts, all []channel) (int, error) {
 	before, _, _ := count(all)
 	s.out.say("\nStopping the manager, and starting a new one over the same data.")
@@ -156,8 +156,7 @@ func (s *stage) secondPass(ctx context.Context, facts *facts, all []channel) (in
 	if err := s.startManager(ctx); err != nil {
 		return 0, err
 	}
-	// The new manager is ready: its caches are filled, and what it does from here is
-	// its second pass.
+	// The new manager is ready and its caches are synced, so it now reconciles every object again.
 	if err := facts.quiet(ctx, 2*quiet); err != nil {
 		return 0, err
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// namespace is where the demo plays.
+// namespace holds the demo's objects.
 const namespace = "demo"
 
 var (
@@ -52,7 +52,7 @@ func manifests(root, receiver string, due time.Time) (string, error) {
 	return out.String(), nil
 }
 
-// apply makes the namespace, and applies to it the samples and the item that has people told.
+// apply creates the namespace and applies the samples and people.yaml.
 func (s *stage) apply(ctx context.Context, mail *channels.MailServer, due time.Time) error {
 	text, err := manifests(s.root, s.receiver.URL(), due)
 	if err != nil {

@@ -43,7 +43,7 @@ func serve(ctx context.Context) (err error) {
 	}
 }
 
-// greet says how to use what runs.
+// greet prints usage instructions.
 func (s *stage) greet() {
 	s.out.say(`
 Everything runs; Ctrl-C ends it. In another terminal:

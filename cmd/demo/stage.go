@@ -27,7 +27,7 @@ import (
 // readyWithin is how long a manager may take to become ready.
 const readyWithin = time.Minute
 
-// stage is everything that the demo plays on.
+// stage holds the processes and servers of the demo.
 type stage struct {
 	root     string
 	plane    *launch.Plane
@@ -76,8 +76,8 @@ func (s *stage) managerPath() string { return filepath.Join(s.root, "bin", "mana
 func (s *stage) startManager(ctx context.Context, flags ...string) (err error) {
 	s.manager, err = launch.Start(launch.Options{
 		Name: "the manager", Binary: s.managerPath(), Kubeconfig: s.plane.Kubeconfig(), LogFile: s.managerPath() + ".log", Flags: flags,
-		// A Ctrl-C goes to the whole group: the manager would get it beside the signal with
-		// which this program stops it, and a second signal ends it at once.
+		// Ctrl-C signals the whole process group. The manager would get it in addition to the signal from this program, and
+		// a second signal skips its graceful shutdown.
 		OwnProcessGroup: true,
 	})
 	if err != nil {
@@ -110,7 +110,7 @@ func (s *stage) close() error {
 	return err
 }
 
-// kubectl shows a kubectl command as a person would type it, and runs it.
+// kubectl prints a kubectl command and runs it.
 func (s *stage) kubectl(ctx context.Context, stdin io.Reader, args ...string) error {
 	s.out.command("kubectl", args)
 	cmd := exec.CommandContext(ctx, s.plane.KubectlPath(), args...) //nolint:gosec // The arguments are this program's own.

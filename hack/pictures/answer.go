@@ -34,11 +34,11 @@ import (
 
 const (
 	phone, desktop = 362, 900
-	// between is the space between two phones, and shown how much of them the README has, in pixels of the page.
+	// between is the gap between two phones, and shown the height that the README shows, in CSS pixels.
 	between, shown = 16, 700
 )
 
-// only is an API server with one item.
+// only is a client.Reader with a single item.
 type only struct{ item *v1alpha1.WorkItem }
 
 // Get implements client.Reader.
@@ -56,7 +56,7 @@ func (only) List(context.Context, client.ObjectList, ...client.ListOption) error
 	return errors.New("nobody lists items")
 }
 
-// release is an item that waits for somebody, five minutes after its due time.
+// release returns an unacknowledged item, five minutes after its due time.
 func release(due time.Time) *v1alpha1.WorkItem {
 	at := func(after time.Duration) *metav1.Time { return &metav1.Time{Time: due.Add(after)} }
 	told := func(provider string) v1alpha1.Intent {
@@ -80,7 +80,7 @@ func release(due time.Time) *v1alpha1.WorkItem {
 	}
 }
 
-// drawAnswers draws the page on which people answer: for the README on two phones, and more below bin for whoever changes it.
+// drawAnswers takes screenshots of the action page: two phones for the README, and more views in bin for developers.
 func drawAnswers(ctx context.Context, chromium string) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
 	item := release(due)
@@ -109,13 +109,13 @@ func drawAnswers(ctx context.Context, chromium string) error {
 	return save(beside(shots["phone-light"], shots["phone-dark"]), "answer.png")
 }
 
-// views are how people look at a page.
+// views are the display settings for screenshots.
 var views = map[string]browser.View{
 	"phone-light": {Width: phone, Scale: 2}, "phone-dark": {Width: phone, Scale: 2, Dark: true},
 	"desktop-light": {Width: desktop, Scale: 1}, "desktop-dark": {Width: desktop, Scale: 1, Dark: true},
 }
 
-// photograph takes a picture of a page in each of the views, and keeps them below bin for whoever changes the page.
+// photograph takes a screenshot of a page in each view and saves them in bin for developers.
 func photograph(window *browser.Browser, url, name string) (map[string]image.Image, error) {
 	shots := map[string]image.Image{}
 	for how, view := range views {
@@ -137,7 +137,7 @@ func photograph(window *browser.Browser, url, name string) (map[string]image.Ima
 	return shots, nil
 }
 
-// clockAt is a clock that stands still.
+// clockAt is a fixed clock.
 type clockAt struct {
 	clock.WithTicker
 	at clock.PassiveClock
@@ -163,7 +163,7 @@ func save(picture image.Image, name string) error {
 		return fmt.Errorf("writing %s: %w", name, err)
 	}
 	path := filepath.Join(images, name)
-	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil { //nolint:gosec // Everybody may see it.
+	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil { //nolint:gosec // The picture is public.
 		return err
 	}
 	fmt.Printf("%s: %d kB\n", path, out.Len()/1000)

@@ -32,11 +32,11 @@ const (
 	team = "shop"
 	// renewal is the item whose delivery is drawn.
 	renewal = "renew-ingress-certificate"
-	// patience is how long everything may take.
+	// patience is the overall timeout.
 	patience = 5 * time.Minute
 )
 
-// scene is an API server with items, and those who are told.
+// scene holds an API server with items, and the receivers of their notifications.
 type scene struct {
 	dir      string
 	plane    *launch.Plane
@@ -47,8 +47,8 @@ type scene struct {
 	board *exec.Cmd
 }
 
-// drawBoard draws what "kubectl workitem board" shows of items of which one was told by two processes: the first one
-// is killed in its call. All of it is real, so that it takes a minute or two.
+// drawBoard takes screenshots of "kubectl workitem board". One item is delivered by two managers, because the first
+// is killed during its request. The processes are real, so this takes a minute or two.
 func drawBoard(ctx context.Context, chromium string) (err error) {
 	ctx, stop := context.WithTimeout(ctx, patience)
 	defer stop()
@@ -130,7 +130,7 @@ func (s *scene) objects(now time.Time) []client.Object {
 	return out
 }
 
-// play has the item told, by a process that dies in its call, and by one that takes over.
+// play delivers the notification with one manager that is killed during its request and another that takes over.
 func (s *scene) play(ctx context.Context) error {
 	held := make(chan struct{})
 	s.pager.SetScript(deliverytest.Sequence(deliverytest.Response{Hold: held}))
@@ -156,7 +156,7 @@ func (s *scene) play(ctx context.Context) error {
 	return errors.Join(s.told(ctx), second.Stop())
 }
 
-// told waits until everybody was told of all that is overdue.
+// told waits until the notifications of all overdue items are sent.
 func (s *scene) told(ctx context.Context) error {
 	return wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		list := &v1alpha1.NotificationOutboxList{}

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command pictures draws what people see of a notification, for the README: the page on which
-// they answer, and the e-mail and the chat
-// messages that the last "make demo" has left in bin/told. With the argument board, it draws what "kubectl workitem
-// board" shows, for docs/cli.md; with outage, what the dashboard shows of an outage that "make picture-outage" has
-// recorded. It needs chromium.
+// Command pictures creates the screenshots for the README: the action page, and the e-mail and Slack messages that
+// the last "make demo" saved in bin/told. With the argument board, it captures "kubectl workitem board" for
+// docs/cli.md. With outage, it captures the dashboard for the outage that "make picture-outage" recorded. It
+// requires chromium.
 package main
 
 import (
@@ -38,7 +37,7 @@ var sources embed.FS
 
 var (
 	pages = template.Must(template.ParseFS(sources, "*.html"))
-	// height is what the page says about itself once it is complete.
+	// height matches the height that the page reports once it has loaded.
 	height = regexp.MustCompile(`<title>(\d+)</title>`)
 )
 
@@ -130,8 +129,7 @@ func readMail(file string) (*letter, error) {
 	return &letter{Subject: subject, From: m.Header.Get("From"), To: m.Header.Get("To"), HTML: html}, nil
 }
 
-// draw writes a picture as high as its content. The browser is asked twice, as it has to know the
-// height before.
+// draw writes a screenshot as high as its content. It runs the browser twice, first to measure the height.
 func draw(ctx context.Context, browser, page string, what any, name string) error {
 	dir, err := os.MkdirTemp("", "pictures")
 	if err != nil {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command pause is the process that keeps a pod's namespaces open between its containers. It does nothing
-// until it is told to end.
+// until it is terminated.
 package main
 
 import (

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// canRevive reports whether a superseded outbox should be sent after all, with the same key and body. That is only
+// canRevive reports whether a superseded outbox should be requeued, with the same key and body. That is only
 // safe if no attempt may have arrived.
 func canRevive(f Facts) bool {
 	st := &f.Outbox.Status

@@ -47,7 +47,7 @@ type budget struct {
 	Stalls uint8
 	// Stale is how many objects may be read from a cache in an old version.
 	Stale uint8
-	// Answers is how many calls may be answered by something else than 2xx.
+	// Answers is how many requests may get a response other than 2xx.
 	Answers uint8
 	// Edits is how often the user changes the WorkItem, Decisions how often a person
 	// decides about an outbox.
@@ -80,7 +80,7 @@ type config struct {
 	budget           budget
 	// depth is how many steps are explored; 0 is all that the budget allows.
 	depth int
-	// answers are the statuses by which a call may be rejected.
+	// answers are the HTTP statuses with which the provider may reject a request.
 	answers []int
 	// edits and decisions are what users and persons may do.
 	edits     []edit
@@ -88,7 +88,7 @@ type config struct {
 	// skew is how many seconds the wall clock of each entrant and each dispatcher is
 	// ahead.
 	entrantSkew, dispatcherSkew [2]int
-	// hears says how the provider hears that an item is not overdue any more.
+	// hears is how the provider is notified that an item is no longer overdue.
 	hears intent.Capabilities
 	// providerLate tells that the provider does not exist at first.
 	providerLate bool

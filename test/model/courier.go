@@ -9,15 +9,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// launch mirrors launch (controllers/dispatcher/workers.go) and call (deliver.go): the claim is
-// checked, and the call is made at once.
+// launch mirrors launch (controllers/dispatcher/workers.go) and sendRequest (controllers/dispatcher/deliver.go): it
+// checks the claim and sends the request immediately.
 func (m *model) launch(s *state, d, k int) {
 	if m.checked(s, d, k) {
 		m.send(s, d, k)
 	}
 }
 
-// ready ends the preparation of a call: only what it needs is kept.
+// ready ends the preparation of an attempt and keeps only the fields that the request needs.
 func (p *delivery) ready() {
 	*p = delivery{
 		pc: toLaunch, dirty: p.dirty, made: p.made, hidden: p.hidden, box: view{c: p.box.c, current: p.box.current}, lease: p.lease,
@@ -25,7 +25,7 @@ func (p *delivery) ready() {
 	}
 }
 
-// checked is the last look at the claim before the call.
+// checked checks the claim one last time before the request, and reports whether the request may be sent.
 func (m *model) checked(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
 	if !m.trusted(p.start, s.now, k) && m.off != claimFirst {
@@ -36,7 +36,7 @@ func (m *model) checked(s *state, d, k int) bool {
 	return true
 }
 
-// send makes the call.
+// send sends the request to the provider.
 func (m *model) send(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	m.calls(s, d, k)
@@ -46,8 +46,8 @@ func (m *model) send(s *state, d, k int) {
 	}
 }
 
-// mustCancel tells whether the call in flight has to be cancelled now, as keepClaim
-// does (controllers/dispatcher/deliver.go).
+// mustCancel reports whether the request in flight must be cancelled now. It mirrors keepClaimRenewed
+// (controllers/dispatcher/deliver.go).
 func (m *model) mustCancel(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
 	if p.pc != calling || m.off == cancelInTime || m.off == claimFirst {
@@ -56,7 +56,7 @@ func (m *model) mustCancel(s *state, d, k int) bool {
 	return p.keeper == preempted || !m.trusted(p.start, s.now, k)
 }
 
-// answer ends a call. effect tells whether the provider took the request over.
+// answer ends a request with a result. effect is true if the provider acted on the request.
 func (m *model) answer(s *state, d, k int, res result, effect bool) {
 	p := &s.dispatchers[d].d[k]
 	if effect {
@@ -77,7 +77,7 @@ func (m *model) answer(s *state, d, k int, res result, effect bool) {
 	w.pause = m.pauseAfter(w.pause, res, k, p.startAt, s.now, m.dispatcherSkew[d])
 }
 
-// release takes the claim of an ambiguous call away: what the product does not do.
+// release releases the claim after an ambiguous outcome. The production code never does this.
 func (m *model) release(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	p.keeper, p.ends = keeperOff, s.now
@@ -102,7 +102,7 @@ func (m *model) settle(s *state, d, k int, fate fate) {
 	m.done(p)
 }
 
-// done ends a job: its end wakes the outbox.
+// done ends a job and enqueues its outbox. It mirrors finishJob (controllers/dispatcher/workers.go).
 func (m *model) done(p *delivery) {
 	p.rest(0)
 	p.dirty = m.off != wakeUp
@@ -124,7 +124,7 @@ func (m *model) rebase(s *state, d, k int) {
 	}
 }
 
-// mayKeep tells whether keepClaim has a request to make (controllers/dispatcher/deliver.go).
+// mayKeep reports whether keepClaimRenewed (controllers/dispatcher/deliver.go) has an API request to make.
 func (m *model) mayKeep(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
 	if !p.carries() || !m.trusted(p.start, s.now, k) {
@@ -172,8 +172,8 @@ func (m *model) keep(s *state, d, k int, fate fate) {
 	p.start, p.keeping = p.keeping, 0
 }
 
-// effect is what an accepted call does at the provider: nothing, if the provider keeps
-// the key.
+// effect applies an accepted request at the provider. It has no effect if the provider still stores the idempotency
+// key.
 func (m *model) effect(s *state, k int, words id) {
 	f := &s.facts[k]
 	known := f.keptAt != 0 && int(s.now-f.keptAt) < m.window
@@ -187,7 +187,7 @@ func (m *model) effect(s *state, k int, words id) {
 	f.kept, f.keptAt = words, m.moment(s.now)
 }
 
-// sentBy tells whether an outbox is Sent because a call was accepted.
+// sentBy reports whether an outbox is Sent because the provider accepted a request.
 func sentBy(b *boxInfo) bool {
 	return b.phase == v1alpha1.OutboxSent && b.reason == v1alpha1.ReasonSent
 }

@@ -9,16 +9,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// The requests that a delivery waits to make, and the states of its call; idle is none.
+// The API request that a delivery makes next, or the state of its request to the provider; idle if there is none.
 const (
-	toWrite      = toReport + 1 + iota // What a wait or a hold-up changes.
+	toWrite      = toReport + 1 + iota // What a Wait or Block decision changes.
 	toConfirm                          // Read the item.
 	toSeeHidden                        // Read a Lease that the cache does not show.
 	toClaim                            // Create or update the Lease.
 	toReread                           // Read the outbox after the claim.
 	toBegin                            // Count the attempt.
 	toEnd                              // End without a call.
-	toDecide                           // Carry out a person's decision.
+	toDecide                           // Apply a manual decision.
 	toUnannotate                       // Remove its annotations.
 	toDelete                           // Collect the outbox.
 	toRevive                           // Read the item, because the outbox may have to be sent after all.
@@ -29,23 +29,23 @@ const (
 	toRebase                           // Read the outbox because that conflicted.
 )
 
-// staleRetry, lookAgain and collectAfter are those of controllers/dispatcher, in seconds.
+// These delays, in seconds, mirror staleRetry and collectAfter (controllers/dispatcher/reconciler.go) and leaseRetry
+// (controllers/dispatcher/lease.go).
 const (
 	staleRetry   = 2
 	lookAgain    = 1
 	collectAfter = 60
 )
 
-// delivery is where a dispatcher stands with one outbox: its reconcile, or the job that
-// its courier carries.
+// delivery is a dispatcher's state for one outbox: its reconciliation, or its job in the worker pool.
 type delivery struct {
 	pc uint8
-	// dirty tells that an event asks for a pass, timer when a pass is due by itself.
+	// dirty is true if an event has enqueued the outbox. timer is when it is requeued.
 	dirty bool
 	timer instant
-	// made is the number of the last attempt whose call this process made; hidden tells
-	// that a Lease exists that the cache does not show; since is since when the end of the
-	// outbox is known to be reported. All outlive a pass.
+	// made is the number of the last attempt whose request this process sent. hidden is true if a Lease exists that is
+	// not in the cache. since is when the process first saw that the item reports the finished outbox. All three
+	// outlive a reconciliation.
 	made   uint8
 	hidden bool
 	since  instant
@@ -54,9 +54,9 @@ type delivery struct {
 	now  instant
 	box  view
 	item id
-	// confirmed tells that item was read from the API server.
+	// confirmed is true if item was read from the API server.
 	confirmed bool
-	// aim is what the claim is for, end how the outbox is to end.
+	// aim is the action that the claim is for. end is the terminal phase and reason to write.
 	aim outbox.Action
 	end ending
 	put id // The status to write.
@@ -64,7 +64,7 @@ type delivery struct {
 	// act is what to do about the Lease, lease the Lease as it was read or written.
 	act   claim.Action
 	lease view
-	// start and ends are when the claim was asked for and when it runs out.
+	// start is when the claim was requested, and ends is when it expires.
 	start, ends instant
 	created     bool
 	lost        lost
@@ -78,7 +78,7 @@ type delivery struct {
 	keeping     instant // When the renewal under way was sent.
 }
 
-// The states of keepClaim (controllers/dispatcher/deliver.go).
+// The states of keepClaimRenewed (controllers/dispatcher/deliver.go).
 const (
 	keeperOff uint8 = iota
 	keeperOn
@@ -87,8 +87,7 @@ const (
 	preempted   // It is another's.
 )
 
-// rest ends a pass or a job; the outbox is looked at again at the time timer, or after
-// an event.
+// rest ends a reconciliation or a job. The outbox is reconciled again at timer, or after an event.
 func (p *delivery) rest(timer instant) {
 	*p = delivery{dirty: p.dirty, timer: timer, made: p.made, hidden: p.hidden, since: p.since}
 }
@@ -98,18 +97,18 @@ func (p *delivery) fail() {
 	p.dirty = true
 }
 
-// carries tells whether a call is in flight, or its outcome to be recorded.
+// carries reports whether a request is in flight or its outcome has yet to be recorded.
 func (p *delivery) carries() bool { return p.pc >= calling && p.pc <= toRebase }
 
-// lookBox begins a pass: Reconcile and gather (controllers/dispatcher/reconciler.go),
-// from the cache, in the versions that at says.
+// lookBox begins a reconciliation with the cached versions that at selects. It mirrors Reconcile and gatherFacts
+// (controllers/dispatcher/reconciler.go).
 func (m *model) lookBox(s *state, d, k int, at lookedAt) {
 	p := &s.dispatchers[d].d[k]
 	p.rest(0)
 	p.dirty = false
 	p.box = s.boxes[k].back(at.boxes[k])
 	if p.box.c == 0 {
-		*p = delivery{} // forget
+		*p = delivery{} // forget (controllers/dispatcher/tracker.go)
 		return
 	}
 	p.box.at = 0
@@ -119,7 +118,7 @@ func (m *model) lookBox(s *state, d, k int, at lookedAt) {
 	p.now, p.item = s.now, s.items[m.slots[k].item].back(at.item).c
 	p.lease = s.leases[k].back(at.lease)
 	m.act(s, d, k)
-	if p.pc != toConfirm { // Nobody will ask any more how long it has been seen.
+	if p.pc != toConfirm { // The Lease's observation time is no longer needed.
 		p.lease.at, p.lease.next = 0, 0
 	}
 }
@@ -132,8 +131,7 @@ func (m *model) verdictOf(s *state, d, k int) verdictKey {
 	}
 }
 
-// act mirrors act and what it calls (controllers/dispatcher/reconciler.go, settle.go),
-// up to the first request.
+// act mirrors act (controllers/dispatcher/reconciler.go) and the handlers that it calls, up to the first API request.
 func (m *model) act(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	v := m.verdict(m.verdictOf(s, d, k))
@@ -170,8 +168,8 @@ func (m *model) act(s *state, d, k int) {
 	}
 }
 
-// doubted mirrors doubtFor (controllers/dispatcher/reconciler.go) for outboxes that have
-// ended: until when their collection waits. That others wait for two seconds makes no
+// doubted returns the earliest time at which a finished outbox may be collected. It mirrors confirmationDelay
+// (controllers/dispatcher/reconciler.go), except for the two-second delay of unfinished outboxes, which makes no
 // difference here.
 func (m *model) doubted(s *state, d, k int) instant {
 	p := &s.dispatchers[d].d[k]
@@ -184,7 +182,7 @@ func (m *model) doubted(s *state, d, k int) instant {
 	return p.since + collectAfter
 }
 
-// resolve mirrors resolve and the first half of carryOut (controllers/dispatcher/actions.go).
+// resolve mirrors handleDecision and the first half of applyDecision (controllers/dispatcher/actions.go).
 func (m *model) resolve(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	switch m.judge(p.box.c) {
@@ -212,10 +210,9 @@ func (m *model) ended(s *state, d, k int) id {
 	return m.status(q)
 }
 
-// claimBox mirrors claim (controllers/dispatcher/attempt.go) and acquire and read
-// (lease.go), up to the request. The Lease's informer has seen each version as soon as
-// it was written: a later sighting only lets this process wait for longer, which is the
-// same as being slower.
+// claimBox mirrors acquireClaim (controllers/dispatcher/attempt.go), and acquire and read
+// (controllers/dispatcher/lease.go), up to the API request. The Lease informer sees each version as soon as it is
+// written. Seeing it later would only make this process wait longer, which is equivalent to a slower process.
 func (m *model) claimBox(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if m.off == claimFirst {
@@ -230,7 +227,7 @@ func (m *model) claimBox(s *state, d, k int) {
 	m.acquire(s, d, k)
 }
 
-// far-away timers are not kept: nothing happens in the space until then.
+// soon drops a timer that is too far ahead to fire within the space.
 func (m *model) soon(s *state, t instant) instant {
 	if m.budget.Long == 0 && t > s.now+restSoon {
 		return 0
@@ -257,7 +254,7 @@ func (m *model) acquire(s *state, d, k int) {
 	p.lease.at, p.lease.next = 0, 0
 }
 
-// mayGoOn mirrors ownCalls and unspent (controllers/dispatcher/attempt.go).
+// mayGoOn mirrors getOwnRequests and hasUnsentAttempt (controllers/dispatcher/attempt.go).
 func (m *model) mayGoOn(d int, p *delivery) bool {
 	b := &m.boxInfo[p.box.c]
 	rejected := b.holder == self(d) && b.outcome == v1alpha1.OutcomeRejected
@@ -269,7 +266,7 @@ func (m *model) unspent(d int, p *delivery) bool {
 	return b.number > 0 && b.holder == self(d) && b.outcome == "" && b.number > p.made
 }
 
-// lostOf mirrors lost (controllers/dispatcher/lease.go).
+// lostOf mirrors findLostAttempt (controllers/dispatcher/lease.go).
 func (m *model) lostOf(d int, p *delivery) lost {
 	l := &m.leaseInfo[p.lease.c]
 	holder := l.holder

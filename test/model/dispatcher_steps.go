@@ -8,22 +8,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// fate is what becomes of a request to the API server.
+// fate is the result of a request to the API server.
 type fate uint8
 
-// The fates: it is answered, it is carried out and the answer is lost, or it fails
-// without an effect.
+// A request succeeds, is applied but its response is lost, or fails without an effect.
 const (
 	answeredFate fate = iota
 	answerLost
 	failed
 )
 
-// stepBox makes the request that a delivery waits to make, and goes on up to the next.
+// stepBox makes the next request of a delivery and advances to the one after it.
 func (m *model) stepBox(s *state, d, k int, fate fate) {
 	p := &s.dispatchers[d].d[k]
 	switch p.pc {
-	case toConfirm: // confirm (controllers/dispatcher/reconciler.go)
+	case toConfirm: // confirmItem (controllers/dispatcher/reconciler.go)
 		p.item, p.confirmed = s.items[m.slots[k].item].cur, true
 		m.act(s, d, k)
 	case toRevive: // revive (controllers/dispatcher/actions.go)
@@ -97,8 +96,8 @@ func (m *model) claimOf(s *state, d, k int, start instant) id {
 	})
 }
 
-// claimed mirrors what follows a claim: prepare (controllers/dispatcher/attempt.go), end
-// and carryOut (settle.go).
+// claimed mirrors what follows a claim in prepareAttempt (controllers/dispatcher/attempt.go), and in finish and
+// applyDecision (controllers/dispatcher/actions.go).
 func (m *model) claimed(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	proof := p.created && m.boxInfo[p.box.c].untouched() && m.fresh(s, p)
@@ -116,12 +115,11 @@ func (m *model) claimed(s *state, d, k int) {
 	}
 }
 
-// trustCacheFor is that of controllers/dispatcher/freshness.go, in seconds.
+// trustCacheFor mirrors trustCacheFor (controllers/dispatcher/freshness.go), in seconds.
 const trustCacheFor = 2
 
-// fresh mirrors trusted (controllers/dispatcher/freshness.go). A cache that is behind by
-// more than the time for which it is trusted has shown nothing for so long, unless
-// events may come very late.
+// fresh mirrors isTrusted (controllers/dispatcher/freshness.go). Unless events may arrive very late, a cache that lags
+// by more than trustCacheFor has had no event for that long.
 func (m *model) fresh(s *state, p *delivery) bool {
 	return p.box.next == 0 || m.eventsVeryLate || s.now-p.box.next < trustCacheFor
 }
@@ -135,8 +133,8 @@ func (m *model) begun1(s *state, d, k int) {
 	f.beginner, f.number = self(d), 1
 }
 
-// decideAgain mirrors decideAgain and the rest of prepare and end
-// (controllers/dispatcher/attempt.go, settle.go).
+// decideAgain mirrors decideAgain and the rest of prepareAttempt (controllers/dispatcher/attempt.go), and the rest of
+// finish (controllers/dispatcher/actions.go).
 func (m *model) decideAgain(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if s.boxes[k].cur == 0 {
@@ -165,7 +163,7 @@ func (m *model) decideAgain(s *state, d, k int) {
 	}
 }
 
-// begin mirrors begin (controllers/dispatcher/attempt.go), up to its write.
+// begin mirrors beginAttempt (controllers/dispatcher/attempt.go), up to its write.
 func (m *model) begin(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	p.put, p.startAt = m.status(m.key(s, d, k, begin)), m.moment(p.now)
@@ -178,8 +176,9 @@ func (m *model) begin(s *state, d, k int) {
 	}
 }
 
-// writeStatus mirrors updateStatus and what follows it, and removeDecision. A conflict
-// ends the pass, as Reconcile does.
+// writeStatus mirrors updateStatus (controllers/dispatcher/reconciler.go) and removeDecision
+// (controllers/dispatcher/actions.go), and what follows them. A conflict ends the reconciliation, as in Reconcile
+// (controllers/dispatcher/reconciler.go).
 func (m *model) writeStatus(s *state, d, k int, fate fate) {
 	p := &s.dispatchers[d].d[k]
 	if fate == failed {

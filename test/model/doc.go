@@ -1,50 +1,43 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package model explores the delivery protocol exhaustively: every order of the steps of
-// two entrants (processes that run the WorkItem controller) and two dispatchers, of their
-// API server and their provider, and of what interferes with them: crashes at any
-// instant, lost answers, frozen processes, stale caches, clocks that differ, claims that
-// run out, users who change the item and persons who decide about an outbox.
+// Package model is an exhaustive model checker for the delivery protocol. It explores every interleaving of two
+// entrants (processes that run the WorkItem controller), two dispatchers, the API server and a provider. It injects
+// crashes at any instant, lost responses, frozen processes, stale caches, clock skew, expiring claims, edits of the
+// item and manual decisions about an outbox.
 //
-// The model is not a second description of the protocol. What is decided comes from the
-// rule packages of the product (internal/rules/lifecycle, outbox, claim and outcome), which are
-// pure functions; only the shells around them, the order of their requests, are mirrored
-// here, each with the name of the function that it mirrors. A step is one request to the
-// API server or the provider, with everything up to the next one.
+// The model does not reimplement the protocol. All decisions come from the pure functions of the production rule
+// packages (lifecycle, outbox, claim and outcome in internal/rules). Only the controllers around them, that is, the
+// order of their requests, are mirrored here. Comments name the mirrored function and its file. A step is one request
+// to the API server or the provider, plus everything up to the next request.
 //
-// A space (spaces.go) bounds how often the environment interferes. Within its budget
-// every state is reached once, breadth first; a space with a stated depth is explored to
-// so many steps. In each step the invariants I1 to I12 are checked (invariants.go), and
-// from each state the world is followed, without further interference, until it comes to
-// rest (drain.go): what is found there must be ended, reported and honest (I9, I11), and
-// processes that start anew over it must change nothing (I10). The first violation is
-// told as the shortest way to it.
+// A space (spaces.go) has a budget that limits how often the environment interferes. Every state within the budget is
+// visited once, breadth first, up to the space's depth if it has one. Each step checks the invariants I1 to I12
+// (invariants.go). Each state is also run without further interference until it is quiescent (drain.go). By then every
+// notification must be finished and reported with a correct guarantee (I9, I11), and restarted processes must change
+// nothing (I10). The first violation is reported with the shortest trace that leads to it.
 //
-// What is left out, and why that is enough:
+// The model makes these simplifications:
 //
-//   - Time advances in steps of 4 s with claims of 10 s: renewable, no longer trusted and
-//     run out are three different times. Nobody compares anything finer.
-//   - An orderly stop is a crash that comes later. The claims that it hands over are renewed for
-//     a second, by who might have gone on with them, and nobody relies on them any more.
-//   - No pass lasts as long as a finished outbox is kept: the product bounds each by half
-//     a minute, and keeps the outbox for ten. Clocks differ by less than that, too.
-//   - A process that is frozen between its last check of the claim and the network sends
-//     when it wakes, and nothing can stop it. Such calls are counted as gaps, and are
-//     the only violations that are allowed. It ends as such: no invariant of the outbox
-//     may break because of it.
-//   - Reminders and repetitions take the same way as every notification. What is special about them is when
-//     they are due: the simulated year in internal/rules/lifecycle is about that.
-//   - States that differ only in what nobody can tell are one: processes that are alike
-//     may be exchanged (canon.go), and times that nobody will compare any more are
-//     forgotten (blur.go). The tests of both look at them without.
+//   - Time advances in steps of 4 s and claims last 10 s, so a claim becomes renewable, untrusted and expired at three
+//     different times. Nothing compares times more precisely.
+//   - A graceful shutdown is treated as a later crash. The process hands over only claims that it could have continued
+//     with, by renewing them for one second, and nothing relies on them afterwards.
+//   - No reconciliation lasts as long as a finished outbox is retained: the timeout is half a minute, and the outbox is
+//     retained for ten minutes. Clock skew is also less than that.
+//   - A process that freezes between its last check of the claim and the network sends the request when it resumes,
+//     and nothing can prevent that. Such requests are counted as gaps and are the only permitted violations. They must
+//     not break any invariant of the outbox.
+//   - Reminders and repeats are delivered like any other notification. They differ only in when they are due, which
+//     TestYearMatchesReferenceModel (internal/rules/lifecycle/simulation_test.go) covers.
+//   - Indistinguishable states are merged: identical processes are interchangeable (canon.go), and times that are never
+//     compared again are dropped (blur.go). Both reductions are tested against unreduced states.
 //
-// The ordinary tests explore each space to a few steps only, so that they stay short
-// under the race detector. The whole exploration is
+// By default the tests explore only the first few steps of each space, so that they stay fast under the race detector.
+// To explore everything, run
 //
 //	go test -count=1 -timeout 20m -v ./test/model -args -full
 //
-// and -deep N explores spaces in which everything may happen N times more often. How many
-// states each exploration has is recorded in testdata, because a model that reaches fewer
-// states than it did proves less: -write records them anew.
+// -deep N multiplies every budget by N. The number of states of each space is recorded in testdata, because a model
+// that reaches fewer states than before proves less. -write updates the record.
 package model

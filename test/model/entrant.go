@@ -5,7 +5,7 @@ package model
 
 import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
 
-// The requests that a pass of an entrant waits to make; idle is none.
+// The API request that an entrant's reconciliation makes next; idle if there is none.
 const (
 	idle uint8 = iota
 	toObserve
@@ -16,18 +16,17 @@ const (
 	toReport
 )
 
-// pass is where an entrant stands with one item. It mirrors reconciliation
-// (controllers/workitem/reconciler.go).
+// pass is an entrant's state for one item. It mirrors reconciliation (controllers/workitem/reconciler.go).
 type pass struct {
 	pc uint8
-	// dirty tells that an event asks for a pass, timer when a pass is due by itself.
+	// dirty is true if an event has enqueued the item. timer is when it is requeued.
 	dirty bool
 	timer instant
-	// now is the time of the pass, item the item as it has it.
+	// now is the time of the reconciliation, and item is the version that it read.
 	now  instant
 	item view
-	// boxes are the outboxes it knows of, absent those that the API server does not
-	// have, todo those that it has still to look for.
+	// boxes are the known outboxes. absent marks those that the API server does not have, and todo those that have yet
+	// to be read.
 	boxes        [maxSlots]id
 	absent, todo uint8
 	missing      bool
@@ -36,19 +35,18 @@ type pass struct {
 	source       id
 }
 
-// rest ends a pass; it begins again at the time timer, or after an event.
+// rest ends a reconciliation. The next one begins at timer, or after an event.
 func (p *pass) rest(timer instant) { *p = pass{dirty: p.dirty, timer: timer} }
 
-// lookedAt says which versions a look takes from the caches.
+// lookedAt selects the cached versions that a reconciliation reads.
 type lookedAt struct {
 	item  uint8
 	boxes [maxSlots]uint8
 	lease uint8
 }
 
-// lookItem begins a pass: Reconcile and the first half of gatherFacts
-// (controllers/workitem/reconciler.go, facts.go). Everything is read from the cache,
-// in the versions that at says.
+// lookItem begins a reconciliation with the cached versions that at selects. It mirrors Reconcile
+// (controllers/workitem/reconciler.go) and the first half of gatherFacts (controllers/workitem/facts.go).
 func (m *model) lookItem(s *state, e, i int, at lookedAt) {
 	p := &s.entrants[e].p[i]
 	*p = pass{now: m.moment(s.now), item: s.items[i].back(at.item), missing: !s.provider}
@@ -71,7 +69,8 @@ func (m *model) planOf(p *pass, e int) plan {
 	return m.plan(planKey{item: p.item.c, boxes: p.boxes, absent: p.absent, missing: p.missing, now: p.now, skew: m.entrantSkew[e]})
 }
 
-// observeNext goes on with gather, and then with run, up to the next request.
+// observeNext continues gatherFacts (controllers/workitem/facts.go) and then run (controllers/workitem/reconciler.go),
+// up to the next API request.
 func (m *model) observeNext(s *state, e, i int) {
 	p := &s.entrants[e].p[i]
 	for k := range m.slots {
@@ -87,8 +86,8 @@ func (m *model) observeNext(s *state, e, i int) {
 	m.materialise(s, e, i, 0)
 }
 
-// materialise mirrors createMissingOutboxes and getCurrentItem (controllers/workitem/commit.go), from a
-// slot on, and then what run does after it.
+// materialise mirrors createMissingOutboxes and getCurrentItem (controllers/workitem/commit.go), starting at slot from,
+// and then the rest of run (controllers/workitem/reconciler.go).
 func (m *model) materialise(s *state, e, i, from int) {
 	p := &s.entrants[e].p[i]
 	plan := m.planOf(p, e)
@@ -111,12 +110,12 @@ func (m *model) materialise(s *state, e, i, from int) {
 	p.rest(plan.wake)
 }
 
-// stepItem makes the request that a pass waits to make, and goes on up to the next.
+// stepItem makes the next request of a reconciliation and advances to the one after it.
 func (m *model) stepItem(s *state, e, i int, fate fate) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
 	switch p.pc {
-	case toObserve: // gather: what is unneeded or in doubt is looked for at the API server.
+	case toObserve: // observeOutbox (controllers/workitem/facts.go), reading from the API server.
 		p.todo &^= 1 << k
 		p.boxes[k] = s.boxes[k].cur
 		if p.boxes[k] == 0 && m.itemInfo[p.item.c].open&(1<<k) != 0 {
@@ -129,7 +128,7 @@ func (m *model) stepItem(s *state, e, i int, fate fate) {
 		m.readSource(s, e, i)
 	case toCreate:
 		m.createBox(s, e, i, fate)
-	case toFind: // create: AlreadyExists, so it is looked at.
+	case toFind: // createOutbox (controllers/workitem/commit.go) reads the outbox after AlreadyExists.
 		p.boxes[k] = s.boxes[k].cur
 		m.materialise(s, e, i, k+1)
 	}
@@ -161,7 +160,7 @@ func (m *model) commit(s *state, e, i int, fate fate) {
 	m.materialise(s, e, i, 0)
 }
 
-// fail ends a pass with an error: it is repeated soon.
+// fail ends a reconciliation with an error, so it is retried soon.
 func (p *pass) fail() {
 	p.rest(0)
 	p.dirty = true
@@ -179,8 +178,8 @@ func (m *model) readSource(s *state, e, i int) {
 	p.pc, p.source = toCreate, s.items[i].cur
 }
 
-// createBox mirrors createOutbox (controllers/workitem/commit.go). What a process remembers
-// of outboxes that it created is left out: it only saves requests.
+// createBox mirrors createOutbox (controllers/workitem/commit.go). It omits the cache of recently created outboxes,
+// which only saves requests.
 func (m *model) createBox(s *state, e, i int, fate fate) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)

@@ -104,8 +104,7 @@ func (m *model) checkBox(s *state, k int, put id, op uint8) {
 	}
 }
 
-// settles is asked before an outcome is written: only the attempt that was begun last
-// may be settled.
+// settles runs before an outcome is written. Only the outcome of the latest attempt may be recorded.
 func (m *model) settles(s *state, d, k int, put id) {
 	p, f := &s.dispatchers[d].d[k], &s.facts[k]
 	before := &m.boxInfo[s.boxes[k].cur]
@@ -280,8 +279,8 @@ func (m *model) atRest(s *state) string {
 	return ""
 }
 
-// unsaid says what somebody has to hear and does not: a step that nobody's answer stands against any more, or
-// that an item is not overdue any more. What may have been delivered is not sent again.
+// unsaid describes a notification that is required but was not sent: an escalation of an unacknowledged item, or a
+// Cleared. A notification that may have been delivered is not sent again.
 func (m *model) unsaid(s *state, k int) string {
 	item, f := &m.itemInfo[s.items[m.slots[k].item].cur], &s.facts[k]
 	switch m.slots[k].about() {
@@ -300,7 +299,7 @@ func (m *model) unsaid(s *state, k int) string {
 	return ""
 }
 
-// dishonest says what is wrong with the guarantee that an outbox shows.
+// dishonest describes what is wrong with the guarantee that an outbox reports.
 func (m *model) dishonest(s *state, k int) string {
 	box := &m.boxInfo[s.boxes[k].cur]
 	changes := !box.finished || box.phase == v1alpha1.OutboxHeld

@@ -75,8 +75,7 @@ func global(t time.Time, skew int) instant {
 	return instant(min(max(s, 1), 0xffff))
 }
 
-// rules ask the product's rule packages, and remember the answers: they are pure
-// functions, so the same question has the same answer.
+// rules calls the production rule packages and memoizes the results, which is safe because the functions are pure.
 type rules struct {
 	*config
 	// still tells that the space is timeless.

@@ -39,7 +39,7 @@ func (r *rules) normalLease(lease *coordinationv1.Lease) *coordinationv1.Lease {
 	return lease
 }
 
-// claimDecision is claim.Decide about a Lease that was seen since a time.
+// claimDecision wraps claim.Decide for a Lease that has been observed since seen.
 func (r *rules) claimDecision(lease id, holder who, slot int, seen, now instant, skew int, mayGoOn bool) (claim.Action, instant) {
 	f := claim.Facts{
 		Lease: r.leases.get(lease), Self: holderNames[holder], OutboxUID: outboxUID(slot), Duration: r.providers[slot].Spec.LeaseDuration.Duration,
@@ -92,12 +92,12 @@ func (r *rules) term(start instant, slot int) claim.Term {
 	return claim.NewTerm(local(start, 0), r.providers[slot].Spec.LeaseDuration.Duration)
 }
 
-// trusted tells whether a holder may still act on such a claim.
+// trusted reports whether the holder may still act on a claim that it requested at start.
 func (r *rules) trusted(start, now instant, slot int) bool {
 	return r.term(start, slot).IsTrusted(local(now, 0))
 }
 
-// renewable tells whether it is time to renew such a claim.
+// renewable reports whether a claim that was requested at start is due for renewal.
 func (r *rules) renewable(start, now instant, slot int) bool {
 	t := r.term(start, slot)
 	return t.IsTrusted(local(now, 0)) && !local(now, 0).Before(t.Start.Add(t.RenewInterval()))

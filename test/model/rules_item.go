@@ -21,10 +21,10 @@ type itemInfo struct {
 	phase      v1alpha1.WorkItemPhase
 	occurrence int32
 	active     bool
-	// intents are the slots that have an intent, open those whose intent has not ended, and withheld those
-	// that are not to be sent as the item is.
+	// intents marks the slots that have an intent, open those whose intent is pending, and withheld those that the
+	// item's current state suppresses.
 	intents, open, withheld uint8
-	// taken tells that somebody has the item.
+	// taken is true if the item is acknowledged.
 	taken bool
 	// intent is each slot's, as the item reports it.
 	intent [maxSlots]v1alpha1.Intent
@@ -109,19 +109,18 @@ type planKey struct {
 	skew    int
 }
 
-// plan is what an entrant makes of its facts: lifecycle.Evaluate, Unneeded and Next, and
-// the conditions of materialise.
+// plan is what an entrant derives from its facts: the results of lifecycle.Evaluate, lifecycle.FindUnverified and
+// lifecycle.NextStatus, and the conditions in createMissingOutboxes (controllers/workitem/commit.go).
 type plan struct {
-	// changed tells that a transition is to be committed, write that anything is.
+	// changed is true if a transition must be committed. write is true if the status must be written at all.
 	changed, write bool
 	// put is the item with the planned status, begins the occurrence that it begins.
 	put    id
 	begins int32
-	// unneeded are the slots whose outbox has to be looked for, doubtful those whose
-	// cached outbox contradicts the report of its end, wanted those for which one has to
-	// be created.
+	// unneeded marks the slots whose outbox must be read from the API server, doubtful those whose cached outbox
+	// contradicts its reported terminal phase, and wanted those whose outbox must be created.
 	unneeded, doubtful, wanted uint8
-	// wake is when the item has to be looked at again.
+	// wake is when the item is requeued.
 	wake instant
 }
 
@@ -221,7 +220,7 @@ type desiredKey struct {
 	slot int
 }
 
-// make is the outbox of an intent, as the API server keeps it.
+// make returns the outbox of an intent, as the API server stores it.
 func (r *rules) make(item id, k int) id {
 	q := desiredKey{item, k}
 	if box, ok := r.desired[q]; ok {

@@ -72,13 +72,13 @@ func (r *rules) aboutBox(ob *v1alpha1.NotificationOutbox) boxInfo {
 	return info
 }
 
-// untouched mirrors untouched (controllers/dispatcher/attempt.go).
+// untouched mirrors isUntouched (controllers/dispatcher/attempt.go).
 func (b *boxInfo) untouched() bool {
 	return b.attempts == 0 && !b.decided && !b.scheduled && !b.finished
 }
 
-// normalBox is an outbox without what no rule reads: the times and words of attempts and decisions. Of the
-// history only counts whether the provider refused every attempt.
+// normalBox removes what no rule reads from an outbox: the times and messages of attempts and decisions. The history
+// only records whether the provider rejected every attempt.
 func normalBox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	st := &ob.Status
 	st.History, st.SentTime = refusals(st), nil
@@ -92,7 +92,7 @@ func normalBox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	return ob
 }
 
-// refusals is the history of an outbox whose finished attempts were all refused; nil for any other one.
+// refusals returns the history of an outbox if all its finished attempts were rejected, and nil otherwise.
 func refusals(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	ended := int(st.Attempts)
 	if st.LastAttempt != nil && st.LastAttempt.Outcome == "" {
@@ -110,11 +110,11 @@ func refusals(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	return out
 }
 
-// result is what a call ended with.
+// result is the result of a request to the provider.
 type result uint8
 
-// lostAnswer and cancelled are the results of calls without an answer; an answer is
-// the number of its status in statuses, plus answered.
+// responseLost and cancelled are the results of requests without a response. A rejection is firstRejection plus the
+// index of its status in config.rejectionStatuses.
 const (
 	lostAnswer result = iota + 1
 	cancelled
@@ -122,8 +122,7 @@ const (
 	answered
 )
 
-// outcome is what internal/notify/provider/httpcall makes of an answer, and internal/rules/outcome of a call
-// without one.
+// outcome classifies a result: a response with httpcall.FromStatus, and a missing one with outcome.NoResponse.
 func (r *rules) outcome(res result) outcome.Result {
 	switch {
 	case r.off == doubt && (res == lostAnswer || res == cancelled):
@@ -146,23 +145,23 @@ type verdictKey struct {
 	pause               id
 	now                 instant
 	skew                int
-	claimed             bool // The outbox is judged as decideAgain does, with lost.
+	claimed             bool // Count lost first, like decideAgain (controllers/dispatcher/attempt.go).
 	lost                lost
 	unspent             bool
 }
 
-// verdict is outbox.Decide's answer. put is the status that is to be written with it:
-// for HoldUp and Wait, 0 if it is there already.
+// verdict is the result of outbox.Decide. For outbox.Block and outbox.Wait, put is the status to write, or 0 if it is
+// unchanged.
 type verdict struct {
 	action outbox.Action
 	at     instant
 	end    ending
 	put    id
-	// revived is the outbox with the status by which it is sent after all; 0 if it is not.
+	// revived is the outbox with the status that requeues it after it was superseded; 0 if it stays superseded.
 	revived id
 }
 
-// ending is how an outbox ends without a call.
+// ending is the terminal phase and reason of an outbox that finishes without a request.
 type ending struct {
 	phase  v1alpha1.OutboxPhase
 	reason string
@@ -264,16 +263,16 @@ type statusKey struct {
 	end    ending
 	num    uint8
 	res    result
-	at     instant // When the attempt was begun, for settle.
-	ends   instant // When the claim ends, for settle.
-	wrote  instant // When the outcome is written, for settle.
+	at     instant // When the attempt was begun, for opRecordOutcome.
+	ends   instant // When the claim ends, for opRecordOutcome.
+	wrote  instant // When the outcome is written, for opRecordOutcome.
 	now    instant
 	skew   int
 	asked  v1alpha1.DecisionAction
 	absent bool // There is no provider.
 }
 
-// status is an outbox with the status that the product would write.
+// status returns the outbox with the status that the production code would write.
 func (r *rules) status(q statusKey) id {
 	if n, ok := r.statuses[q]; ok {
 		return n
@@ -310,25 +309,25 @@ func (r *rules) status(q statusKey) id {
 	return n
 }
 
-// judge is outbox.ValidateDecision.
+// judge wraps outbox.ValidateDecision.
 func (r *rules) judge(box id) outbox.DecisionValidity {
 	ob := r.boxes.get(box)
 	v, _ := outbox.ValidateDecision(ob, outbox.ReadDecision(ob))
 	return v
 }
 
-// needsClaim is outbox.NeedsClaim.
+// needsClaim wraps outbox.NeedsClaim.
 func (r *rules) needsClaim(box id) bool {
 	ob := r.boxes.get(box)
 	return outbox.NeedsClaim(ob, outbox.ReadDecision(ob))
 }
 
-// standing is outbox.StateOfAttempt.
+// standing wraps outbox.StateOfAttempt.
 func (r *rules) standing(box id, num uint8, holder who) outbox.AttemptState {
 	return outbox.StateOfAttempt(r.boxes.get(box), outbox.RunningAttempt{Number: int32(num), Holder: holderNames[holder]})
 }
 
-// pauseAfter is what a process knows of the provider's pause after a call.
+// pauseAfter returns the provider's pause as a process knows it after a request.
 func (r *rules) pauseAfter(known id, res result, k int, start, now instant, skew int) id {
 	out, t := r.outcome(res), local(now, skew)
 	before := r.pauses.get(known)

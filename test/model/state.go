@@ -16,8 +16,8 @@ type id uint16
 // which of the dead somebody was makes no difference to anybody.
 type who uint8
 
-// The identities: the first dispatcher, the second, a dead one, and the word that
-// the product uses for a holder that it cannot tell.
+// The identities: no holder, the two dispatchers, a crashed one, and the name that the production code uses for an
+// unknown holder.
 const (
 	nobody who = iota
 	first
@@ -89,7 +89,7 @@ type dispatcher struct {
 	d     [maxSlots]delivery
 }
 
-// lost is outbox.LostAttempt: whose attempt was never recorded.
+// lost mirrors outbox.LostAttempt: the holder of an attempt that was never recorded.
 type lost struct {
 	who   who
 	since instant

@@ -89,7 +89,7 @@ func (m *model) nextEntrant(s *state, e int, emit func(step, *state)) {
 	}
 }
 
-// requests makes a request with each fate that it can have.
+// requests makes an API request once with each possible result.
 func (m *model) requests(s *state, st step, writes bool, emit func(step, *state), do func(*state, fate)) {
 	n := *s
 	do(&n, answeredFate)
@@ -106,8 +106,8 @@ func (m *model) requests(s *state, st step, writes bool, emit func(step, *state)
 	}
 }
 
-// looksItem begins passes over an item: from an up-to-date cache if there is a reason
-// to, and from older versions.
+// looksItem begins reconciliations of an item: from an up-to-date cache if the item is enqueued, and from stale
+// versions.
 func (m *model) looksItem(s *state, e, i int, st step, emit func(step, *state)) {
 	st.what = looks
 	if s.entrants[e].p[i].dirty {
@@ -211,7 +211,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 	}
 }
 
-// writes tells whether the answer to what a delivery waits to do may be lost.
+// writes reports whether the next request of a delivery is a write whose response may be lost.
 func (p *delivery) writes() bool {
 	switch p.pc {
 	case toClaim, toBegin, toEnd, toDecide, toSettle:
@@ -314,7 +314,7 @@ func (m *model) dies(s *state, d int) {
 	m.exchange(s, false, self(d))
 }
 
-// looksBox begins passes over an outbox.
+// looksBox begins reconciliations of an outbox.
 func (m *model) looksBox(s *state, d, k int, st step, emit func(step, *state)) {
 	st.what = looks
 	if s.dispatchers[d].d[k].dirty {
@@ -393,8 +393,8 @@ func (m *model) nextWorld(s *state, emit func(step, *state)) {
 	}
 }
 
-// timesOut ends the passes that were under way before a long time: the product bounds
-// each (kube.ReconcileTimeout). What carries a call has bounds of its own.
+// timesOut ends the reconciliations that were running before a long tick, because kube.ReconcileTimeout bounds each of
+// them. Jobs that send a request have their own timeouts.
 func (m *model) timesOut(s *state) {
 	for e := range s.entrants {
 		for i := range m.itemCount {

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// trace tells the shortest way to a state, one line for each step, and then the step
-// that breaks an invariant, or the drain in which it shows.
+// trace returns the shortest path to a state, one line per step, followed by the step or the drain that violates an
+// invariant.
 func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 	var path []uint16
 	for ; n != 0; n = x.origin[n].from {
@@ -53,7 +53,7 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 	return lines
 }
 
-// tell puts a step and what it changed into words.
+// tell describes a step and what it changed.
 func (m *model) tell(st step, before, after *state) string {
 	changes := m.changes(before, after)
 	line := fmt.Sprintf("%4ds  %-8s %s", before.now-dawn, m.actorName(st.actor), m.does(st, before))
@@ -78,7 +78,7 @@ var requestNames = map[uint8]string{
 	toRebase: "reads the outbox because its write conflicted",
 }
 
-// does says what a step does.
+// does describes what a step does.
 func (m *model) does(st step, before *state) string {
 	about := ""
 	if len(m.slots) > 1 || m.itemCount > 1 {

@@ -79,8 +79,8 @@ func (m *model) waits(s *state) bool {
 	return false
 }
 
-// settleDown carries out the passes that have a reason to be made and from which
-// nothing comes: made later, they would see the same, or an event will ask for another.
+// settleDown runs the enqueued reconciliations that make no request. Run later, they would see the same state, or an
+// event would enqueue another one.
 func (m *model) settleDown(s *state) {
 	m.blur(s)
 	s.trim()

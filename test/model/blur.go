@@ -112,19 +112,19 @@ func (m *model) unseen(s *state, born instant) bool {
 // blurCall forgets the claim of a call once it cannot be trusted any more, and when it
 // runs out once that is of no interest to the outcome.
 func (m *model) blurCall(s *state, p *delivery, k int) {
-	if !p.carries() && p.pc != toLaunch && p.pc != toSend {
+	if !p.hasRunningJob() && p.pc != toLaunch && p.pc != toSend {
 		return
 	}
-	if p.start != 0 && !m.trusted(p.start, s.now, k) && s.now >= p.start+leaseFor {
+	if p.start != 0 && !m.isTrusted(p.start, s.now, k) && s.now >= p.start+leaseFor {
 		p.start = ancient
 	}
-	if p.pc != toSettle && p.pc != toRebase {
+	if p.pc != toRecord && p.pc != toRebase {
 		return
 	}
-	if !m.trusted(p.start, s.now, k) {
-		p.start, p.keeper, p.keeping, p.lease = ancient, keeperOff, 0, view{}
+	if !m.isTrusted(p.start, s.now, k) {
+		p.start, p.renewal, p.renewalStart, p.lease = ancient, renewalOff, 0, view{}
 	}
-	if p.res != lostAnswer && p.res != cancelled {
+	if p.res != responseLost && p.res != cancelled {
 		p.ends = 0
 	}
 }

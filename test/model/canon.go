@@ -29,7 +29,7 @@ func (e *encoder) sum(s *state) sum {
 	if e.m.symmetric() {
 		other := *s
 		other.dispatchers[0], other.dispatchers[1] = s.dispatchers[1], s.dispatchers[0]
-		e.m.exchange(&other, true, nobody)
+		e.m.exchange(&other, true, noHolder)
 		e.swap = e.state(e.swap[:0], &other)
 		if bytes.Compare(e.swap, least) < 0 {
 			least = e.swap
@@ -41,7 +41,7 @@ func (e *encoder) sum(s *state) sum {
 
 func (e *encoder) state(b []byte, s *state) []byte {
 	l := &s.left
-	b = append(b, byte(s.now>>8), byte(s.now), l.Ticks, l.Long, l.Crashes, l.LostCalls, l.LostWrites, l.Stalls, l.Stale, l.Answers, l.Edits, l.Decisions, bit(s.provider))
+	b = append(b, byte(s.now>>8), byte(s.now), l.Ticks, l.Long, l.Crashes, l.LostCalls, l.LostWrites, l.Stalls, l.Stale, l.Rejections, l.Edits, l.Decisions, bit(s.provider))
 	for i := range e.m.itemCount {
 		b = s.items[i].encode(b)
 		b = append(b, s.begun[i], s.due[i])
@@ -115,15 +115,15 @@ func (e *encoder) dispatcher(b []byte, w *dispatcher) []byte {
 	}
 	for k := range e.m.slots {
 		p := &w.d[k]
-		b = append(b, w.behind.boxes[k], w.behind.leases[k], p.pc, p.made)
-		b = append(b, bit(p.dirty)|bit(p.hidden)<<1|bit(p.confirmed)<<2|bit(p.created)<<3|bit(p.looked)<<4|bit(p.frozen)<<5|bit(p.box.current)<<6|bit(p.lease.current)<<7)
+		b = append(b, w.behind.boxes[k], w.behind.leases[k], p.pc, p.lastSentAttempt)
+		b = append(b, bit(p.dirty)|bit(p.hasUncachedLease)<<1|bit(p.confirmed)<<2|bit(p.created)<<3|bit(p.looked)<<4|bit(p.frozen)<<5|bit(p.box.current)<<6|bit(p.lease.current)<<7)
 		b = put(b, uint16(p.timer), uint16(p.since))
 		if p.pc == idle {
 			continue
 		}
-		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.keeper, byte(p.lost.who), e.m.ending(p.end))
+		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.renewal, byte(p.lost.who), e.m.ending(p.end))
 		b = put(b, uint16(p.now), uint16(p.box.c), uint16(p.box.next), uint16(p.item), uint16(p.put), uint16(p.lease.c), uint16(p.lease.at),
-			uint16(p.start), uint16(p.ends), uint16(p.startAt), uint16(p.resAt), uint16(p.keeping), uint16(p.lost.since))
+			uint16(p.start), uint16(p.ends), uint16(p.startAt), uint16(p.resAt), uint16(p.renewalStart), uint16(p.lost.since))
 	}
 	return b
 }

@@ -47,8 +47,8 @@ type budget struct {
 	Stalls uint8
 	// Stale is how many objects may be read from a cache in an old version.
 	Stale uint8
-	// Answers is how many requests may get a response other than 2xx.
-	Answers uint8
+	// Rejections is how many requests may get a response other than 2xx.
+	Rejections uint8
 	// Edits is how often the user changes the WorkItem, Decisions how often a person
 	// decides about an outbox.
 	Edits, Decisions uint8
@@ -80,16 +80,16 @@ type config struct {
 	budget           budget
 	// depth is how many steps are explored; 0 is all that the budget allows.
 	depth int
-	// answers are the HTTP statuses with which the provider may reject a request.
-	answers []int
+	// rejectionStatuses are the HTTP statuses with which the provider may reject a request.
+	rejectionStatuses []int
 	// edits and decisions are what users and persons may do.
 	edits     []edit
 	decisions []v1alpha1.DecisionAction
 	// skew is how many seconds the wall clock of each entrant and each dispatcher is
 	// ahead.
 	entrantSkew, dispatcherSkew [2]int
-	// hears is how the provider is notified that an item is no longer overdue.
-	hears intent.Capabilities
+	// capabilities is how the provider is notified that an item is no longer overdue.
+	capabilities intent.Capabilities
 	// providerLate tells that the provider does not exist at first.
 	providerLate bool
 	// eventsVeryLate tells that a cache may show an event later than the time for which
@@ -111,8 +111,8 @@ const (
 	reopen   // The due time moves into the future.
 	activate // The state goes back to Active.
 	retitle
-	take    // Somebody has the item, and says so once it is overdue.
-	release // Nobody has it any more.
+	acknowledge   // Somebody has the item, and says so once it is overdue.
+	unacknowledge // Nobody has it any more.
 )
 
 func (e edit) String() string {

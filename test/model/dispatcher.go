@@ -25,7 +25,7 @@ const (
 	toLaunch                           // Check the claim and call.
 	toSend                             // Call: frozen between the check and the network.
 	calling                            // The call is in flight.
-	toSettle                           // Record its outcome.
+	toRecord                           // Record its outcome.
 	toRebase                           // Read the outbox because that conflicted.
 )
 
@@ -33,7 +33,7 @@ const (
 // (controllers/dispatcher/lease.go).
 const (
 	staleRetry   = 2
-	lookAgain    = 1
+	leaseRetry   = 1
 	collectAfter = 60
 )
 
@@ -43,12 +43,12 @@ type delivery struct {
 	// dirty is true if an event has enqueued the outbox. timer is when it is requeued.
 	dirty bool
 	timer instant
-	// made is the number of the last attempt whose request this process sent. hidden is true if a Lease exists that is
-	// not in the cache. since is when the process first saw that the item reports the finished outbox. All three
-	// outlive a reconciliation.
-	made   uint8
-	hidden bool
-	since  instant
+	// lastSentAttempt is the number of the last attempt whose request this process sent. hasUncachedLease is true if a
+	// Lease exists that is not in the cache. since is when the process first saw that the item reports the finished
+	// outbox. All three outlive a reconciliation.
+	lastSentAttempt  uint8
+	hasUncachedLease bool
+	since            instant
 
 	// now is the time of the decision, box and item are what it is about.
 	now  instant
@@ -65,31 +65,31 @@ type delivery struct {
 	act   claim.Action
 	lease view
 	// start is when the claim was requested, and ends is when it expires.
-	start, ends instant
-	created     bool
-	lost        lost
-	num         uint8
-	startAt     instant // When the attempt was begun.
-	looked      bool    // The outbox was looked at after the claim, or needed no look.
-	frozen      bool    // The process was frozen during this attempt.
-	res         result
-	resAt       instant
-	keeper      uint8   // Where the renewal stands.
-	keeping     instant // When the renewal under way was sent.
+	start, ends  instant
+	created      bool
+	lost         lost
+	num          uint8
+	startAt      instant // When the attempt was begun.
+	looked       bool    // The outbox was looked at after the claim, or needed no look.
+	frozen       bool    // The process was frozen during this attempt.
+	res          result
+	resAt        instant
+	renewal      uint8   // Where the renewal stands.
+	renewalStart instant // When the renewal under way was sent.
 }
 
 // The states of keepClaimRenewed (controllers/dispatcher/deliver.go).
 const (
-	keeperOff uint8 = iota
-	keeperOn
-	keeperRead  // A renewal conflicted: the Lease is to be read.
-	keeperAgain // It was read and is still ours: it is to be renewed.
-	preempted   // It is another's.
+	renewalOff uint8 = iota
+	renewalOn
+	renewalRead  // A renewal conflicted: the Lease is to be read.
+	renewalRetry // It was read and is still ours: it is to be renewed.
+	preempted    // It is another's.
 )
 
 // rest ends a reconciliation or a job. The outbox is reconciled again at timer, or after an event.
 func (p *delivery) rest(timer instant) {
-	*p = delivery{dirty: p.dirty, timer: timer, made: p.made, hidden: p.hidden, since: p.since}
+	*p = delivery{dirty: p.dirty, timer: timer, lastSentAttempt: p.lastSentAttempt, hasUncachedLease: p.hasUncachedLease, since: p.since}
 }
 
 func (p *delivery) fail() {
@@ -97,12 +97,12 @@ func (p *delivery) fail() {
 	p.dirty = true
 }
 
-// carries reports whether a request is in flight or its outcome has yet to be recorded.
-func (p *delivery) carries() bool { return p.pc >= calling && p.pc <= toRebase }
+// hasRunningJob reports whether a request is in flight or its outcome has yet to be recorded.
+func (p *delivery) hasRunningJob() bool { return p.pc >= calling && p.pc <= toRebase }
 
-// lookBox begins a reconciliation with the cached versions that at selects. It mirrors Reconcile and gatherFacts
-// (controllers/dispatcher/reconciler.go).
-func (m *model) lookBox(s *state, d, k int, at lookedAt) {
+// reconcileOutbox begins a reconciliation with the cached versions that at selects. It mirrors Reconcile and
+// gatherFacts (controllers/dispatcher/reconciler.go).
+func (m *model) reconcileOutbox(s *state, d, k int, at cacheVersions) {
 	p := &s.dispatchers[d].d[k]
 	p.rest(0)
 	p.dirty = false
@@ -123,9 +123,9 @@ func (m *model) lookBox(s *state, d, k int, at lookedAt) {
 	}
 }
 
-func (m *model) verdictOf(s *state, d, k int) verdictKey {
+func (m *model) decisionKeyOf(s *state, d, k int) decisionKey {
 	p := &s.dispatchers[d].d[k]
-	return verdictKey{
+	return decisionKey{
 		box: p.box.c, item: p.item, slot: k, confirmed: p.confirmed, provided: s.provider, pause: s.dispatchers[d].pause,
 		now: p.now, skew: m.dispatcherSkew[d],
 	}
@@ -134,7 +134,7 @@ func (m *model) verdictOf(s *state, d, k int) verdictKey {
 // act mirrors act (controllers/dispatcher/reconciler.go) and the handlers that it calls, up to the first API request.
 func (m *model) act(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	v := m.verdict(m.verdictOf(s, d, k))
+	v := m.decide(m.decisionKeyOf(s, d, k))
 	p.aim, p.end = v.action, v.end
 	switch v.action {
 	case outbox.Revive:
@@ -148,15 +148,15 @@ func (m *model) act(s *state, d, k int) {
 		}
 		p.put, p.pc, p.timer = v.put, toWrite, m.soon(s, v.at)
 	case outbox.Attempt:
-		m.claimBox(s, d, k)
+		m.acquireClaim(s, d, k)
 	case outbox.Finish:
 		if m.off == endUnderClaim {
 			p.put, p.pc = m.ended(s, d, k), toEnd
 			return
 		}
-		m.claimBox(s, d, k)
+		m.acquireClaim(s, d, k)
 	case outbox.Confirm:
-		if until := m.doubted(s, d, k); s.now < until {
+		if until := m.collectableAt(s, d, k); s.now < until {
 			p.rest(until)
 			return
 		}
@@ -164,14 +164,14 @@ func (m *model) act(s *state, d, k int) {
 	case outbox.Collect:
 		p.pc = toDelete
 	case outbox.ApplyDecision:
-		m.resolve(s, d, k)
+		m.handleDecision(s, d, k)
 	}
 }
 
-// doubted returns the earliest time at which a finished outbox may be collected. It mirrors confirmationDelay
+// collectableAt returns the earliest time at which a finished outbox may be collected. It mirrors confirmationDelay
 // (controllers/dispatcher/reconciler.go), except for the two-second delay of unfinished outboxes, which makes no
 // difference here.
-func (m *model) doubted(s *state, d, k int) instant {
+func (m *model) collectableAt(s *state, d, k int) instant {
 	p := &s.dispatchers[d].d[k]
 	if !m.boxInfo[p.box.c].finished || m.off == knownToAll {
 		return 0
@@ -182,13 +182,13 @@ func (m *model) doubted(s *state, d, k int) instant {
 	return p.since + collectAfter
 }
 
-// resolve mirrors handleDecision and the first half of applyDecision (controllers/dispatcher/actions.go).
-func (m *model) resolve(s *state, d, k int) {
+// handleDecision mirrors handleDecision and the first half of applyDecision (controllers/dispatcher/actions.go).
+func (m *model) handleDecision(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	switch m.judge(p.box.c) {
+	switch m.validateDecision(p.box.c) {
 	case outbox.DecisionValid:
 		if m.needsClaim(p.box.c) {
-			m.claimBox(s, d, k)
+			m.acquireClaim(s, d, k)
 			return
 		}
 		p.put, p.pc = m.decided(s, d, k), toDecide
@@ -197,30 +197,30 @@ func (m *model) resolve(s *state, d, k int) {
 	}
 }
 
-func (m *model) key(s *state, d, k int, op writing) statusKey {
+func (m *model) key(s *state, d, k int, op outboxWrite) statusKey {
 	p := &s.dispatchers[d].d[k]
 	return statusKey{op: op, box: p.box.c, slot: k, who: self(d), lost: p.lost, now: p.now, skew: m.dispatcherSkew[d], absent: !s.provider}
 }
 
-func (m *model) decided(s *state, d, k int) id { return m.status(m.key(s, d, k, decide)) }
+func (m *model) decided(s *state, d, k int) id { return m.status(m.key(s, d, k, opApplyDecision)) }
 
 func (m *model) ended(s *state, d, k int) id {
-	q := m.key(s, d, k, endOff)
+	q := m.key(s, d, k, opFinish)
 	q.end = s.dispatchers[d].d[k].end
 	return m.status(q)
 }
 
-// claimBox mirrors acquireClaim (controllers/dispatcher/attempt.go), and acquire and read
+// acquireClaim mirrors acquireClaim (controllers/dispatcher/attempt.go), and acquire and read
 // (controllers/dispatcher/lease.go), up to the API request. The Lease informer sees each version as soon as it is
 // written. Seeing it later would only make this process wait longer, which is equivalent to a slower process.
-func (m *model) claimBox(s *state, d, k int) {
+func (m *model) acquireClaim(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if m.off == claimFirst {
 		p.created, p.start, p.ends = true, s.now, s.now+leaseFor
-		m.claimed(s, d, k)
+		m.continueAfterClaim(s, d, k)
 		return
 	}
-	if p.lease.c == 0 && p.hidden {
+	if p.lease.c == 0 && p.hasUncachedLease {
 		p.pc, p.lease = toSeeHidden, view{}
 		return
 	}
@@ -238,7 +238,7 @@ func (m *model) soon(s *state, t instant) instant {
 func (m *model) acquire(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	seen := max(p.lease.at, s.dispatchers[d].born)
-	act, at := m.claimDecision(p.lease.c, self(d), k, seen, s.now, m.dispatcherSkew[d], m.mayGoOn(d, p))
+	act, at := m.claimDecision(p.lease.c, self(d), k, seen, s.now, m.dispatcherSkew[d], m.areOwnRequestsSettled(d, p))
 	if act == claim.Wait {
 		p.rest(at)
 		return
@@ -249,28 +249,28 @@ func (m *model) acquire(s *state, d, k int) {
 		p.now = dawn
 	}
 	if act != claim.Create {
-		p.lost = m.lostOf(d, p)
+		p.lost = m.findLostAttempt(d, p)
 	}
 	p.lease.at, p.lease.next = 0, 0
 }
 
-// mayGoOn mirrors getOwnRequests and hasUnsentAttempt (controllers/dispatcher/attempt.go).
-func (m *model) mayGoOn(d int, p *delivery) bool {
+// areOwnRequestsSettled mirrors getOwnRequests and hasUnsentAttempt (controllers/dispatcher/attempt.go).
+func (m *model) areOwnRequestsSettled(d int, p *delivery) bool {
 	b := &m.boxInfo[p.box.c]
 	rejected := b.holder == self(d) && b.outcome == v1alpha1.OutcomeRejected
-	return p.made == 0 || rejected || m.unspent(d, p)
+	return p.lastSentAttempt == 0 || rejected || m.hasUnsentAttempt(d, p)
 }
 
-func (m *model) unspent(d int, p *delivery) bool {
+func (m *model) hasUnsentAttempt(d int, p *delivery) bool {
 	b := &m.boxInfo[p.box.c]
-	return b.number > 0 && b.holder == self(d) && b.outcome == "" && b.number > p.made
+	return b.number > 0 && b.holder == self(d) && b.outcome == "" && b.number > p.lastSentAttempt
 }
 
-// lostOf mirrors findLostAttempt (controllers/dispatcher/lease.go).
-func (m *model) lostOf(d int, p *delivery) lost {
+// findLostAttempt mirrors findLostAttempt (controllers/dispatcher/lease.go).
+func (m *model) findLostAttempt(d int, p *delivery) lost {
 	l := &m.leaseInfo[p.lease.c]
 	holder := l.holder
-	if holder == self(d) && p.made == 0 {
+	if holder == self(d) && p.lastSentAttempt == 0 {
 		if !l.moved {
 			return lost{}
 		}

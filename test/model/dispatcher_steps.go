@@ -8,18 +8,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// fate is the result of a request to the API server.
-type fate uint8
+// apiResult is the result of a request to the API server.
+type apiResult uint8
 
 // A request succeeds, is applied but its response is lost, or fails without an effect.
 const (
-	answeredFate fate = iota
-	answerLost
-	failed
+	apiSucceeded apiResult = iota
+	apiResponseLost
+	apiFailed
 )
 
 // stepBox makes the next request of a delivery and advances to the one after it.
-func (m *model) stepBox(s *state, d, k int, fate fate) {
+func (m *model) stepBox(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
 	switch p.pc {
 	case toConfirm: // confirmItem (controllers/dispatcher/reconciler.go)
@@ -27,7 +27,7 @@ func (m *model) stepBox(s *state, d, k int, fate fate) {
 		m.act(s, d, k)
 	case toRevive: // revive (controllers/dispatcher/actions.go)
 		p.item = s.items[m.slots[k].item].cur
-		v := m.verdict(m.verdictOf(s, d, k))
+		v := m.decide(m.decisionKeyOf(s, d, k))
 		if v.revived == 0 {
 			p.rest(s.now + staleRetry)
 			return
@@ -37,11 +37,11 @@ func (m *model) stepBox(s *state, d, k int, fate fate) {
 		p.lease = s.leases[k].newest()
 		m.acquire(s, d, k)
 	case toClaim:
-		m.writeClaim(s, d, k, fate)
+		m.writeClaim(s, d, k, apiRes)
 	case toReread:
 		m.decideAgain(s, d, k)
 	case toWrite, toBegin, toEnd, toDecide, toUnannotate:
-		m.writeStatus(s, d, k, fate)
+		m.writeStatus(s, d, k, apiRes)
 	case toDelete: // collect (controllers/dispatcher/actions.go)
 		if !p.box.current {
 			p.rest(s.now + staleRetry)
@@ -51,28 +51,28 @@ func (m *model) stepBox(s *state, d, k int, fate fate) {
 		p.rest(0)
 	case toLaunch:
 		m.launch(s, d, k)
-	case toSettle:
-		m.settle(s, d, k, fate)
+	case toRecord:
+		m.recordOnce(s, d, k, apiRes)
 	case toRebase:
 		m.rebase(s, d, k)
 	}
 }
 
 // writeClaim mirrors create and update (controllers/dispatcher/lease.go).
-func (m *model) writeClaim(s *state, d, k int, fate fate) {
+func (m *model) writeClaim(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
-	if fate == failed {
+	if apiRes == apiFailed {
 		p.fail()
 		return
 	}
 	lease := &s.leases[k]
 	switch {
 	case p.act == claim.Create && lease.cur != 0:
-		p.hidden = true
-		p.rest(s.now + lookAgain)
+		p.hasUncachedLease = true
+		p.rest(s.now + leaseRetry)
 		return
 	case p.act != claim.Create && !p.lease.current:
-		p.rest(s.now + lookAgain)
+		p.rest(s.now + leaseRetry)
 		return
 	}
 	if p.act == claim.TakeOver {
@@ -82,11 +82,11 @@ func (m *model) writeClaim(s *state, d, k int, fate fate) {
 	m.writeLease(s, k, put)
 	p.lease = view{c: put, current: true}
 	p.created = p.act == claim.Create
-	if fate == answerLost {
+	if apiRes == apiResponseLost {
 		p.fail()
 		return
 	}
-	m.claimed(s, d, k)
+	m.continueAfterClaim(s, d, k)
 }
 
 func (m *model) claimOf(s *state, d, k int, start instant) id {
@@ -96,20 +96,20 @@ func (m *model) claimOf(s *state, d, k int, start instant) id {
 	})
 }
 
-// claimed mirrors what follows a claim in prepareAttempt (controllers/dispatcher/attempt.go), and in finish and
-// applyDecision (controllers/dispatcher/actions.go).
-func (m *model) claimed(s *state, d, k int) {
+// continueAfterClaim mirrors what follows a claim in prepareAttempt (controllers/dispatcher/attempt.go), and in finish
+// and applyDecision (controllers/dispatcher/actions.go).
+func (m *model) continueAfterClaim(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	proof := p.created && m.boxInfo[p.box.c].untouched() && m.fresh(s, p)
+	proof := p.created && m.boxInfo[p.box.c].isUntouched() && m.isCacheTrusted(s, p)
 	switch {
 	case p.aim == outbox.ApplyDecision:
 		p.put, p.pc = m.decided(s, d, k), toDecide
 	case p.aim == outbox.Finish && (proof || m.off == readAfterClaim):
 		p.put, p.pc = m.ended(s, d, k), toEnd
 	case p.aim == outbox.Attempt && proof:
-		m.begun1(s, d, k)
+		m.beginFirstAttempt(s, d, k)
 	case p.aim == outbox.Attempt && m.off == readAfterClaim:
-		m.begin(s, d, k)
+		m.beginAttempt(s, d, k)
 	default:
 		p.pc = toReread
 	}
@@ -118,14 +118,14 @@ func (m *model) claimed(s *state, d, k int) {
 // trustCacheFor mirrors trustCacheFor (controllers/dispatcher/freshness.go), in seconds.
 const trustCacheFor = 2
 
-// fresh mirrors isTrusted (controllers/dispatcher/freshness.go). Unless events may arrive very late, a cache that lags
-// by more than trustCacheFor has had no event for that long.
-func (m *model) fresh(s *state, p *delivery) bool {
+// isCacheTrusted mirrors isTrusted (controllers/dispatcher/freshness.go). Unless events may arrive very late, a cache
+// that lags by more than trustCacheFor has had no event for that long.
+func (m *model) isCacheTrusted(s *state, p *delivery) bool {
 	return p.box.next == 0 || m.eventsVeryLate || s.now-p.box.next < trustCacheFor
 }
 
-// begun1 begins a first attempt: the created Lease is its record.
-func (m *model) begun1(s *state, d, k int) {
+// beginFirstAttempt begins a first attempt: the created Lease is its record.
+func (m *model) beginFirstAttempt(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	p.num, p.startAt, p.looked = 1, m.moment(p.now), true
 	p.ready()
@@ -143,9 +143,9 @@ func (m *model) decideAgain(s *state, d, k int) {
 	}
 	p.box, p.now, p.looked = s.boxes[k].newest(), s.now, true
 	p.box.at = 0
-	q := m.verdictOf(s, d, k)
-	q.claimed, q.lost, q.unspent = true, p.lost, m.unspent(d, p)
-	v := m.verdict(q)
+	q := m.decisionKeyOf(s, d, k)
+	q.claimed, q.lost, q.hasUnsentAttempt = true, p.lost, m.hasUnsentAttempt(d, p)
+	v := m.decide(q)
 	switch {
 	case v.action == outbox.Finish:
 		p.end = v.end
@@ -153,20 +153,20 @@ func (m *model) decideAgain(s *state, d, k int) {
 		p.now = m.moment(p.now)
 	case v.action != outbox.Attempt || p.aim != outbox.Attempt:
 		p.rest(s.now + 1)
-	case p.created && m.boxInfo[p.box.c].untouched():
-		m.begun1(s, d, k)
-	case m.unspent(d, p):
+	case p.created && m.boxInfo[p.box.c].isUntouched():
+		m.beginFirstAttempt(s, d, k)
+	case m.hasUnsentAttempt(d, p):
 		p.num, p.startAt = m.boxInfo[p.box.c].number, m.moment(p.now)
 		p.ready()
 	default:
-		m.begin(s, d, k)
+		m.beginAttempt(s, d, k)
 	}
 }
 
-// begin mirrors beginAttempt (controllers/dispatcher/attempt.go), up to its write.
-func (m *model) begin(s *state, d, k int) {
+// beginAttempt mirrors beginAttempt (controllers/dispatcher/attempt.go), up to its write.
+func (m *model) beginAttempt(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	p.put, p.startAt = m.status(m.key(s, d, k, begin)), m.moment(p.now)
+	p.put, p.startAt = m.status(m.key(s, d, k, opBeginAttempt)), m.moment(p.now)
 	p.num = m.boxInfo[p.put].attempts
 	p.pc, p.now = toBegin, m.moment(p.now)
 	if m.off == countFirst {
@@ -179,9 +179,9 @@ func (m *model) begin(s *state, d, k int) {
 // writeStatus mirrors updateStatus (controllers/dispatcher/reconciler.go) and removeDecision
 // (controllers/dispatcher/actions.go), and what follows them. A conflict ends the reconciliation, as in Reconcile
 // (controllers/dispatcher/reconciler.go).
-func (m *model) writeStatus(s *state, d, k int, fate fate) {
+func (m *model) writeStatus(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
-	if fate == failed {
+	if apiRes == apiFailed {
 		p.fail()
 		return
 	}
@@ -191,7 +191,7 @@ func (m *model) writeStatus(s *state, d, k int, fate fate) {
 	}
 	put := p.put
 	if p.pc == toUnannotate {
-		put = m.status(m.key(s, d, k, unannotate))
+		put = m.status(m.key(s, d, k, opUnannotate))
 	}
 	m.writeBox(s, k, put, p.pc)
 	p.box = view{c: put, current: true}
@@ -199,7 +199,7 @@ func (m *model) writeStatus(s *state, d, k int, fate fate) {
 		f := &s.facts[k]
 		f.beginner, f.number = self(d), p.num
 	}
-	if fate == answerLost {
+	if apiRes == apiResponseLost {
 		p.fail()
 		return
 	}

@@ -23,7 +23,7 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 	m.violation = ""
 	var path []sum
 	for range longestDrain {
-		m.settleDown(&cur)
+		m.runNoOpReconciles(&cur)
 		key := enc.sum(&cur)
 		if _, ok := known[key]; ok {
 			break
@@ -74,7 +74,7 @@ func (m *model) rested(s *state) string {
 	}
 	before := again
 	for range longestDrain {
-		m.settleDown(&again)
+		m.runNoOpReconciles(&again)
 		if _, moved := m.drainStep(&again); !moved {
 			return ""
 		}
@@ -111,11 +111,11 @@ func (m *model) drainStep(s *state) (st step, moved bool) {
 			st := step{actor: actorEntrant + uint8(e), index: uint8(i), pc: p.pc, what: requests}
 			switch {
 			case p.pc != idle:
-				m.stepItem(s, e, i, answeredFate)
+				m.stepItem(s, e, i, apiSucceeded)
 				return st, true
 			case p.dirty:
-				m.lookItem(s, e, i, lookedAt{})
-				st.what = looks
+				m.reconcileItem(s, e, i, cacheVersions{})
+				st.what = reconciles
 				return st, true
 			}
 		}
@@ -139,17 +139,17 @@ func (m *model) drainBox(s *state, d, k int) (st step, moved bool) {
 	switch {
 	case p.pc == calling && m.mustCancel(s, d, k):
 		st.what, st.arg = cancels, uint8(cancelled)
-		m.answer(s, d, k, cancelled, false)
+		m.endRequest(s, d, k, cancelled, false)
 	case p.pc == calling:
-		st.what, st.arg, st.yes = answers, uint8(accepted), true
-		m.answer(s, d, k, accepted, true)
+		st.what, st.arg, st.yes = getsResponse, uint8(accepted), true
+		m.endRequest(s, d, k, accepted, true)
 	case p.pc == toSend:
 		m.send(s, d, k)
 	case p.pc != idle:
-		m.stepBox(s, d, k, answeredFate)
+		m.stepBox(s, d, k, apiSucceeded)
 	case p.dirty:
-		st.what = looks
-		m.lookBox(s, d, k, lookedAt{})
+		st.what = reconciles
+		m.reconcileOutbox(s, d, k, cacheVersions{})
 	default:
 		return st, false
 	}

@@ -57,7 +57,7 @@ func explore(c *config) found {
 
 func (x *explorer) run() (f found) {
 	s := x.m.first()
-	x.m.settleDown(&s)
+	x.m.runNoOpReconciles(&s)
 	x.seen[x.enc.sum(&s)] = struct{}{}
 	x.origin = append(x.origin, origin{})
 	level := []frontier{{s: s}}
@@ -99,7 +99,7 @@ func (x *explorer) expand(f *found, at *frontier, next []frontier) []frontier {
 			f.trace = x.trace(at.n, &st, false)
 			return
 		}
-		x.m.settleDown(n)
+		x.m.runNoOpReconciles(n)
 		key := x.enc.sum(n)
 		if _, known := x.seen[key]; known {
 			return

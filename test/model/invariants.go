@@ -104,8 +104,8 @@ func (m *model) checkBox(s *state, k int, put id, op uint8) {
 	}
 }
 
-// settles runs before an outcome is written. Only the outcome of the latest attempt may be recorded.
-func (m *model) settles(s *state, d, k int, put id) {
+// checkOutcome runs before an outcome is written. Only the outcome of the latest attempt may be recorded.
+func (m *model) checkOutcome(s *state, d, k int, put id) {
 	p, f := &s.dispatchers[d].d[k], &s.facts[k]
 	before := &m.boxInfo[s.boxes[k].cur]
 	switch {
@@ -211,7 +211,7 @@ func (m *model) overlaps(s *state, d, k int) {
 func (m *model) unclaimed(s *state, d, k int) string {
 	p := &s.dispatchers[d].d[k]
 	switch holder := m.leaseInfo[s.leases[k].cur].holder; {
-	case holder == nobody:
+	case holder == noHolder:
 		return "there is no claim"
 	case holder != self(d):
 		return "the claim is held by " + holderNames[holder]
@@ -264,10 +264,10 @@ func (m *model) atRest(s *state) string {
 		case sentBy(box) && f.effects == 0:
 			return fmt.Sprintf("I9: %s is Sent, and no call was accepted", m.slotName(k))
 		}
-		if reason := m.dishonest(s, k); reason != "" {
+		if reason := m.findWrongGuarantee(s, k); reason != "" {
 			return reason
 		}
-		if reason := m.unsaid(s, k); reason != "" {
+		if reason := m.findMissingNotification(s, k); reason != "" {
 			return reason
 		}
 	}
@@ -279,13 +279,13 @@ func (m *model) atRest(s *state) string {
 	return ""
 }
 
-// unsaid describes a notification that is required but was not sent: an escalation of an unacknowledged item, or a
-// Cleared. A notification that may have been delivered is not sent again.
-func (m *model) unsaid(s *state, k int) string {
+// findMissingNotification describes a notification that is required but was not sent: an escalation of an
+// unacknowledged item, or a Cleared. A notification that may have been delivered is not sent again.
+func (m *model) findMissingNotification(s *state, k int) string {
 	item, f := &m.itemInfo[s.items[m.slots[k].item].cur], &s.facts[k]
 	switch m.slots[k].about() {
 	case v1alpha1.TransitionEscalated:
-		if item.active && !item.taken && f.effects == 0 && !m.boxInfo[s.boxes[k].cur].arrived {
+		if item.active && !item.acknowledged && f.effects == 0 && !m.boxInfo[s.boxes[k].cur].arrived {
 			return fmt.Sprintf("I9: nobody has the item, and %s is not sent", m.slotName(k))
 		}
 	case v1alpha1.TransitionOverdue:
@@ -299,8 +299,8 @@ func (m *model) unsaid(s *state, k int) string {
 	return ""
 }
 
-// dishonest describes what is wrong with the guarantee that an outbox reports.
-func (m *model) dishonest(s *state, k int) string {
+// findWrongGuarantee describes what is wrong with the guarantee that an outbox reports.
+func (m *model) findWrongGuarantee(s *state, k int) string {
 	box := &m.boxInfo[s.boxes[k].cur]
 	changes := !box.finished || box.phase == v1alpha1.OutboxHeld
 	within := m.keyed && int(s.now) < int(box.first)+m.window

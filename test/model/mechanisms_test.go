@@ -96,7 +96,7 @@ func TestProcessesMayBeExchanged(t *testing.T) {
 			other := s
 			other.entrants[0], other.entrants[1] = s.entrants[1], s.entrants[0]
 			other.dispatchers[0], other.dispatchers[1] = s.dispatchers[1], s.dispatchers[0]
-			m.exchange(&other, true, nobody)
+			m.exchange(&other, true, noHolder)
 			if enc.sum(&s) != enc.sum(&other) {
 				t.Fatalf("the sums differ:\n%+v\n%+v", s, other)
 			}

@@ -88,7 +88,7 @@ func named(t *testing.T, name string) mechanism {
 
 // times is a budget with everything n times as often.
 func (b budget) times(n uint8) budget {
-	for _, of := range []*uint8{&b.Ticks, &b.Long, &b.Crashes, &b.LostCalls, &b.LostWrites, &b.Stalls, &b.Stale, &b.Answers, &b.Edits, &b.Decisions} {
+	for _, of := range []*uint8{&b.Ticks, &b.Long, &b.Crashes, &b.LostCalls, &b.LostWrites, &b.Stalls, &b.Stale, &b.Rejections, &b.Edits, &b.Decisions} {
 		*of *= n
 	}
 	return b

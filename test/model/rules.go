@@ -92,14 +92,14 @@ type rules struct {
 	boxInfo   []boxInfo
 	leaseInfo []leaseInfo
 
-	plans    map[planKey]plan
-	desired  map[desiredKey]id
-	edited   map[editKey]id
-	verdicts map[verdictKey]verdict
-	statuses map[statusKey]id
-	claims   map[claimKey]id
-	renamed  map[renameKey]id
-	endings  map[ending]byte
+	plans           map[planKey]plan
+	desired         map[desiredKey]id
+	edited          map[editKey]id
+	outboxDecisions map[decisionKey]decision
+	statuses        map[statusKey]id
+	claims          map[claimKey]id
+	renamed         map[renameKey]id
+	endings         map[ending]byte
 }
 
 func newRules(c *config) *rules {
@@ -107,7 +107,7 @@ func newRules(c *config) *rules {
 		config: c, still: c.timeless(), words: newPool[string](nil), pauses: newPool[*v1alpha1.ProviderPause](nil),
 		itemInfo: make([]itemInfo, 1), boxInfo: make([]boxInfo, 1), leaseInfo: make([]leaseInfo, 1),
 		plans: map[planKey]plan{}, desired: map[desiredKey]id{}, edited: map[editKey]id{},
-		verdicts: map[verdictKey]verdict{}, statuses: map[statusKey]id{}, claims: map[claimKey]id{}, renamed: map[renameKey]id{}, endings: map[ending]byte{},
+		outboxDecisions: map[decisionKey]decision{}, statuses: map[statusKey]id{}, claims: map[claimKey]id{}, renamed: map[renameKey]id{}, endings: map[ending]byte{},
 	}
 	r.items = newPool(func(_ id, item *v1alpha1.WorkItem) { r.itemInfo = append(r.itemInfo, r.aboutItem(item)) })
 	r.boxes = newPool(func(_ id, ob *v1alpha1.NotificationOutbox) { r.boxInfo = append(r.boxInfo, r.aboutBox(ob)) })
@@ -129,7 +129,7 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	if c.hold {
 		p.With(wrappers.HoldAmbiguous)
 	}
-	if c.hears.SendsResolved {
+	if c.capabilities.SendsResolved {
 		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 	}
 	return p.Obj()

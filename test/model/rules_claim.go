@@ -40,10 +40,10 @@ func (r *rules) normalLease(lease *coordinationv1.Lease) *coordinationv1.Lease {
 }
 
 // claimDecision wraps claim.Decide for a Lease that has been observed since seen.
-func (r *rules) claimDecision(lease id, holder who, slot int, seen, now instant, skew int, mayGoOn bool) (claim.Action, instant) {
+func (r *rules) claimDecision(lease id, holder who, slot int, seen, now instant, skew int, canRenew bool) (claim.Action, instant) {
 	f := claim.Facts{
 		Lease: r.leases.get(lease), Self: holderNames[holder], OutboxUID: outboxUID(slot), Duration: r.providers[slot].Spec.LeaseDuration.Duration,
-		ObservedAt: local(seen, skew), Now: local(now, skew), CanRenew: mayGoOn,
+		ObservedAt: local(seen, skew), Now: local(now, skew), CanRenew: canRenew,
 	}
 	if r.off == observed && f.Lease != nil {
 		f.ObservedAt = f.Lease.Spec.RenewTime.Time
@@ -92,13 +92,13 @@ func (r *rules) term(start instant, slot int) claim.Term {
 	return claim.NewTerm(local(start, 0), r.providers[slot].Spec.LeaseDuration.Duration)
 }
 
-// trusted reports whether the holder may still act on a claim that it requested at start.
-func (r *rules) trusted(start, now instant, slot int) bool {
+// isTrusted reports whether the holder may still act on a claim that it requested at start.
+func (r *rules) isTrusted(start, now instant, slot int) bool {
 	return r.term(start, slot).IsTrusted(local(now, 0))
 }
 
-// renewable reports whether a claim that was requested at start is due for renewal.
-func (r *rules) renewable(start, now instant, slot int) bool {
+// isRenewable reports whether a claim that was requested at start is due for renewal.
+func (r *rules) isRenewable(start, now instant, slot int) bool {
 	t := r.term(start, slot)
 	return t.IsTrusted(local(now, 0)) && !local(now, 0).Before(t.Start.Add(t.RenewInterval()))
 }
@@ -148,7 +148,7 @@ func (q renameKey) name(h who) who {
 		return second
 	case q.swap && h == second:
 		return first
-	case !q.swap && h == q.dead && h != nobody:
+	case !q.swap && h == q.dead && h != noHolder:
 		return gone
 	}
 	return h

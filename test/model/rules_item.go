@@ -21,11 +21,11 @@ type itemInfo struct {
 	phase      v1alpha1.WorkItemPhase
 	occurrence int32
 	active     bool
-	// intents marks the slots that have an intent, open those whose intent is pending, and withheld those that the
+	// intents marks the slots that have an intent, open those whose intent is pending, and suppressed those that the
 	// item's current state suppresses.
-	intents, open, withheld uint8
-	// taken is true if the item is acknowledged.
-	taken bool
+	intents, open, suppressed uint8
+	// acknowledged is true if the item is acknowledged.
+	acknowledged bool
 	// intent is each slot's, as the item reports it.
 	intent [maxSlots]v1alpha1.Intent
 	// matters is equal for contents between which an outbox sees no difference.
@@ -36,8 +36,8 @@ type itemInfo struct {
 
 func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), taken: intent.IsAcknowledged(item), matters: string(item.Spec.State)}
-	if info.taken {
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item), matters: string(item.Spec.State)}
+	if info.acknowledged {
 		info.matters += ",taken"
 	}
 	for _, in := range st.Notifications {
@@ -49,7 +49,7 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 			info.open |= 1 << k
 		}
 		if intent.IsSuppressed(item, &in) {
-			info.withheld |= 1 << k
+			info.suppressed |= 1 << k
 		}
 		info.matters += "," + in.OutboxName + string(in.Phase) + in.Reason
 		if !lifecycle.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
@@ -117,11 +117,11 @@ type plan struct {
 	// put is the item with the planned status, begins the occurrence that it begins.
 	put    id
 	begins int32
-	// unneeded marks the slots whose outbox must be read from the API server, doubtful those whose cached outbox
-	// contradicts its reported terminal phase, and wanted those whose outbox must be created.
-	unneeded, doubtful, wanted uint8
-	// wake is when the item is requeued.
-	wake instant
+	// unverified marks the slots whose outbox must be read from the API server, reopened those whose cached outbox
+	// contradicts its reported terminal phase, and missing those whose outbox must be created.
+	unverified, reopened, missing uint8
+	// requeueAt is when the item is requeued.
+	requeueAt instant
 }
 
 func (r *rules) plan(q planKey) plan {
@@ -135,13 +135,13 @@ func (r *rules) plan(q planKey) plan {
 		Providers: lifecycle.Providers{},
 	}
 	for _, s := range r.slots {
-		f.Providers[s.provider] = r.hears
+		f.Providers[s.provider] = r.capabilities
 	}
 	var doubtful uint8
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		k := r.slotOf(in.OutboxName)
-		r.admit(&f, in, q.boxes[k])
+		r.classifyOutbox(&f, in, q.boxes[k])
 		f.AbsentOutboxes[in.OutboxName] = q.absent&(1<<k) != 0
 		if lifecycle.IsReopened(in, f.Outboxes[in.OutboxName]) {
 			doubtful |= 1 << k
@@ -154,13 +154,13 @@ func (r *rules) plan(q planKey) plan {
 	}
 	d := lifecycle.Evaluate(item, f.Providers, now)
 	next := lifecycle.NextStatus(f, d)
-	p := plan{changed: d.IsUrgent(item) && next.ShouldWrite, write: next.ShouldWrite, wake: r.wake(d, next, now, q.skew), doubtful: doubtful}
+	p := plan{changed: d.IsUrgent(item) && next.ShouldWrite, write: next.ShouldWrite, requeueAt: r.requeueTime(d, next, now, q.skew), reopened: doubtful}
 	for _, in := range lifecycle.FindUnverified(item, d) {
 		if k := r.slotOf(in.OutboxName); q.boxes[k] == 0 {
-			p.unneeded |= 1 << k
+			p.unverified |= 1 << k
 		}
 	}
-	p.wanted = r.wanted(f)
+	p.missing = r.findMissingOutboxes(f)
 	for _, fired := range d.Fired {
 		if fired.Transition == v1alpha1.TransitionOverdue {
 			p.begins = d.Occurrence
@@ -178,8 +178,8 @@ func (r *rules) plan(q planKey) plan {
 	return p
 }
 
-// admit mirrors classifyOutbox (controllers/workitem/facts.go).
-func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
+// classifyOutbox mirrors classifyOutbox (controllers/workitem/facts.go).
+func (r *rules) classifyOutbox(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	if box == 0 {
 		return
 	}
@@ -190,8 +190,8 @@ func (r *rules) admit(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	f.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
 }
 
-// wanted mirrors createMissingOutboxes (controllers/workitem/commit.go).
-func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
+// findMissingOutboxes mirrors createMissingOutboxes (controllers/workitem/commit.go).
+func (r *rules) findMissingOutboxes(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
 		if !lifecycle.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
 			r.off != clearedLast && lifecycle.IsBlockedByTrigger(f, &in) {
@@ -204,8 +204,8 @@ func (r *rules) wanted(f lifecycle.Facts) (mask uint8) {
 	return mask
 }
 
-// wake mirrors requeueResult (controllers/workitem/reconciler.go).
-func (r *rules) wake(d lifecycle.Decision, next lifecycle.Plan, now time.Time, skew int) instant {
+// requeueTime mirrors requeueResult (controllers/workitem/reconciler.go).
+func (r *rules) requeueTime(d lifecycle.Decision, next lifecycle.Plan, now time.Time, skew int) instant {
 	at := next.ReportAt
 	for _, t := range []time.Time{d.NextCheck, now.Add(time.Hour)} {
 		if !d.NextCheck.IsZero() && (at.IsZero() || t.Before(at)) {
@@ -220,8 +220,8 @@ type desiredKey struct {
 	slot int
 }
 
-// make returns the outbox of an intent, as the API server stores it.
-func (r *rules) make(item id, k int) id {
+// newOutbox returns the outbox of an intent, as the API server stores it.
+func (r *rules) newOutbox(item id, k int) id {
 	q := desiredKey{item, k}
 	if box, ok := r.desired[q]; ok {
 		return box
@@ -257,11 +257,11 @@ func (r *rules) edit(q editKey) id {
 		item.Spec.DueTime = &metav1.Time{Time: local(q.now+dueSoon, 0)}
 	case retitle:
 		item.Spec.Title = "Another title"
-	case take:
+	case acknowledge:
 		if item.Status.Phase == v1alpha1.PhaseOverdue {
 			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: item.Status.Occurrence, Phase: item.Status.Phase}
 		}
-	case release:
+	case unacknowledge:
 		item.Spec.Acknowledgement = nil
 	}
 	item.Generation++

@@ -72,8 +72,8 @@ func (r *rules) aboutBox(ob *v1alpha1.NotificationOutbox) boxInfo {
 	return info
 }
 
-// untouched mirrors isUntouched (controllers/dispatcher/attempt.go).
-func (b *boxInfo) untouched() bool {
+// isUntouched mirrors isUntouched (controllers/dispatcher/attempt.go).
+func (b *boxInfo) isUntouched() bool {
 	return b.attempts == 0 && !b.decided && !b.scheduled && !b.finished
 }
 
@@ -81,7 +81,7 @@ func (b *boxInfo) untouched() bool {
 // only records whether the provider rejected every attempt.
 func normalBox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	st := &ob.Status
-	st.History, st.SentTime = refusals(st), nil
+	st.History, st.SentTime = rejectedHistory(st), nil
 	normalConditions(st.Conditions)
 	if a := st.LastAttempt; a != nil {
 		a.StartTime, a.FinishTime, a.Message, a.HTTPStatus = nil, nil, "", 0
@@ -92,8 +92,8 @@ func normalBox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	return ob
 }
 
-// refusals returns the history of an outbox if all its finished attempts were rejected, and nil otherwise.
-func refusals(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
+// rejectedHistory returns the history of an outbox if all its finished attempts were rejected, and nil otherwise.
+func rejectedHistory(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 	ended := int(st.Attempts)
 	if st.LastAttempt != nil && st.LastAttempt.Outcome == "" {
 		ended--
@@ -116,29 +116,29 @@ type result uint8
 // responseLost and cancelled are the results of requests without a response. A rejection is firstRejection plus the
 // index of its status in config.rejectionStatuses.
 const (
-	lostAnswer result = iota + 1
+	responseLost result = iota + 1
 	cancelled
 	accepted
-	answered
+	firstRejection
 )
 
 // outcome classifies a result: a response with httpcall.FromStatus, and a missing one with outcome.NoResponse.
 func (r *rules) outcome(res result) outcome.Result {
 	switch {
-	case r.off == doubt && (res == lostAnswer || res == cancelled):
+	case r.off == doubt && (res == responseLost || res == cancelled):
 		return outcome.NotSent(outcome.ReasonConnectionLost, "no answer")
-	case res == lostAnswer:
+	case res == responseLost:
 		return outcome.NoResponse(outcome.ReasonConnectionLost, "no answer")
 	case res == cancelled:
 		return outcome.NoResponse(outcome.ReasonCancelled, "cancelled")
 	case res == accepted:
 		return httpcall.FromStatus(200)
 	}
-	return httpcall.FromStatus(r.answers[res-answered])
+	return httpcall.FromStatus(r.rejectionStatuses[res-firstRejection])
 }
 
-// verdictKey is all that a decision about an outbox depends on.
-type verdictKey struct {
+// decisionKey is all that a decision about an outbox depends on.
+type decisionKey struct {
 	box, item           id
 	slot                int
 	confirmed, provided bool
@@ -147,12 +147,12 @@ type verdictKey struct {
 	skew                int
 	claimed             bool // Count lost first, like decideAgain (controllers/dispatcher/attempt.go).
 	lost                lost
-	unspent             bool
+	hasUnsentAttempt    bool
 }
 
-// verdict is the result of outbox.Decide. For outbox.Block and outbox.Wait, put is the status to write, or 0 if it is
+// decision is the result of outbox.Decide. For outbox.Block and outbox.Wait, put is the status to write, or 0 if it is
 // unchanged.
-type verdict struct {
+type decision struct {
 	action outbox.Action
 	at     instant
 	end    ending
@@ -167,8 +167,8 @@ type ending struct {
 	reason string
 }
 
-func (r *rules) verdict(q verdictKey) verdict {
-	if v, ok := r.verdicts[q]; ok {
+func (r *rules) decide(q decisionKey) decision {
+	if v, ok := r.outboxDecisions[q]; ok {
 		return v
 	}
 	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), IsItemLive: q.confirmed, Now: local(q.now, q.skew)}
@@ -179,24 +179,24 @@ func (r *rules) verdict(q verdictKey) verdict {
 		}
 	}
 	asked := f
-	if q.claimed && !q.unspent {
+	if q.claimed && !q.hasUnsentAttempt {
 		asked.Outbox = f.Outbox.DeepCopy()
 		asked.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, q.lost.rule())
 	}
 	d := outbox.Decide(asked)
-	v := verdict{action: d.Action, at: global(d.At, q.skew), end: ending{d.Phase, d.Reason}}
+	v := decision{action: d.Action, at: global(d.At, q.skew), end: ending{d.Phase, d.Reason}}
 	if r.off == reportFirst && d.Action == outbox.Ignore && apiutil.IsFinished(&f.Outbox.Status) {
 		unreported := asked
 		unreported.Item = nil
 		d = outbox.Decide(unreported)
-		v = verdict{action: d.Action, at: global(d.At, q.skew)}
+		v = decision{action: d.Action, at: global(d.At, q.skew)}
 	}
 	switch d.Action {
 	case outbox.Block:
 		v.put = r.differs(f.Outbox, outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now))
 		v.at = global(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
 	case outbox.Wait:
-		v.put = r.differs(f.Outbox, r.waits(f, d))
+		v.put = r.differs(f.Outbox, r.waitingStatus(f, d))
 	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 	case outbox.Revive:
 		at := f.Now
@@ -205,12 +205,12 @@ func (r *rules) verdict(q verdictKey) verdict {
 		}
 		v.revived = r.with(f.Outbox, outbox.RecordRevival(f.Outbox, at))
 	}
-	r.verdicts[q] = v
+	r.outboxDecisions[q] = v
 	return v
 }
 
-// waits mirrors wait (controllers/dispatcher/actions.go).
-func (r *rules) waits(f outbox.Facts, d outbox.Decision) v1alpha1.NotificationOutboxStatus {
+// waitingStatus mirrors wait (controllers/dispatcher/actions.go).
+func (r *rules) waitingStatus(f outbox.Facts, d outbox.Decision) v1alpha1.NotificationOutboxStatus {
 	updated := f.Outbox.DeepCopy()
 	if d.CountsTowardsDeadline {
 		updated.Status, _ = outbox.ResumeDeadline(updated, f.Now)
@@ -235,27 +235,27 @@ func (r *rules) with(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOu
 }
 
 func (l lost) rule() *outbox.LostAttempt {
-	if l.who == nobody {
+	if l.who == noHolder {
 		return nil
 	}
 	return &outbox.LostAttempt{Holder: holderNames[l.who], Since: &metav1.Time{Time: local(l.since, 0)}}
 }
 
-// writing is one of the status writes of an outbox.
-type writing uint8
+// outboxWrite is one of the status writes of an outbox.
+type outboxWrite uint8
 
 const (
-	begin writing = iota + 1
-	settle
-	endOff
-	decide
-	annotate
-	unannotate
+	opBeginAttempt outboxWrite = iota + 1
+	opRecordOutcome
+	opFinish
+	opApplyDecision
+	opAnnotate
+	opUnannotate
 )
 
 // statusKey is all that a status to be written depends on.
 type statusKey struct {
-	op     writing
+	op     outboxWrite
 	box    id
 	slot   int
 	who    who
@@ -283,24 +283,24 @@ func (r *rules) status(q statusKey) id {
 	}
 	var n id
 	switch q.op {
-	case begin:
+	case opBeginAttempt:
 		st, _ := outbox.BeginAttempt(ob, provider, q.lost.rule(), holderNames[q.who], now)
 		n = r.with(ob, st)
-	case settle:
+	case opRecordOutcome:
 		start := outbox.RunningAttempt{Number: int32(q.num), Holder: holderNames[q.who], At: local(q.at, q.skew)}
 		st := outbox.RecordOutcome(ob, provider, start, r.outcome(q.res), now, local(q.ends, q.skew))
 		n = r.with(ob, outbox.RestampFinish(st, local(q.wrote, q.skew)))
-	case endOff:
+	case opFinish:
 		n = r.with(ob, outbox.RecordFinish(ob, provider, q.lost.rule(), outbox.Decision{Action: outbox.Finish, Phase: q.end.phase, Reason: q.end.reason}, now))
-	case decide:
+	case opApplyDecision:
 		n = r.with(ob, outbox.RecordDecision(ob, provider, q.lost.rule(), outbox.ReadDecision(ob), now))
-	case annotate:
+	case opAnnotate:
 		updated := ob.DeepCopy()
 		updated.Annotations = map[string]string{
 			v1alpha1.AnnotationDecision: string(q.asked), v1alpha1.AnnotationDecisionReason: "seen to", v1alpha1.AnnotationDecisionBy: "ops",
 		}
 		n = r.boxes.put(updated)
-	case unannotate:
+	case opUnannotate:
 		updated := ob.DeepCopy()
 		updated.Annotations = nil
 		n = r.boxes.put(updated)
@@ -309,8 +309,8 @@ func (r *rules) status(q statusKey) id {
 	return n
 }
 
-// judge wraps outbox.ValidateDecision.
-func (r *rules) judge(box id) outbox.DecisionValidity {
+// validateDecision wraps outbox.ValidateDecision.
+func (r *rules) validateDecision(box id) outbox.DecisionValidity {
 	ob := r.boxes.get(box)
 	v, _ := outbox.ValidateDecision(ob, outbox.ReadDecision(ob))
 	return v
@@ -322,8 +322,8 @@ func (r *rules) needsClaim(box id) bool {
 	return outbox.NeedsClaim(ob, outbox.ReadDecision(ob))
 }
 
-// standing wraps outbox.StateOfAttempt.
-func (r *rules) standing(box id, num uint8, holder who) outbox.AttemptState {
+// stateOfAttempt wraps outbox.StateOfAttempt.
+func (r *rules) stateOfAttempt(box id, num uint8, holder who) outbox.AttemptState {
 	return outbox.StateOfAttempt(r.boxes.get(box), outbox.RunningAttempt{Number: int32(num), Holder: holderNames[holder]})
 }
 

@@ -9,12 +9,12 @@ import (
 )
 
 var (
-	oneSlot  = []slot{{item: 0, occurrence: 1, provider: "ops"}}
-	twoTimes = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 0, occurrence: 2, provider: "ops"}}
-	twoItems = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 1, occurrence: 1, provider: "ops"}}
-	twoHear  = []slot{{item: 0, occurrence: 1, provider: "boss"}, {item: 0, occurrence: 1, provider: "ops"}}
-	andClear = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 0, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionCleared}}
-	oneStep  = []slot{{item: 0, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionEscalated}}
+	oneSlot      = []slot{{item: 0, occurrence: 1, provider: "ops"}}
+	twoTimes     = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 0, occurrence: 2, provider: "ops"}}
+	twoItems     = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 1, occurrence: 1, provider: "ops"}}
+	twoProviders = []slot{{item: 0, occurrence: 1, provider: "boss"}, {item: 0, occurrence: 1, provider: "ops"}}
+	andClear     = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 0, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionCleared}}
+	oneStep      = []slot{{item: 0, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionEscalated}}
 )
 
 // option changes a configuration.
@@ -45,9 +45,11 @@ func resolved(c *config) {
 	c.decisions = []v1alpha1.DecisionAction{v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}
 }
 
-func hearing(c *config) { c.hears = intent.Capabilities{OpensIncidents: true, SendsResolved: true} }
+func withIncidents(c *config) {
+	c.capabilities = intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+}
 
-func answering(statuses ...int) option { return func(c *config) { c.answers = statuses } }
+func rejecting(statuses ...int) option { return func(c *config) { c.rejectionStatuses = statuses } }
 func editing(edits ...edit) option     { return func(c *config) { c.edits = edits } }
 func over(slots []slot) option         { return func(c *config) { c.slots = slots } }
 func upTo(depth int) option            { return func(c *config) { c.depth = depth } }
@@ -67,25 +69,25 @@ func spaces() []*config {
 		space("frozen, keyed", budget{Ticks: 4, Stalls: 1}),
 		space("frozen, key-less", budget{Ticks: 4, Stalls: 1}, keyless),
 		space("stale caches", budget{Ticks: 3, Stale: 2}),
-		space("rejected", budget{Ticks: 3, Answers: 2}, answering(425, 400)),
-		space("parked", budget{Ticks: 3, Answers: 1}, answering(401, 410)),
+		space("rejected", budget{Ticks: 3, Rejections: 2}, rejecting(425, 400)),
+		space("parked", budget{Ticks: 3, Rejections: 1}, rejecting(401, 410)),
 		space("edits", budget{Ticks: 1, Edits: 2}, editing(complete, cancel, retitle)),
-		space("retitled and retried", budget{Ticks: 1, Answers: 1, Edits: 1}, editing(retitle), answering(425)),
+		space("retitled and retried", budget{Ticks: 1, Rejections: 1, Edits: 1}, editing(retitle), rejecting(425)),
 		space("activated again", budget{Ticks: 1, Edits: 2}, over(twoTimes), editing(complete, cancel, activate), upTo(17)),
-		space("dead letter, replayed", budget{Ticks: 2, Answers: 1, Decisions: 1}, answering(400), replayed),
-		space("dead letter, resolved", budget{Ticks: 2, Answers: 1, Decisions: 1}, answering(400), resolved),
+		space("dead letter, replayed", budget{Ticks: 2, Rejections: 1, Decisions: 1}, rejecting(400), replayed),
+		space("dead letter, resolved", budget{Ticks: 2, Rejections: 1, Decisions: 1}, rejecting(400), resolved),
 		space("skewed clocks", budget{Ticks: 3, Crashes: 1}, skewed),
 		space("provider late", budget{Ticks: 1, Edits: 1}, late, editing(complete, cancel, retitle)),
 		space("short window", budget{Ticks: 4, LostCalls: 1}, forgetful),
 		space("short window, Hold", budget{Ticks: 4, LostCalls: 1, Decisions: 1}, holds, replayed, forgetful, upTo(17)),
-		space("short deadline", budget{Ticks: 4, LostCalls: 1, Answers: 1}, impatient, answering(425)),
+		space("short deadline", budget{Ticks: 4, LostCalls: 1, Rejections: 1}, impatient, rejecting(425)),
 		space("two occurrences", budget{Ticks: 2, Edits: 1}, over(twoTimes), editing(reopen), upTo(16)),
-		space("cleared", budget{Ticks: 1, LostCalls: 1, Edits: 1}, over(andClear), hearing, editing(complete), upTo(18)),
-		space("cleared, stale caches", budget{Stale: 1, Edits: 1}, over(andClear), hearing, editing(complete), upTo(18)),
-		space("taken and given back", budget{Ticks: 3, Edits: 2}, over(oneStep), editing(take, release), upTo(16)),
-		space("refused, taken and given back", budget{Ticks: 1, Answers: 1, Edits: 2}, over(oneStep), answering(425), editing(take, release), upTo(18)),
+		space("cleared", budget{Ticks: 1, LostCalls: 1, Edits: 1}, over(andClear), withIncidents, editing(complete), upTo(18)),
+		space("cleared, stale caches", budget{Stale: 1, Edits: 1}, over(andClear), withIncidents, editing(complete), upTo(18)),
+		space("taken and given back", budget{Ticks: 3, Edits: 2}, over(oneStep), editing(acknowledge, unacknowledge), upTo(16)),
+		space("refused, taken and given back", budget{Ticks: 1, Rejections: 1, Edits: 2}, over(oneStep), rejecting(425), editing(acknowledge, unacknowledge), upTo(18)),
 		space("two items", budget{Ticks: 1}, over(twoItems), items(2), upTo(16)),
-		space("two providers", budget{Ticks: 1}, over(twoHear), upTo(16)),
+		space("two providers", budget{Ticks: 1}, over(twoProviders), upTo(16)),
 		space("collection", budget{Ticks: 1, Long: 1}),
 		space("collection, stale caches", budget{Long: 2, Stale: 1}),
 	}

@@ -19,7 +19,7 @@ type who uint8
 // The identities: no holder, the two dispatchers, a crashed one, and the name that the production code uses for an
 // unknown holder.
 const (
-	nobody who = iota
+	noHolder who = iota
 	first
 	second
 	gone
@@ -74,7 +74,7 @@ type behind struct {
 // entrant is a process that runs the WorkItem controller.
 type entrant struct {
 	behind behind
-	p      [maxItems]pass
+	p      [maxItems]reconciliation
 }
 
 // dispatcher is a process that runs the dispatcher.

@@ -14,11 +14,11 @@ type step struct {
 	actor, index uint8
 	what         what
 	// pc is the request that was waited for, arg an edit, a decision or a result.
-	pc    uint8
-	fate  fate
-	arg   uint8
-	yes   bool
-	stale uint8
+	pc        uint8
+	apiResult apiResult
+	arg       uint8
+	yes       bool
+	stale     uint8
 }
 
 // The actors of steps.
@@ -37,12 +37,12 @@ type what uint8
 
 // The kinds.
 const (
-	looks what = iota + 1
+	reconciles what = iota + 1
 	requests
 	crashes
 	resumes
 	stalls
-	answers
+	getsResponse
 	cancels
 	renews
 	ticks
@@ -71,12 +71,12 @@ func (m *model) nextEntrant(s *state, e int, emit func(step, *state)) {
 		p := &s.entrants[e].p[i]
 		st := step{actor: actorEntrant + uint8(e), index: uint8(i), pc: p.pc}
 		if p.pc == idle {
-			m.looksItem(s, e, i, st, emit)
+			m.nextItemReconcile(s, e, i, st, emit)
 			continue
 		}
 		busy = true
 		st.what = requests
-		m.requests(s, st, p.pc == toCommit || p.pc == toCreate || p.pc == toReport, emit, func(n *state, f fate) { m.stepItem(n, e, i, f) })
+		m.requests(s, st, p.pc == toCommit || p.pc == toCreate || p.pc == toReport, emit, func(n *state, f apiResult) { m.stepItem(n, e, i, f) })
 	}
 	if busy && s.left.Crashes > 0 {
 		n := *s
@@ -90,28 +90,28 @@ func (m *model) nextEntrant(s *state, e int, emit func(step, *state)) {
 }
 
 // requests makes an API request once with each possible result.
-func (m *model) requests(s *state, st step, writes bool, emit func(step, *state), do func(*state, fate)) {
+func (m *model) requests(s *state, st step, writes bool, emit func(step, *state), do func(*state, apiResult)) {
 	n := *s
-	do(&n, answeredFate)
+	do(&n, apiSucceeded)
 	emit(st, &n)
 	if !writes || s.left.LostWrites == 0 {
 		return
 	}
-	for _, f := range []fate{answerLost, failed} {
+	for _, f := range []apiResult{apiResponseLost, apiFailed} {
 		n := *s
 		n.left.LostWrites--
 		do(&n, f)
-		st.fate = f
+		st.apiResult = f
 		emit(st, &n)
 	}
 }
 
-// looksItem begins reconciliations of an item: from an up-to-date cache if the item is enqueued, and from stale
+// nextItemReconcile begins reconciliations of an item: from an up-to-date cache if the item is enqueued, and from stale
 // versions.
-func (m *model) looksItem(s *state, e, i int, st step, emit func(step, *state)) {
-	st.what = looks
+func (m *model) nextItemReconcile(s *state, e, i int, st step, emit func(step, *state)) {
+	st.what = reconciles
 	if s.entrants[e].p[i].dirty {
-		m.lookItemAt(s, e, i, lookedAt{}, st, emit)
+		m.reconcileItemAt(s, e, i, cacheVersions{}, st, emit)
 	}
 	if s.left.Stale == 0 {
 		return
@@ -124,7 +124,7 @@ func (m *model) looksItem(s *state, e, i int, st step, emit func(step, *state)) 
 			}
 			if cost > 0 && cost <= s.left.Stale {
 				st.stale = cost
-				m.lookItemAt(s, e, i, lookedAt{item: item, boxes: boxes}, st, emit)
+				m.reconcileItemAt(s, e, i, cacheVersions{item: item, boxes: boxes}, st, emit)
 			}
 		})
 	}
@@ -152,9 +152,9 @@ func (m *model) eachBoxes(b *behind, i int, f func([maxSlots]uint8, uint8)) {
 	visit(0, 0)
 }
 
-func (m *model) lookItemAt(s *state, e, i int, at lookedAt, st step, emit func(step, *state)) {
+func (m *model) reconcileItemAt(s *state, e, i int, at cacheVersions, st step, emit func(step, *state)) {
 	n := *s
-	m.lookItem(&n, e, i, at)
+	m.reconcileItem(&n, e, i, at)
 	if n.entrants[e].p[i].pc == idle {
 		return // Nothing came of it.
 	}
@@ -186,7 +186,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 		st := step{actor: who, index: uint8(k), pc: p.pc}
 		switch p.pc {
 		case idle:
-			m.looksBox(s, d, k, st, emit)
+			m.nextOutboxReconcile(s, d, k, st, emit)
 			continue
 		case calling:
 			m.nextCall(s, d, k, st, emit)
@@ -197,16 +197,16 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 			emit(st, &n)
 		default:
 			st.what = requests
-			m.requests(s, st, p.writes(), emit, func(n *state, f fate) { m.stepBox(n, d, k, f) })
+			m.requests(s, st, p.writes(), emit, func(n *state, f apiResult) { m.stepBox(n, d, k, f) })
 		}
 		m.nextStall(s, d, k, st, emit)
-		if m.mayKeep(s, d, k) {
+		if m.canRenew(s, d, k) {
 			st.what = renews
-			m.requests(s, st, p.keeper != keeperRead, func(st step, n *state) {
-				if st.fate != failed { // That is the same as not to renew.
+			m.requests(s, st, p.renewal != renewalRead, func(st step, n *state) {
+				if st.apiResult != apiFailed { // That is the same as not to renew.
 					emit(st, n)
 				}
-			}, func(n *state, f fate) { m.keep(n, d, k, f) })
+			}, func(n *state, f apiResult) { m.renew(n, d, k, f) })
 		}
 	}
 }
@@ -214,7 +214,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 // writes reports whether the next request of a delivery is a write whose response may be lost.
 func (p *delivery) writes() bool {
 	switch p.pc {
-	case toClaim, toBegin, toEnd, toDecide, toSettle:
+	case toClaim, toBegin, toEnd, toDecide, toRecord:
 		return true
 	}
 	return false
@@ -234,7 +234,7 @@ func (m *model) nextStall(s *state, d, k int, st step, emit func(step, *state)) 
 			p.frozen = true
 		}
 	}
-	if pc == toLaunch && !m.checked(&n, d, k) {
+	if pc == toLaunch && !m.checkClaim(&n, d, k) {
 		return
 	}
 	st.what = stalls
@@ -246,7 +246,7 @@ func (m *model) nextCall(s *state, d, k int, st step, emit func(step, *state)) {
 	end := func(res result, effect bool, st step, spend func(*budget)) {
 		n := *s
 		spend(&n.left)
-		m.answer(&n, d, k, res, effect)
+		m.endRequest(&n, d, k, res, effect)
 		st.arg, st.yes = uint8(res), effect
 		emit(st, &n)
 	}
@@ -256,16 +256,16 @@ func (m *model) nextCall(s *state, d, k int, st step, emit func(step, *state)) {
 		end(cancelled, false, st, free)
 		end(cancelled, true, st, free)
 	}
-	st.what = answers
+	st.what = getsResponse
 	end(accepted, true, st, free)
 	if s.left.LostCalls > 0 {
 		spend := func(b *budget) { b.LostCalls-- }
-		end(lostAnswer, false, st, spend)
-		end(lostAnswer, true, st, spend)
+		end(responseLost, false, st, spend)
+		end(responseLost, true, st, spend)
 	}
-	if s.left.Answers > 0 {
-		for a := range m.answers {
-			end(answered+result(a), false, st, func(b *budget) { b.Answers-- })
+	if s.left.Rejections > 0 {
+		for a := range m.rejectionStatuses {
+			end(firstRejection+result(a), false, st, func(b *budget) { b.Rejections-- })
 		}
 	}
 }
@@ -293,7 +293,7 @@ func (m *model) crash(s *state, d int, emit func(step, *state)) {
 func (m *model) remembersAnything(s *state, d int) bool {
 	for k := range m.slots {
 		p := &s.dispatchers[d].d[k]
-		if p.pc != idle || p.made > 0 || p.hidden || m.leaseInfo[s.leases[k].cur].holder == self(d) {
+		if p.pc != idle || p.lastSentAttempt > 0 || p.hasUncachedLease || m.leaseInfo[s.leases[k].cur].holder == self(d) {
 			return true
 		}
 	}
@@ -314,11 +314,11 @@ func (m *model) dies(s *state, d int) {
 	m.exchange(s, false, self(d))
 }
 
-// looksBox begins reconciliations of an outbox.
-func (m *model) looksBox(s *state, d, k int, st step, emit func(step, *state)) {
-	st.what = looks
+// nextOutboxReconcile begins reconciliations of an outbox.
+func (m *model) nextOutboxReconcile(s *state, d, k int, st step, emit func(step, *state)) {
+	st.what = reconciles
 	if s.dispatchers[d].d[k].dirty {
-		m.lookBoxAt(s, d, k, lookedAt{}, st, emit)
+		m.reconcileOutboxAt(s, d, k, cacheVersions{}, st, emit)
 	}
 	if s.left.Stale == 0 {
 		return
@@ -331,17 +331,17 @@ func (m *model) looksBox(s *state, d, k int, st step, emit func(step, *state)) {
 				if st.stale == 0 || st.stale > s.left.Stale {
 					continue
 				}
-				at := lookedAt{item: item, lease: lease}
+				at := cacheVersions{item: item, lease: lease}
 				at.boxes[k] = box
-				m.lookBoxAt(s, d, k, at, st, emit)
+				m.reconcileOutboxAt(s, d, k, at, st, emit)
 			}
 		}
 	}
 }
 
-func (m *model) lookBoxAt(s *state, d, k int, at lookedAt, st step, emit func(step, *state)) {
+func (m *model) reconcileOutboxAt(s *state, d, k int, at cacheVersions, st step, emit func(step, *state)) {
 	n := *s
-	m.lookBox(&n, d, k, at)
+	m.reconcileOutbox(&n, d, k, at)
 	if n.dispatchers[d].d[k].pc == idle {
 		return
 	}
@@ -405,7 +405,7 @@ func (m *model) timesOut(s *state) {
 	}
 	for d := range s.dispatchers {
 		for k := range m.slots {
-			if p := &s.dispatchers[d].d[k]; p.pc != idle && p.pc != toSend && !p.carries() {
+			if p := &s.dispatchers[d].d[k]; p.pc != idle && p.pc != toSend && !p.hasRunningJob() {
 				p.fail()
 			}
 		}
@@ -438,7 +438,7 @@ func (m *model) nextDecision(s *state, k int, emit func(step, *state)) {
 		}
 		n := *s
 		n.left.Decisions--
-		m.writeBox(&n, k, m.status(statusKey{op: annotate, box: s.boxes[k].cur, slot: k, asked: action}), idle)
+		m.writeBox(&n, k, m.status(statusKey{op: opAnnotate, box: s.boxes[k].cur, slot: k, asked: action}), idle)
 		emit(step{actor: actorUser, what: decides, index: uint8(k), arg: uint8(a)}, &n)
 	}
 }
@@ -451,6 +451,6 @@ func (m *model) providerComes(s *state) {
 		}
 	}
 	for k := range m.slots {
-		m.wakeDispatchers(s, k)
+		m.enqueueOutbox(s, k)
 	}
 }

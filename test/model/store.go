@@ -19,12 +19,12 @@ func (m *model) writeItem(s *state, i int, put id, begins int32) {
 	}
 	for k := range m.slots {
 		if m.slots[k].item == i {
-			m.wakeDispatchers(s, k)
+			m.enqueueOutbox(s, k)
 		}
 	}
 }
 
-func (m *model) wakeDispatchers(s *state, k int) {
+func (m *model) enqueueOutbox(s *state, k int) {
 	for d := range s.dispatchers {
 		s.dispatchers[d].d[k].dirty = true
 	}
@@ -74,5 +74,5 @@ func (m *model) writeLease(s *state, k int, put id) {
 // collectLease is what the garbage collector does with a Lease without an owner.
 func (m *model) collectLease(s *state, k int) {
 	m.writeLease(s, k, 0)
-	m.wakeDispatchers(s, k)
+	m.enqueueOutbox(s, k)
 }

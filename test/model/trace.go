@@ -17,7 +17,7 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 		path = append(path, x.origin[n].nth)
 	}
 	s := x.m.first()
-	x.m.settleDown(&s)
+	x.m.runNoOpReconciles(&s)
 	var lines []string
 	for _, p := range slices.Backward(path) {
 		var nth uint16
@@ -28,8 +28,8 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 				st, after = made, *n
 			}
 		})
-		x.m.settleDown(&after)
-		lines = append(lines, x.m.tell(st, &s, &after))
+		x.m.runNoOpReconciles(&after)
+		lines = append(lines, x.m.describeStep(st, &s, &after))
 		s = after
 	}
 	switch {
@@ -39,13 +39,13 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 		x.m.next(&s, func(made step, n *state) {
 			if made == *last && !told {
 				told = true
-				lines = append(lines, x.m.tell(made, &s, n))
+				lines = append(lines, x.m.describeStep(made, &s, n))
 			}
 		})
 	case drain:
 		lines = append(lines, "-- from here on nothing fails, and everybody is answered:")
 		x.m.drain(&s, &x.enc, drained{}, func(st step, before, after *state) {
-			if told := x.m.tell(st, before, after); len(lines) < 80 && st.what != ticks || strings.Contains(told, "; ") {
+			if told := x.m.describeStep(st, before, after); len(lines) < 80 && st.what != ticks || strings.Contains(told, "; ") {
 				lines = append(lines, told)
 			}
 		})
@@ -53,10 +53,10 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 	return lines
 }
 
-// tell describes a step and what it changed.
-func (m *model) tell(st step, before, after *state) string {
+// describeStep describes a step and what it changed.
+func (m *model) describeStep(st step, before, after *state) string {
 	changes := m.changes(before, after)
-	line := fmt.Sprintf("%4ds  %-8s %s", before.now-dawn, m.actorName(st.actor), m.does(st, before))
+	line := fmt.Sprintf("%4ds  %-8s %s", before.now-dawn, m.actorName(st.actor), m.describeAction(st, before))
 	if len(changes) > 0 {
 		line += "  =>  " + strings.Join(changes, "; ")
 	}
@@ -74,25 +74,25 @@ var requestNames = map[uint8]string{
 	toConfirm: "reads the item from the API server", toSeeHidden: "reads the Lease from the API server", toClaim: "writes the Lease",
 	toReread: "reads the outbox from the API server after its claim", toBegin: "counts the attempt in the outbox",
 	toEnd: "ends the outbox without a call", toDecide: "carries out the person's decision", toUnannotate: "removes the person's decision",
-	toDelete: "deletes the outbox", toRevive: "reads the item, because the outbox may be sent after all", toLaunch: "checks its claim and calls", toSend: "calls", toSettle: "writes the outcome to the outbox",
+	toDelete: "deletes the outbox", toRevive: "reads the item, because the outbox may be sent after all", toLaunch: "checks its claim and calls", toSend: "calls", toRecord: "writes the outcome to the outbox",
 	toRebase: "reads the outbox because its write conflicted",
 }
 
-// does describes what a step does.
-func (m *model) does(st step, before *state) string {
+// describeAction describes what a step does.
+func (m *model) describeAction(st step, before *state) string {
 	about := ""
 	if len(m.slots) > 1 || m.itemCount > 1 {
 		about = fmt.Sprintf(" [%d]", st.index+1)
 	}
 	switch st.what {
-	case looks:
+	case reconciles:
 		words := "looks at its cache"
 		if st.stale > 0 {
 			words = "looks at its cache, which is behind"
 		}
 		return words + about
 	case requests:
-		return requestNames[st.pc] + [...]string{"", ", and the answer is lost", ", which fails"}[st.fate] + about
+		return requestNames[st.pc] + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + about
 	case crashes:
 		words := "crashes and starts anew; its former identity is \"gone\""
 		if st.actor < actorDispatcher {
@@ -109,14 +109,14 @@ func (m *model) does(st step, before *state) string {
 			return "checks its claim and is frozen before it calls" + about
 		}
 		return "is frozen in its call" + about
-	case answers, cancels:
+	case getsResponse, cancels:
 		return m.resultName(st) + about
 	case renews:
 		words := "renews its claim"
-		if before.dispatchers[st.actor-actorDispatcher].d[st.index].keeper == keeperRead {
+		if before.dispatchers[st.actor-actorDispatcher].d[st.index].renewal == renewalRead {
 			words = "reads the Lease because its renewal conflicted"
 		}
-		return words + [...]string{"", ", and the answer is lost", ", which fails"}[st.fate] + about
+		return words + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + about
 	case ticks, longTicks:
 		return "time goes on"
 	case edits:
@@ -139,13 +139,13 @@ func (m *model) resultName(st step) string {
 	switch result(st.arg) {
 	case cancelled:
 		return "cancels its call because its claim ends" + effect
-	case lostAnswer:
+	case responseLost:
 		return "gets no answer to its call" + effect
 	case accepted:
 		return "is answered 200"
-	case answered:
+	case firstRejection:
 	}
-	return fmt.Sprintf("is answered %d", m.answers[st.arg-uint8(answered)])
+	return fmt.Sprintf("is answered %d", m.rejectionStatuses[st.arg-uint8(firstRejection)])
 }
 
 // changes says what differs between two states of the world.

@@ -79,9 +79,9 @@ func (m *model) waits(s *state) bool {
 	return false
 }
 
-// settleDown runs the enqueued reconciliations that make no request. Run later, they would see the same state, or an
-// event would enqueue another one.
-func (m *model) settleDown(s *state) {
+// runNoOpReconciles runs the enqueued reconciliations that make no request. Run later, they would see the same state,
+// or an event would enqueue another one.
+func (m *model) runNoOpReconciles(s *state) {
 	m.blur(s)
 	s.trim()
 	for e := range s.entrants {
@@ -90,9 +90,9 @@ func (m *model) settleDown(s *state) {
 			if p.pc != idle || (!p.dirty && (p.timer == 0 || p.timer > s.now)) {
 				continue
 			}
-			m.lookItem(s, e, i, lookedAt{})
+			m.reconcileItem(s, e, i, cacheVersions{})
 			if p.pc != idle {
-				*p = pass{dirty: true}
+				*p = reconciliation{dirty: true}
 			}
 		}
 	}
@@ -102,7 +102,7 @@ func (m *model) settleDown(s *state) {
 			if p.pc != idle || s.dispatchers[d].stalled || (!p.dirty && (p.timer == 0 || p.timer > s.now)) {
 				continue
 			}
-			m.lookBox(s, d, k, lookedAt{})
+			m.reconcileOutbox(s, d, k, cacheVersions{})
 			if p.pc != idle {
 				p.rest(0)
 				p.dirty = true

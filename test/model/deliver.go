@@ -12,7 +12,7 @@ import (
 // launch mirrors launch (controllers/dispatcher/workers.go) and sendRequest (controllers/dispatcher/deliver.go): it
 // checks the claim and sends the request immediately.
 func (m *model) launch(s *state, d, k int) {
-	if m.checked(s, d, k) {
+	if m.checkClaim(s, d, k) {
 		m.send(s, d, k)
 	}
 }
@@ -20,19 +20,19 @@ func (m *model) launch(s *state, d, k int) {
 // ready ends the preparation of an attempt and keeps only the fields that the request needs.
 func (p *delivery) ready() {
 	*p = delivery{
-		pc: toLaunch, dirty: p.dirty, made: p.made, hidden: p.hidden, box: view{c: p.box.c, current: p.box.current}, lease: p.lease,
+		pc: toLaunch, dirty: p.dirty, lastSentAttempt: p.lastSentAttempt, hasUncachedLease: p.hasUncachedLease, box: view{c: p.box.c, current: p.box.current}, lease: p.lease,
 		start: p.start, ends: p.ends, num: p.num, startAt: p.startAt, looked: p.looked,
 	}
 }
 
-// checked checks the claim one last time before the request, and reports whether the request may be sent.
-func (m *model) checked(s *state, d, k int) bool {
+// checkClaim checks the claim one last time before the request, and reports whether the request may be sent.
+func (m *model) checkClaim(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
-	if !m.trusted(p.start, s.now, k) && m.off != claimFirst {
+	if !m.isTrusted(p.start, s.now, k) && m.off != claimFirst {
 		p.fail()
 		return false
 	}
-	p.made, p.pc = p.num, toSend
+	p.lastSentAttempt, p.pc = p.num, toSend
 	return true
 }
 
@@ -40,9 +40,9 @@ func (m *model) checked(s *state, d, k int) bool {
 func (m *model) send(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	m.calls(s, d, k)
-	p.pc, p.keeper = calling, keeperOn
+	p.pc, p.renewal = calling, renewalOn
 	if m.off == claimFirst {
-		p.keeper = keeperOff
+		p.renewal = renewalOff
 	}
 }
 
@@ -53,21 +53,21 @@ func (m *model) mustCancel(s *state, d, k int) bool {
 	if p.pc != calling || m.off == cancelInTime || m.off == claimFirst {
 		return false
 	}
-	return p.keeper == preempted || !m.trusted(p.start, s.now, k)
+	return p.renewal == preempted || !m.isTrusted(p.start, s.now, k)
 }
 
-// answer ends a request with a result. effect is true if the provider acted on the request.
-func (m *model) answer(s *state, d, k int, res result, effect bool) {
+// endRequest ends a request with a result. effect is true if the provider acted on the request.
+func (m *model) endRequest(s *state, d, k int, res result, effect bool) {
 	p := &s.dispatchers[d].d[k]
 	if effect {
 		m.effect(s, k, m.sentWords(s, p, k))
 	}
-	p.pc, p.res, p.resAt = toSettle, res, s.now
+	p.pc, p.res, p.resAt = toRecord, res, s.now
 	if res == accepted {
 		p.resAt = m.moment(s.now)
 	}
 	f := &s.facts[k]
-	if res == lostAnswer || res == cancelled {
+	if res == responseLost || res == cancelled {
 		f.barrier, f.unclear = max(f.barrier, p.ends), true
 		if m.off == claimKept {
 			m.release(s, d, k)
@@ -80,30 +80,30 @@ func (m *model) answer(s *state, d, k int, res result, effect bool) {
 // release releases the claim after an ambiguous outcome. The production code never does this.
 func (m *model) release(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	p.keeper, p.ends = keeperOff, s.now
+	p.renewal, p.ends = renewalOff, s.now
 	m.collectLease(s, k)
 }
 
-// settle mirrors recordOnce (controllers/dispatcher/deliver.go).
-func (m *model) settle(s *state, d, k int, fate fate) {
+// recordOnce mirrors recordOnce (controllers/dispatcher/deliver.go).
+func (m *model) recordOnce(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
 	if !p.box.current && m.off != fence {
 		p.pc = toRebase
 		return
 	}
-	q := m.key(s, d, k, settle)
+	q := m.key(s, d, k, opRecordOutcome)
 	q.num, q.res, q.at, q.ends, q.now, q.wrote = p.num, p.res, p.startAt, p.ends, p.resAt, m.moment(s.now)
 	put := m.status(q)
-	m.settles(s, d, k, put)
-	m.writeBox(s, k, put, toSettle)
-	if fate == answerLost {
+	m.checkOutcome(s, d, k, put)
+	m.writeBox(s, k, put, toRecord)
+	if apiRes == apiResponseLost {
 		return
 	}
-	m.done(p)
+	m.finishJob(p)
 }
 
-// done ends a job and enqueues its outbox. It mirrors finishJob (controllers/dispatcher/workers.go).
-func (m *model) done(p *delivery) {
+// finishJob ends a job and enqueues its outbox. It mirrors finishJob (controllers/dispatcher/workers.go).
+func (m *model) finishJob(p *delivery) {
 	p.rest(0)
 	p.dirty = m.off != wakeUp
 }
@@ -112,64 +112,64 @@ func (m *model) done(p *delivery) {
 func (m *model) rebase(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if s.boxes[k].cur == 0 {
-		m.done(p)
+		m.finishJob(p)
 		return
 	}
-	switch m.standing(s.boxes[k].cur, p.num, self(d)) {
+	switch m.stateOfAttempt(s.boxes[k].cur, p.num, self(d)) {
 	case outbox.StillRunning:
-		p.box, p.pc = s.boxes[k].newest(), toSettle
+		p.box, p.pc = s.boxes[k].newest(), toRecord
 		p.box.at = 0
 	case outbox.AlreadyRecorded, outbox.TooLate:
-		m.done(p)
+		m.finishJob(p)
 	}
 }
 
-// mayKeep reports whether keepClaimRenewed (controllers/dispatcher/deliver.go) has an API request to make.
-func (m *model) mayKeep(s *state, d, k int) bool {
+// canRenew reports whether keepClaimRenewed (controllers/dispatcher/deliver.go) has an API request to make.
+func (m *model) canRenew(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
-	if !p.carries() || !m.trusted(p.start, s.now, k) {
+	if !p.hasRunningJob() || !m.isTrusted(p.start, s.now, k) {
 		return false
 	}
-	return p.keeper == keeperRead || p.keeper == keeperAgain || (p.keeper == keeperOn && m.renewable(p.start, s.now, k))
+	return p.renewal == renewalRead || p.renewal == renewalRetry || (p.renewal == renewalOn && m.isRenewable(p.start, s.now, k))
 }
 
-// keep mirrors renew (controllers/dispatcher/lease.go).
-func (m *model) keep(s *state, d, k int, fate fate) {
+// renew mirrors renew (controllers/dispatcher/lease.go).
+func (m *model) renew(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
-	switch p.keeper {
-	case keeperRead:
+	switch p.renewal {
+	case renewalRead:
 		p.lease = s.leases[k].newest()
 		p.lease.at = 0
-		p.keeper = keeperAgain
+		p.renewal = renewalRetry
 		if p.lease.c == 0 || m.leaseInfo[p.lease.c].holder != self(d) {
-			p.keeper, p.keeping = preempted, 0
+			p.renewal, p.renewalStart = preempted, 0
 		}
 		return
-	case keeperOn:
-		p.keeping, p.ends = s.now, s.now+leaseFor
+	case renewalOn:
+		p.renewalStart, p.ends = s.now, s.now+leaseFor
 	}
 	if !p.lease.current {
 		switch {
 		case s.leases[k].cur == 0:
-			p.keeper, p.keeping = preempted, 0
-		case p.keeper == keeperAgain:
-			p.keeper, p.keeping = keeperOn, 0
+			p.renewal, p.renewalStart = preempted, 0
+		case p.renewal == renewalRetry:
+			p.renewal, p.renewalStart = renewalOn, 0
 		default:
-			p.keeper = keeperRead
+			p.renewal = renewalRead
 		}
 		return
 	}
 	p.act = claim.Renew
-	p.lease.c = m.claimOf(s, d, k, p.keeping)
+	p.lease.c = m.claimOf(s, d, k, p.renewalStart)
 	p.act = 0
 	m.writeLease(s, k, p.lease.c)
-	p.keeper = keeperOn
-	if fate == answerLost {
-		p.keeping = 0
+	p.renewal = renewalOn
+	if apiRes == apiResponseLost {
+		p.renewalStart = 0
 		return
 	}
 	p.lease.current = true
-	p.start, p.keeping = p.keeping, 0
+	p.start, p.renewalStart = p.renewalStart, 0
 }
 
 // effect applies an accepted request at the provider. It has no effect if the provider still stores the idempotency

@@ -16,8 +16,8 @@ const (
 	toReport
 )
 
-// pass is an entrant's state for one item. It mirrors reconciliation (controllers/workitem/reconciler.go).
-type pass struct {
+// reconciliation is an entrant's state for one item. It mirrors reconciliation (controllers/workitem/reconciler.go).
+type reconciliation struct {
 	pc uint8
 	// dirty is true if an event has enqueued the item. timer is when it is requeued.
 	dirty bool
@@ -36,20 +36,20 @@ type pass struct {
 }
 
 // rest ends a reconciliation. The next one begins at timer, or after an event.
-func (p *pass) rest(timer instant) { *p = pass{dirty: p.dirty, timer: timer} }
+func (p *reconciliation) rest(timer instant) { *p = reconciliation{dirty: p.dirty, timer: timer} }
 
-// lookedAt selects the cached versions that a reconciliation reads.
-type lookedAt struct {
+// cacheVersions selects the cached versions that a reconciliation reads.
+type cacheVersions struct {
 	item  uint8
 	boxes [maxSlots]uint8
 	lease uint8
 }
 
-// lookItem begins a reconciliation with the cached versions that at selects. It mirrors Reconcile
+// reconcileItem begins a reconciliation with the cached versions that at selects. It mirrors Reconcile
 // (controllers/workitem/reconciler.go) and the first half of gatherFacts (controllers/workitem/facts.go).
-func (m *model) lookItem(s *state, e, i int, at lookedAt) {
+func (m *model) reconcileItem(s *state, e, i int, at cacheVersions) {
 	p := &s.entrants[e].p[i]
-	*p = pass{now: m.moment(s.now), item: s.items[i].back(at.item), missing: !s.provider}
+	*p = reconciliation{now: m.moment(s.now), item: s.items[i].back(at.item), missing: !s.provider}
 	p.item.at, p.item.next = 0, 0
 	intents := m.itemInfo[p.item.c].intents
 	for k := range m.slots {
@@ -58,14 +58,14 @@ func (m *model) lookItem(s *state, e, i int, at lookedAt) {
 		}
 	}
 	if plan := m.planOf(p, e); m.off != reportFinal {
-		p.todo = plan.unneeded | plan.doubtful
+		p.todo = plan.unverified | plan.reopened
 	} else {
-		p.todo = plan.unneeded
+		p.todo = plan.unverified
 	}
 	m.observeNext(s, e, i)
 }
 
-func (m *model) planOf(p *pass, e int) plan {
+func (m *model) planOf(p *reconciliation, e int) plan {
 	return m.plan(planKey{item: p.item.c, boxes: p.boxes, absent: p.absent, missing: p.missing, now: p.now, skew: m.entrantSkew[e]})
 }
 
@@ -83,16 +83,16 @@ func (m *model) observeNext(s *state, e, i int) {
 		p.pc = toCommit
 		return
 	}
-	m.materialise(s, e, i, 0)
+	m.createMissingOutboxes(s, e, i, 0)
 }
 
-// materialise mirrors createMissingOutboxes and getCurrentItem (controllers/workitem/commit.go), starting at slot from,
-// and then the rest of run (controllers/workitem/reconciler.go).
-func (m *model) materialise(s *state, e, i, from int) {
+// createMissingOutboxes mirrors createMissingOutboxes and getCurrentItem (controllers/workitem/commit.go), starting at
+// slot from, and then the rest of run (controllers/workitem/reconciler.go).
+func (m *model) createMissingOutboxes(s *state, e, i, from int) {
 	p := &s.entrants[e].p[i]
 	plan := m.planOf(p, e)
 	for k := from; k < len(m.slots); k++ {
-		if plan.wanted&(1<<k) == 0 {
+		if plan.missing&(1<<k) == 0 {
 			continue
 		}
 		p.slot = uint8(k)
@@ -107,11 +107,11 @@ func (m *model) materialise(s *state, e, i, from int) {
 		p.pc = toReport
 		return
 	}
-	p.rest(plan.wake)
+	p.rest(plan.requeueAt)
 }
 
 // stepItem makes the next request of a reconciliation and advances to the one after it.
-func (m *model) stepItem(s *state, e, i int, fate fate) {
+func (m *model) stepItem(s *state, e, i int, apiRes apiResult) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
 	switch p.pc {
@@ -123,22 +123,22 @@ func (m *model) stepItem(s *state, e, i int, fate fate) {
 		}
 		m.observeNext(s, e, i)
 	case toCommit, toReport:
-		m.commit(s, e, i, fate)
+		m.commitStatus(s, e, i, apiRes)
 	case toSource:
-		m.readSource(s, e, i)
+		m.getCurrentItem(s, e, i)
 	case toCreate:
-		m.createBox(s, e, i, fate)
+		m.createOutbox(s, e, i, apiRes)
 	case toFind: // createOutbox (controllers/workitem/commit.go) reads the outbox after AlreadyExists.
 		p.boxes[k] = s.boxes[k].cur
-		m.materialise(s, e, i, k+1)
+		m.createMissingOutboxes(s, e, i, k+1)
 	}
 }
 
-// commit mirrors commitStatus and isLostRace (controllers/workitem/commit.go).
-func (m *model) commit(s *state, e, i int, fate fate) {
+// commitStatus mirrors commitStatus and isLostRace (controllers/workitem/commit.go).
+func (m *model) commitStatus(s *state, e, i int, apiRes apiResult) {
 	p := &s.entrants[e].p[i]
 	plan := m.planOf(p, e)
-	if fate == failed {
+	if apiRes == apiFailed {
 		p.fail()
 		return
 	}
@@ -148,42 +148,42 @@ func (m *model) commit(s *state, e, i int, fate fate) {
 	}
 	report := p.pc == toReport
 	m.writeItem(s, i, plan.put, plan.begins)
-	if fate == answerLost {
+	if apiRes == apiResponseLost {
 		p.fail()
 		return
 	}
 	p.item, p.committed = view{c: plan.put, current: true}, true
 	if report {
-		p.rest(m.planOf(p, e).wake)
+		p.rest(m.planOf(p, e).requeueAt)
 		return
 	}
-	m.materialise(s, e, i, 0)
+	m.createMissingOutboxes(s, e, i, 0)
 }
 
 // fail ends a reconciliation with an error, so it is retried soon.
-func (p *pass) fail() {
+func (p *reconciliation) fail() {
 	p.rest(0)
 	p.dirty = true
 }
 
-// readSource mirrors getCurrentItem (controllers/workitem/commit.go).
-func (m *model) readSource(s *state, e, i int) {
+// getCurrentItem mirrors getCurrentItem (controllers/workitem/commit.go).
+func (m *model) getCurrentItem(s *state, e, i int) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
 	live := &m.itemInfo[s.items[i].cur]
-	if !live.active && m.slots[k].about() != v1alpha1.TransitionCleared || live.open&^live.withheld&(1<<k) == 0 {
-		m.materialise(s, e, i, k+1)
+	if !live.active && m.slots[k].about() != v1alpha1.TransitionCleared || live.open&^live.suppressed&(1<<k) == 0 {
+		m.createMissingOutboxes(s, e, i, k+1)
 		return
 	}
 	p.pc, p.source = toCreate, s.items[i].cur
 }
 
-// createBox mirrors createOutbox (controllers/workitem/commit.go). It omits the cache of recently created outboxes,
+// createOutbox mirrors createOutbox (controllers/workitem/commit.go). It omits the cache of recently created outboxes,
 // which only saves requests.
-func (m *model) createBox(s *state, e, i int, fate fate) {
+func (m *model) createOutbox(s *state, e, i int, apiRes apiResult) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
-	if fate == failed {
+	if apiRes == apiFailed {
 		p.fail()
 		return
 	}
@@ -191,12 +191,12 @@ func (m *model) createBox(s *state, e, i int, fate fate) {
 		p.pc = toFind
 		return
 	}
-	box := m.make(p.source, k)
+	box := m.newOutbox(p.source, k)
 	m.createdBox(s, k, box)
-	if fate == answerLost {
+	if apiRes == apiResponseLost {
 		p.fail()
 		return
 	}
 	p.boxes[k] = box
-	m.materialise(s, e, i, k+1)
+	m.createMissingOutboxes(s, e, i, k+1)
 }

@@ -112,7 +112,7 @@ mutations:
       	}
     new: |-
       r.pauses.MarkWritten(provider, learned)
-      		r.pauses.Check(provider)
+      		r.pauses.Enqueue(provider)
       	}
     package: ./test/integration/delivery
     tests: ^TestIdleItemsCauseNoAPIRequests$
@@ -818,7 +818,7 @@ mutations:
     change: it holds in every occurrence, and nobody hears of the later ones
     file: internal/rules/lifecycle/acknowledgement.go
     old: '!intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
-    new: ack.Occurrence == 0 && occurrence > 0 ||
+    new: '!intent.IsSameOverduePeriod(item, occurrence, occurrence) || (ack.Occurrence == 0 && occurrence > 0) ||'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_AppliesToItsOccurrenceAndPhase$
 

@@ -39,31 +39,29 @@ type policy struct {
 	// threshold is the number of consecutive failures that pauses the provider.
 	threshold int
 	// firstPause is the length of the first pause. Each failed probe doubles it, up to retry.maxBackoff. If it is 0, the
-	// pause lasts as long as Retry-After requests.
+	// pause lasts for the Retry-After duration.
 	firstPause time.Duration
 	// reason is the reason of the pause. If it is empty, the reason of the result is used.
 	reason string
-	// isPublished is true if the pause is written to status.pause and applies to all replicas. Otherwise it
-	// only opens this replica's circuit breaker.
-	isPublished bool
 }
 
 // policies is the one place that specifies when a provider is paused. docs/providers.md documents the values.
+// Pauses are published in status.pause and apply to all replicas, except that of classUnreachable.
 var policies = map[failureClass]policy{
 	// These count different notifications that failed in the same way, with no request accepted in between.
 	// For a shared provider, the notifications must also come from minNamespaces namespaces.
-	classMisconfigured: {threshold: 1, firstPause: atMaxBackoff, isPublished: true},
-	classGone:          {threshold: 1, firstPause: untilFixed, isPublished: true},
-	classRejected:      {threshold: 3, firstPause: firstRejectionBackoff, reason: v1alpha1.ReasonRefusesAll, isPublished: true},
-	classTimeout:       {threshold: 3, firstPause: FirstTimeoutBackoff, reason: v1alpha1.ReasonTimesOut, isPublished: true},
+	classMisconfigured: {threshold: 1, firstPause: atMaxBackoff},
+	classGone:          {threshold: 1, firstPause: untilFixed},
+	classRejected:      {threshold: 3, firstPause: firstRejectionBackoff, reason: v1alpha1.ReasonRefusesAll},
+	classTimeout:       {threshold: 3, firstPause: FirstTimeoutBackoff, reason: v1alpha1.ReasonTimesOut},
 
 	// These count responses with Retry-After since the last accepted request. If that was not within
 	// acceptedWindow, the first response pauses the provider.
-	classRateLimited: {threshold: 1, isPublished: true},
-	classRetryAfter:  {threshold: 3, isPublished: true},
+	classRateLimited: {threshold: 1},
+	classRetryAfter:  {threshold: 3},
 
-	// This counts requests since the last definite response. BreakDuration returns the length of the pause.
-	classUnreachable: {threshold: BreakerThreshold, isPublished: false},
+	// This counts requests since the last definite response. It opens this replica's circuit breaker for BreakDuration.
+	classUnreachable: {threshold: BreakerThreshold},
 }
 
 const (

@@ -50,9 +50,10 @@ func (c config) compare(other config) int {
 	return cmp.Or(cmp.Compare(c.generation, other.generation), c.corrected.Compare(other.corrected))
 }
 
-// Sync resets the counters if the provider has a newer configuration than the one they belong to.
+// Sync resets the counters if the provider has another configuration than the one they belong to. Pass the
+// latest version of the provider: it can appear older, if a replica of fcd4b56 has dropped status.correction.
 func (s State) Sync(provider *v1alpha1.NotificationProvider) State {
-	if current := configOf(provider); current.compare(s.config) > 0 {
+	if current := configOf(provider); current.compare(s.config) != 0 {
 		return State{Pause: s.Pause, config: current}
 	}
 	return s
@@ -88,8 +89,8 @@ func Observe(s State, o Observation) (State, outcome.Follow) {
 // configuration is applied to empty counters, which are then discarded. It can add a pause, which records its own
 // configuration, but cannot end one.
 func (s State) update(provider *v1alpha1.NotificationProvider, change func(*State)) State {
-	s = s.Sync(provider)
-	if configOf(provider).compare(s.config) == 0 {
+	if configOf(provider).compare(s.config) >= 0 {
+		s = s.Sync(provider)
 		change(&s)
 		return s
 	}
@@ -109,7 +110,7 @@ func (s *State) observeReachability(o Observation) {
 		s.failures = 0
 	case outcome.Unreachable:
 		if s.failures++; s.IsBreakerOpen() {
-			s.pause(classUnreachable, o)
+			s.breakerUntil = o.Now.Add(BreakDuration(o.Provider.Spec.Retry))
 		}
 	case outcome.Inconclusive:
 	}
@@ -151,8 +152,6 @@ func (s *State) observeAccepted(o Observation) {
 // pause pauses the provider as the policy of the class specifies.
 func (s *State) pause(class failureClass, o Observation) {
 	switch p, retry := policies[class], o.Provider.Spec.Retry; {
-	case !p.isPublished:
-		s.breakerUntil = o.Now.Add(BreakDuration(retry))
 	case p.firstPause == 0:
 		s.publish(newPause(class, o, ratelimit.RetryAfter(retry, o.Result.RetryAfter)), o)
 	case p.firstPause == untilFixed:

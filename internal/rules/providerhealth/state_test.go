@@ -79,6 +79,12 @@ func changeSecret(r *replica) {
 	r.provider.Status.Correction = &v1alpha1.ProviderCorrection{Time: providerhealth.NextConfigChange(r.provider, r.now)}
 }
 
+// dropCorrection includes the Sync that precedes the next request.
+func dropCorrection(r *replica) {
+	r.provider.Status.Correction = nil
+	r.State = r.Sync(r.provider)
+}
+
 func withMaxBackoff(d time.Duration) step {
 	return func(r *replica) { r.provider.Spec.Retry.MaxBackoff.Duration = d }
 }
@@ -256,6 +262,9 @@ func TestCircuitBreaker(t *testing.T) {
 func TestConfigurationChangeResetsTheCounters(t *testing.T) {
 	t.Parallel()
 	run(t, map[string]testCase{
+		"an older replica drops the correction": {
+			[]step{changeSecret, responses(1, 200), dropCorrection, responses(10, 500)}, want{retry, paused, "", 15 * time.Second},
+		},
 		"spec closes the breaker":       {[]step{responses(10, 500), changeSpec}, want{retry, healthy, "", 0}},
 		"Secret closes the breaker":     {[]step{responses(10, 500), changeSecret}, want{retry, healthy, "", 0}},
 		"spec ends the streak":          {[]step{responses(2, 400), changeSpec, responses(2, 400)}, want{retry, healthy, "", 0}},

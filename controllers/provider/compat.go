@@ -65,11 +65,11 @@ func isAddressRejectedByOlderVersion(provider *v1alpha1.NotificationProvider, ne
 		readyCondition(provider.Status).Reason == v1alpha1.ReasonSecretInvalid && readyCondition(next).Reason != v1alpha1.ReasonSecretInvalid
 }
 
-// isEquivalentStatus compares the Ready condition (without its timestamp), the observed generation, the guarantee, the
+// isEquivalentStatus compares the Ready condition (without its timestamp and message), the observed generation, the guarantee, the
 // pause and the correction of two statuses.
 func isEquivalentStatus(a, b *v1alpha1.NotificationProviderStatus) bool {
 	one, other := readyCondition(*a), readyCondition(*b)
-	return one.Status == other.Status && one.Reason == other.Reason && one.Message == other.Message &&
+	return one.Status == other.Status && one.Reason == other.Reason &&
 		a.ObservedGeneration == b.ObservedGeneration && a.Guarantee == b.Guarantee &&
 		equality.Semantic.DeepEqual(a.Pause, b.Pause) && equality.Semantic.DeepEqual(a.Correction, b.Correction)
 }

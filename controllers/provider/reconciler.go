@@ -144,7 +144,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 	}
 	r.versions.Observe(updated, r.clock.Now())
 	r.skew.recordWrite(updated, r.clock.Now())
-	r.messages.Wrote(provider.UID, status.Conditions)
+	r.messages.RecordWrite(provider.UID, provider.Status.Conditions, status.Conditions)
 	r.pauses.MarkWritten(updated, learned)
 	ready := readyCondition(status)
 	logf.FromContext(ctx).Info("Committed status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)

@@ -45,7 +45,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	if err := p.client.Status().Update(ctx, after); err != nil {
 		return err
 	}
-	p.messages.Wrote(after.UID, after.Status.Conditions)
+	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
 	logf.FromContext(ctx).V(1).Info("Committed status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes} {

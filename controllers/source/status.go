@@ -73,7 +73,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	state.lastStatusWrite = now
-	r.messages.Wrote(src.UID, updated.Status.Conditions)
+	r.messages.RecordWrite(src.UID, src.Status.Conditions, updated.Status.Conditions)
 	r.warnAboutNewProblems(src, updated)
 	return ctrl.Result{}, nil
 }

@@ -5,23 +5,24 @@ package kube
 
 import (
 	"sync"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/lru"
+	"k8s.io/apimachinery/pkg/util/cache"
 )
 
-// guardedConditions bounds the memory of a MessageGuard. An evicted condition costs one more write.
-const guardedConditions = 4096
+// rewordingTTL limits how long a message can stay wrong if it was mistaken for a rewording.
+const rewordingTTL = 10 * time.Minute
 
 // MessageGuard stops replicas of two versions from overwriting each other's wording of a condition. It is for kinds
-// whose messages contain free-form errors, which the catalog in rules/conditions cannot list: a replica writes a
-// message once, and leaves it alone if another replica rewords it. The zero value is ready for
-// concurrent use.
+// whose messages contain free-form errors, which the catalog in rules/conditions cannot list. If this process has
+// replaced a message and the same text returns although the facts are unchanged, it is another version's wording and
+// is left alone. The zero value is ready for concurrent use.
 type MessageGuard struct {
-	once    sync.Once
-	written *lru.Cache
+	once         sync.Once
+	replacements *cache.Expiring
 }
 
 type conditionKey struct {
@@ -29,29 +30,41 @@ type conditionKey struct {
 	kind string
 }
 
-func (g *MessageGuard) cache() *lru.Cache {
-	g.once.Do(func() { g.written = lru.New(guardedConditions) })
-	return g.written
+// replacement is a change of a condition's message alone.
+type replacement struct{ from, to string }
+
+func (g *MessageGuard) getReplacements() *cache.Expiring {
+	g.once.Do(func() { g.replacements = cache.NewExpiring() })
+	return g.replacements
 }
 
-// Wrote records the conditions of a successful status write.
-func (g *MessageGuard) Wrote(uid types.UID, conditions []metav1.Condition) {
-	for _, c := range conditions {
-		g.cache().Add(conditionKey{uid, c.Type}, c.Message)
+// RecordWrite records the conditions before and after a successful status write.
+func (g *MessageGuard) RecordWrite(uid types.UID, before, after []metav1.Condition) {
+	for _, c := range after {
+		if change, ok := findReplacement(before, c); ok {
+			g.getReplacements().Set(conditionKey{uid, c.Type}, change, rewordingTTL)
+		}
 	}
 }
 
-// KeepRewordings replaces messages in desired with the stored ones, where only the message differs and this process
-// has already written its own.
+// KeepRewordings copies those messages from stored to desired that this process has already replaced once.
 func (g *MessageGuard) KeepRewordings(uid types.UID, stored, desired []metav1.Condition) {
-	for i := range desired {
-		c, key := &desired[i], conditionKey{uid, desired[i].Type}
-		if written, _ := g.cache().Get(key); written != c.Message {
-			g.cache().Remove(key) // The facts have changed, so the old message must be written again if it returns.
-			continue
-		}
-		if other := meta.FindStatusCondition(stored, c.Type); other != nil && other.Reason == c.Reason && other.ObservedGeneration == c.ObservedGeneration {
-			c.Message = other.Message
+	for i, c := range desired {
+		key := conditionKey{uid, c.Type}
+		value, _ := g.getReplacements().Get(key)
+		last, _ := value.(replacement)
+		if change, ok := findReplacement(stored, c); ok && change == last {
+			desired[i].Message = change.from
+		} else if c.Message != last.to {
+			g.getReplacements().Delete(key) // The facts have changed.
 		}
 	}
+}
+
+func findReplacement(stored []metav1.Condition, c metav1.Condition) (replacement, bool) {
+	old := meta.FindStatusCondition(stored, c.Type)
+	if old == nil || old.Reason != c.Reason || old.ObservedGeneration != c.ObservedGeneration {
+		return replacement{}, false
+	}
+	return replacement{old.Message, c.Message}, old.Message != c.Message
 }

@@ -13,27 +13,24 @@ import (
 
 func TestMessageGuard(t *testing.T) {
 	t.Parallel()
-	ready := func(reason, message string) []metav1.Condition {
-		return []metav1.Condition{{Type: "Ready", Reason: reason, Message: message}}
-	}
-	var guard kube.MessageGuard
-	for _, step := range []struct {
-		name, storedReason, stored, desired, want string
-	}{
-		{"the first difference is written", "Invalid", "old wording", "new wording", "new wording"},
-		{"a rewording is kept", "Invalid", "old wording", "new wording", "old wording"},
-		{"it is kept indefinitely", "Invalid", "old wording", "new wording", "old wording"},
-		{"another reason is overwritten", "NotFound", "old wording", "new wording", "new wording"},
-		{"another replica wrote a new error first", "Invalid", "second error", "second error", "second error"},
-		{"the first error returns", "Invalid", "second error", "new wording", "new wording"},
+	// Each step is a reconcile that finds one message and computes another.
+	type step struct{ stored, desired, want string }
+	for name, steps := range map[string][]step{
+		"another version restores its wording": {{"old", "new", "new"}, {"new", "new", "new"}, {"old", "new", "old"}, {"old", "new", "old"}},
+		"this version wrote first":             {{"", "new", "new"}, {"old", "new", "new"}, {"old", "new", "old"}},
+		"the facts alternate":                  {{"ok", "failed", "failed"}, {"failed", "ok", "ok"}, {"ok", "failed", "failed"}},
+		"a peer recorded a change first":       {{"ok", "failed", "failed"}, {"ok", "ok", "ok"}, {"ok", "failed", "failed"}},
+		"another leader wrote in the meantime": {{"listing", "ok", "ok"}, {"2 failed", "ok", "ok"}},
 	} {
-		stored, desired := ready(step.storedReason, step.stored), ready("Invalid", step.desired)
-		guard.KeepRewordings("uid", stored, desired)
-		if desired[0].Message != step.want {
-			t.Fatalf("%s: got %q, want %q", step.name, desired[0].Message, step.want)
-		}
-		if desired[0] != stored[0] {
-			guard.Wrote("uid", desired)
+		var guard kube.MessageGuard
+		for i, s := range steps {
+			stored := []metav1.Condition{{Type: "Ready", Reason: "Reconciled", Message: s.stored}}
+			desired := []metav1.Condition{{Type: "Ready", Reason: "Reconciled", Message: s.desired}}
+			guard.KeepRewordings("uid", stored, desired)
+			if desired[0].Message != s.want {
+				t.Errorf("%s, step %d: got %q, want %q", name, i, desired[0].Message, s.want)
+			}
+			guard.RecordWrite("uid", stored, desired) // Other fields may have changed.
 		}
 	}
 }

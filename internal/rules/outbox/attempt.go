@@ -147,7 +147,8 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 			message += timeoutAdvice(provider)
 		}
 	}
-	if st.Phase = phase; phase != v1alpha1.OutboxPending {
+	st.Phase = phase
+	if phase != v1alpha1.OutboxPending {
 		finish(&st, phase, provider, now)
 	}
 	setDelivered(&st, delivered, reason, message, ob.Generation, now)

@@ -123,11 +123,14 @@ func (e explainer) explainSuppressed(in *v1alpha1.Intent) Finding {
 		State: State(v1alpha1.NotificationSuperseded), Why: "The item ended before the notification had an outbox.",
 		Next: "The operator records that it is not sent.", Do: "Nothing.",
 	}
-	switch intent.Evaluate(intent.NewFacts(e.Item, e.Now), in).Reason {
+	switch reason := intent.Evaluate(intent.NewFacts(e.Item, e.Now), in).Reason; reason {
+	case v1alpha1.ReasonWorkItemCompleted, v1alpha1.ReasonWorkItemCancelled:
 	case v1alpha1.ReasonSnoozed:
 		finding.Why = "The item was put off before the notification had an outbox."
 	case v1alpha1.ReasonNoLongerNotified:
 		finding.Why = "The item does not name " + in.ProviderName + " any more."
+	default:
+		finding.Why = "The notification was suppressed (" + reason + ") before it had an outbox."
 	}
 	return finding
 }

@@ -31,10 +31,10 @@ func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.
 		item, at := item.DeepCopy(), now
 		for step := 0; step < maxForecastSteps && !at.IsZero(); step++ {
 			fired, next := simulateReconcile(item, providers, at)
+			if step == 0 {
+				fired = nil // These are due already.
+			}
 			for _, firing := range fired {
-				if step == 0 {
-					break // These are due already.
-				}
 				if !yield(Upcoming{firing, at}) {
 					return
 				}
@@ -55,7 +55,8 @@ func NextNotification(item *v1alpha1.WorkItem, providers Providers, now time.Tim
 	return Upcoming{}
 }
 
-// simulateReconcile updates the status of item. It returns what fired, and the next time at which something can.
+// simulateReconcile updates the status of item. It returns the transitions that fired and are not suppressed, and the
+// next time at which one can fire.
 func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing, next time.Time) {
 	d := Evaluate(item, providers, now)
 	fired, next = d.Fired, d.NextCheck
@@ -71,5 +72,9 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 	if d.IsUrgent(item) || item.Status.ObservedGeneration != item.Generation {
 		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, false)
 	}
-	return fired, next
+	return slices.DeleteFunc(fired, func(firing Firing) bool {
+		return len(firing.Notify) > 0 && !slices.ContainsFunc(firing.Notify, func(target v1alpha1.NotifyTarget) bool {
+			return !intent.IsSuppressed(item, new(firing.newIntent(item, d, target, now)))
+		})
+	}), next
 }

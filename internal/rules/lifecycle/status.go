@@ -189,16 +189,8 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 // appendFired appends an intent for each provider of each transition that fires now.
 func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
-		occurrence := d.Occurrence
-		if fired.Transition == v1alpha1.TransitionReminder {
-			occurrence++ // A reminder belongs to the upcoming occurrence.
-		}
 		for _, target := range fired.Notify {
-			in := intent.New(intent.Identity{
-				WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID,
-				Transition: fired.Transition, Level: fired.Level, Detail: fired.Detail,
-				Occurrence: occurrence, Provider: target.ProviderName,
-			}, f.Now)
+			in := fired.newIntent(f.Item, d, target, f.Now)
 			// A manually edited status can repeat an occurrence number.
 			if !slices.ContainsFunc(out, func(o v1alpha1.Intent) bool { return o.OutboxName == in.OutboxName }) {
 				out = append(out, in)
@@ -206,6 +198,16 @@ func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
 		}
 	}
 	return out
+}
+
+func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.NotifyTarget, now time.Time) v1alpha1.Intent {
+	if f.Transition == v1alpha1.TransitionReminder {
+		d.Occurrence++ // A reminder belongs to the upcoming occurrence.
+	}
+	return intent.New(intent.Identity{
+		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: f.Transition, Level: f.Level, Detail: f.Detail,
+		Occurrence: d.Occurrence, Provider: target.ProviderName,
+	}, now)
 }
 
 // markReplaced marks pending reminders and repeats as Outdated if a notification in the same write replaces them.
@@ -245,7 +247,8 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	if in.Phase == before || (IsPending(before) && IsPending(in.Phase)) {
 		return
 	}
-	if in.Reason = apiutil.DeliveredCondition(&ob.Status).Reason; IsPending(in.Phase) || in.Reason == v1alpha1.ReasonSent {
+	in.Reason = apiutil.DeliveredCondition(&ob.Status).Reason
+	if IsPending(in.Phase) || in.Reason == v1alpha1.ReasonSent {
 		in.Reason = ""
 	}
 }

@@ -91,7 +91,7 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var out []ui.Event
 	// This server has no permission to read providers, so it cannot know which repeats are skipped.
-	const unlessIncident = ", unless it has an unacknowledged incident"
+	const unlessIncident = " (not while an earlier incident is unacknowledged)"
 	for next := range lifecycle.Forecast(item, nil, now) {
 		event := describeUpcoming(next.At, next.Transition, next.Notify)
 		if next.Transition == v1alpha1.TransitionRepeated {

@@ -107,19 +107,16 @@ func (pl *providerLimiter) stopPreparing(s *Slot) {
 	}
 }
 
-// limitOffers returns how many of up to n outboxes may prepare their request now under a rate limit. If it is too
-// early, it starts a timer that enqueues the next outbox in time.
-func (l *Limiter) limitOffers(pl *providerLimiter, n int) int {
+// mayOffer reports whether the rate limits allow one more outbox to prepare its request now. If it is too early, it
+// starts a timer that makes the offer in time.
+func (l *Limiter) mayOffer(pl *providerLimiter) bool {
 	if len(pl.offered) > 0 || pl.inFlight >= pl.concurrency || pl.queue.len() == 0 {
-		return 0
+		return false
 	}
 	now := l.clock.Now()
 	at, ok := pl.findPrepareTime(now)
-	switch {
-	case !ok:
-		return 0
-	case !now.Before(at):
-		return min(n, 1)
+	if !ok || !now.Before(at) {
+		return ok
 	}
 	if pl.timer != nil {
 		pl.timer.Stop()
@@ -129,7 +126,7 @@ func (l *Limiter) limitOffers(pl *providerLimiter, n int) int {
 		l.offerSlots(pl, 1)
 		l.unlock()
 	})
-	return 0
+	return false
 }
 
 // Wait blocks until the request may be sent. It returns false if the request must not be sent: the provider has

@@ -213,10 +213,10 @@ func (pl *providerLimiter) pollInterval() time.Duration {
 // and releases it with unlock.
 func (l *Limiter) offerSlots(pl *providerLimiter, n int) {
 	if pl.isLimited() {
-		n = l.limitOffers(pl, n)
-	}
-	if n == 0 {
-		return
+		if !l.mayOffer(pl) {
+			return
+		}
+		n = 1
 	}
 	for _, c := range pl.queue.pop(n) {
 		l.takeOffer(c.Key) // It may have an offer from an earlier provider with the same name.

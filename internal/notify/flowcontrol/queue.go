@@ -5,11 +5,11 @@ package flowcontrol
 
 import (
 	"cmp"
-	"container/heap"
 	"maps"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/third_party/forked/golang/btree"
 )
 
 // Candidate is an outbox that needs a slot.
@@ -44,53 +44,16 @@ func compareBool(a, b bool) int {
 	return 1
 }
 
-// queueItem is a candidate with its index in the heap.
-type queueItem struct {
-	Candidate
-	index int
-}
-
-// candidateHeap has the candidate that goes first on top.
-type candidateHeap []*queueItem
-
-var _ heap.Interface = (*candidateHeap)(nil)
-
-// Len implements heap.Interface.
-func (l candidateHeap) Len() int { return len(l) }
-
-// Less implements heap.Interface.
-func (l candidateHeap) Less(i, j int) bool {
-	return cmp.Or(l[i].compare(l[j].Candidate), cmp.Compare(l[i].sequence, l[j].sequence)) < 0
-}
-
-// Swap implements heap.Interface.
-func (l candidateHeap) Swap(i, j int) {
-	l[i], l[j] = l[j], l[i]
-	l[i].index, l[j].index = i, j
-}
-
-// Push implements heap.Interface.
-func (l *candidateHeap) Push(x any) {
-	if p, ok := x.(*queueItem); ok {
-		p.index = len(*l)
-		*l = append(*l, p)
-	}
-}
-
-// Pop implements heap.Interface.
-func (l *candidateHeap) Pop() any {
-	last := len(*l) - 1
-	p := (*l)[last]
-	(*l)[last] = nil
-	*l = (*l)[:last]
-	return p
+// goesBefore is the total order within one namespace.
+func (c Candidate) goesBefore(other Candidate) bool {
+	return cmp.Or(c.compare(other), cmp.Compare(c.sequence, other.sequence), cmp.Compare(c.Key.Name, other.Key.Name)) < 0
 }
 
 // fairQueue holds the outboxes that wait for a slot of one provider, by rank and namespace. The namespaces that share
 // a provider take turns, regardless of their backlog.
 type fairQueue struct {
-	heaps    [ranks]map[string]*candidateHeap
-	items    map[types.NamespacedName]*queueItem
+	trees    [ranks]map[string]*btree.BTree[Candidate]
+	items    map[types.NamespacedName]Candidate
 	sequence int
 	// rounds counts the calls of pop.
 	rounds int
@@ -100,9 +63,9 @@ type fairQueue struct {
 }
 
 func newFairQueue() fairQueue {
-	q := fairQueue{items: map[types.NamespacedName]*queueItem{}, turns: map[string]int{}}
-	for rank := range q.heaps {
-		q.heaps[rank] = map[string]*candidateHeap{}
+	q := fairQueue{items: map[types.NamespacedName]Candidate{}, turns: map[string]int{}}
+	for rank := range q.trees {
+		q.trees[rank] = map[string]*btree.BTree[Candidate]{}
 	}
 	return q
 }
@@ -110,11 +73,13 @@ func newFairQueue() fairQueue {
 // ranks is the number of distinct ranks. Higher ranks are treated as the last one.
 const ranks = 4
 
+const treeDegree = 8
+
 func (q *fairQueue) len() int { return len(q.items) }
 
 // add queues a candidate, unless it is queued already.
 func (q *fairQueue) add(c Candidate) {
-	if q.items[c.Key] != nil {
+	if _, isQueued := q.items[c.Key]; isQueued {
 		return
 	}
 	if c.sequence == 0 {
@@ -122,24 +87,23 @@ func (q *fairQueue) add(c Candidate) {
 		c.sequence = q.sequence
 	}
 	c.Rank = min(c.Rank, ranks-1)
-	p := &queueItem{Candidate: c}
-	q.items[c.Key] = p
-	waiting := q.heaps[c.Rank][c.Key.Namespace]
+	q.items[c.Key] = c
+	waiting := q.trees[c.Rank][c.Key.Namespace]
 	if waiting == nil {
-		waiting = &candidateHeap{}
-		q.heaps[c.Rank][c.Key.Namespace] = waiting
+		waiting = btree.New(treeDegree, Candidate.goesBefore)
+		q.trees[c.Rank][c.Key.Namespace] = waiting
 	}
-	heap.Push(waiting, p)
+	waiting.ReplaceOrInsert(c)
 }
 
 // remove removes a candidate if it is queued.
 func (q *fairQueue) remove(key types.NamespacedName) {
-	if p := q.items[key]; p != nil {
+	if c, isQueued := q.items[key]; isQueued {
 		delete(q.items, key)
-		waiting := q.heaps[p.Rank][key.Namespace]
-		heap.Remove(waiting, p.index)
+		waiting := q.trees[c.Rank][key.Namespace]
+		waiting.Delete(c)
 		if waiting.Len() == 0 {
-			delete(q.heaps[p.Rank], key.Namespace)
+			delete(q.trees[c.Rank], key.Namespace)
 		}
 	}
 }
@@ -170,21 +134,20 @@ func (q *fairQueue) compare(a, b Candidate) int {
 	return cmp.Or(cmp.Compare(q.turns[a.Key.Namespace], q.turns[b.Key.Namespace]), a.compare(b))
 }
 
-// peek returns the first candidate of a rank; nil if there is none.
-func (q *fairQueue) peek(rank int) *queueItem {
-	var first *queueItem
-	for _, waiting := range q.heaps[rank] {
-		if p := (*waiting)[0]; first == nil || cmp.Or(q.compare(p.Candidate, first.Candidate), cmp.Compare(p.sequence, first.sequence)) < 0 {
-			first = p
+// peek returns the first candidate of a rank.
+func (q *fairQueue) peek(rank int) (first Candidate, ok bool) {
+	for _, waiting := range q.trees[rank] {
+		if c, _ := waiting.Min(); !ok || cmp.Or(q.compare(c, first), cmp.Compare(c.sequence, first.sequence)) < 0 {
+			first, ok = c, true
 		}
 	}
-	return first
+	return first, ok
 }
 
 // hasBefore reports whether a queued outbox goes before a candidate.
 func (q *fairQueue) hasBefore(c Candidate) bool {
 	for rank := range min(c.Rank+1, ranks) {
-		if first := q.peek(rank); first != nil && first.Key != c.Key && q.compare(first.Candidate, c) < 0 {
+		if first, ok := q.peek(rank); ok && first.Key != c.Key && q.compare(first, c) < 0 {
 			return true
 		}
 	}
@@ -202,14 +165,14 @@ func (q *fairQueue) pop(n int) []Candidate {
 	}
 	for i := range ranks {
 		for rank := (first + i) % ranks; len(out) < n; {
-			next := q.peek(rank)
-			if next == nil {
+			next, ok := q.peek(rank)
+			if !ok {
 				break
 			}
 			q.remove(next.Key)
 			next.turn = q.turns[next.Key.Namespace]
 			q.recordTurn(next.Key.Namespace)
-			out = append(out, next.Candidate)
+			out = append(out, next)
 		}
 	}
 	return out

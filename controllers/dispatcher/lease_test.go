@@ -18,14 +18,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // claimsOf returns the claims of one of several replicas.
 func claimsOf(api client.Client, clk clock.WithTicker, self string) *claims {
-	return &claims{client: api, api: api, clock: clk, self: self, tracker: newTracker(providerstate.NewStore())}
+	return &claims{client: api, api: api, clock: clk, self: self, tracker: newTracker()}
 }
 
 // I5, W3: two replicas whose caches show no Lease both try to create it. Only one of them holds the claim.

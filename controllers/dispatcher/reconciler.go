@@ -85,7 +85,7 @@ type Reconciler struct {
 
 // New returns a Reconciler.
 func New(o Options) *Reconciler {
-	known := newTracker(o.Pauses)
+	known := newTracker()
 	r := &Reconciler{
 		Options: o,
 		tracker: known,
@@ -123,6 +123,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
+			r.Pauses.SetRetrying(req.NamespacedName, nil)
 			return ctrl.Result{RequeueAfter: r.tracker.forget(req.NamespacedName, r.Clock.Now())}, nil
 		}
 		return ctrl.Result{}, err
@@ -219,14 +220,13 @@ func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1al
 	return item, nil
 }
 
-// trackRetry records whether the outbox waits for its next attempt. While it does, the provider controller polls for a
-// fixed Secret.
+// trackRetry records whether the outbox waits for a retry that a fixed Secret would bring forward.
 func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
-	if d.Action == outbox.Wait && d.CountsTowardsDeadline && f.Outbox.Status.LastAttempt != nil {
-		r.tracker.setRetrying(f.Outbox, f.Provider)
-	} else {
-		r.tracker.setRetrying(f.Outbox, nil)
+	var provider *v1alpha1.NotificationProvider
+	if d.CountsTowardsDeadline && f.Outbox.Status.LastAttempt != nil && endpoint.HasSecrets(f.Provider) {
+		provider = f.Provider
 	}
+	r.Pauses.SetRetrying(client.ObjectKeyFromObject(f.Outbox), provider)
 }
 
 // act executes a decision.

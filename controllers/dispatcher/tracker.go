@@ -13,8 +13,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
-	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -25,8 +23,6 @@ import (
 //
 // State per provider is in flowcontrol.Limiter, probes and providerstate.Store.
 type tracker struct {
-	providers *providerstate.Store
-
 	mu      sync.Mutex
 	records map[types.NamespacedName]*record
 }
@@ -53,8 +49,6 @@ type record struct {
 	hasUncachedLease bool
 	// lastSentAttempt is the number of the last attempt whose request this process sent; 0 if it sent none.
 	lastSentAttempt int32
-	// retryProvider is the UID of the provider whose retry count includes this outbox; empty if there is none.
-	retryProvider types.UID
 }
 
 // pendingConfirmation records since when the cached WorkItem of an outbox has needed confirmation by the API server.
@@ -74,8 +68,8 @@ type observedLease struct {
 	duration time.Duration
 }
 
-func newTracker(pauses *providerstate.Store) *tracker {
-	return &tracker{providers: pauses, records: map[types.NamespacedName]*record{}}
+func newTracker() *tracker {
+	return &tracker{records: map[types.NamespacedName]*record{}}
 }
 
 // observeOutbox records an outbox that the cache shows. It drops the record of an earlier outbox with the same name.
@@ -84,7 +78,7 @@ func (t *tracker) observeOutbox(ob *v1alpha1.NotificationOutbox) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if known := t.records[key]; known != nil && known.uid != "" && known.uid != ob.UID {
-		t.drop(key)
+		delete(t.records, key)
 	}
 	t.getOrCreate(key).uid = ob.UID
 }
@@ -99,17 +93,9 @@ func (t *tracker) forget(key types.NamespacedName, now time.Time) (left time.Dur
 		left = max(outbox.MinTTL-now.Sub(known.lease.at), 0)
 	}
 	if left == 0 {
-		t.drop(key)
+		delete(t.records, key)
 	}
 	return left
-}
-
-// drop removes a record. The caller holds the mutex.
-func (t *tracker) drop(key types.NamespacedName) {
-	if known := t.records[key]; known != nil && known.retryProvider != "" {
-		t.providers.EndRetry(known.retryProvider)
-	}
-	delete(t.records, key)
 }
 
 // get returns a copy of the record of an outbox.
@@ -157,22 +143,4 @@ func (t *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.
 		}
 	}
 	return s.at
-}
-
-// setRetrying records for which provider an outbox waits for its next attempt; nil if it does not wait.
-func (t *tracker) setRetrying(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) {
-	at, before := types.UID(""), types.UID("")
-	if provider != nil && endpoint.HasSecrets(provider) {
-		at = provider.UID
-	}
-	t.update(ob, func(known *record) { before, known.retryProvider = known.retryProvider, at })
-	if before == at {
-		return
-	}
-	if before != "" {
-		t.providers.EndRetry(before)
-	}
-	if at != "" {
-		t.providers.AddRetry(provider)
-	}
 }

@@ -7,11 +7,9 @@ import (
 	"sync"
 	"testing"
 
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -52,7 +50,7 @@ func TestTrackerKeepsOneRecordPerOutbox(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m := newTracker(providerstate.NewStore())
+			m := newTracker()
 			tc.steps(m)
 			got := m.get(tc.ask)
 			got.lease = observedLease{uid: got.lease.uid, version: got.lease.version, at: got.lease.at}
@@ -63,51 +61,19 @@ func TestTrackerKeepsOneRecordPerOutbox(t *testing.T) {
 	}
 }
 
-// Each outbox is counted for at most one provider, and a deleted outbox for none.
-func TestTrackerCountsRetries(t *testing.T) {
-	t.Parallel()
-	ob, again := wrappers.MakeOutbox("report", "ops").Obj(), wrappers.MakeOutbox("report", "ops").Obj()
-	again.UID = "another"
-	signed, other := wrappers.MakeProvider("one", "ops").Signed("s", "k").Obj(), wrappers.MakeProvider("other", "ops").Signed("s", "k").Obj()
-	plain := wrappers.MakeProvider("plain", "ops").Obj()
-	for name, tc := range map[string]struct {
-		steps func(*tracker)
-		want  types.UID
-	}{
-		"it waits":                  {func(m *tracker) { m.setRetrying(ob, signed); m.setRetrying(ob, signed) }, signed.UID},
-		"it does not wait any more": {func(m *tracker) { m.setRetrying(ob, signed); m.setRetrying(ob, signed); m.setRetrying(ob, nil) }, ""},
-		"it waits somewhere else":   {func(m *tracker) { m.setRetrying(ob, signed); m.setRetrying(ob, other) }, other.UID},
-		"no Secret could end it":    {func(m *tracker) { m.setRetrying(ob, plain) }, ""},
-		"it is gone":                {func(m *tracker) { m.setRetrying(ob, signed); m.forget(client.ObjectKeyFromObject(ob), noon) }, ""},
-		"another has its name":      {func(m *tracker) { m.setRetrying(ob, signed); m.observeOutbox(again) }, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			m := newTracker(providerstate.NewStore())
-			tc.steps(m)
-			for _, provider := range []types.UID{signed.UID, other.UID, plain.UID} {
-				if got := m.providers.HasRetries(provider); got != (provider == tc.want) {
-					t.Errorf("somebody waits at %s: %t", provider, got)
-				}
-			}
-		})
-	}
-}
-
 func TestTrackerIsSafeForConcurrentUse(t *testing.T) {
 	t.Parallel()
-	m := newTracker(providerstate.NewStore())
+	m := newTracker()
 	var wg sync.WaitGroup
 	for range 8 {
 		wg.Go(func() {
-			ob, provider := wrappers.MakeOutbox("report", "ops").Obj(), wrappers.MakeProvider("hook", "ops").Signed("s", "k").Obj()
+			ob := wrappers.MakeOutbox("report", "ops").Obj()
 			lease := wrappers.MakeLease("report", "ops").Obj()
 			for range 100 {
 				m.observeOutbox(ob)
 				m.observeLease(lease, noon)
 				m.update(ob, calledOnce)
 				m.get(ob)
-				m.setRetrying(ob, provider)
 				m.forget(client.ObjectKeyFromObject(ob), noon)
 			}
 		})

@@ -9,32 +9,33 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// AddRetry records that one more notification waits for its next attempt. While any does, the provider controller
-// polls the provider's Secrets, because a fixed Secret ends the wait.
-func (s *Store) AddRetry(provider *v1alpha1.NotificationProvider) {
+// SetRetrying records the provider at which an outbox waits for its next attempt, or nil if it does not wait. While any
+// does, the provider controller polls the provider's Secrets, because a fixed Secret ends the wait.
+func (s *Store) SetRetrying(outbox types.NamespacedName, provider *v1alpha1.NotificationProvider) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	r := s.records[provider.UID]
-	r.retries++
-	s.records[provider.UID] = r
-	if r.retries == 1 {
+	if provider == nil {
+		delete(s.retries, outbox)
+		return
+	}
+	if s.retries[outbox] != provider.UID && !s.hasRetriesLocked(provider.UID) {
 		s.Enqueue(provider)
 	}
+	s.retries[outbox] = provider.UID
 }
 
-// EndRetry records that one notification fewer waits for its next attempt.
-func (s *Store) EndRetry(provider types.UID) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if r := s.records[provider]; r.retries > 0 {
-		r.retries--
-		s.records[provider] = r
-	}
-}
-
-// HasRetries reports whether a notification waits for its next attempt.
+// HasRetries reports whether an outbox waits for its next attempt at a provider.
 func (s *Store) HasRetries(provider types.UID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.records[provider].retries > 0
+	return s.hasRetriesLocked(provider)
+}
+
+func (s *Store) hasRetriesLocked(provider types.UID) bool {
+	for _, uid := range s.retries {
+		if uid == provider {
+			return true
+		}
+	}
+	return false
 }

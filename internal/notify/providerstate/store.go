@@ -24,14 +24,14 @@ type Store struct {
 
 	mu      sync.Mutex
 	records map[types.UID]record
+	// retries has the provider of each outbox that waits for its next attempt.
+	retries map[types.NamespacedName]types.UID
 }
 
 type record struct {
 	// health.Pause is meaningful only while pending is set. Otherwise status.pause applies.
 	health  providerhealth.State
 	pending *pendingWrite
-	// retries is the number of notifications that wait for their next attempt.
-	retries int
 	failure *ExpressionFailure
 }
 
@@ -49,6 +49,7 @@ func NewStore() *Store {
 	return &Store{
 		changes: make(chan event.TypedGenericEvent[*v1alpha1.NotificationProvider], 1024),
 		records: map[types.UID]record{},
+		retries: map[types.NamespacedName]types.UID{},
 	}
 }
 

@@ -4,7 +4,9 @@
 package outbox
 
 import (
-	"hash/fnv"
+	"crypto/sha256"
+	"encoding/binary"
+	"math"
 	"strconv"
 	"time"
 
@@ -55,34 +57,15 @@ func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) tim
 // attempts are never closer than that, and notifications that failed together are not retried together. The jitter is
 // derived from the key, which keeps the function pure.
 func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Duration {
-	low, high := policy.InitialBackoff.Duration, policy.MaxBackoff.Duration
-	ceiling := low
-	for range min(attempt, 62) {
-		if ceiling >= high/2 {
-			ceiling = high
-			break
-		}
-		ceiling *= 2
-	}
-	span := min(ceiling, high) - low
-	if span <= 0 {
-		return min(low, high)
-	}
-	return low + time.Duration(jitterFraction(key, attempt)*float64(span))
+	low := min(policy.InitialBackoff.Duration, policy.MaxBackoff.Duration)
+	ceiling := min(math.Ldexp(float64(low), int(max(attempt, 0))), float64(policy.MaxBackoff.Duration))
+	return low + time.Duration(jitterFraction(key, attempt)*(ceiling-float64(low)))
 }
 
 // jitterFraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.
 func jitterFraction(key string, attempt int32) float64 {
-	h := fnv.New64a()
-	_, _ = h.Write([]byte(key + "#" + strconv.Itoa(int(attempt))))
-	x := h.Sum64()
-	// The last bytes hardly change the high bits of an FNV hash, so mix them (splitmix64).
-	x ^= x >> 30
-	x *= 0xbf58476d1ce4e5b9
-	x ^= x >> 27
-	x *= 0x94d049bb133111eb
-	x ^= x >> 31
-	return float64(x>>11) / (1 << 53)
+	sum := sha256.Sum256([]byte(key + "#" + strconv.Itoa(int(attempt))))
+	return float64(binary.BigEndian.Uint32(sum[:])) / (1 << 32)
 }
 
 // maxPausedSeconds caps excusedSeconds at a hundred years, which fits in a time.Duration.

@@ -180,7 +180,7 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 }
 
 // applyDecision writes a manual decision to the status, with a claim if the decision needs one.
-func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision outbox.ManualDecision) (*v1alpha1.NotificationOutbox, error) {
+func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision v1alpha1.Decision) (*v1alpha1.NotificationOutbox, error) {
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
 	var lost *outbox.LostAttempt

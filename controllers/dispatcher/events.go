@@ -104,13 +104,13 @@ func (r *Reconciler) emitLateResult(ob *v1alpha1.NotificationOutbox, j *job, res
 }
 
 // emitDecision reports a manual decision that was applied.
-func (r *Reconciler) emitDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, decision outbox.ManualDecision) {
+func (r *Reconciler) emitDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, decision v1alpha1.Decision) {
 	r.Events.Eventf(ob, relatedObject(item), corev1.EventTypeNormal, string(decision.Action), actionDecide,
 		"%s by %s: %s", decision.Action, decision.By, decision.Reason)
 }
 
 // emitDecisionRejected reports a manual decision that is invalid.
-func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decision outbox.ManualDecision, why string) {
+func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decision v1alpha1.Decision, why string) {
 	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "%q by %s is refused: %s", decision.Action, decision.By, why)
 }
 

@@ -71,7 +71,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 				q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
 			},
 		}).
-		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(r.outboxesBy(indexItem)), builder.WithPredicates(affectsOutboxes)).
+		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)), builder.WithPredicates(affectsOutboxes)).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider))).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).
@@ -101,18 +101,10 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
 		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
-			kube.EnqueueWithPriority(q, ob, r.getUrgency(ctx, ob))
+			item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
+			kube.EnqueueWithPriority(q, ob, urgencyOf(item))
 		}
 	}}
-}
-
-// getUrgency returns the urgency of the outbox's WorkItem, if the cache shows it.
-func (r *Reconciler) getUrgency(ctx context.Context, ob *v1alpha1.NotificationOutbox) int {
-	item, err := r.getItem(ctx, r.Client, ob)
-	if err != nil {
-		item = nil
-	}
-	return urgencyOf(item)
 }
 
 // observeLease records a Lease, and its holder if the Lease is new. A renewal triggers no reconcile: an outbox that
@@ -163,8 +155,3 @@ func indexUnfinishedByProvider(obj client.Object) []string {
 }
 
 func newOutboxes() client.ObjectList { return &v1alpha1.NotificationOutboxList{} }
-
-// outboxesBy maps an object to the outboxes that an index lists under its name.
-func (r *Reconciler) outboxesBy(index string) handler.MapFunc {
-	return kube.MapByIndex(r.Client, newOutboxes, index)
-}

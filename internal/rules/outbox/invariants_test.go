@@ -250,7 +250,7 @@ func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 				}
 			},
 			"a person decides": func(t *rapid.T) {
-				asked := outbox.ManualDecision{Action: rapid.SampledFrom([]v1alpha1.DecisionAction{v1alpha1.DecisionReplay, v1alpha1.DecisionReplay, v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}).Draw(t, "action"), Reason: "why", By: "me"}
+				asked := v1alpha1.Decision{Action: rapid.SampledFrom([]v1alpha1.DecisionAction{v1alpha1.DecisionReplay, v1alpha1.DecisionReplay, v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}).Draw(t, "action"), Reason: "why", By: "me"}
 				if verdict, _ := outbox.ValidateDecision(l.outbox, asked); verdict != outbox.DecisionValid {
 					return
 				}

@@ -13,14 +13,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// ManualDecision is a decision that a user has requested through the annotations of an outbox.
-type ManualDecision struct {
-	// Action is the requested action. It has not been validated.
-	Action v1alpha1.DecisionAction
-	// Reason is the user's explanation. By is the name that the user gave, or else the field manager of the annotation.
-	Reason, By string
-}
-
 // DecisionValidity is the result of ValidateDecision.
 type DecisionValidity int
 
@@ -33,9 +25,10 @@ const (
 	DecisionInvalid
 )
 
-// ReadDecision returns the manual decision in an outbox's annotations.
-func ReadDecision(ob *v1alpha1.NotificationOutbox) ManualDecision {
-	a := ManualDecision{
+// ReadDecision returns the manual decision that a user has requested through an outbox's annotations, without
+// validating it. If the user gave no name, By is the field manager of the annotation.
+func ReadDecision(ob *v1alpha1.NotificationOutbox) v1alpha1.Decision {
+	a := v1alpha1.Decision{
 		Action: v1alpha1.DecisionAction(ob.Annotations[v1alpha1.AnnotationDecision]),
 		Reason: apiutil.Truncate(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionReason]), 1024),
 		By:     apiutil.Truncate(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionBy]), 253),
@@ -58,7 +51,7 @@ func findDecisionManager(ob *v1alpha1.NotificationOutbox) string {
 
 // ValidateDecision checks a manual decision against the state of the outbox. For an invalid one, why is the message for
 // the user.
-func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested ManualDecision) (validity DecisionValidity, why string) {
+func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) (validity DecisionValidity, why string) {
 	phase := ob.Status.Phase
 	if requested.Reason == "" {
 		return DecisionInvalid, "the annotation " + v1alpha1.AnnotationDecisionReason + " must say why"
@@ -79,7 +72,7 @@ func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested ManualDecision)
 }
 
 // validateReplay validates a Replay, which resends a finished notification or skips the backoff of a pending one.
-func validateReplay(ob *v1alpha1.NotificationOutbox, requested ManualDecision) (validity DecisionValidity, why string) {
+func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) (validity DecisionValidity, why string) {
 	st := &ob.Status
 	switch {
 	case st.Phase == v1alpha1.OutboxHeld, st.Phase == v1alpha1.OutboxDeadLettered:
@@ -95,20 +88,21 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested ManualDecision) (
 // NeedsClaim reports whether the dispatcher must hold the claim to apply a manual decision. A decision that finishes
 // the outbox must not race with an attempt in flight. One that only makes the next attempt due needs no claim, because
 // that attempt acquires it.
-func NeedsClaim(ob *v1alpha1.NotificationOutbox, requested ManualDecision) bool {
+func NeedsClaim(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bool {
 	last := ob.Status.LastAttempt
 	return !apiutil.IsFinished(&ob.Status) && (requested.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
 }
 
-func isApplied(ob *v1alpha1.NotificationOutbox, requested ManualDecision) bool {
+func isApplied(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bool {
 	d := ob.Status.Decision
 	return d != nil && d.Action == requested.Action && d.Reason == requested.Reason
 }
 
 // RecordDecision returns the status after applying a manual decision.
-func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, requested ManualDecision, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, requested v1alpha1.Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
-	st.Decision = &v1alpha1.Decision{Action: requested.Action, Reason: requested.Reason, By: requested.By, Time: apiutil.Timestamp(now)}
+	requested.Time = apiutil.Timestamp(now)
+	st.Decision = &requested
 	message := "by " + requested.By + ": " + requested.Reason
 	switch requested.Action {
 	case v1alpha1.DecisionReplay:

@@ -29,14 +29,14 @@ func TestReadDecision(t *testing.T) {
 	}
 	cases := map[string]struct {
 		outbox *v1alpha1.NotificationOutbox
-		want   outbox.ManualDecision
+		want   v1alpha1.Decision
 	}{
-		"who, when and why":          {wrappers.MakeOutbox("o", "ops").Decision("Replay", " fixed the firewall\n", " jane ").Obj(), outbox.ManualDecision{Action: "Replay", Reason: "fixed the firewall", By: "jane"}},
-		"whoever set the annotation": {managed, outbox.ManualDecision{Action: "Replay", Reason: "why", By: "kubectl-annotate"}},
-		"nobody knows":               {wrappers.MakeOutbox("o", "ops").Decision("Nonsense", "", "").Obj(), outbox.ManualDecision{Action: "Nonsense", By: "unknown"}},
+		"who, when and why":          {wrappers.MakeOutbox("o", "ops").Decision("Replay", " fixed the firewall\n", " jane ").Obj(), v1alpha1.Decision{Action: "Replay", Reason: "fixed the firewall", By: "jane"}},
+		"whoever set the annotation": {managed, v1alpha1.Decision{Action: "Replay", Reason: "why", By: "kubectl-annotate"}},
+		"nobody knows":               {wrappers.MakeOutbox("o", "ops").Decision("Nonsense", "", "").Obj(), v1alpha1.Decision{Action: "Nonsense", By: "unknown"}},
 		"clipped": {
 			wrappers.MakeOutbox("o", "ops").Decision("Abandon", strings.Repeat("r", 5000), strings.Repeat("b", 5000)).Obj(),
-			outbox.ManualDecision{Action: "Abandon", Reason: strings.Repeat("r", 1024), By: strings.Repeat("b", 253)},
+			v1alpha1.Decision{Action: "Abandon", Reason: strings.Repeat("r", 1024), By: strings.Repeat("b", 253)},
 		},
 	}
 	for name, tc := range cases {
@@ -63,11 +63,11 @@ func TestValidateDecision(t *testing.T) {
 	for action, verdicts := range want {
 		for i, phase := range phases {
 			ob := wrappers.MakeOutbox("o", "ops").Phase(phase).Obj()
-			got, why := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, Reason: "why", By: "me"})
+			got, why := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, Reason: "why", By: "me"})
 			if got != verdicts[i] || (why != "") != (got == outbox.DecisionInvalid) {
 				t.Errorf("%s of %q: verdict %d (%q), want %d", action, phase, got, why, verdicts[i])
 			}
-			if got, _ := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, By: "me"}); got != outbox.DecisionInvalid {
+			if got, _ := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, By: "me"}); got != outbox.DecisionInvalid {
 				t.Errorf("%s of %q without a reason: verdict %d", action, phase, got)
 			}
 		}
@@ -81,10 +81,10 @@ func TestValidateDecision(t *testing.T) {
 		if phase == v1alpha1.OutboxPending {
 			ob.Status.NextAttemptTime = stampOf(noon)
 		}
-		if got, _ := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, Reason: "why"}); got != outbox.DecisionApplied {
+		if got, _ := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, Reason: "why"}); got != outbox.DecisionApplied {
 			t.Errorf("%s once more: verdict %d, want Done", action, got)
 		}
-		if got, _ := outbox.ValidateDecision(ob, outbox.ManualDecision{Action: action, Reason: "another"}); got != outbox.DecisionInvalid {
+		if got, _ := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, Reason: "another"}); got != outbox.DecisionInvalid {
 			t.Errorf("%s for another reason: verdict %d, want Refuse", action, got)
 		}
 	}
@@ -95,7 +95,7 @@ func TestAReplayEndsABackoff(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, _ := pair(provider)
-	asked := outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
+	asked := v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
 	ob, start := running(provider, 1)
 	for n := int32(1); n <= 2; n++ {
 		ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(429), noon, noon)
@@ -122,7 +122,7 @@ func TestReplayProbesPausedProvider(t *testing.T) {
 	t.Parallel()
 	provider := hook().Obj()
 	item, _, ob := pair(provider)
-	asked := outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
+	asked := v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
 	if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionInvalid {
 		t.Errorf("a replay of what nobody has held up: verdict %d, want to refuse it", got)
 	}
@@ -171,7 +171,7 @@ func TestNeedsClaim(t *testing.T) {
 		"replay of what is held":      {held, v1alpha1.DecisionReplay, false},
 		"an end of what is held":      {held, v1alpha1.DecisionAbandon, false},
 	} {
-		if got := outbox.NeedsClaim(tc.outbox, outbox.ManualDecision{Action: tc.action}); got != tc.want {
+		if got := outbox.NeedsClaim(tc.outbox, v1alpha1.Decision{Action: tc.action}); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)
 		}
 	}
@@ -190,7 +190,7 @@ func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 		t.Fatalf("phase %s", ob.Status.Phase)
 	}
 	now := noon.Add(100 * time.Hour)
-	ob.Status = outbox.RecordDecision(ob, provider, nil, outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, now)
+	ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, now)
 	st := ob.Status
 	if diff := cmp.Diff(spec, ob.Spec); diff != "" {
 		t.Errorf("the spec changed:\n%s", diff)
@@ -225,7 +225,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	item, _, _ := pair(provider)
 	ob, start := running(provider, 1)
 	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
-	ob.Status = outbox.RecordDecision(ob, provider, nil, outbox.ManualDecision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
+	ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
 	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
 	later := noon.Add(48 * time.Hour)
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: later}); d.Action != outbox.Attempt {
@@ -247,7 +247,7 @@ func TestManualDecisionFinishesOutbox(t *testing.T) {
 	} {
 		for _, p := range []*v1alpha1.NotificationProvider{provider, nil} {
 			_, _, ob := pair(provider)
-			st := outbox.RecordDecision(ob, p, lost, outbox.ManualDecision{Action: action, Reason: "why", By: "me"}, noon.Add(time.Hour))
+			st := outbox.RecordDecision(ob, p, lost, v1alpha1.Decision{Action: action, Reason: "why", By: "me"}, noon.Add(time.Hour))
 			if st.Phase != want.phase || delivered(st) != want.delivered || (st.SentTime != nil) != want.sent || st.FinishedTime == nil || st.NextAttemptTime != nil {
 				t.Errorf("%s: %+v", action, st)
 			}

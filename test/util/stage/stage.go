@@ -170,7 +170,7 @@ func (s *Stage) Dispatch(provider string) *Stage {
 // ApplyDecision applies a user's manual decision to the provider's outbox.
 func (s *Stage) ApplyDecision(provider string, action v1alpha1.DecisionAction, reason, by string) *Stage {
 	ob := s.LastOutboxFor(provider)
-	ob.Status = outbox.RecordDecision(ob, s.Provider(provider), nil, outbox.ManualDecision{Action: action, Reason: reason, By: by}, s.Now)
+	ob.Status = outbox.RecordDecision(ob, s.Provider(provider), nil, v1alpha1.Decision{Action: action, Reason: reason, By: by}, s.Now)
 	return s
 }
 

@@ -46,7 +46,7 @@ type decisionOptions struct {
 type pendingDecision struct {
 	key       client.ObjectKey
 	before    *v1alpha1.NotificationOutbox
-	requested outbox.ManualDecision
+	requested v1alpha1.Decision
 	// latest is the most recently read version of the outbox.
 	latest *v1alpha1.NotificationOutbox
 }
@@ -219,7 +219,7 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 }
 
 // rejectionError explains why a decision is rejected, using the operator's own validation.
-func rejectionError(ob *v1alpha1.NotificationOutbox, requested outbox.ManualDecision) error {
+func rejectionError(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) error {
 	if _, why := outbox.ValidateDecision(ob, requested); why != "" {
 		return fmt.Errorf("notification %s: %s", ob.Name, why)
 	}

@@ -17,7 +17,7 @@ import (
 // addAnswers adds the answer page server if it is enabled. The server reads items directly from the API server, because
 // it has no permission to list them for a cache.
 func addAnswers(mgr ctrl.Manager, s Settings) error {
-	if !s.Options.IsEnabled(options.Answers) {
+	if !s.Options.Runs(options.Answers) {
 		return nil
 	}
 	server := &answers.Server{Options: answers.Options{

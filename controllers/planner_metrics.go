@@ -26,8 +26,8 @@ func Idle(reader client.Reader, o options.Options) metrics.PlannerCollector {
 			schedules v1alpha1.WorkItemScheduleList
 			sources   v1alpha1.WorkItemSourceList
 		)
-		if (o.IsEnabled(options.Schedule) && reader.List(ctx, &schedules, client.UnsafeDisableDeepCopy) != nil) ||
-			(o.IsEnabled(options.Source) && reader.List(ctx, &sources, client.UnsafeDisableDeepCopy) != nil) {
+		if (o.Runs(options.Schedule) && reader.List(ctx, &schedules, client.UnsafeDisableDeepCopy) != nil) ||
+			(o.Runs(options.Source) && reader.List(ctx, &sources, client.UnsafeDisableDeepCopy) != nil) {
 			return nil
 		}
 		counts := map[metrics.NotReadyLabels]int{}

@@ -69,7 +69,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if err != nil {
 		return err
 	}
-	if s.Options.IsEnabled(options.WorkItem) {
+	if s.Options.Runs(options.WorkItem) {
 		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")), providers)
 		r.LinkTo(s.Options.AnswerURL)
 		// Only processes that run this controller join the election. Any other leader would commit nothing.
@@ -90,7 +90,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if err := addAnswers(mgr, s); err != nil {
 		return err
 	}
-	if !s.Options.IsEnabled(options.Dispatcher) {
+	if !s.Options.Runs(options.Dispatcher) {
 		return nil
 	}
 	resolver := endpoint.NewResolver(mgr.GetAPIReader(), s.Clock, s.Guard, s.UserAgent)
@@ -130,13 +130,13 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 // addPlanner adds the schedule and source controllers. They need no leader election, because item names are derived
 // from their dates.
 func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
-	if s.Options.IsEnabled(options.Schedule) {
+	if s.Options.Runs(options.Schedule) {
 		r := schedule.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")))
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the schedule controller: %w", err)
 		}
 	}
-	if s.Options.IsEnabled(options.Source) {
+	if s.Options.Runs(options.Source) {
 		r := source.New(mgr, s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-sources")))
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the source controller: %w", err)

@@ -19,7 +19,7 @@ import (
 
 // addTrigger adds the HTTP trigger server if it is enabled.
 func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
-	if !s.Options.IsTriggerEnabled() {
+	if !s.Options.Triggers() {
 		return nil
 	}
 	reviewer, err := auth.NewForConfig(mgr.GetConfig(), mgr.GetHTTPClient())

@@ -34,7 +34,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	}
 	var components []string
 	for controller, component := range map[string]string{options.WorkItem: auth.ComponentWorkItem, options.Dispatcher: auth.ComponentDispatcher, options.Schedule: auth.ComponentPlanner, options.Source: auth.ComponentPlanner, options.Answers: auth.ComponentAnswers} {
-		if o.IsEnabled(controller) && !slices.Contains(components, component) {
+		if o.Runs(controller) && !slices.Contains(components, component) {
 			components = append(components, component)
 		}
 	}
@@ -43,7 +43,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 		return fmt.Errorf("reading which rights are needed: %w", err)
 	}
 	var clusterWide []auth.Permission
-	if o.IsTriggerEnabled() || o.MetricsSecure {
+	if o.Triggers() || o.MetricsSecure {
 		if clusterWide, err = auth.RequiredPermissions(auth.ComponentCallers); err != nil {
 			return fmt.Errorf("reading which rights are needed: %w", err)
 		}

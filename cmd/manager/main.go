@@ -88,7 +88,7 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	}
 	defer stop()
 	settings := controllers.Settings{Options: opts, Identity: identity, UserAgent: cfg.UserAgent, Clock: clock.RealClock{}}
-	if opts.IsEnabled(options.Dispatcher) || opts.IsEnabled(options.WorkItem) { // Other controllers lack the RBAC for this.
+	if opts.Runs(options.Dispatcher) || opts.Runs(options.WorkItem) { // Other controllers lack the RBAC for this.
 		settings.Guard = newGuard(ctx, cfg, opts)
 	}
 	if err := controllers.Setup(ctx, mgr, settings); err != nil {

@@ -27,10 +27,10 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 	}
 	metrics.SetControllers(o.Controllers)
 	collectors := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
-	if o.IsEnabled(options.WorkItem) || o.IsEnabled(options.Dispatcher) {
+	if o.Runs(options.WorkItem) || o.Runs(options.Dispatcher) {
 		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetClient(), clock.RealClock{}))
 	}
-	if o.IsEnabled(options.Source) {
+	if o.Runs(options.Source) {
 		collectors = append(collectors, source.NewCollector(mgr.GetClient()))
 	}
 	for _, collector := range collectors {

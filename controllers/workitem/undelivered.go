@@ -22,7 +22,7 @@ import (
 // Untold returns the collector for the metrics on undelivered notifications and on how long notifications have been
 // waiting. It reads from the cache on every replica, so the metrics are available even when there is no leader.
 func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCollector {
-	return metrics.UndeliveredCollector{Stats: func() metrics.UndeliveredStats {
+	return metrics.UndeliveredCollector{Look: func() metrics.UndeliveredStats {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		var items v1alpha1.WorkItemList

@@ -136,20 +136,20 @@ func splitList(value string) []string {
 	return out
 }
 
-// IsEnabled reports whether the named controller is enabled.
-func (o *Options) IsEnabled(controller string) bool {
+// Runs reports whether the named controller is enabled.
+func (o *Options) Runs(controller string) bool {
 	return slices.Contains(o.Controllers, controller)
 }
 
-// IsTriggerEnabled reports whether the HTTP trigger is enabled.
-func (o *Options) IsTriggerEnabled() bool { return o.TriggerAddress != "0" && o.TriggerAddress != "" }
+// Triggers reports whether the HTTP trigger is enabled.
+func (o *Options) Triggers() bool { return o.TriggerAddress != "0" && o.TriggerAddress != "" }
 
 // Validate checks flags that depend on each other.
 func (o *Options) Validate() error {
-	if o.IsTriggerEnabled() && !o.IsEnabled(WorkItem) {
+	if o.Triggers() && !o.Runs(WorkItem) {
 		return errors.New("--trigger-bind-address needs the controller workitem: add it to --controllers, or leave the trigger at 0")
 	}
-	if o.TriggerCertDir != "" && !o.IsTriggerEnabled() {
+	if o.TriggerCertDir != "" && !o.Triggers() {
 		return errors.New("--trigger-cert-dir needs --trigger-bind-address")
 	}
 	if o.MetricsCertDir != "" && !o.MetricsSecure {
@@ -158,7 +158,7 @@ func (o *Options) Validate() error {
 	if o.GracePeriod < 0 || o.GracePeriod > 10*time.Minute {
 		return errors.New("--grace-period must be between 0s and 10m")
 	}
-	if o.IsEnabled(Source) && len(o.WatchNamespaces) > 0 {
+	if o.Runs(Source) && len(o.WatchNamespaces) > 0 {
 		return errors.New("the controller source serves all namespaces: leave --watch-namespaces out, or source out of --controllers")
 	}
 	if err := o.validateAnswers(); err != nil {
@@ -168,13 +168,13 @@ func (o *Options) Validate() error {
 }
 
 func (o *Options) validateAnswers() error {
-	if o.IsEnabled(Answers) && o.AnswerKeyDir == "" {
+	if o.Runs(Answers) && o.AnswerKeyDir == "" {
 		return errors.New("the controller answers needs --answer-key-dir")
 	}
 	if o.AnswerURL == "" {
 		return nil
 	}
-	if o.IsEnabled(Dispatcher) && o.AnswerKeyDir == "" {
+	if o.Runs(Dispatcher) && o.AnswerKeyDir == "" {
 		return errors.New("--answer-url needs --answer-key-dir, or nobody could use the links")
 	}
 	u, err := url.Parse(o.AnswerURL)

@@ -155,7 +155,7 @@ func TestRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o.IsEnabled(options.WorkItem) || !o.IsEnabled(options.Dispatcher) {
+	if o.Runs(options.WorkItem) || !o.Runs(options.Dispatcher) {
 		t.Errorf("runs %v", o.Controllers)
 	}
 }

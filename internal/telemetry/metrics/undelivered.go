@@ -12,8 +12,8 @@ import (
 // UndeliveredCollector collects metrics about undelivered notifications. It computes them at scrape time, so a series exists only
 // while it applies and deleted items leave no stale series.
 type UndeliveredCollector struct {
-	// Stats returns the current statistics, or the zero value if they are unavailable.
-	Stats func() UndeliveredStats
+	// Look returns the current statistics, or the zero value if they are unavailable.
+	Look func() UndeliveredStats
 }
 
 // UndeliveredStats holds statistics about undelivered notifications.
@@ -58,7 +58,7 @@ func (u UndeliveredCollector) Describe(ch chan<- *prometheus.Desc) {
 
 // Collect implements prometheus.Collector.
 func (u UndeliveredCollector) Collect(ch chan<- prometheus.Metric) {
-	stats := u.Stats()
+	stats := u.Look()
 	for namespace, n := range stats.MissingProvider {
 		ch <- prometheus.MustNewConstMetric(missingProviderDesc, prometheus.GaugeValue, float64(n), namespace)
 	}

@@ -57,7 +57,7 @@ func (i *installation) start(controller string, more ...string) *instance {
 	i.T.Helper()
 	for _, d := range i.deployments {
 		args := d.Spec.Template.Spec.Containers[0].Args
-		if o := flags(i.T, args); o.IsEnabled(controller) {
+		if o := flags(i.T, args); o.Runs(controller) {
 			return i.run(d.Spec.Template.Spec.ServiceAccountName, o, append(args, more...))
 		}
 	}
@@ -76,7 +76,7 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 	local := []string{
 		"--metrics-bind-address=" + in.metrics, "--health-probe-bind-address=" + in.health, "--leader-election-namespace=" + i.home,
 	}
-	if o.IsTriggerEnabled() {
+	if o.Triggers() {
 		local = append(local, framework.TriggerFlag)
 	}
 	process, err := i.LaunchProcess(launch.Options{

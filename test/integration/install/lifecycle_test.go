@@ -189,7 +189,7 @@ func (i *installation) retry() (outbox string) {
 // account is the ServiceAccount that runs a controller.
 func (i *installation) account(controller string) string {
 	for _, d := range i.deployments {
-		if o := flags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.IsEnabled(controller) {
+		if o := flags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.Runs(controller) {
 			return d.Spec.Template.Spec.ServiceAccountName
 		}
 	}

@@ -225,7 +225,7 @@ func (m *Manager) EventuallyUnnotified(what string, expected func(metrics.Undeli
 	m.env.T.Helper()
 	untold := workitem.Untold(m.Client(), clock.RealClock{})
 	m.env.Eventually(what, Soon, func() error {
-		if now := untold.Stats(); !expected(now) {
+		if now := untold.Look(); !expected(now) {
 			return fmt.Errorf("the metrics say %+v", now)
 		}
 		return nil

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -86,10 +87,37 @@ func compareGoAPI(t *testing.T, module, baseline string) (findings []string) {
 		}
 		// apidiff exits with 0 whatever it finds.
 		for line := range strings.Lines(run(t, newAPIDiff(t, module, "-incompatible", filepath.Join(baseline, export), pkg))) {
-			findings = append(findings, pkg+": "+strings.TrimSpace(strings.TrimPrefix(line, "- ")))
+			if line = strings.TrimSpace(strings.TrimPrefix(line, "- ")); !isInternalTypeMoved(line) {
+				findings = append(findings, pkg+": "+line)
+			}
 		}
 	}
 	return findings
+}
+
+var internalType = regexp.MustCompile(`[\w./-]+/internal/[\w/]+\.\w+`)
+
+// isInternalTypeMoved reports whether a finding differs only in the names of internal types, which other modules cannot
+// refer to.
+func isInternalTypeMoved(finding string) bool {
+	_, change, _ := strings.Cut(internalType.ReplaceAllString(finding, "internal"), ": changed from ")
+	before, after, ok := strings.Cut(change, " to ")
+	return ok && before == after
+}
+
+func TestOnlyMovedInternalTypesAreIgnored(t *testing.T) {
+	const old, moved = "*example.com/m/internal/a.T", "*example.com/m/internal/b/a.U"
+	for finding, want := range map[string]bool{
+		"New: changed from func(" + old + ") to func(" + moved + ")":      true,
+		"New: changed from func(" + old + ") to func(" + moved + ", int)": false,
+		"Options.A: changed from " + old + " to " + moved[1:]:             false,
+		"Options.A: changed from *example.com/m/api.T to " + moved:        false,
+		"Options.A: removed": false,
+	} {
+		if got := isInternalTypeMoved(finding); got != want {
+			t.Errorf("%s: ignored %t, want %t", finding, got, want)
+		}
+	}
 }
 
 func TestGoAPIChangesAreDetected(t *testing.T) {

@@ -560,3 +560,13 @@ func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 		s.openPage()
 	})
 }
+
+// The page cannot read providers, so it states the exception for incidents once and not for a named provider.
+func TestPageQualifiesRepeats(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+		if !strings.Contains(page, "that it is still overdue</span>") || !strings.Contains(page, "every hour. An incident service") {
+			s.Errorf("want one note about incidents:\n%s", page)
+		}
+	}, func(i *v1alpha1.WorkItem) { i.Spec.RepeatEvery = "1h" })
+}

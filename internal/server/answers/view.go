@@ -90,19 +90,15 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 // next one.
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var out []ui.Event
-	// This server has no permission to read providers, so it cannot know which repeats are skipped.
-	const unlessIncident = " (not while an earlier incident is unacknowledged)"
 	for next := range lifecycle.Forecast(item, nil, now) {
-		event := describeUpcoming(next.At, next.Transition, next.Notify)
-		if next.Transition == v1alpha1.TransitionRepeated {
-			event.What += unlessIncident
-		}
 		if len(out) == 0 || next.Transition == v1alpha1.TransitionOverdue || next.Transition == v1alpha1.TransitionEscalated {
-			out = append(out, event)
+			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
 		}
 	}
 	if every, err := period.Parse(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
-		out = append(out, ui.Event{What: "Whoever was told last is told again every " + formatDuration(every) + unlessIncident + "."})
+		// This server has no permission to read providers, so it cannot know which repeats are skipped.
+		out = append(out, ui.Event{What: "Whoever was told last is told again every " + formatDuration(every) +
+			". An incident service such as PagerDuty gets no repeats while its incident is unacknowledged."})
 	}
 	return out
 }

@@ -46,7 +46,7 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	tracing.RecordCommit(ctx, before, p.fired[firedBefore:], p.now, requestedAt)
 	p.reportCommit(ctx, before, p.decision)
 	p.facts.Item = item
-	p.decision = lifecycle.Evaluate(item, p.facts.Providers, p.now)
+	p.evaluate()
 	return nil
 }
 

@@ -6,6 +6,7 @@ package workitem
 import (
 	"context"
 	"fmt"
+	"maps"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -33,7 +34,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	if err := p.observeProviders(ctx); err != nil {
 		return err
 	}
-	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
+	p.evaluate()
 	p.reportMissingProviders()
 	for _, in := range lifecycle.FindUnverified(p.item, p.decision) {
 		if p.facts.Outboxes[in.OutboxName] != nil {
@@ -46,6 +47,16 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 		p.facts.AbsentOutboxes[in.OutboxName] = p.facts.Outboxes[in.OutboxName] == nil
 	}
 	return nil
+}
+
+// evaluate decides the item's transitions. It omits missing providers, so they get repeats even while an incident is
+// open, and the item reports that it cannot notify them.
+func (p *reconciliation) evaluate() {
+	existing := maps.Clone(p.facts.Providers)
+	for name := range p.facts.MissingProviders {
+		delete(existing, name)
+	}
+	p.decision = lifecycle.Evaluate(p.item, existing, p.now)
 }
 
 // observeIntent reads an intent's outbox from the cache. A cached outbox may predate the result in the item's status.

@@ -244,7 +244,7 @@ func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
 func (e explainer) capabilities() lifecycle.Providers {
 	known := lifecycle.Providers{}
 	for i := range e.Outboxes {
-		if ob := &e.Outboxes[i]; ob.Spec.WorkItemRef.UID == e.Item.UID {
+		if ob := &e.Outboxes[i]; ob.Spec.WorkItemRef.UID == e.Item.UID && !e.isProviderMissing(ob.Spec.ProviderName) {
 			known[ob.Spec.ProviderName] = e.CapabilitiesOfType(ob.Spec.Payload.Format)
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -63,6 +65,13 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		})
 		item.Generation--
 	})
+	deleted := overdue().UpdateSpec(func(item *v1alpha1.WorkItem) {
+		item.Status.Conditions = append(item.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionProviderMissing, Message: "platform/pager"})
+		item.Generation--
+	})
+	if got := getFinding(t, explain.Build(&deleted.Snapshot), ""); !strings.HasPrefix(got.Next, "The next repetition") {
+		t.Errorf("a deleted provider: %q, want the next repeat", got.Next)
+	}
 	collected := overdue()
 	collected.Outboxes = nil
 	for name, tc := range map[string]struct {

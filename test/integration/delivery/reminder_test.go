@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -142,13 +143,7 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	env.Item("review", wrappers.Due(time.Now().Add(-32*time.Minute)), wrappers.Notify("hook", "pager"), func(it *v1alpha1.WorkItem) { it.Spec.RepeatEvery = "5m" })
 	env.AwaitReported("review", v1alpha1.NotificationSent, 2)
 
-	// The last message is moved into the past: a test cannot wait for five minutes.
-	framework.ChangeStatus(env, &v1alpha1.WorkItem{}, "review", func(it *v1alpha1.WorkItem) {
-		for i := range it.Status.Notifications {
-			it.Status.Notifications[i].TransitionTime = &metav1.Time{Time: time.Now().Add(-20 * time.Minute).Truncate(time.Second)}
-		}
-		it.Status.OccurrenceTime = &metav1.Time{Time: time.Now().Add(-20 * time.Minute).Truncate(time.Second)}
-	})
+	backdateNotifications(env, "review")
 	item := env.AwaitReported("review", v1alpha1.NotificationSent, 3)
 	last := item.Status.Notifications[len(item.Status.Notifications)-1]
 	if last.Transition != v1alpha1.TransitionRepeated || last.ProviderName != "hook" || !strings.Contains(last.IdempotencyKey, ":Repeated-1:1:") {
@@ -157,6 +152,39 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	if diff := cmp.Diff([]string{"trigger"}, actionsAt(t, endpoints["pager"])); diff != "" {
 		t.Errorf("PagerDuty repeats by itself (-want +got):\n%s", diff)
 	}
+}
+
+// The recorded repeat makes the item report that it cannot notify.
+func TestRepeated_DeletedIncidentProviderGetsRepeats(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	channels(env, posted)
+	env.StartManager()
+	env.Item("review", wrappers.Due(time.Now().Add(-32*time.Minute)), wrappers.Notify("pager"), func(it *v1alpha1.WorkItem) { it.Spec.RepeatEvery = "5m" })
+	env.AwaitReported("review", v1alpha1.NotificationSent, 1)
+	if err := env.Client.Delete(t.Context(), wrappers.MakeProvider("pager", env.Namespace).Obj()); err != nil {
+		t.Fatal(err)
+	}
+	env.EventuallyItem("review", "the provider is missing", framework.Later, func(it *v1alpha1.WorkItem) bool {
+		return meta.IsStatusConditionTrue(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
+	})
+
+	backdateNotifications(env, "review")
+	env.EventuallyItem("review", "a repeat waits for the provider", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		all := it.Status.Notifications
+		return all[len(all)-1].Transition == v1alpha1.TransitionRepeated && meta.IsStatusConditionFalse(it.Status.Conditions, v1alpha1.ConditionNotified)
+	})
+}
+
+// backdateNotifications makes a repeat due, because a test cannot wait for the shortest period of five minutes.
+func backdateNotifications(env *framework.Env, name string) {
+	at := &metav1.Time{Time: time.Now().Add(-20 * time.Minute).Truncate(time.Second)}
+	framework.ChangeStatus(env, &v1alpha1.WorkItem{}, name, func(it *v1alpha1.WorkItem) {
+		for i := range it.Status.Notifications {
+			it.Status.Notifications[i].TransitionTime = at
+		}
+		it.Status.OccurrenceTime = at
+	})
 }
 
 // Items that wait for a reminder, or for the next repetition, cost no request.

@@ -151,14 +151,14 @@ func (s *State) observeAccepted(o Observation) {
 
 // pause pauses the provider as the policy of the class specifies.
 func (s *State) pause(class failureClass, o Observation) {
-	switch p, retry := policies[class], o.Provider.Spec.Retry; {
-	case p.firstPause == 0:
-		s.publish(newPause(class, o, ratelimit.RetryAfter(retry, o.Result.RetryAfter)), o)
-	case p.firstPause == untilFixed:
-		s.publish(newPause(class, o, untilFixed), o)
-	default:
-		s.publish(newPause(class, o, min(max(2*s.lastPauseLength(p.reason), p.firstPause), retry.MaxBackoff.Duration)), o)
+	p, retry := policies[class], o.Provider.Spec.Retry
+	length := p.firstPause
+	if length == 0 {
+		length = ratelimit.RetryAfter(retry, o.Result.RetryAfter)
+	} else if length != untilFixed {
+		length = min(max(2*s.lastPauseLength(p.reason), length), retry.MaxBackoff.Duration)
 	}
+	s.publish(newPause(class, o, length), o)
 }
 
 // publish sets the pause, unless a stronger one is in force: responses can arrive out of order.

@@ -42,8 +42,10 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 					hasRepeated = hasRepeated || isRepeat
 				}
 			}
-			w.reconcile(t)
-			w.finishAll(v1alpha1.OutboxSent)
+			for range 2 { // A follow-up gets its outbox only after its trigger was sent.
+				w.reconcile(t)
+				w.finishAll(v1alpha1.OutboxSent)
+			}
 			w.now = d.NextCheck
 		}
 		if diff := cmp.Diff(want, got); diff != "" {

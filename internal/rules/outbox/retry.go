@@ -59,7 +59,8 @@ func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) tim
 func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Duration {
 	low := min(policy.InitialBackoff.Duration, policy.MaxBackoff.Duration)
 	ceiling := min(math.Ldexp(float64(low), int(max(attempt, 0))), float64(policy.MaxBackoff.Duration))
-	return low + time.Duration(jitterFraction(key, attempt)*(ceiling-float64(low)))
+	jitter := time.Duration(jitterFraction(key, attempt) * (ceiling - float64(low)))
+	return min(low+jitter, policy.MaxBackoff.Duration) // Rounding can exceed it.
 }
 
 // jitterFraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.

@@ -3,9 +3,8 @@
 
 package v1alpha1
 
-// LabelNoBackup tells Velero to leave an object out of backups. The operator sets it on
-// outboxes and on their claims. These refer to other objects by UID, so a restored copy would
-// be of no use.
+// LabelNoBackup excludes an object from Velero backups. The operator sets it on outboxes and their Leases, which refer to other objects by
+// UID and are therefore useless after a restore.
 const LabelNoBackup = "velero.io/exclude-from-backup"
 
 // LabelNoBackupValue is the only value of LabelNoBackup.

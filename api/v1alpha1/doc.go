@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package v1alpha1 is the first version of the API group workitem.dev. A WorkItem is something
-// to do by a due time. A NotificationProvider says where notifications go. A NotificationOutbox
-// is one notification on its way.
+// Package v1alpha1 contains the v1alpha1 API of the group workitem.dev. A WorkItem is a task with a due time. A NotificationProvider
+// specifies where notifications are sent. A NotificationOutbox tracks the delivery of one notification.
 //
-// The package has types, accessors, and the names that users and other programs rely on. The
-// rules are in internal/rules/lifecycle, internal/rules/outbox and internal/rules/claim.
+// The package contains only types, accessors and well-known names. The logic is in internal/rules/lifecycle, internal/rules/outbox and
+// internal/rules/claim.
 //
 // +kubebuilder:object:generate=true
 // +groupName=workitem.dev

@@ -52,7 +52,7 @@ type SelectorRequirement struct {
 	Values []LabelValue `json:"values,omitempty"`
 }
 
-// Unbounded is the selector in the type that Kubernetes has for it.
+// Unbounded converts the selector to a metav1.LabelSelector.
 func (s *Selector) Unbounded() *metav1.LabelSelector {
 	out := &metav1.LabelSelector{MatchLabels: texts(s.MatchLabels)}
 	for _, r := range s.MatchExpressions {
@@ -65,7 +65,7 @@ func (s *Selector) Unbounded() *metav1.LabelSelector {
 	return out
 }
 
-// ObjectMeta has copies of the labels and annotations, to which others can be added.
+// ObjectMeta returns copies of the labels and annotations, which the caller may modify.
 func (m *WorkItemTemplateMetadata) ObjectMeta() metav1.ObjectMeta {
 	return metav1.ObjectMeta{Labels: texts(m.Labels), Annotations: texts(m.Annotations)}
 }

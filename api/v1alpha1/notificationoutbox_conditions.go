@@ -3,32 +3,30 @@
 
 package v1alpha1
 
-// ConditionDelivered is True when the provider accepted the notification, and False otherwise.
-// The dispatcher sets it. While the outbox is not done, it also sets ConditionReconciling or
-// ConditionStalled, with the same reason.
+// ConditionDelivered is True when the provider accepted the notification, and False otherwise. The dispatcher sets it. Until the outbox is
+// finished, it also sets ConditionReconciling or ConditionStalled with the same reason.
 const ConditionDelivered = "Delivered"
 
-// The reasons of the condition Delivered. While a notification is retried, the reason is that
-// of its last attempt; see internal/rules/outcome.
+// Reasons for the Delivered condition. While a notification is being retried, the reason comes from its last attempt; see
+// internal/rules/outcome.
 const (
 	// ReasonSent means that the provider accepted the notification.
 	ReasonSent = "Sent"
-	// ReasonMarkedSent means that a person recorded that the notification arrived.
+	// ReasonMarkedSent means that a user marked the notification as delivered.
 	ReasonMarkedSent = "MarkedSent"
-	// ReasonAbandoned means that a person decided not to send the notification.
+	// ReasonAbandoned means that a user decided not to send the notification.
 	ReasonAbandoned = "Abandoned"
-	// ReasonReplayed means that a person asked to send the notification again.
+	// ReasonReplayed means that a user requested that the notification be sent again.
 	ReasonReplayed = "Replayed"
 	// ReasonDeadlineExceeded means that the retry deadline passed.
 	ReasonDeadlineExceeded = "DeadlineExceeded"
-	// ReasonAmbiguousOutcome means that the provider may or may not have accepted the
-	// notification, and that a person has to decide, because the provider has onAmbiguous:
-	// Hold.
+	// ReasonAmbiguousOutcome means that the provider may or may not have accepted the notification. Manual action is required because the
+	// provider has onAmbiguous: Hold.
 	ReasonAmbiguousOutcome = "AmbiguousOutcome"
 	// ReasonDuplicateLimitReached means that several attempts had the same ambiguous result at a
 	// provider without idempotency keys. Each may have delivered a copy, so the outbox is Held.
 	ReasonDuplicateLimitReached = "DuplicateLimitReached"
-	// ReasonHolderLost means that the process that made the attempt did not record its outcome.
+	// ReasonHolderLost means that the Lease holder did not record the outcome of its attempt.
 	ReasonHolderLost = "HolderLost"
 	// ReasonWorkItemCompleted means that the WorkItem was completed before the notification was
 	// accepted.
@@ -41,52 +39,41 @@ const (
 	// ReasonSnoozed means that the WorkItem was snoozed before the notification was accepted. A
 	// new notification is sent when the snooze ends.
 	ReasonSnoozed = "Snoozed"
-	// ReasonNoLongerNotified means that the provider was removed from the WorkItem before it
-	// accepted the notification. Adding it again brings the notification back, unless an attempt
-	// may have arrived.
+	// ReasonNoLongerNotified means that the provider was removed from the WorkItem before it accepted the notification. Adding it again
+	// requeues the notification, unless an attempt may have been delivered.
 	ReasonNoLongerNotified = "NoLongerNotified"
-	// ReasonGivenUp means that the notification is not sent any more, but that an attempt may
-	// have arrived. It is the reason in the WorkItem after a snooze,
-	// after the provider was removed, and after a completion or cancellation that was undone at
-	// once. It is final.
+	// ReasonGivenUp means that the notification is no longer retried, although an attempt may have been delivered. The WorkItem reports it
+	// after a snooze, after the provider was removed, and after a completion or cancellation that was immediately undone. It is terminal.
 	ReasonGivenUp = "GivenUp"
-	// ReasonRevived means that the outbox was superseded, that the reason for that no longer
-	// holds, and that the notification is sent after all.
+	// ReasonRevived means that a superseded outbox was requeued because the reason for superseding it no longer applies.
 	ReasonRevived = "Revived"
-	// ReasonOvertaken means that so many later occurrences have begun that nobody needs to hear
-	// of this one.
+	// ReasonOvertaken means that the notification is obsolete because too many later occurrences have started.
 	ReasonOvertaken = "Overtaken"
-	// ReasonNotOverdue means that the WorkItem is not overdue any more, and that the provider hears
-	// of that if it was notified before.
+	// ReasonNotOverdue means that the WorkItem is no longer overdue. The provider gets a follow-up if it was notified earlier.
 	ReasonNotOverdue = "NotOverdue"
-	// ReasonNothingToClear means that the WorkItem is not overdue any more, and that the provider
-	// had not been notified that it was.
+	// ReasonNothingToClear means that the WorkItem is no longer overdue and the provider was never notified that it was.
 	ReasonNothingToClear = "NothingToClear"
-	// ReasonOutdated means that a later notification of the same WorkItem makes this one needless for
-	// its provider.
+	// ReasonOutdated means that a later notification for the same WorkItem and provider supersedes this one.
 	ReasonOutdated = "Outdated"
-	// ReasonLapsed means that what the notification was to say does not hold at the moment: the due
-	// time was moved, or somebody has the item. It is sent after all if that changes.
+	// ReasonLapsed means that the notification does not currently apply because the WorkItem was rescheduled or acknowledged. It is
+	// requeued if it applies again.
 	ReasonLapsed = "Lapsed"
-	// ReasonNotRequested means that no WorkItem asked for this outbox. Somebody made it by
-	// hand, and it is never sent.
+	// ReasonNotRequested means that the outbox was created manually and matches no intent of a WorkItem. It is never sent.
 	ReasonNotRequested = "NotRequested"
 	// ReasonProviderSuspended means that the provider's spec.suspend is set.
 	ReasonProviderSuspended = "ProviderSuspended"
-	// ReasonQuietHours means that the provider's quiet hours delay the notification. The message says
-	// until when.
+	// ReasonQuietHours means that the provider's quiet hours delay the notification. The message includes their end time.
 	ReasonQuietHours = "QuietHours"
-	// ReasonWaitingForRateLimit means that the provider's rate limit delays the next attempt. The
-	// condition Reconciling has this reason also while Delivered keeps an earlier one.
+	// ReasonWaitingForRateLimit means that the provider's rate limit delays the next attempt. The Reconciling condition has this reason
+	// even while Delivered keeps an earlier one.
 	ReasonWaitingForRateLimit = "WaitingForRateLimit"
-	// ReasonProviderNotReady means that nothing is sent to the provider. Its condition Ready
-	// says why.
+	// ReasonProviderNotReady means that delivery to the provider is blocked. Its Ready condition gives the cause.
 	ReasonProviderNotReady = "ProviderNotReady"
 	// ReasonFormatMismatch means that the provider's type was changed after the payload was
 	// rendered for the former type.
 	ReasonFormatMismatch = "FormatMismatch"
-	// ReasonClaimRefused means that the API server refuses the Lease of the claim, for example
-	// because of a quota. The message quotes the API server.
+	// ReasonClaimRefused means that the API server rejects the claim's Lease, for example because of a quota. The message includes the API
+	// server's error.
 	ReasonClaimRefused = "ClaimRefused"
 	// ReasonAttemptRunning means that an attempt is in flight.
 	ReasonAttemptRunning = "AttemptRunning"

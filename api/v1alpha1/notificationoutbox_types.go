@@ -15,13 +15,11 @@ type OutboxPhase string
 const (
 	// OutboxPending means that the notification still has to be sent.
 	OutboxPending OutboxPhase = "Pending"
-	// OutboxSent means that the provider accepted the notification. It is final.
+	// OutboxSent means that the provider accepted the notification. It is terminal.
 	OutboxSent OutboxPhase = "Sent"
-	// OutboxDeadLettered means that the operator gave up. A person may send the notification
-	// again.
+	// OutboxDeadLettered means that the operator stopped retrying. A user can replay the notification.
 	OutboxDeadLettered OutboxPhase = "DeadLettered"
-	// OutboxHeld means that the provider may or may not have accepted the notification. A
-	// person has to decide whether to send it again.
+	// OutboxHeld means that the provider may or may not have accepted the notification. A user must decide whether to replay it.
 	OutboxHeld OutboxPhase = "Held"
 	// OutboxSuperseded means that the notification was no longer needed.
 	OutboxSuperseded OutboxPhase = "Superseded"
@@ -31,12 +29,12 @@ const (
 // +kubebuilder:validation:Enum=AtLeastOnce;EffectivelyOnce
 type Guarantee string
 
-// The guarantees.
+// Delivery guarantees.
 const (
-	// GuaranteeAtLeastOnce means that a repeated call may take effect again.
+	// GuaranteeAtLeastOnce means that a retry may cause a duplicate.
 	GuaranteeAtLeastOnce Guarantee = "AtLeastOnce"
-	// GuaranteeEffectivelyOnce means that a repeated call does not take effect again, because
-	// the provider still has the idempotency key of the first call.
+	// GuaranteeEffectivelyOnce means that a retry causes no duplicate, because the provider still has the idempotency key of the first
+	// request.
 	GuaranteeEffectivelyOnce Guarantee = "EffectivelyOnce"
 )
 
@@ -48,7 +46,7 @@ type AttemptOutcome string
 const (
 	// OutcomeAccepted means that the provider accepted the notification for at least one recipient.
 	OutcomeAccepted AttemptOutcome = "Accepted"
-	// OutcomeRejected means that the provider refused the notification, or was never reached.
+	// OutcomeRejected means that the provider rejected the notification or was never reached.
 	OutcomeRejected AttemptOutcome = "Rejected"
 	// OutcomeAmbiguous means that the provider may or may not have accepted the notification.
 	OutcomeAmbiguous AttemptOutcome = "Ambiguous"
@@ -58,14 +56,14 @@ const (
 // +kubebuilder:validation:Enum=Replay;MarkSent;Abandon
 type DecisionAction string
 
-// The decisions. A person sets one as the annotation workitem.dev/decision.
+// Decisions that a user can set in the annotation workitem.dev/decision.
 const (
-	// DecisionReplay sends a Held or DeadLettered notification again, with the same key and the
-	// same bytes. A notification that waits for its next attempt is sent at once.
+	// DecisionReplay resends a Held or DeadLettered notification with the same key and payload. A notification that is waiting for its next
+	// attempt is sent immediately.
 	DecisionReplay DecisionAction = "Replay"
-	// DecisionMarkSent records that the notification arrived.
+	// DecisionMarkSent marks the notification as delivered.
 	DecisionMarkSent DecisionAction = "MarkSent"
-	// DecisionAbandon records that the notification is not to be sent.
+	// DecisionAbandon records that the notification must not be sent.
 	DecisionAbandon DecisionAction = "Abandon"
 )
 

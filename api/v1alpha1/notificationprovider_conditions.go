@@ -3,56 +3,48 @@
 
 package v1alpha1
 
-// The reasons of a NotificationProvider's condition Ready, besides ReasonReconciled. The
-// provider controller sets them.
+// Reasons for a NotificationProvider's Ready condition, in addition to ReasonReconciled. The provider controller sets them.
 const (
-	// ReasonSecretNotFound means that a Secret, or a key of it, does not exist yet. The
-	// operator notices it within 3 s of its creation, or within 30 s if it has waited for more
-	// than ten minutes.
+	// ReasonSecretNotFound means that a Secret or one of its keys does not exist yet. The operator detects its creation within 3 s, or
+	// within 30 s once it has been missing for more than ten minutes.
 	ReasonSecretNotFound = "SecretNotFound"
-	// ReasonSecretInvalid means that the value of a Secret cannot be used, for example because
-	// it is not a whsec_ key. The operator notices a correction as it does for
-	// ReasonSecretNotFound.
+	// ReasonSecretInvalid means that a Secret's value is invalid, for example because it is not a whsec_ key. The operator detects a fix as
+	// quickly as for ReasonSecretNotFound.
 	ReasonSecretInvalid = "SecretInvalid"
-	// ReasonSecretForbidden means that the operator may not read a Secret.
+	// ReasonSecretForbidden means that the operator lacks permission to read a Secret.
 	ReasonSecretForbidden = "SecretForbidden"
 	// ReasonSpecInvalid means that a field passed admission but cannot be used. The message names
 	// the field.
 	ReasonSpecInvalid = "SpecInvalid"
-	// ReasonExpressionInvalid means that spec.text or spec.webhook.body does not compile. The
-	// message says where, and what to write instead. No notification is made until then.
+	// ReasonExpressionInvalid means that spec.text or spec.webhook.body does not compile. The message gives the position and a suggested
+	// fix. No notification is created until it is fixed.
 	ReasonExpressionInvalid = "ExpressionInvalid"
-	// ReasonSuspended means that spec.suspend is set. The provider is Ready all the same: it is
-	// suspended as requested.
+	// ReasonSuspended means that spec.suspend is set. The provider remains Ready, because it is in the requested state.
 	ReasonSuspended = "Suspended"
-	// ReasonQuietHoursInvalid means that the provider is Ready, and that spec.quiet cannot be meant as
-	// it is. The condition of the same name says more.
+	// ReasonQuietHoursInvalid means that the provider is Ready but spec.quiet is invalid. The condition of the same name has the details.
 	ReasonQuietHoursInvalid = ConditionQuietHoursInvalid
-	// ReasonEndpointGone means that the endpoint answered 410. Nothing is sent until the
-	// provider is corrected.
+	// ReasonEndpointGone means that the endpoint responded with 410. Nothing is sent until the provider's configuration changes.
 	ReasonEndpointGone = "EndpointGone"
-	// ReasonRefusesAll means that the provider refused several different notifications in a row
-	// in the same way. Other notifications wait until the provider is corrected, or accepts
-	// one.
+	// ReasonRefusesAll means that the provider rejected several consecutive, different notifications with the same error. Other
+	// notifications wait until its configuration changes or it accepts one.
 	ReasonRefusesAll = "RefusesAll"
-	// ReasonTimesOut means that several calls in a row got no answer within spec.timeout. Other
-	// notifications wait as they do for ReasonRefusesAll.
+	// ReasonTimesOut means that several consecutive requests got no response within spec.timeout. Other notifications wait as for
+	// ReasonRefusesAll.
 	ReasonTimesOut = "TimesOut"
 )
 
-// ConditionExpressionFailed is True once spec.text or spec.webhook.body has failed for an event,
-// until the spec changes. The message has the event's key and the error. That event was sent in
-// the type's own form. The provider stays Ready.
+// ConditionExpressionFailed is True from the time spec.text or spec.webhook.body fails for an event until the spec changes. The message
+// contains the event's key and the error. That event was sent in the provider type's default format. The provider stays Ready.
 const ConditionExpressionFailed = "ExpressionFailed"
 
-// ConditionQuietHoursInvalid is True while spec.quiet cannot be meant as it is. The message says what to
-// write instead. The provider stays Ready, with the reason ReasonQuietHoursInvalid.
+// ConditionQuietHoursInvalid is True while spec.quiet is invalid. The message suggests a fix. The provider stays Ready, with the reason
+// ReasonQuietHoursInvalid.
 const ConditionQuietHoursInvalid = "QuietHoursInvalid"
 
-// The reasons of the condition QuietHoursInvalid.
+// Reasons for the QuietHoursInvalid condition.
 const (
-	// ReasonQuietHoursUnknown means that the time zone, a time or a date does not exist. With an unknown
-	// time zone it is never quiet; otherwise the entry is left out.
+	// ReasonQuietHoursUnknown means that the time zone, a time or a date does not exist. An unknown time zone disables quiet hours; any
+	// other invalid entry is ignored.
 	ReasonQuietHoursUnknown = "Unknown"
 	// ReasonQuietHoursEndless means that the quiet hours leave no time to send anything.
 	ReasonQuietHoursEndless = "Endless"

@@ -5,19 +5,18 @@ package v1alpha1
 
 import "time"
 
-// defaultReplyTimeout is what RFC 5321 section 4.5.3.2.6 wants: a mail server may deliver an e-mail
-// before it replies.
+// defaultReplyTimeout follows RFC 5321 section 4.5.3.2.6: a mail server may deliver a message before it replies.
 const defaultReplyTimeout = 10 * time.Minute
 
-// AnswerTimeout is how long a provider may take to answer once it has been sent a notification, and
-// the field that says so.
+// AnswerTimeout returns how long to wait for the provider's response after sending a notification, and the path of the field that sets this
+// timeout.
 func (s *NotificationProviderSpec) AnswerTimeout() (field string, limit time.Duration) {
 	if s.Type != ProviderEmail || s.Email == nil {
 		return "spec.timeout", s.Timeout.Duration
 	}
 	limit, err := time.ParseDuration(s.Email.ReplyTimeout)
 	if err != nil {
-		limit = defaultReplyTimeout // It is empty: admission lets nothing else through.
+		limit = defaultReplyTimeout // The field is unset; admission rejects other unparsable values.
 	}
 	return "spec.email.replyTimeout", limit
 }

@@ -18,10 +18,9 @@ type IdempotencyMode string
 
 // The idempotency modes.
 const (
-	// IdempotencyKeyed means that a repeated call with the same key does not take effect again,
-	// for as long as window says.
+	// IdempotencyKeyed means that the provider deduplicates requests with the same key within the idempotency window.
 	IdempotencyKeyed IdempotencyMode = "Keyed"
-	// IdempotencyNone means that every call may take effect.
+	// IdempotencyNone means that the provider does not deduplicate requests.
 	IdempotencyNone IdempotencyMode = "None"
 )
 
@@ -43,11 +42,11 @@ const (
 // +kubebuilder:validation:Enum=Retry;Hold
 type AmbiguousPolicy string
 
-// The policies.
+// Policies for ambiguous outcomes.
 const (
 	// AmbiguousRetry sends the notification again, with the same key.
 	AmbiguousRetry AmbiguousPolicy = "Retry"
-	// AmbiguousHold leaves the decision to a person.
+	// AmbiguousHold holds the notification for a manual decision.
 	AmbiguousHold AmbiguousPolicy = "Hold"
 )
 
@@ -55,11 +54,11 @@ const (
 // +kubebuilder:validation:Enum=Tell;Ignore
 type EndPolicy string
 
-// The policies.
+// Policies for items that are no longer overdue.
 const (
 	// EndTell notifies the provider, if it was notified that the item was overdue.
 	EndTell EndPolicy = "Tell"
-	// EndIgnore does not.
+	// EndIgnore sends no follow-up.
 	EndIgnore EndPolicy = "Ignore"
 )
 
@@ -391,9 +390,8 @@ type NotificationProviderSpec struct {
 	TTLAfterFinished metav1.Duration `json:"ttlAfterFinished,omitzero"`
 }
 
-// AnnotationRetryNow on a NotificationProvider asks the operator to send at once everything
-// that waits for that provider. Set a value that it did not have before, for example the time.
-// status.correction.retryNow has the last value that was handled.
+// AnnotationRetryNow on a NotificationProvider triggers an immediate retry of all its pending notifications. Set it to a new value, such as
+// the current time. status.correction.retryNow records the last handled value.
 const AnnotationRetryNow = GroupName + "/retry-now"
 
 // ProviderPause says why, and until when, nothing is sent to a provider.

@@ -3,17 +3,16 @@
 
 package v1alpha1
 
-// ProviderEmail is a mail server that takes messages by SMTP.
+// ProviderEmail sends e-mail through an SMTP server.
 const ProviderEmail ProviderType = "Email"
 
 // EmailTLSMode says when the connection to a mail server is encrypted.
 // +kubebuilder:validation:Enum=StartTLS;Implicit;None
 type EmailTLSMode string
 
-// The modes.
+// TLS modes.
 const (
-	// EmailStartTLS encrypts after a first exchange in the clear, as on port 587. A server that
-	// does not offer it is not used.
+	// EmailStartTLS upgrades a plaintext connection with STARTTLS, as on port 587. A server that does not offer it is not used.
 	EmailStartTLS EmailTLSMode = "StartTLS"
 	// EmailImplicitTLS encrypts from the first byte, as on port 465.
 	EmailImplicitTLS EmailTLSMode = "Implicit"

@@ -3,20 +3,20 @@
 
 package v1alpha1
 
-// ProviderWebhook is a service that takes HTTP requests.
+// ProviderWebhook is an HTTP endpoint.
 const ProviderWebhook ProviderType = "Webhook"
 
 // WebhookFormat is the form in which a webhook is sent events.
 // +kubebuilder:validation:Enum=CloudEvents;JSON;Expression
 type WebhookFormat string
 
-// The formats. The body is the same in the first two.
+// Webhook formats. CloudEvents and JSON have the same body.
 const (
 	// FormatCloudEvents is application/cloudevents+json.
 	FormatCloudEvents WebhookFormat = "CloudEvents"
 	// FormatJSON is application/json.
 	FormatJSON WebhookFormat = "JSON"
-	// FormatExpression is what the expression in body gives.
+	// FormatExpression sends the result of the expression in body.
 	FormatExpression WebhookFormat = "Expression"
 )
 
@@ -40,7 +40,7 @@ const (
 // +kubebuilder:validation:Enum=Include;Omit
 type WebhookAnswerURL string
 
-// The settings for links.
+// Settings for answer links.
 const (
 	// AnswerURLInclude sends the link in data.answerURL.
 	AnswerURLInclude WebhookAnswerURL = "Include"

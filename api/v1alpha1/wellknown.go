@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// The kinds of this group, as owner references and Events name them.
+// Kinds of this group, as used in owner references and Events.
 const (
 	// KindWorkItem is the kind of a WorkItem.
 	KindWorkItem = "WorkItem"
@@ -17,9 +17,8 @@ const (
 	KindWorkItemSource = "WorkItemSource"
 )
 
-// LabelClaim marks the Leases that are claims on outboxes. Every cache of Leases selects on it.
-// Without that, the manager would also watch the Leases of all nodes, each of which changes
-// every ten seconds.
+// LabelClaim marks the Leases that are claims on outboxes. Every Lease cache selects on it. Otherwise the manager would also watch all node
+// Leases, each of which changes every ten seconds.
 const LabelClaim = GroupName + "/claim"
 
 // LabelClaimValue is the only value of LabelClaim.
@@ -29,32 +28,30 @@ const LabelClaimValue = "outbox"
 // limit.
 const AnnotationReservation = GroupName + "/rate-limit-reservation"
 
-// LabelWorkItemUID has the UID of the WorkItem, on each of its outboxes. It is there for
-// `kubectl get nob -l`.
+// LabelWorkItemUID on an outbox contains the UID of its WorkItem, for use with `kubectl get nob -l`.
 const LabelWorkItemUID = GroupName + "/workitem-uid"
 
-// The labels of items that the operator has made by itself.
+// Labels on items that the operator creates.
 const (
-	// LabelSchedule has the name of the WorkItemSchedule in the same namespace.
+	// LabelSchedule contains the name of the WorkItemSchedule in the same namespace.
 	LabelSchedule = GroupName + "/schedule"
-	// LabelSource has the name of the WorkItemSource, and LabelObjectUID the UID of the object whose date
-	// the item has.
+	// LabelSource contains the name of the WorkItemSource, and LabelObjectUID the UID of the object that the item tracks.
 	LabelSource    = GroupName + "/source"
 	LabelObjectUID = GroupName + "/object-uid"
 )
 
-// The annotations of the items of a WorkItemSource.
+// Annotations on items that a WorkItemSource creates.
 const (
-	// AnnotationObject has the name of the object whose date the item has.
+	// AnnotationObject contains the name of the object that the item tracks.
 	AnnotationObject = GroupName + "/object"
-	// AnnotationObjectDate has that date, as the object has it. An item that a source has cancelled,
-	// because the date is gone, does not have it.
+	// AnnotationObjectDate contains the date as read from the object. It is absent if the source cancelled the item because the date was
+	// removed.
 	AnnotationObjectDate = GroupName + "/object-date"
-	// AnnotationPreviousDate has the date that the item had before the date moved.
+	// AnnotationPreviousDate contains the date before its last change.
 	AnnotationPreviousDate = GroupName + "/previous-object-date"
 	// AnnotationWithdrawnDate replaces AnnotationObjectDate while the date is missing.
 	AnnotationWithdrawnDate = GroupName + "/withdrawn-object-date"
-	// AnnotationLastApplied has digests of what the source last wrote, to recognize fields that a user changed.
+	// AnnotationLastApplied contains digests of what the source last wrote, to recognize fields that a user changed.
 	AnnotationLastApplied = GroupName + "/last-applied"
 	// AnnotationReapplyTemplate, set by a user, makes the source reapply its template without waiting for the
 	// date to move. The source removes it.
@@ -64,19 +61,17 @@ const (
 	AnnotationResumedOccurrences = GroupName + "/resumed-occurrences"
 )
 
-// AnnotationTraceParent has the trace to which an outbox belongs, in the form of the W3C's header traceparent.
-// It is there only if the outbox was created while the operator sent traces.
+// AnnotationTraceParent contains an outbox's trace context in the W3C traceparent format. It is set only if tracing was enabled when the
+// outbox was created.
 const AnnotationTraceParent = GroupName + "/traceparent"
 
-// The annotations that a person sets on an outbox to decide what becomes of it. The operator
-// carries the decision out, records an Event, and removes the annotations.
+// Annotations that a user sets to apply a manual decision to an outbox. The operator applies the decision, records an Event, and removes
+// the annotations.
 const (
 	// AnnotationDecision is the decision: one of the DecisionAction values.
 	AnnotationDecision = GroupName + "/decision"
-	// AnnotationDecisionReason is the person's reason. It is required; at most 1,024
-	// characters.
+	// AnnotationDecisionReason is the user's reason. It is required and limited to 1,024 characters.
 	AnnotationDecisionReason = GroupName + "/decision-reason"
-	// AnnotationDecisionBy is the name of the person. Only the admission policy of an
-	// installation makes sure that it is the person's own.
+	// AnnotationDecisionBy is the user's name. Only the installation's admission policy verifies that it matches the authenticated user.
 	AnnotationDecisionBy = GroupName + "/decision-by"
 )

@@ -8,20 +8,16 @@ const (
 	// ConditionReady is True when the status is up to date with the spec and every open
 	// notification has its outbox. kstatus reads it.
 	ConditionReady = "Ready"
-	// ConditionReconciling is True while the operator waits for something that is expected to
-	// come, such as a provider. It is absent otherwise. kstatus reads it.
+	// ConditionReconciling is True while the operator waits for a dependency, such as a provider. It is absent otherwise. kstatus reads it.
 	ConditionReconciling = "Reconciling"
-	// ConditionStalled is True while nothing happens until a person changes something. It is
-	// absent otherwise. kstatus reads it.
+	// ConditionStalled is True while progress requires manual intervention. It is absent otherwise. kstatus reads it.
 	ConditionStalled = "Stalled"
 	// ConditionOverdue is True while the item is overdue.
 	ConditionOverdue = "Overdue"
-	// ConditionAcknowledged is True while somebody has the item, says spec.acknowledgement. It is absent
-	// otherwise.
+	// ConditionAcknowledged is True while spec.acknowledgement applies to the item. It is absent otherwise.
 	ConditionAcknowledged = "Acknowledged"
-	// ConditionNotified is True when every notification of the latest occurrence was sent, and
-	// False before that. It stays False if one ended without being sent. It is Unknown when
-	// there is nobody to notify.
+	// ConditionNotified is True when every notification of the latest occurrence was sent, and False before that. It stays False if one
+	// finished without being sent. It is Unknown when there is no provider to notify.
 	ConditionNotified = "Notified"
 	// ConditionProviderMissing is True while the item names a NotificationProvider that does
 	// not exist. It is absent otherwise. It does not change Ready. Create the provider, or name
@@ -31,19 +27,18 @@ const (
 
 // The reasons of a WorkItem's conditions.
 const (
-	// ReasonReconciled means that there is nothing to do at the moment.
+	// ReasonReconciled means that the object is up to date.
 	ReasonReconciled = "Reconciled"
 	// ReasonProviderNotFound means that a notification waits for its NotificationProvider to be
 	// created.
 	ReasonProviderNotFound = "ProviderNotFound"
-	// ReasonNotTold means that somebody was not notified, because the NotificationProvider does
-	// not exist.
+	// ReasonNotTold means that a notification was not sent because its NotificationProvider does not exist.
 	ReasonNotTold = "NotTold"
 	// ReasonOutboxNameTaken means that another object has the name of an outbox. The operator
 	// creates the outbox once that object is deleted.
 	ReasonOutboxNameTaken = "OutboxNameTaken"
-	// ReasonOutboxRefused means that the API server refuses to create an outbox, for example
-	// because of a quota. The message quotes the API server.
+	// ReasonOutboxRefused means that the API server rejects the creation of an outbox, for example because of a quota. The message includes
+	// the API server's error.
 	ReasonOutboxRefused = "OutboxRefused"
 	// ReasonDuePassed means that the due time passed.
 	ReasonDuePassed = "DuePassed"
@@ -55,11 +50,11 @@ const (
 	ReasonCompleted = "Completed"
 	// ReasonCancelled means that the user cancelled the item.
 	ReasonCancelled = "Cancelled"
-	// ReasonTaken means that somebody has the item.
+	// ReasonTaken means that a user acknowledged the item.
 	ReasonTaken = "Taken"
 	// ReasonNobodyToNotify means that there is no provider to notify.
 	ReasonNobodyToNotify = "NobodyToNotify"
-	// ReasonPending means that at least one notification has not ended.
+	// ReasonPending means that at least one notification is still pending.
 	ReasonPending = "Pending"
 	// ReasonAllSent means that every notification was sent.
 	ReasonAllSent = "AllSent"

@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// DueAt is when the item is due: dueTime, or snoozedUntil if that is later. It is nil without a
-// dueTime, whatever snoozedUntil is. Escalations count from it.
+// DueAt returns the effective due time: the later of dueTime and snoozedUntil. It returns nil if dueTime is unset, regardless of
+// snoozedUntil. Escalations are relative to it.
 func (s *WorkItemSpec) DueAt() *metav1.Time {
 	if s.DueTime != nil && s.SnoozedUntil != nil && s.SnoozedUntil.After(s.DueTime.Time) {
 		return s.SnoozedUntil
@@ -14,8 +14,8 @@ func (s *WorkItemSpec) DueAt() *metav1.Time {
 	return s.DueTime
 }
 
-// Wanted is the state that counts. It is the state of the spec, with one exception: an item
-// that was completed for an earlier dueTime than it has now is Active again.
+// Wanted returns the effective desired state. This is spec.state, except that an item that was completed for an earlier dueTime than the
+// current one is Active again.
 func (s *WorkItemSpec) Wanted() WorkItemState {
 	switch {
 	case s.State == "":

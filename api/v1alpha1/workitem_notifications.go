@@ -3,8 +3,7 @@
 
 package v1alpha1
 
-// Notification returns the entry of notifications that has this outbox; nil if there is none. It
-// points into the status.
+// Notification returns a pointer to the entry in status.notifications for the named outbox, or nil if there is none.
 func (s *WorkItemStatus) Notification(outboxName string) *Intent {
 	for i := range s.Notifications {
 		if s.Notifications[i].OutboxName == outboxName {

@@ -16,9 +16,9 @@ type WorkItemState string
 const (
 	// StateActive means that the item is still to be done.
 	StateActive WorkItemState = "Active"
-	// StateCompleted means that the item is done. Nobody is notified any more.
+	// StateCompleted means that the item is done. Notifications stop.
 	StateCompleted WorkItemState = "Completed"
-	// StateCancelled means that the item need not be done. Nobody is notified any more.
+	// StateCancelled means that the item is no longer needed. Notifications stop.
 	StateCancelled WorkItemState = "Cancelled"
 )
 
@@ -43,12 +43,11 @@ const (
 // +kubebuilder:validation:Enum=Open;Overdue;Completed;Cancelled
 type WorkItemPhase string
 
-// The phases of a WorkItem; docs/state-machines.md says when each is reached.
+// The phases of a WorkItem. docs/state-machines.md shows the transitions.
 const (
 	// PhaseOpen means that the due time has not passed, or that there is none.
 	PhaseOpen WorkItemPhase = "Open"
-	// PhaseOverdue means that the due time has passed. The status lists the notifications that
-	// follow from that.
+	// PhaseOverdue means that the due time has passed. The status lists the resulting notifications.
 	PhaseOverdue WorkItemPhase = "Overdue"
 	// PhaseCompleted means that the user completed the item.
 	PhaseCompleted WorkItemPhase = "Completed"
@@ -60,21 +59,21 @@ const (
 // +kubebuilder:validation:Enum=Overdue;Escalated;Reminder;Repeated;Acknowledged;Cleared
 type Transition string
 
-// The transitions that people are notified of.
+// Transitions that trigger notifications.
 const (
 	// TransitionOverdue means that the due time passed.
 	TransitionOverdue Transition = "Overdue"
 	// TransitionEscalated means that an escalation step fired.
 	TransitionEscalated Transition = "Escalated"
-	// TransitionReminder means that the time of a reminder has come: the item is due soon.
+	// TransitionReminder means that a reminder fired: the item is due soon.
 	TransitionReminder Transition = "Reminder"
-	// TransitionRepeated means that the item is still overdue, and that repeatEvery has passed again.
+	// TransitionRepeated means that the item is still overdue after another repeatEvery interval.
 	TransitionRepeated Transition = "Repeated"
-	// TransitionAcknowledged means that somebody has the item. Only services hear of it that ring
-	// until they do, such as PagerDuty.
+	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to incident-based services, such as PagerDuty, which
+	// keep alerting until they receive it.
 	TransitionAcknowledged Transition = "Acknowledged"
-	// TransitionCleared means that the item is not overdue any more. Only providers hear of it that
-	// were notified of the same occurrence and have spec.onEnd: Tell.
+	// TransitionCleared means that the item is no longer overdue. It is sent only to providers that were notified of the same occurrence
+	// and have spec.onEnd: Tell.
 	TransitionCleared Transition = "Cleared"
 )
 
@@ -82,13 +81,13 @@ const (
 // +kubebuilder:validation:Enum=Completed;Cancelled;Rescheduled;Snoozed
 type ClearReason string
 
-// The reasons.
+// Reasons for clearing an overdue item.
 const (
 	// ClearCompleted means that the item was completed.
 	ClearCompleted ClearReason = "Completed"
 	// ClearCancelled means that the item was cancelled.
 	ClearCancelled ClearReason = "Cancelled"
-	// ClearRescheduled means that the item has another dueTime, or none.
+	// ClearRescheduled means that dueTime was changed or removed.
 	ClearRescheduled ClearReason = "Rescheduled"
 	// ClearSnoozed means that the item was snoozed.
 	ClearSnoozed ClearReason = "Snoozed"
@@ -115,17 +114,15 @@ type NotificationPhase string
 
 // The phases of a notification. All but Recorded are also phases of its outbox.
 const (
-	// NotificationRecorded means that the notification is to be sent, and that nothing more is
-	// reported yet.
+	// NotificationRecorded means that the intent is recorded and no delivery status has been reported yet.
 	NotificationRecorded NotificationPhase = "Recorded"
-	// NotificationPending means that the notification has an outbox and has not ended.
+	// NotificationPending means that the notification has an outbox that is not finished.
 	NotificationPending NotificationPhase = "Pending"
 	// NotificationSent means that the provider accepted the notification.
 	NotificationSent NotificationPhase = "Sent"
-	// NotificationDeadLettered means that the operator gave up, for a reason that
-	// the outbox states.
+	// NotificationDeadLettered means that the operator stopped retrying. The outbox gives the reason.
 	NotificationDeadLettered NotificationPhase = "DeadLettered"
-	// NotificationHeld means that a person has to decide whether to send it again.
+	// NotificationHeld means that a user must decide whether to replay the notification.
 	NotificationHeld NotificationPhase = "Held"
 	// NotificationSuperseded means that the notification was no longer needed.
 	NotificationSuperseded NotificationPhase = "Superseded"

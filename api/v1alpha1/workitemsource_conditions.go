@@ -3,13 +3,13 @@
 
 package v1alpha1
 
-// LabelAggregateToSource marks the ClusterRoles whose rights the controller of sources gets.
+// LabelAggregateToSource marks ClusterRoles that are aggregated into the source controller's role.
 const LabelAggregateToSource = GroupName + "/aggregate-to-source"
 
 // The conditions of a WorkItemSource in addition to Ready, Reconciling and Stalled.
 const (
-	// ConditionObjectsFailed is True while an expression fails for some objects, or the API server refuses
-	// their items. All others have theirs.
+	// ConditionObjectsFailed is True while an expression fails for some objects, or the API server rejects their items. Other objects are
+	// not affected.
 	ConditionObjectsFailed = "ObjectsFailed"
 	// ConditionLimitReached is True while a namespace has more dates than spec.limitPerNamespace.
 	ConditionLimitReached = "LimitReached"
@@ -21,9 +21,9 @@ const (
 const (
 	// ReasonKindNotInstalled means that the source waits for its kind to be installed.
 	ReasonKindNotInstalled = "KindNotInstalled"
-	// ReasonKindForbidden means that the operator may not read the kind.
+	// ReasonKindForbidden means that the operator lacks permission to read the kind.
 	ReasonKindForbidden = "KindForbidden"
-	// ReasonReadingObjects means that not all objects have been looked at yet.
+	// ReasonReadingObjects means that not all objects have been reconciled yet.
 	ReasonReadingObjects = "ReadingObjects"
 	// ReasonResourceNotServed means that spec.resource has the wrong version or name.
 	ReasonResourceNotServed = "ResourceNotServed"

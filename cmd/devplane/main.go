@@ -33,14 +33,14 @@ const usage = `Usage:
 Flags of "devplane up":
 `
 
-// errUsage means that the mistake has been explained already.
+// errUsage is returned after the usage text has been printed.
 var errUsage = errors.New("usage")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// After the first signal the default is back, so that a second one ends the program at once.
+	// Restore the default handlers after the first signal, so that a second one exits immediately.
 	context.AfterFunc(ctx, stop)
-	// envtest logs through this logger, which complains with a stack trace while it has no output.
+	// envtest uses this logger. If it is unset, controller-runtime prints a warning with a stack trace.
 	log.SetLogger(logr.Discard())
 
 	err := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
@@ -67,7 +67,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		flags.Usage()
 		return errUsage
 	}
-	// The flag package has no commands: what follows the command's name are its flags.
+	// The flag package has no subcommands, so parse the arguments after the command name.
 	if err := flags.Parse(args[1:]); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			return err
@@ -97,7 +97,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	return errUsage
 }
 
-// upCommand is "devplane up".
+// upCommand implements "devplane up".
 type upCommand struct {
 	kubeconfig string
 	crds       string
@@ -130,7 +130,7 @@ func (c *upCommand) run(ctx context.Context) (err error) {
 		}
 		c.crds = filepath.Join(root, "config", "crd", "bases")
 	}
-	// The path is printed for use in another terminal, where a relative one would mean something else.
+	// The path is printed for use in another terminal, which may have a different working directory.
 	kubeconfig, err := filepath.Abs(c.kubeconfig)
 	if err != nil {
 		return fmt.Errorf("resolving the path of the kubeconfig: %w", err)
@@ -148,7 +148,7 @@ func (c *upCommand) run(ctx context.Context) (err error) {
 	if err := plane.WriteKubeconfig(kubeconfig); err != nil {
 		return err
 	}
-	// Its credentials end with this run.
+	// The credentials are valid only for this run.
 	defer func() { err = errors.Join(err, os.Remove(kubeconfig)) }()
 
 	c.greet(plane, kubeconfig)

@@ -18,7 +18,7 @@ type countingStringer struct{ calls *int }
 // String implements fmt.Stringer.
 func (v countingStringer) String() string {
 	*v.calls++
-	return "told"
+	return "encoded"
 }
 
 func TestLoggerEncodesValuesLazily(t *testing.T) {
@@ -30,7 +30,7 @@ func TestLoggerEncodesValuesLazily(t *testing.T) {
 		return l.WithValues("item", item, "value", countingStringer{&times})
 	}
 	a, b := itemLogger(logger, "a"), itemLogger(logger, "b")
-	a.V(1).Info("Nobody wants to know")
+	a.V(1).Info("Debug message")
 	if times != 0 || out.Len() != 0 {
 		t.Fatalf("the value was encoded %d times for %q", times, out.String())
 	}
@@ -38,9 +38,9 @@ func TestLoggerEncodesValuesLazily(t *testing.T) {
 	b.Info("Second")
 	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
 	if len(lines) != 2 {
-		t.Fatalf("the log is\n%s", out.String())
+		t.Fatalf("want 2 lines, got:\n%s", out.String())
 	}
-	for i, wanted := range [][]string{{"First", `"item":"a"`, `"more":1`, `"value":"told"`}, {"Second", `"item":"b"`, `"value":"told"`}} {
+	for i, wanted := range [][]string{{"First", `"item":"a"`, `"more":1`, `"value":"encoded"`}, {"Second", `"item":"b"`, `"value":"encoded"`}} {
 		for _, part := range wanted {
 			if !strings.Contains(lines[i], part) {
 				t.Errorf("line %d lacks %s: %s", i+1, part, lines[i])
@@ -48,6 +48,6 @@ func TestLoggerEncodesValuesLazily(t *testing.T) {
 		}
 	}
 	if strings.Contains(lines[1], "more") {
-		t.Errorf("a value of one logger is in the line of another: %s", lines[1])
+		t.Errorf("a value leaked from another logger: %s", lines[1])
 	}
 }

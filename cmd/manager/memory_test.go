@@ -23,13 +23,13 @@ func TestLimitMemory(t *testing.T) {
 		ratio       string
 		limit, want int64
 	}{
-		"nothing is set":                         {none, "", container, container / 10 * 9},
-		"the container's limit changed":          {none, "0.9", 2 * container, container / 10 * 18},
-		"GOMEMLIMIT is the container's limit":    {container, "0.9", container, container / 10 * 9},
-		"GOMEMLIMIT says less":                   {container / 2, "0.9", container, container / 2},
-		"AUTOMEMLIMIT says less":                 {none, "0.7", container, container / 10 * 7},
-		"AUTOMEMLIMIT is no part of anything":    {none, "90%", container, none},
-		"the container's limit is not to be had": {container, "0.9", 0, container},
+		"nothing is set":                      {none, "", container, container / 10 * 9},
+		"the container's limit changed":       {none, "0.9", 2 * container, container / 10 * 18},
+		"GOMEMLIMIT is the container's limit": {container, "0.9", container, container / 10 * 9},
+		"GOMEMLIMIT is lower":                 {container / 2, "0.9", container, container / 2},
+		"AUTOMEMLIMIT is lower":               {none, "0.7", container, container / 10 * 7},
+		"AUTOMEMLIMIT is invalid":             {none, "90%", container, none},
+		"the container has no limit":          {container, "0.9", 0, container},
 	} {
 		t.Run(name, func(t *testing.T) {
 			debug.SetMemoryLimit(c.given)

@@ -46,7 +46,7 @@ func TestStatusReportsTheBacklog(t *testing.T) {
 	done := make(chan error, 1)
 	go func() { done <- b.refresh(t.Context()) }()
 	if got := (<-b.changes).Object.Name; got != "chat" {
-		t.Errorf("%s is looked at", got)
+		t.Errorf("enqueued %s, want chat", got)
 	}
 	if err := <-done; err != nil {
 		t.Fatal(err)
@@ -54,15 +54,15 @@ func TestStatusReportsTheBacklog(t *testing.T) {
 	slack.Status = Next(Facts{Provider: slack, Now: now, Waiting: b.takeWaitingStatus(slack, now)})
 	want := &v1alpha1.ProviderWaiting{Notifications: 100, Since: &metav1.Time{Time: now.Add(-time.Minute)}, Until: &metav1.Time{Time: now.Add(100 * time.Second)}}
 	if diff := cmp.Diff(want, slack.Status.Waiting); diff != "" {
-		t.Errorf("what waits for Slack (-want +got):\n%s", diff)
+		t.Errorf("Slack backlog (-want +got):\n%s", diff)
 	}
 	for count, reported := range map[int32]int32{80: 100, 125: 100, 74: 74, 126: 126} {
 		if got := computeWaitingStatus(slack, &v1alpha1.ProviderWaiting{Notifications: count}, now); got.Notifications != reported {
-			t.Errorf("%d wait, and the status says %d, want %d", count, got.Notifications, reported)
+			t.Errorf("%d waiting: status reports %d, want %d", count, got.Notifications, reported)
 		}
 	}
 	other := newBacklog(nil, nil, clocktesting.NewFakeClock(now)) // This replica has not counted yet.
 	if got := other.takeWaitingStatus(slack, now); got != slack.Status.Waiting || computeWaitingStatus(slack, nil, now) != nil || b.takeWaitingStatus(hook, now) != nil {
-		t.Errorf("another replica says %v", got)
+		t.Errorf("another replica reports %v", got)
 	}
 }

@@ -48,11 +48,11 @@ func TestBacksOffWhenAnOlderVersionDropsTheCorrection(t *testing.T) {
 	}
 	result, p := reconcile()
 	if p.Status.Conditions[0].Reason != v1alpha1.ReasonReconciled || result.RequeueAfter < 10*time.Second {
-		t.Errorf("the status is written again at once, and looked at again after %s: %+v", result.RequeueAfter, p.Status)
+		t.Errorf("status was rewritten immediately or requeued too early (after %s): %+v", result.RequeueAfter, p.Status)
 	}
 	clk.Step(result.RequeueAfter)
 	if _, p = reconcile(); p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll || p.Status.Correction == nil {
-		t.Errorf("the status stays wrong: %+v", p.Status)
+		t.Errorf("status was not restored: %+v", p.Status)
 	}
 }
 

@@ -26,7 +26,7 @@ func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 	if observed.RetryNow == "" {
 		observed.RetryNow = last.RetryNow // Removing the annotation does not request a retry.
 	}
-	// Secrets that the receiver has already rejected do not count as a fix.
+	// Secrets that the receiver has already rejected do not count as a configuration change.
 	isAlreadyRejected := f.Pause != nil && f.Pause.Generation == observed.Generation && f.Pause.Secrets == observed.Secrets
 	if observed.Generation != last.Generation || observed.RetryNow != last.RetryNow || (observed.Secrets != last.Secrets && !isAlreadyRejected) {
 		observed.Time = providerhealth.NextConfigChange(f.Provider, f.Now)

@@ -26,19 +26,19 @@ func TestNextDetectsConfigurationChanges(t *testing.T) {
 		change func(*provider.Facts)
 		want   bool
 	}{
-		"nothing changed":                 {func(*provider.Facts) {}, false},
-		"another spec":                    {func(f *provider.Facts) { f.Provider.Generation = 4 }, true},
-		"another version of a Secret":     {func(f *provider.Facts) { f.Secrets = "s@2" }, true},
-		"a Secret that was tried already": {func(f *provider.Facts) { f.Secrets, f.Pause = "s@2", unauthorized }, false},
-		"a Secret that is gone": {func(f *provider.Facts) {
+		"nothing changed":      {func(*provider.Facts) {}, false},
+		"spec changed":         {func(f *provider.Facts) { f.Provider.Generation = 4 }, true},
+		"Secret changed":       {func(f *provider.Facts) { f.Secrets = "s@2" }, true},
+		"Secret already tried": {func(f *provider.Facts) { f.Secrets, f.Pause = "s@2", unauthorized }, false},
+		"Secret deleted": {func(f *provider.Facts) {
 			f.Secrets, f.Problem = "", &endpoint.Problem{Reason: "SecretNotFound", Message: "x"}
 		}, false},
-		"a person says now":                  {func(f *provider.Facts) { setRetryNow(f.Provider, "tuesday") }, true},
-		"what a person said is taken back":   {func(f *provider.Facts) { f.Provider.Annotations = nil }, false},
-		"an older version's status":          {func(f *provider.Facts) { f.Provider.Status.Correction = nil }, false},
-		"changed under an older version":     {func(f *provider.Facts) { f.Provider.Status.Correction, f.Provider.Generation = nil, 4 }, true},
-		"dropped by an older version":        {func(f *provider.Facts) { f.Provider.Status.Correction, f.Remembered = nil, &seen }, false},
-		"dropped, and the Secret is another": {func(f *provider.Facts) { f.Provider.Status.Correction, f.Remembered, f.Secrets = nil, &seen, "s@2" }, true},
+		"retry-now set":                  {func(f *provider.Facts) { setRetryNow(f.Provider, "tuesday") }, true},
+		"retry-now removed":              {func(f *provider.Facts) { f.Provider.Annotations = nil }, false},
+		"an older version's status":      {func(f *provider.Facts) { f.Provider.Status.Correction = nil }, false},
+		"changed under an older version": {func(f *provider.Facts) { f.Provider.Status.Correction, f.Provider.Generation = nil, 4 }, true},
+		"dropped by an older version":    {func(f *provider.Facts) { f.Provider.Status.Correction, f.Remembered = nil, &seen }, false},
+		"dropped and Secret changed":     {func(f *provider.Facts) { f.Provider.Status.Correction, f.Remembered, f.Secrets = nil, &seen, "s@2" }, true},
 		"a new provider": {func(f *provider.Facts) {
 			f.Provider.Status = v1alpha1.NotificationProviderStatus{ObservedGeneration: -1}
 		}, false},
@@ -51,11 +51,11 @@ func TestNextDetectsConfigurationChanges(t *testing.T) {
 			tc.change(&f)
 			got := provider.Next(f)
 			if noticed := got.Correction.Time != nil; noticed != tc.want {
-				t.Errorf("noticed %t, want %t: %+v", noticed, tc.want, got.Correction)
+				t.Errorf("change detected: %t, want %t: %+v", noticed, tc.want, got.Correction)
 			}
 			f.Provider.Status = got
 			if f.Now = noon.Add(time.Hour); !got.Correction.Time.Equal(provider.Next(f).Correction.Time) {
-				t.Error("the same correction is noticed twice")
+				t.Error("the same change was detected twice")
 			}
 		})
 	}
@@ -75,11 +75,11 @@ func TestConfigurationChangeEndsThePause(t *testing.T) {
 		p.Status.Correction = &v1alpha1.ProviderCorrection{Generation: 3, Secrets: "s@1"}
 		f := provider.Facts{Provider: p, Pause: pause, Secrets: "s@1", Now: noon}
 		if st := provider.Next(f); st.Pause == nil {
-			t.Errorf("%s ended by itself", reason)
+			t.Errorf("%s: pause ended without a change", reason)
 		}
 		setRetryNow(p, "now")
 		if st := provider.Next(f); st.Pause != nil || st.Conditions[0].Status != metav1.ConditionTrue {
-			t.Errorf("%s goes on: %+v", reason, st)
+			t.Errorf("%s: pause did not end: %+v", reason, st)
 		}
 	}
 }

@@ -63,7 +63,7 @@ func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 	}
 	reconcile()
 	if known := pauses.LastPause(old); known != nil {
-		t.Errorf("it still knows %+v", known)
+		t.Errorf("pause of the deleted provider was kept: %+v", known)
 	}
 }
 

@@ -53,8 +53,8 @@ func TestNext(t *testing.T) {
 		facts provider.Facts
 		want  want
 	}{
-		"a plain one":       {provider.Facts{Provider: hook().Obj()}, ready(want{})},
-		"one that has keys": {provider.Facts{Provider: hook().Keyed(time.Hour).Obj()}, ready(want{Guarantee: v1alpha1.GuaranteeEffectivelyOnce})},
+		"default":           {provider.Facts{Provider: hook().Obj()}, ready(want{})},
+		"keyed idempotency": {provider.Facts{Provider: hook().Keyed(time.Hour).Obj()}, ready(want{Guarantee: v1alpha1.GuaranteeEffectivelyOnce})},
 		"suspended is not stalled": {
 			provider.Facts{Provider: hook().Suspend().Obj(), Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretInvalid, Message: "x"}},
 			want{Ready: "True Suspended", Guarantee: v1alpha1.GuaranteeAtLeastOnce},
@@ -63,29 +63,29 @@ func TestNext(t *testing.T) {
 			provider.Facts{Provider: hook().Suspend().Obj(), Pause: unauthorized, Secrets: "s@1"},
 			want{Ready: "True Suspended", Paused: true, Guarantee: v1alpha1.GuaranteeAtLeastOnce},
 		},
-		"a Secret that is waited for": {
+		"missing Secret": {
 			provider.Facts{Provider: hook().Obj(), Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: "x"}},
 			want{Ready: "False SecretNotFound", Reconciling: "True SecretNotFound", Guarantee: v1alpha1.GuaranteeAtLeastOnce},
 		},
-		"a Secret that cannot be used": {
+		"invalid Secret": {
 			provider.Facts{Provider: hook().Obj(), Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretInvalid, Message: "x"}}, stalled("SecretInvalid", false),
 		},
-		"a Secret that may not be read": {
+		"forbidden Secret": {
 			provider.Facts{Provider: hook().Obj(), Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretForbidden, Message: "x"}}, stalled("SecretForbidden", false),
 		},
-		"401":                            {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@1"}, stalled("Unauthorized", true)},
-		"401, and its time is over":      {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonUnauthorized, -time.Hour), Secrets: "s@1"}, stalled("Unauthorized", true)},
-		"401, and the Secret is another": {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@2"}, ready(want{})},
-		"401, and the spec is another":   {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: unauthorized, Secrets: "s@1"}, ready(want{})},
-		"404":                            {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonEndpointNotFound, time.Minute), Secrets: "s@1"}, stalled("EndpointNotFound", true)},
-		"410":                            {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@1"}, stalled("EndpointGone", true)},
-		"410, and the Secret is another": {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@2"}, ready(want{})},
-		"410, and the spec is another":   {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: gone, Secrets: "s@1"}, ready(want{})},
-		"429 is no fault of it":          {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@1"}, ready(want{Paused: true})},
-		"429, and the Secret is another": {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@2"}, ready(want{})},
-		"429, and its time is over":      {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonRateLimited, -1), Secrets: "s@1"}, ready(want{})},
-		"a pause that nobody knows of":   {provider.Facts{Provider: hook().Pause(unauthorized).Obj(), Secrets: "s@1"}, ready(want{})},
-		"a missing Secret before a pause": {
+		"401":                          {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@1"}, stalled("Unauthorized", true)},
+		"401, pause expired":           {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonUnauthorized, -time.Hour), Secrets: "s@1"}, stalled("Unauthorized", true)},
+		"401, Secret changed":          {provider.Facts{Provider: hook().Obj(), Pause: unauthorized, Secrets: "s@2"}, ready(want{})},
+		"401, spec changed":            {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: unauthorized, Secrets: "s@1"}, ready(want{})},
+		"404":                          {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonEndpointNotFound, time.Minute), Secrets: "s@1"}, stalled("EndpointNotFound", true)},
+		"410":                          {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@1"}, stalled("EndpointGone", true)},
+		"410, Secret changed":          {provider.Facts{Provider: hook().Obj(), Pause: gone, Secrets: "s@2"}, ready(want{})},
+		"410, spec changed":            {provider.Facts{Provider: hook().Generation(4).Obj(), Pause: gone, Secrets: "s@1"}, ready(want{})},
+		"429 stays Ready":              {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@1"}, ready(want{Paused: true})},
+		"429, Secret changed":          {provider.Facts{Provider: hook().Obj(), Pause: limited, Secrets: "s@2"}, ready(want{})},
+		"429, pause expired":           {provider.Facts{Provider: hook().Obj(), Pause: pauseOf(outcome.ReasonRateLimited, -1), Secrets: "s@1"}, ready(want{})},
+		"pause only in the old status": {provider.Facts{Provider: hook().Pause(unauthorized).Obj(), Secrets: "s@1"}, ready(want{})},
+		"missing Secret takes precedence over a pause": {
 			provider.Facts{Provider: hook().Obj(), Pause: gone, Problem: &endpoint.Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: "x"}},
 			want{Ready: "False SecretNotFound", Reconciling: "True SecretNotFound", Paused: true, Guarantee: v1alpha1.GuaranteeAtLeastOnce},
 		},
@@ -127,7 +127,7 @@ func TestNext(t *testing.T) {
 			again.Provider.Status = st
 			again.Pause, again.Now = st.Pause, noon.Add(20*time.Second)
 			if second := provider.Next(again); !equality.Semantic.DeepEqual(second, st) {
-				t.Errorf("a second look differs:\n%s", cmp.Diff(st, second))
+				t.Errorf("second reconcile changed the status:\n%s", cmp.Diff(st, second))
 			}
 		})
 	}
@@ -171,7 +171,7 @@ func TestInvalidQuietHoursAreReported(t *testing.T) {
 		"nights":               {&v1alpha1.QuietHours{TimeZone: "Europe/Berlin", Weekly: nights}, ""},
 		"an unknown time zone": {&v1alpha1.QuietHours{TimeZone: "Berlin", Weekly: nights}, "Unknown: spec.quiet.timeZone Berlin is unknown, so it is never quiet: write Europe/Berlin"},
 		"no such day":          {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: nights, Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "Unknown: spec.quiet.dates has no day 2027-02-29: write a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01"},
-		"all the time":         {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: append(nights, v1alpha1.QuietTime{From: "07:00", To: "20:00"})}, "Endless: spec.quiet never ends, so nothing is sent: leave some time, or set spec.suspend instead"},
+		"always quiet":         {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: append(nights, v1alpha1.QuietTime{From: "07:00", To: "20:00"})}, "Endless: spec.quiet never ends, so nothing is sent: leave some time, or set spec.suspend instead"},
 	} {
 		p := wrappers.MakeProvider("hook", "ops").Generation(3).Obj()
 		for _, spec := range []*v1alpha1.QuietHours{{TimeZone: "Nowhere"}, tc.quiet} {

@@ -118,7 +118,7 @@ func (l *fixture) deleteItem(name string) {
 func (l *fixture) expectItems(what string, names ...string) {
 	l.Helper()
 	if got := l.listItemNames(l.Context()); !slices.Equal(got, names) {
-		l.Fatalf("%s: there are %v, want %v", what, got, names)
+		l.Fatalf("%s: got items %v, want %v", what, got, names)
 	}
 }
 
@@ -136,9 +136,9 @@ func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	}
 	l.expectItems("before", "review-20270130t0900")
 	l.reconcile()
-	l.expectItems("the new item is refused, and the old one goes")
+	l.expectItems("new item rejected, expired item deleted")
 	l.reconcile()
-	l.expectItems("there is room", "review-20270301t0900")
+	l.expectItems("quota freed", "review-20270301t0900")
 }
 
 // One entry is rejected until a user deletes another entry's item to free quota. That item must not be recreated.
@@ -149,13 +149,13 @@ func TestItemDeletedToFreeQuotaIsNotRecreated(t *testing.T) {
 	})
 	l.accepts = quota(1)
 	l.reconcile()
-	l.expectItems("there is room for one", "review-billing-20270301t0900")
+	l.expectItems("quota allows one item", "review-billing-20270301t0900")
 	if started := l.status().StartedDueTimes; len(started) != 1 || !slices.Equal(started[0].Missing, []v1alpha1.EntryName{"shop"}) {
 		t.Errorf("the status has %+v", started)
 	}
 	l.deleteItem("review-billing-20270301t0900")
 	l.reconcile()
-	l.expectItems("the other one has its turn", "review-shop-20270301t0900")
+	l.expectItems("second item created", "review-shop-20270301t0900")
 	if st := l.status(); len(st.StartedDueTimes) > 0 || !st.LastDueTime.Time.Equal(noon.Add(-3*time.Hour)) {
 		t.Errorf("the status is %+v", st)
 	}
@@ -170,7 +170,7 @@ func TestRejectedItemDoesNotRecreateLaterItems(t *testing.T) {
 	})
 	l.accepts = func(name string, _ []string) bool { return name != "review-20270301t0900" }
 	l.reconcile()
-	l.expectItems("all others are made", "review-20270302t0900", "review-20270303t0900")
+	l.expectItems("other items created", "review-20270302t0900", "review-20270303t0900")
 	l.deleteItem("review-20270302t0900")
 	l.reconcile()
 	l.expectItems("one was deleted", "review-20270303t0900")
@@ -182,7 +182,7 @@ func TestRejectedItemDoesNotRecreateLaterItems(t *testing.T) {
 			t.Fatal(err)
 		}
 		l.reconcile()
-		l.expectItems("it stays deleted", "review-20270303t0900")
+		l.expectItems("deleted item not recreated", "review-20270303t0900")
 	}
 	if st := l.status(); len(st.StartedDueTimes) > 0 || st.StartTime == nil || !st.LastDueTime.After(noon) {
 		t.Errorf("the status is %+v", st)

@@ -34,9 +34,9 @@ const (
 	watchFailureGrace = 10 * time.Second
 )
 
-// watchFailure is why the objects of a feed may be out of date. The zero value means that they are not.
+// watchFailure describes why a feed's objects may be out of date. The zero value means that they are up to date.
 type watchFailure struct {
-	// reason and message are those of the Ready condition.
+	// reason and message are used for the Ready condition.
 	reason, message string
 	// isStalled is set if only a change of the source can fix it.
 	isStalled bool

@@ -26,7 +26,7 @@ import (
 var (
 	// errStaleCache means that the reconcile must be repeated once the cache has caught up.
 	errStaleCache = errors.New("the cache is stale")
-	// errLimitReached means that the object's namespace has no room for its item.
+	// errLimitReached means that the object's namespace has reached spec.limitPerNamespace.
 	errLimitReached = errors.New("the namespace has reached spec.limitPerNamespace")
 	errNoNamespace  = errors.New("the object is cluster-scoped: set spec.itemNamespace")
 )
@@ -44,7 +44,7 @@ type objectResult struct {
 type objectSync struct {
 	*Reconciler
 	state *sourceState
-	// namespace is that of the items.
+	// namespace is the namespace of the items.
 	namespace string
 	object    *datesource.Object
 	task      *datesource.Task
@@ -84,7 +84,7 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 	switch {
 	case kube.IsPermanentRejection(err):
 		s.requeueWithin(rejectionBackoff)
-	case err != nil && !errors.Is(err, errLimitReached): // The source enqueues the object when there is room.
+	case err != nil && !errors.Is(err, errLimitReached): // The source enqueues the object when capacity is available.
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{RequeueAfter: s.requeueAfter}, nil

@@ -24,10 +24,10 @@ func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 		state *sourceState
 		want  int
 	}{
-		"it is gone":       {nil, 0},
-		"it is suspended":  {&sourceState{source: &v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{Suspend: true}}}, 0},
-		"it has a mistake": {&sourceState{source: &v1alpha1.WorkItemSource{}, compileError: errors.New("no such field")}, 0},
-		"it is at work":    {&sourceState{source: &v1alpha1.WorkItemSource{}, objects: &feed{kind: secrets}}, 1},
+		"deleted":   {nil, 0},
+		"suspended": {&sourceState{source: &v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{Suspend: true}}}, 0},
+		"invalid":   {&sourceState{source: &v1alpha1.WorkItemSource{}, compileError: errors.New("no such field")}, 0},
+		"active":    {&sourceState{source: &v1alpha1.WorkItemSource{}, objects: &feed{kind: secrets}}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -37,7 +37,7 @@ func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 			r.replaceState("reviews", tc.state)
 			r.enqueueAffectedObjects("reviews", secrets, object)
 			if got := queue.Len(); got != tc.want {
-				t.Errorf("%d objects are looked at, want %d", got, tc.want)
+				t.Errorf("enqueued %d objects, want %d", got, tc.want)
 			}
 		})
 	}

@@ -29,7 +29,7 @@ type summary struct {
 	pending int
 	// failed has "namespace/name: error" entries and outdated "namespace/name" entries.
 	failed, outdated []string
-	// overLimit has the objects that wait for room in their namespace, and retryable those that now fit.
+	// overLimit lists the objects that exceed their namespace's limit, and retryable lists those that now fit.
 	overLimit, retryable []types.NamespacedName
 	// missingField is an example of why an object has no date.
 	missingField string

@@ -23,7 +23,7 @@ const (
 const (
 	// warningInterval is the default lifetime of an Event.
 	warningInterval = time.Hour
-	// One mistake can fail thousands of objects. Warnings above this rate are postponed.
+	// One configuration error can fail thousands of objects. Warnings above this rate are postponed.
 	warningsPerSecond = 5
 	warningBurst      = 300
 	warningPostponed  = time.Minute

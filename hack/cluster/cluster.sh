@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A Kubernetes cluster of one node on this machine; docs/cluster.md describes it.
+# Manages a local single-node Kubernetes cluster. See docs/cluster.md.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
@@ -27,10 +27,10 @@ link=workitem0
 machine_address=172.30.99.1
 node_address=172.30.99.2
 
-say() { echo "cluster: $*" >&2; }
-fail() { say "$@"; exit 1; }
+log() { echo "cluster: $*" >&2; }
+fail() { log "$@"; exit 1; }
 
-# await WHAT SECONDS COMMAND... repeats a command until it succeeds, and gives up after that time.
+# await WHAT SECONDS COMMAND... retries a command until it succeeds, and fails after the timeout.
 await() {
   local what=$1 seconds=$2 end=$((SECONDS + $2))
   shift 2
@@ -43,7 +43,7 @@ await() {
 node_pid() {
   local pid
   pid=$(cat "$directory/node.pid" 2>/dev/null) || return 1
-  # After a restart of the machine the number may be another process's.
+  # After a reboot, the PID may belong to another process.
   grep -qs hack/cluster/node.sh "/proc/$pid/cmdline" && echo "$pid"
 }
 
@@ -53,12 +53,12 @@ enter() {
   nsenter --target "$pid" --mount --pid --net --uts --ipc -- "$@"
 }
 
-# own_cluster refuses what cannot be done to a cluster that was not started here.
-own_cluster() {
+# require_local_cluster rejects a command that is not supported on an external cluster.
+require_local_cluster() {
   [[ -z ${E2E_KUBECONFIG:-} ]] || fail "$1 is not for the cluster that E2E_KUBECONFIG names"
 }
 
-# check_packages finds what the node uses from the distribution, by commands, and names Debian's packages.
+# check_packages checks for the commands that the node needs, and reports or installs the missing Debian packages.
 check_packages() {
   local missing=() entry
   for entry in runc:runc nft:nftables ip:iproute2 openssl:openssl; do
@@ -69,12 +69,12 @@ check_packages() {
   local install="apt-get install --yes --no-install-recommends ${missing[*]}"
   [[ ${CI:-} == true || ${INSTALL_PACKAGES:-} == true ]] ||
     fail "packages are missing. Install them, or set INSTALL_PACKAGES=true to let this script do it: $install"
-  say "installing ${missing[*]}"
+  log "installing ${missing[*]}"
   { apt-get update && DEBIAN_FRONTEND=noninteractive $install; } >&2
 }
 
-# obtain_binaries fills bin with links to the cached binaries, which the first call builds.
-obtain_binaries() {
+# link_binaries links the cached binaries into bin. The first call builds them.
+link_binaries() {
   local control_plane node
   control_plane=$(go run ./cmd/devplane assets)
   node=$(go run ./cmd/devplane node-assets)
@@ -84,8 +84,8 @@ obtain_binaries() {
   ln -sf "$control_plane"/* "$directory/bin"
 }
 
-# pause_image writes the image that every pod starts with, in the format of docker save.
-pause_image() (
+# build_pause_image writes the pod sandbox image to stdout, in the format of docker save.
+build_pause_image() (
   build=$(mktemp -d)
   trap 'rm -r "$build"' EXIT
   CGO_ENABLED=0 go build -trimpath -ldflags '-s -w' -o "$build/pause" ./hack/cluster/pause
@@ -112,7 +112,7 @@ start_node() {
   ip link add "$link" type veth peer name eth0 netns "$(node_pid)"
   ip address add "$machine_address/30" dev "$link"
   ip link set "$link" up
-  # Pods and Services answer to the machine, too.
+  # Make Pods and Services reachable from the host.
   ip route add 10.244.0.0/16 via "$node_address"
   ip route add 10.96.0.0/16 via "$node_address"
   enter ip link set lo up
@@ -121,23 +121,23 @@ start_node() {
   enter ip route add default via "$machine_address"
 }
 
-# finish_start completes a start, and does no harm to one that is complete.
+# finish_start completes the cluster's startup. It is idempotent.
 finish_start() {
   export KUBECONFIG=$kubeconfig
   await kube-apiserver 120 kubectl get --raw /readyz
   await 'the Service of the DNS' 30 kubectl apply -f hack/cluster/config/kube-dns.yaml
   await containerd 30 enter ctr version
-  pause_image | import_images &>"$directory/log/pause-image.log"
+  build_pause_image | import_images &>"$directory/log/pause-image.log"
   await 'a ready node' 120 kubectl wait --for=condition=Ready node/node
   await 'the controllers' 60 kubectl get serviceaccount default
-  # CoreDNS says on this port whether it knows the Services.
+  # CoreDNS reports on this port whether it has synced the Services.
   await CoreDNS 60 kubectl --server "http://$node_address:8181" get --raw /ready
 }
 
 up() {
   if [[ -n ${E2E_KUBECONFIG:-} ]]; then
     kubectl --kubeconfig "$E2E_KUBECONFIG" get --raw /readyz >/dev/null
-    say "using the cluster of $E2E_KUBECONFIG"
+    log "using the cluster of $E2E_KUBECONFIG"
     return
   fi
   ((EUID == 0)) || fail 'only root can start the node; with E2E_KUBECONFIG=FILE, a cluster of yours is used instead'
@@ -145,15 +145,15 @@ up() {
   if ! node_pid >/dev/null; then
     check_packages
     down
-    obtain_binaries
+    link_binaries
     start=$SECONDS
     start_node
   fi
   finish_start
-  say "ready after $((SECONDS - start)) s; export KUBECONFIG=$kubeconfig"
+  log "ready after $((SECONDS - start)) s; export KUBECONFIG=$kubeconfig"
 }
 
-# remove_cgroups removes what kubelet and ctr made. Version 1 has it in one directory for each controller.
+# remove_cgroups removes the cgroups that kubelet and ctr created. cgroup v1 has one hierarchy per controller.
 remove_cgroups() {
   local left
   mapfile -t left < <(find /sys/fs/cgroup{,/*}/{kubepods,k8s.io} -depth -type d 2>/dev/null)
@@ -163,7 +163,7 @@ remove_cgroups() {
 down() {
   local pid
   if pid=$(node_pid); then
-    # The kernel ends every process of the node before this one is gone, and then its links and mounts.
+    # The kernel kills all processes of the node before this one exits, and then removes its links and mounts.
     kill -KILL "$pid"
     await "the end of the node's processes" 30 test ! -e "/proc/$pid"
   fi
@@ -176,11 +176,11 @@ apiserver_pid_is_not() { [[ $(enter cat /run/kube-apiserver.pid) != "$1" ]]; }
 restart_apiserver() {
   local pid start=$SECONDS
   pid=$(enter cat /run/kube-apiserver.pid)
-  # An orderly stop waits a minute for the open watches, in which the API server answers nobody else.
+  # A graceful shutdown waits a minute for open watches, and serves no new requests during that time.
   enter bash -c "kill -KILL $pid"
   await "kube-apiserver's successor" 30 apiserver_pid_is_not "$pid"
   await kube-apiserver 90 kubectl --kubeconfig "$kubeconfig" get --raw /readyz
-  say "kube-apiserver is ready again after $((SECONDS - start)) s"
+  log "kube-apiserver is ready again after $((SECONDS - start)) s"
 }
 
 case ${1:-} in
@@ -195,17 +195,17 @@ case ${1:-} in
     fi
     ;;
   load)
-    own_cluster load
+    require_local_cluster load
     [[ -r ${2:-} ]] || usage
     import_images <"$2"
     ;;
   enter)
-    own_cluster enter
+    require_local_cluster enter
     (($# > 1)) || usage
     enter "${@:2}"
     ;;
   restart-apiserver)
-    own_cluster restart-apiserver
+    require_local_cluster restart-apiserver
     restart_apiserver
     ;;
   *) usage ;;

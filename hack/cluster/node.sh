@@ -2,18 +2,17 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The first process of the cluster's node. cluster.sh starts it in namespaces of its own, so that the end of this
-# process is the end of every process, mount and link of the node. $1 is the cluster's directory, $2 the address
-# that cluster.sh gives the node.
+# The node's init process. cluster.sh starts it in new namespaces, so all of the node's processes, mounts and links are removed when it
+# exits. $1 is the cluster's directory, and $2 is the node's address.
 set -euo pipefail
 directory=$1
 address=$2
 
-# This /proc is still the machine's, and has the number by which the machine knows this process.
+# /proc is still the host's, so this reads the PID in the host's namespace.
 read -r pid _ </proc/self/stat
 echo "$pid" >"$directory/node.pid"
 
-# What is mounted from here on is seen in the node only. Pods have to see the mounts that kubelet makes for them.
+# Later mounts are visible only in the node. They must propagate to pods, because kubelet mounts their volumes.
 mount --make-rshared /
 mount -t proc proc /proc
 mount --bind "$directory/log" /var/log
@@ -21,7 +20,7 @@ mount --bind "$directory/lib" /var/lib
 mount -t tmpfs -o mode=755 run /run
 mkdir /run/lock
 
-# kubelet sets these for the whole machine. It finds the values that it wants in files of the node instead.
+# kubelet would set these sysctls host-wide. Bind-mount files with the values that it expects instead.
 for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
   kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
   file=/run/sysctl-${setting//\//-}
@@ -33,7 +32,7 @@ hostname node
 ulimit -n "$(ulimit -Hn)"
 until ip route show default | grep -q eth0; do sleep 0.1; done
 
-# serve COMMAND... runs a program until the node ends, and starts it again when it ends before.
+# serve COMMAND... runs a program in the background and restarts it whenever it exits.
 serve() {
   while :; do
     "$@" >>"/var/log/$1.log" 2>&1 &

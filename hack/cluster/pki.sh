@@ -2,16 +2,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Writes the cluster's certificate authority, certificates and kubeconfigs into the directory $1. $2 is the
-# address of the node, where the API server listens too.
+# Writes the cluster's CA, certificates and kubeconfigs to the directory $1. $2 is the address of the node and its API server.
 set -euo pipefail
 cd "$1"
 address=$2
 umask 077
 
-# certificate NAME SUBJECT [OPTION...] writes NAME.key and NAME.crt. The empty configuration keeps out what the
-# machine's own would add.
-certificate() {
+# create_certificate NAME SUBJECT [OPTION...] writes NAME.key and NAME.crt. The empty configuration overrides the host's OpenSSL defaults.
+create_certificate() {
   local name=$1 subject=$2
   shift 2
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 365 -subj "$subject" \
@@ -19,16 +17,16 @@ certificate() {
     { cat openssl.log >&2; return 1; }
 }
 
-# signed NAME SUBJECT [ALTERNATIVE-NAMES] does the same with the authority's signature.
-signed() {
-  certificate "$1" "$2" -CA ca.crt -CAkey ca.key -addext basicConstraints=critical,CA:FALSE \
+# issue_certificate NAME SUBJECT [ALTERNATIVE-NAMES] creates a certificate signed by the CA.
+issue_certificate() {
+  create_certificate "$1" "$2" -CA ca.crt -CAkey ca.key -addext basicConstraints=critical,CA:FALSE \
     -addext keyUsage=critical,digitalSignature -addext extendedKeyUsage=serverAuth,clientAuth \
     -addext "subjectAltName=${3:-DNS:$1}"
 }
 
-# user NAME SUBJECT writes NAME.kubeconfig, which works from the node and from the machine.
-user() {
-  signed "$1" "$2"
+# create_user NAME SUBJECT writes NAME.kubeconfig, which works on both the node and the host.
+create_user() {
+  issue_certificate "$1" "$2"
   cat >"$1.kubeconfig" <<EOF
 apiVersion: v1
 kind: Config
@@ -49,16 +47,16 @@ current-context: workitem
 EOF
 }
 
-certificate ca /CN=workitem-cluster -addext basicConstraints=critical,CA:TRUE -addext keyUsage=critical,keyCertSign
-signed service-accounts /CN=service-accounts
+create_certificate ca /CN=workitem-cluster -addext basicConstraints=critical,CA:TRUE -addext keyUsage=critical,keyCertSign
+issue_certificate service-accounts /CN=service-accounts
 
 service=kubernetes.default.svc
-signed kube-apiserver /O=system:masters/CN=kube-apiserver \
+issue_certificate kube-apiserver /O=system:masters/CN=kube-apiserver \
   "DNS:kubernetes,DNS:kubernetes.default,DNS:$service,DNS:$service.cluster.local,IP:10.96.0.1,IP:$address"
-signed kubelet /CN=kubelet "DNS:node,IP:$address"
+issue_certificate kubelet /CN=kubelet "DNS:node,IP:$address"
 
-user admin /O=system:masters/CN=admin
-user kube-controller-manager /CN=system:kube-controller-manager
-user kube-scheduler /CN=system:kube-scheduler
-user kube-proxy /CN=system:kube-proxy
-user node /O=system:nodes/CN=system:node:node
+create_user admin /O=system:masters/CN=admin
+create_user kube-controller-manager /CN=system:kube-controller-manager
+create_user kube-scheduler /CN=system:kube-scheduler
+create_user kube-proxy /CN=system:kube-proxy
+create_user node /O=system:nodes/CN=system:node:node

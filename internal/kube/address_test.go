@@ -98,7 +98,7 @@ func TestAPIServerAddressesIncludeAllSources(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	if err == nil {
-		t.Error("an address that cannot be read is not told")
+		t.Error("got no error for an invalid address")
 	}
 }
 

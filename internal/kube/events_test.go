@@ -20,7 +20,7 @@ func TestRecorderRateLimitsOnlyNormalEvents(t *testing.T) {
 	recorder := kube.NewRecorder(fake)
 	for range burst {
 		recorder.Eventf(itemWithVersion("1"), nil, corev1.EventTypeNormal, "Overdue", "Transition", "it is overdue")
-		recorder.Eventf(itemWithVersion("1"), nil, corev1.EventTypeWarning, "Held", "Dispatch", "a person has to look")
+		recorder.Eventf(itemWithVersion("1"), nil, corev1.EventTypeWarning, "Held", "Dispatch", "manual action required")
 	}
 	close(fake.Events)
 	count := map[string]int{}
@@ -29,9 +29,9 @@ func TestRecorderRateLimitsOnlyNormalEvents(t *testing.T) {
 		count[kind]++
 	}
 	if n := count[corev1.EventTypeNormal]; n < 50 || n > burst/2 {
-		t.Errorf("%d of %d Normal Events are written", n, burst)
+		t.Errorf("recorded %d of %d Normal Events", n, burst)
 	}
 	if n := count[corev1.EventTypeWarning]; n != burst {
-		t.Errorf("%d of %d Warnings are written", n, burst)
+		t.Errorf("recorded %d of %d Warning Events", n, burst)
 	}
 }

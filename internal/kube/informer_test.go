@@ -33,7 +33,7 @@ func (s *fakeLister) list(_ context.Context, o metav1.ListOptions) (runtime.Obje
 	from, to := 0, s.objects
 	if o.Continue != "" {
 		if s.expired {
-			return nil, apierrors.NewResourceExpired("the page is gone")
+			return nil, apierrors.NewResourceExpired("continue token expired")
 		}
 		from, _ = strconv.Atoi(o.Continue)
 	}
@@ -56,9 +56,9 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 		shelf  fakeLister
 		limits []int64
 	}{
-		"none":              {fakeLister{}, []int64{pageSize}},
-		"some":              {fakeLister{objects: 2*pageSize + 1}, []int64{pageSize, pageSize, pageSize}},
-		"pages that expire": {fakeLister{objects: 2*pageSize + 1, expired: true}, []int64{pageSize, pageSize, 0}},
+		"empty list":             {fakeLister{}, []int64{pageSize}},
+		"several pages":          {fakeLister{objects: 2*pageSize + 1}, []int64{pageSize, pageSize, pageSize}},
+		"expired continue token": {fakeLister{objects: 2*pageSize + 1, expired: true}, []int64{pageSize, pageSize, 0}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -68,7 +68,7 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 			}, &corev1.ConfigMap{}, 0, cache.Indexers{})
 			go informer.RunWithContext(t.Context())
 			if !cache.WaitForCacheSync(t.Context().Done(), informer.HasSynced) {
-				t.Fatal("the informer does not sync")
+				t.Fatal("informer did not sync")
 			}
 			all := informer.GetStore().List()
 			if len(all) != tc.shelf.objects {
@@ -84,7 +84,7 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 				limits = append(limits, o.Limit)
 			}
 			if fmt.Sprint(limits) != fmt.Sprint(tc.limits) {
-				t.Errorf("pages of %v were asked for, want %v", limits, tc.limits)
+				t.Errorf("requested page sizes %v, want %v", limits, tc.limits)
 			}
 		})
 	}
@@ -117,10 +117,10 @@ func TestForbiddenInformerSyncsEmptyAndRecovers(t *testing.T) {
 	}
 	go informer.RunWithContext(t.Context())
 	if !cache.WaitForCacheSync(t.Context().Done(), informer.HasSynced) {
-		t.Fatal("the informer does not sync")
+		t.Fatal("informer did not sync")
 	}
 	if n := len(informer.GetStore().List()); n != 0 {
-		t.Fatalf("the informer has %d objects that it may not read", n)
+		t.Fatalf("informer has %d objects without permission to list them", n)
 	}
 	l.allowed.Store(true)
 	for range l.objects {
@@ -138,6 +138,6 @@ func TestInformerKeepsObjectsAfterPermissionIsRevoked(t *testing.T) {
 	}
 	l.allowed.Store(false)
 	if list, err := p.ListWithContext(t.Context(), metav1.ListOptions{}); !apierrors.IsForbidden(err) {
-		t.Errorf("it lists %v (%v), as if everything was gone", list, err)
+		t.Errorf("got list %v (%v), want Forbidden", list, err)
 	}
 }

@@ -34,30 +34,30 @@ func TestVersionsDetectStaleCache(t *testing.T) {
 		after time.Duration
 		want  bool
 	}{
-		"nothing is known":                       {func(*kube.Versions) {}, "5", 0, false},
-		"older than what was written":            {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", 0, true},
-		"older, and shorter":                     {func(v *kube.Versions) { v.Observe(itemWithVersion("10"), noon) }, "9", 0, true},
-		"what was written":                       {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "9", 0, false},
-		"newer than what was written":            {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "12", 0, false},
+		"no recorded version":                    {func(*kube.Versions) {}, "5", 0, false},
+		"older than the last write":              {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", 0, true},
+		"older with fewer digits":                {func(v *kube.Versions) { v.Observe(itemWithVersion("10"), noon) }, "9", 0, true},
+		"same as the last write":                 {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "9", 0, false},
+		"newer than the last write":              {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "12", 0, false},
 		"the version that conflicted":            {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", 0, true},
 		"newer than the version that conflicted": {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "6", 0, false},
 		"written, then conflicted": {func(v *kube.Versions) {
 			v.Observe(itemWithVersion("5"), noon)
 			v.RecordConflict(itemWithVersion("5"), noon)
 		}, "5", 0, true},
-		"conflicted, then older than what is known": {func(v *kube.Versions) {
+		"conflict, then an older version": {func(v *kube.Versions) {
 			v.Observe(itemWithVersion("9"), noon)
 			v.RecordConflict(itemWithVersion("9"), noon)
 		}, "7", 0, true},
-		"of another object":                          {func(v *kube.Versions) { v.Observe(wrappers.MakeWorkItem("b", "ops").ResourceVersion("9").Obj(), noon) }, "5", 0, false},
-		"versions that cannot be compared":           {func(v *kube.Versions) { v.Observe(itemWithVersion("abc"), noon) }, "5", 0, false},
-		"no version at all":                          {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "", 0, false},
-		"seen, and so no longer remembered":          {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon); v.IsStale(itemWithVersion("9"), noon) }, "5", 0, false},
-		"a write is waited for":                      {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", kube.WriteTTL - 1, true},
-		"a write is not waited for without end":      {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", kube.WriteTTL, false},
-		"a conflict is waited for":                   {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", kube.ConflictTTL - 1, true},
-		"a conflict is not waited for without end":   {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", kube.ConflictTTL, false},
-		"an older write that is noted after a newer": {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon); v.Observe(itemWithVersion("7"), noon) }, "8", 0, true},
+		"write to another object":             {func(v *kube.Versions) { v.Observe(wrappers.MakeWorkItem("b", "ops").ResourceVersion("9").Obj(), noon) }, "5", 0, false},
+		"versions that cannot be compared":    {func(v *kube.Versions) { v.Observe(itemWithVersion("abc"), noon) }, "5", 0, false},
+		"empty version":                       {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "", 0, false},
+		"forgotten once the cache catches up": {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon); v.IsStale(itemWithVersion("9"), noon) }, "5", 0, false},
+		"write within its TTL":                {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", kube.WriteTTL - 1, true},
+		"write after its TTL":                 {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon) }, "5", kube.WriteTTL, false},
+		"conflict within its TTL":             {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", kube.ConflictTTL - 1, true},
+		"conflict after its TTL":              {func(v *kube.Versions) { v.RecordConflict(itemWithVersion("5"), noon) }, "5", kube.ConflictTTL, false},
+		"writes observed out of order":        {func(v *kube.Versions) { v.Observe(itemWithVersion("9"), noon); v.Observe(itemWithVersion("7"), noon) }, "8", 0, true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -65,7 +65,7 @@ func TestVersionsDetectStaleCache(t *testing.T) {
 			var v kube.Versions
 			tc.known(&v)
 			if got := v.IsStale(itemWithVersion(tc.rv), noon.Add(tc.after)); got != tc.want {
-				t.Errorf("behind: %t, want %t", got, tc.want)
+				t.Errorf("IsStale() = %t, want %t", got, tc.want)
 			}
 		})
 	}
@@ -96,7 +96,7 @@ func TestPermanentRejectionClassification(t *testing.T) {
 		want bool
 	}{
 		"no error":                {nil, false},
-		"not the API server's":    {errors.New("connection refused"), false},
+		"not an API error":        {errors.New("connection refused"), false},
 		"a quota or a policy":     {apierrors.NewForbidden(res, "a", errors.New("exceeded quota")), true},
 		"wrapped":                 {fmt.Errorf("creating: %w", apierrors.NewForbidden(res, "a", nil)), true},
 		"invalid":                 {apierrors.NewInvalid(schema.GroupKind{}, "a", nil), true},
@@ -105,13 +105,13 @@ func TestPermanentRejectionClassification(t *testing.T) {
 		"no such namespace":       {apierrors.NewNotFound(res, "a"), true},
 		"method not supported":    {apierrors.NewMethodNotSupported(res, "create"), true},
 		"a conflict":              {apierrors.NewConflict(res, "a", nil), false},
-		"it exists":               {apierrors.NewAlreadyExists(res, "a"), false},
+		"already exists":          {apierrors.NewAlreadyExists(res, "a"), false},
 		"too many requests":       {apierrors.NewTooManyRequests("slow down", 1), false},
-		"a token that is renewed": {apierrors.NewUnauthorized("expired"), false},
+		"expired token":           {apierrors.NewUnauthorized("expired"), false},
 		"a timeout":               {apierrors.NewTimeoutError("late", 1), false},
 		"a server timeout":        {apierrors.NewServerTimeout(res, "create", 1), false},
-		"its own trouble":         {apierrors.NewInternalError(errors.New("etcd")), false},
-		"a webhook that is away":  {&apierrors.StatusError{ErrStatus: metav1.Status{Code: http.StatusServiceUnavailable}}, false},
+		"internal error":          {apierrors.NewInternalError(errors.New("etcd")), false},
+		"webhook unavailable":     {&apierrors.StatusError{ErrStatus: metav1.Status{Code: http.StatusServiceUnavailable}}, false},
 		"no code":                 {&apierrors.StatusError{}, false},
 		"a terminating namespace": {&apierrors.StatusError{ErrStatus: metav1.Status{Code: 403, Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: "NamespaceTerminating"}}}}}, true},
 	}
@@ -119,7 +119,7 @@ func TestPermanentRejectionClassification(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if got := kube.IsPermanentRejection(tc.err); got != tc.want {
-				t.Errorf("refused: %t, want %t", got, tc.want)
+				t.Errorf("IsPermanentRejection() = %t, want %t", got, tc.want)
 			}
 		})
 	}

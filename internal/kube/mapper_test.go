@@ -40,14 +40,14 @@ func TestMapperCachesOnlySuccessfulLookups(t *testing.T) {
 		}
 	}
 	if server.calls != 1 {
-		t.Errorf("the API server's mapper was asked %d times, want once", server.calls)
+		t.Errorf("underlying mapper was called %d times, want once", server.calls)
 	}
 	// Misses are not cached, because the kind may be installed later.
 	if _, err := m.RESTMapping(kind, "v2"); !meta.IsNoMatchError(err) {
-		t.Errorf("a version that does not exist: %v", err)
+		t.Errorf("missing version: got %v, want NoMatch", err)
 	}
 	server.servedVersion = "v2"
 	if _, err := m.RESTMapping(kind, "v2"); err != nil {
-		t.Errorf("the version exists by now: %v", err)
+		t.Errorf("newly installed version: %v", err)
 	}
 }

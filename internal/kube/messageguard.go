@@ -30,7 +30,7 @@ type conditionKey struct {
 	kind string
 }
 
-// replacement is a change of a condition's message alone.
+// replacement is a change of only a condition's message.
 type replacement struct{ from, to string }
 
 func (g *MessageGuard) getReplacements() *cache.Expiring {

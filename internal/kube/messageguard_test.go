@@ -18,7 +18,7 @@ func TestMessageGuard(t *testing.T) {
 	for name, steps := range map[string][]step{
 		"another version restores its wording": {{"old", "new", "new"}, {"new", "new", "new"}, {"old", "new", "old"}, {"old", "new", "old"}},
 		"this version wrote first":             {{"", "new", "new"}, {"old", "new", "new"}, {"old", "new", "old"}},
-		"the facts alternate":                  {{"ok", "failed", "failed"}, {"failed", "ok", "ok"}, {"ok", "failed", "failed"}},
+		"state alternates":                     {{"ok", "failed", "failed"}, {"failed", "ok", "ok"}, {"ok", "failed", "failed"}},
 		"a peer recorded a change first":       {{"ok", "failed", "failed"}, {"ok", "ok", "ok"}, {"ok", "failed", "failed"}},
 		"another leader wrote in the meantime": {{"listing", "ok", "ok"}, {"2 failed", "ok", "ok"}},
 	} {

@@ -39,7 +39,7 @@ func TestBackgroundRequestsFollowInitialList(t *testing.T) {
 		q.Done(req)
 	}
 	if want := []string{"due", "listed", "reported"}; !slices.Equal(got, want) {
-		t.Errorf("in the order %v, want %v", got, want)
+		t.Errorf("got order %v, want %v", got, want)
 	}
 }
 
@@ -58,6 +58,6 @@ func TestReservedSlotOutranksItemPriority(t *testing.T) {
 		q.Done(req)
 	}
 	if want := []string{"awaited", "a-Critical", "a-High", "a-", "a-Normal", "a-Low"}; !slices.Equal(got, want) {
-		t.Errorf("in the order %v, want %v", got, want)
+		t.Errorf("got order %v, want %v", got, want)
 	}
 }

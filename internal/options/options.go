@@ -27,7 +27,7 @@ const (
 	Schedule = "schedule"
 	// Source is the controller that creates items from dates in other objects.
 	Source = "source"
-	// Answers serves the answer page, where users act on notifications.
+	// Answers serves the action page, where users act on notifications.
 	Answers = "answers"
 )
 
@@ -58,11 +58,11 @@ type Options struct {
 	AllowProviderCIDRs []netip.Prefix
 	// Proxy is the HTTP proxy for requests to providers.
 	Proxy Proxy
-	// AnswerURL is the external base URL of the answer page. If it is empty, messages contain no answer links.
+	// AnswerURL is the external base URL of the action page. If it is empty, messages contain no answer links.
 	AnswerURL string
 	// AnswerKeyDir holds the keys that sign answer links. It is re-read on every use.
 	AnswerKeyDir string
-	// AnswerAddress is the bind address of the answer page.
+	// AnswerAddress is the bind address of the action page.
 	AnswerAddress string
 	// GracePeriod is how long in-flight delivery attempts may continue during shutdown.
 	GracePeriod time.Duration

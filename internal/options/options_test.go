@@ -49,13 +49,13 @@ func TestValidFlags(t *testing.T) {
 			[]string{"--metrics-bind-address=0", "--health-probe-bind-address=0", "--trigger-bind-address=0"},
 			with(func(o *options.Options) { o.MetricsAddress, o.HealthAddress = "0", "0" }),
 		},
-		"one controller":         {[]string{"--controllers=dispatcher"}, with(func(o *options.Options) { o.Controllers = []string{options.Dispatcher} })},
-		"both, with spaces":      {[]string{"--controllers= workitem , dispatcher "}, base},
-		"one of them twice":      {[]string{"--controllers=workitem,workitem"}, with(func(o *options.Options) { o.Controllers = []string{options.WorkItem} })},
-		"the last --controllers": {[]string{"--controllers=workitem", "--controllers=dispatcher"}, with(func(o *options.Options) { o.Controllers = []string{options.Dispatcher} })},
-		"namespaces":             {[]string{"--watch-namespaces=ops, dev,"}, with(func(o *options.Options) { o.WatchNamespaces = []string{"ops", "dev"} })},
-		"no namespaces are all":  {[]string{"--watch-namespaces="}, base},
-		"ranges, one flag for each": {[]string{"--allow-provider-cidr=127.0.0.0/8", "--allow-provider-cidr= fd00::/8 "}, with(func(o *options.Options) {
+		"one controller":                  {[]string{"--controllers=dispatcher"}, with(func(o *options.Options) { o.Controllers = []string{options.Dispatcher} })},
+		"both, with spaces":               {[]string{"--controllers= workitem , dispatcher "}, base},
+		"duplicate controller":            {[]string{"--controllers=workitem,workitem"}, with(func(o *options.Options) { o.Controllers = []string{options.WorkItem} })},
+		"last --controllers wins":         {[]string{"--controllers=workitem", "--controllers=dispatcher"}, with(func(o *options.Options) { o.Controllers = []string{options.Dispatcher} })},
+		"namespaces":                      {[]string{"--watch-namespaces=ops, dev,"}, with(func(o *options.Options) { o.WatchNamespaces = []string{"ops", "dev"} })},
+		"empty list means all namespaces": {[]string{"--watch-namespaces="}, base},
+		"repeated CIDR flag": {[]string{"--allow-provider-cidr=127.0.0.0/8", "--allow-provider-cidr= fd00::/8 "}, with(func(o *options.Options) {
 			o.AllowProviderCIDRs = []netip.Prefix{prefix("127.0.0.0/8"), prefix("fd00::/8")}
 		})},
 		"election": {
@@ -76,7 +76,7 @@ func TestValidFlags(t *testing.T) {
 				o.AnswerURL, o.Controllers = "https://workitems.example.com", []string{options.WorkItem}
 			}),
 		},
-		"the page for answers": {
+		"action page": {
 			[]string{"--controllers=answers", "--answer-key-dir=/keys", "--answer-bind-address=:80"},
 			with(func(o *options.Options) {
 				o.AnswerKeyDir, o.AnswerAddress, o.Controllers = "/keys", ":80", []string{options.Answers}
@@ -112,26 +112,26 @@ func TestInvalidFlags(t *testing.T) {
 		args  []string
 		words []string
 	}{
-		"an unknown controller":    {[]string{"--controllers=workitem,sender"}, []string{`"sender"`, "workitem", "dispatcher"}},
-		"no controller":            {[]string{"--controllers="}, []string{"at least one"}},
-		"only commas":              {[]string{"--controllers=,,"}, []string{"at least one"}},
-		"no name of a namespace":   {[]string{"--watch-namespaces=ops,Not_One"}, []string{`"Not_One"`}},
-		"an address, no range":     {[]string{"--allow-provider-cidr=10.0.0.1"}, []string{`"10.0.0.1"`, "10.0.0.0/8"}},
-		"two ranges in one flag":   {[]string{"--allow-provider-cidr=10.0.0.0/8,127.0.0.0/8"}, []string{"10.0.0.0/8,127.0.0.0/8"}},
-		"a range too long":         {[]string{"--allow-provider-cidr=10.0.0.0/33"}, []string{"10.0.0.0/33"}},
-		"an empty range":           {[]string{"--allow-provider-cidr="}, []string{`""`}},
-		"a trigger for nothing":    {[]string{"--trigger-bind-address=:9443", "--controllers=dispatcher"}, []string{"--trigger-bind-address", "workitem"}},
-		"a trigger's certificate":  {[]string{"--trigger-cert-dir=/certs"}, []string{"--trigger-cert-dir", "--trigger-bind-address"}},
-		"a certificate for nobody": {[]string{"--metrics-cert-dir=/certs"}, []string{"--metrics-cert-dir", "--metrics-secure"}},
-		"a grace below nothing":    {[]string{"--grace-period=-1s"}, []string{"--grace-period", "10m"}},
-		"a grace without end":      {[]string{"--grace-period=10m1s"}, []string{"--grace-period", "10m"}},
-		"a grace of no duration":   {[]string{"--grace-period=10"}, []string{"grace-period"}},
-		"sources of a namespace":   {[]string{"--controllers=source", "--watch-namespaces=ops"}, []string{"source", "--watch-namespaces"}},
-		"links without a key":      {[]string{"--answer-url=https://workitems.example.com"}, []string{"--answer-url", "--answer-key-dir"}},
-		"answers without a key":    {[]string{"--controllers=answers"}, []string{"answers", "--answer-key-dir"}},
-		"links to nowhere":         {[]string{"--answer-url=workitems.example.com", "--answer-key-dir=/keys"}, []string{"https://workitems.example.com"}},
-		"links with a query":       {[]string{"--answer-url=https://example.com/?a=b", "--answer-key-dir=/keys"}, []string{"--answer-url"}},
-		"a flag that there is no":  {[]string{"--namespace=ops"}, []string{"-namespace"}},
+		"an unknown controller":              {[]string{"--controllers=workitem,sender"}, []string{`"sender"`, "workitem", "dispatcher"}},
+		"no controller":                      {[]string{"--controllers="}, []string{"at least one"}},
+		"only commas":                        {[]string{"--controllers=,,"}, []string{"at least one"}},
+		"invalid namespace":                  {[]string{"--watch-namespaces=ops,Not_One"}, []string{`"Not_One"`}},
+		"address without a prefix length":    {[]string{"--allow-provider-cidr=10.0.0.1"}, []string{`"10.0.0.1"`, "10.0.0.0/8"}},
+		"two ranges in one flag":             {[]string{"--allow-provider-cidr=10.0.0.0/8,127.0.0.0/8"}, []string{"10.0.0.0/8,127.0.0.0/8"}},
+		"prefix too long":                    {[]string{"--allow-provider-cidr=10.0.0.0/33"}, []string{"10.0.0.0/33"}},
+		"an empty range":                     {[]string{"--allow-provider-cidr="}, []string{`""`}},
+		"trigger without workitem":           {[]string{"--trigger-bind-address=:9443", "--controllers=dispatcher"}, []string{"--trigger-bind-address", "workitem"}},
+		"certificate without trigger":        {[]string{"--trigger-cert-dir=/certs"}, []string{"--trigger-cert-dir", "--trigger-bind-address"}},
+		"certificate without secure metrics": {[]string{"--metrics-cert-dir=/certs"}, []string{"--metrics-cert-dir", "--metrics-secure"}},
+		"negative grace period":              {[]string{"--grace-period=-1s"}, []string{"--grace-period", "10m"}},
+		"grace period too long":              {[]string{"--grace-period=10m1s"}, []string{"--grace-period", "10m"}},
+		"grace period without a unit":        {[]string{"--grace-period=10"}, []string{"grace-period"}},
+		"source with watch namespaces":       {[]string{"--controllers=source", "--watch-namespaces=ops"}, []string{"source", "--watch-namespaces"}},
+		"links without a key":                {[]string{"--answer-url=https://workitems.example.com"}, []string{"--answer-url", "--answer-key-dir"}},
+		"answers without a key":              {[]string{"--controllers=answers"}, []string{"answers", "--answer-key-dir"}},
+		"link URL without a scheme":          {[]string{"--answer-url=workitems.example.com", "--answer-key-dir=/keys"}, []string{"https://workitems.example.com"}},
+		"links with a query":                 {[]string{"--answer-url=https://example.com/?a=b", "--answer-key-dir=/keys"}, []string{"--answer-url"}},
+		"unknown flag":                       {[]string{"--namespace=ops"}, []string{"-namespace"}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -142,7 +142,7 @@ func TestInvalidFlags(t *testing.T) {
 			}
 			for _, words := range tc.words {
 				if !strings.Contains(err.Error(), words) {
-					t.Errorf("%q does not say %q", err, words)
+					t.Errorf("%q does not contain %q", err, words)
 				}
 			}
 		})

@@ -18,7 +18,7 @@ func TestProxyFlags(t *testing.T) {
 		t.Errorf("got %+v", o.Proxy)
 	}
 	if o.Proxy.Parsed == nil {
-		t.Error("the proxy is not kept")
+		t.Error("the parsed proxy is not set")
 	}
 	for words, args := range map[string][]string{
 		"--provider-proxy: the proxy's URL must be http://":     {"--provider-proxy=socks5://team:hunter2222@proxy.example.com"},
@@ -31,7 +31,7 @@ func TestProxyFlags(t *testing.T) {
 			t.Errorf("%v: %v, want %q", args, err, words)
 		}
 		if err != nil && strings.Contains(err.Error(), "hunter2222") {
-			t.Errorf("%v shows the password", err)
+			t.Errorf("%v leaks the password", err)
 		}
 	}
 }

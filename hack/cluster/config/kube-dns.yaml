@@ -1,4 +1,4 @@
-# CoreDNS runs as a process of the node, where no eviction reaches it, behind the usual Service.
+# CoreDNS runs as a process on the node, so it cannot be evicted. It is exposed through the usual Service.
 apiVersion: v1
 kind: Service
 metadata:

@@ -2,10 +2,10 @@ apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 cgroupDriver: cgroupfs
-# Both versions of cgroups will do.
+# Support both cgroup v1 and v2.
 failCgroupV1: false
 failSwapOn: false
-# Where the machine is a container itself, a process may not lower its OOM score.
+# If the host is itself a container, a process may not lower its OOM score.
 oomScoreAdj: 0
 authentication:
   anonymous: {enabled: false}
@@ -17,10 +17,10 @@ tlsPrivateKeyFile: /var/lib/cluster/pki/kubelet.key
 clusterDNS: [10.96.0.10]
 clusterDomain: cluster.local
 resolvConf: ""
-# Images are loaded by hand: one that was collected would not come back.
+# Images are loaded manually, so a garbage-collected image could not be pulled again.
 imageGCHighThresholdPercent: 100
 evictionHard: {memory.available: 100Mi, nodefs.available: 1%, nodefs.inodesFree: 1%, imagefs.available: 1%}
-# kube-proxy works with nftables, so nobody needs kubelet's chains.
+# kube-proxy uses nftables, so kubelet's iptables chains are not needed.
 makeIPTablesUtilChains: false
-# The default is a directory of the machine's.
+# The default directory is on the host.
 volumePluginDir: /var/lib/kubelet/volume-plugins

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command collector is an OpenTelemetry Collector for tests. It receives traces by OTLP and passes them on
-// by OTLP over HTTP, which its configuration can ask for in JSON. It takes the flags of any collector, and
-// its configuration as --config=yaml:TEXT.
+// Command collector is an OpenTelemetry Collector for tests. It receives traces over OTLP and exports them over OTLP/HTTP, optionally as
+// JSON. It accepts the standard collector flags, and its configuration as --config=yaml:TEXT.
 package main
 
 import (
@@ -29,7 +28,7 @@ func main() {
 			ProviderFactories: []confmap.ProviderFactory{yamlprovider.NewFactory()},
 		}},
 	})
-	if collector.Execute() != nil { // It has printed the error.
+	if collector.Execute() != nil { // Execute prints the error.
 		os.Exit(1)
 	}
 }

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command coredns is CoreDNS with the few plugins that the local cluster's Corefile names, which builds in a
-// fraction of the time that all of them take.
+// Command coredns is CoreDNS with only the plugins that the local cluster's Corefile uses, which builds much faster than the full set.
 package main
 
 import (

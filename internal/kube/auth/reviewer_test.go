@@ -43,7 +43,7 @@ func (f *fakeAccessReviews) Create(_ context.Context, review *authorizationv1.Su
 
 func TestMetricsFilterRequiresAuthorization(t *testing.T) {
 	t.Parallel()
-	down := errors.New("the API server is away")
+	down := errors.New("API server unavailable")
 	for name, c := range map[string]struct {
 		header    string
 		tokens    fakeTokenReviews
@@ -51,16 +51,16 @@ func TestMetricsFilterRequiresAuthorization(t *testing.T) {
 		want      int
 		challenge string
 	}{
-		"a right":                 {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
-		"a scheme in small":       {header: "bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
-		"no token":                {want: 401, challenge: "Bearer"},
-		"another scheme":          {header: "Basic " + secretToken, want: 401, challenge: "Bearer"},
-		"an empty token":          {header: "Bearer  ", want: 401, challenge: "Bearer"},
-		"an unknown token":        {header: "Bearer other", rights: fakeAccessReviews{path: "/metrics"}, want: 401, challenge: "Bearer"},
-		"another right":           {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/debug"}, want: 403},
-		"tokens cannot be asked":  {header: "Bearer " + secretToken, tokens: fakeTokenReviews{err: down}, want: 500},
-		"rights cannot be asked":  {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down, path: "/metrics"}, want: 500},
-		"an error is not allowed": {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down}, want: 500},
+		"authorized":                   {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
+		"lowercase scheme":             {header: "bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
+		"no token":                     {want: 401, challenge: "Bearer"},
+		"another scheme":               {header: "Basic " + secretToken, want: 401, challenge: "Bearer"},
+		"an empty token":               {header: "Bearer  ", want: 401, challenge: "Bearer"},
+		"an unknown token":             {header: "Bearer other", rights: fakeAccessReviews{path: "/metrics"}, want: 401, challenge: "Bearer"},
+		"authorized for another path":  {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/debug"}, want: 403},
+		"TokenReview fails":            {header: "Bearer " + secretToken, tokens: fakeTokenReviews{err: down}, want: 500},
+		"SubjectAccessReview fails":    {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down, path: "/metrics"}, want: 500},
+		"review error is not a denial": {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down}, want: 500},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -77,10 +77,10 @@ func TestMetricsFilterRequiresAuthorization(t *testing.T) {
 			response := httptest.NewRecorder()
 			handler.ServeHTTP(response, req)
 			if response.Code != c.want || response.Header().Get("WWW-Authenticate") != c.challenge {
-				t.Errorf("answered %d with the challenge %q, want %d and %q", response.Code, response.Header().Get("WWW-Authenticate"), c.want, c.challenge)
+				t.Errorf("got status %d and challenge %q, want %d and %q", response.Code, response.Header().Get("WWW-Authenticate"), c.want, c.challenge)
 			}
 			if strings.Contains(response.Body.String(), secretToken) {
-				t.Error("the answer tells the token")
+				t.Error("response leaks the token")
 			}
 		})
 	}
@@ -98,9 +98,9 @@ func TestAuthorizeSendsFullUserInfo(t *testing.T) {
 	}
 	wanted := Attributes{Resource: &authorizationv1.ResourceAttributes{Namespace: "ops", Verb: "create", Group: "workitem.dev", Resource: "overduepasses"}}
 	if err := reviewer.Authorize(t.Context(), user, wanted); !errors.Is(err, ErrForbidden) {
-		t.Errorf("the answer is %v", err)
+		t.Errorf("got %v, want ErrForbidden", err)
 	}
 	if r.lastSpec.User != "prometheus" || r.lastSpec.Groups[0] != "scrapers" || r.lastSpec.Extra["pod"][0] != "p-1" || r.lastSpec.ResourceAttributes.Namespace != "ops" {
-		t.Errorf("asked about %+v", r.lastSpec)
+		t.Errorf("unexpected review spec %+v", r.lastSpec)
 	}
 }

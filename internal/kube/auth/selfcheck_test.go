@@ -44,23 +44,23 @@ func (a *fakeAuthorizer) Create(_ context.Context, review *authorizationv1.SelfS
 
 func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 	t.Parallel()
-	errUnavailable := errors.New("the API server is away")
+	errUnavailable := errors.New("API server unavailable")
 	for name, c := range map[string]struct {
 		namespaces []string
 		authorizer *fakeAuthorizer
-		// lacks is the expected part of the readiness error, or empty if the check should pass.
+		// wantErr is the expected part of the readiness error, or empty if the check should pass.
 		lacks string
 		// log is the expected part of the log output.
 		log string
 	}{
-		"everything":                {authorizer: &fakeAuthorizer{}},
-		"no status of items":        {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, lacks: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
-		"no status of outboxes":     {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, lacks: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
-		"no claims":                 {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, lacks: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
-		"no Events":                 {authorizer: &fakeAuthorizer{denied: []string{": create events"}}, log: "create events.events.k8s.io"},
-		"nobody can be asked":       {authorizer: &fakeAuthorizer{err: errUnavailable}, lacks: "has not answered yet"},
-		"one of several namespaces": {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"b: list workitems"}}, log: `"namespace"="b"`},
-		"all of several":            {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"a: list workitems", "b: list workitems"}}, lacks: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
+		"all permissions":             {authorizer: &fakeAuthorizer{}},
+		"cannot update item status":   {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, lacks: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
+		"cannot update outbox status": {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, lacks: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
+		"cannot create Leases":        {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, lacks: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
+		"cannot create Events":        {authorizer: &fakeAuthorizer{denied: []string{": create events"}}, log: "create events.events.k8s.io"},
+		"API server unavailable":      {authorizer: &fakeAuthorizer{err: errUnavailable}, lacks: "has not answered yet"},
+		"denied in one namespace":     {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"b: list workitems"}}, log: `"namespace"="b"`},
+		"denied in all namespaces":    {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"a: list workitems", "b: list workitems"}}, lacks: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -71,11 +71,11 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 			}
 			own := NewPermissionChecker(c.authorizer, nil, funcr.New(func(_, args string) { log.WriteString(args) }, funcr.Options{}), c.namespaces, rights, nil)
 			if own.Ready() == nil {
-				t.Error("it is ready before anything was asked")
+				t.Error("ready before the first check")
 			}
 			complete := own.CheckMissing(t.Context())
 			if err := own.Ready(); (err == nil) != (c.lacks == "") || (err != nil && !strings.Contains(err.Error(), c.lacks)) {
-				t.Errorf("the readiness check says %v, want %q", err, c.lacks)
+				t.Errorf("Ready() = %v, want %q", err, c.lacks)
 			}
 			if !strings.Contains(log.String(), c.log) || (c.log == "") != (log.Len() == 0) {
 				t.Errorf("logged %q, want %q", log.String(), c.log)
@@ -83,10 +83,10 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 			asked := c.authorizer.calls
 			c.authorizer.denied, c.authorizer.err = nil, nil
 			if !own.CheckMissing(t.Context()) || own.Ready() != nil {
-				t.Errorf("it is not ready with all rights: %v", own.Ready())
+				t.Errorf("not ready with all permissions: %v", own.Ready())
 			}
 			if complete && c.authorizer.calls != asked {
-				t.Error("it asks again for what it has")
+				t.Error("granted permissions were checked again")
 			}
 		})
 	}
@@ -142,13 +142,13 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 		synctest.Wait()
 		first := reviews.calls
 		if own.Ready() != nil || first == 0 {
-			t.Fatalf("after %d requests it is not ready: %v", first, own.Ready())
+			t.Fatalf("not ready after %d requests: %v", first, own.Ready())
 		}
 		const longest = recheckInterval * 3 / 2
 		time.Sleep(4 * longest)
 		synctest.Wait()
 		if n := len(list.namespaces); reviews.calls != first || n < 4 || n > 6 {
-			t.Errorf("while all rights are there, it made %d requests for single ones and %d for rules", reviews.calls-first, n)
+			t.Errorf("with all permissions granted, got %d access reviews and %d rules reviews", reviews.calls-first, n)
 		}
 
 		first = reviews.calls
@@ -159,10 +159,10 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 		time.Sleep(longest)
 		synctest.Wait()
 		if err := own.Ready(); err == nil || !strings.Contains(err.Error(), "update workitems.workitem.dev/status") {
-			t.Errorf("it misses %v", err)
+			t.Errorf("Ready() = %v, want the revoked permission", err)
 		}
 		if n := time.Duration(reviews.calls - first); n > longest/missingRetryInterval {
-			t.Errorf("it made %d requests for one right", n)
+			t.Errorf("got %d requests for one missing permission", n)
 		}
 
 		reviews.mu.Lock()
@@ -171,7 +171,7 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 		time.Sleep(missingRetryInterval)
 		synctest.Wait()
 		if err := own.Ready(); err != nil {
-			t.Errorf("soon after it has all rights, it misses %v", err)
+			t.Errorf("not ready after the permission was restored: %v", err)
 		}
 	})
 }
@@ -192,7 +192,7 @@ func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 			reviews := &fakeAuthorizer{}
 			own := NewPermissionChecker(reviews, list, logr.Discard(), []string{"a"}, rights, nil)
 			if !own.CheckAll(t.Context()) || reviews.calls != len(rights) || !slices.Equal(list.namespaces, []string{"a"}) {
-				t.Errorf("it asked for %d of %d rights, and for the rules in %q", reviews.calls, len(rights), list.namespaces)
+				t.Errorf("got %d access reviews for %d permissions, and rules reviews in %q", reviews.calls, len(rights), list.namespaces)
 			}
 		})
 	}
@@ -206,7 +206,7 @@ func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 			t.Fatal(err)
 		}
 		if own, err := roles.ReadFile("roles/" + part + ".yaml"); err != nil || string(own) != string(installed) {
-			t.Errorf("the role of %s is not the installed one (%v): make manifests", part, err)
+			t.Errorf("embedded role %s differs from the installed role (%v): run make manifests", part, err)
 		}
 	}
 	rights, err := RequiredPermissions(ComponentCallers)
@@ -214,6 +214,6 @@ func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 		t.Fatal(err)
 	}
 	if want := (Permission{Verb: "list", Group: "discovery.k8s.io", Resource: "endpointslices", Name: "kubernetes"}); !slices.Contains(rights, want) {
-		t.Errorf("the rights %v lack %s", rights, want)
+		t.Errorf("permissions %v do not include %s", rights, want)
 	}
 }

@@ -170,7 +170,7 @@ func wantLeaders(t *testing.T, after time.Duration, all []*replica, want ...stri
 		}
 	}
 	if !slices.Equal(got, want) {
-		t.Fatalf("%v lead, want %v", got, want)
+		t.Fatalf("leaders are %v, want %v", got, want)
 	}
 }
 
@@ -239,7 +239,7 @@ func masterStatus(t *testing.T, election string) float64 {
 			}
 		}
 	}
-	t.Fatal("no metric tells who leads the election", election)
+	t.Fatal("no leader metric for election", election)
 	return 0
 }
 
@@ -252,12 +252,12 @@ func TestLeaderMetricTracksEachTerm(t *testing.T) {
 		for range 2 {
 			wantLeaders(t, 2*acquireTimeout, all, "a")
 			if got := masterStatus(t, name); got != 1 {
-				t.Errorf("the metric of a leader is %v", got)
+				t.Errorf("leader's metric is %v, want 1", got)
 			}
 			leader.setOutage(refuseConnection)
 			wantLeaders(t, time.Minute, all)
 			if got := masterStatus(t, name); got != 0 {
-				t.Errorf("the metric of a replica that leads no longer is %v", got)
+				t.Errorf("former leader's metric is %v, want 0", got)
 			}
 			leader.setOutage(nil)
 		}

@@ -56,13 +56,13 @@ func TestMissingLeaseNamespaceIsLoggedOnce(t *testing.T) {
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if election.IsLeader() || advice.Load() != 1 {
-			t.Errorf("leads: %t; the log names the flag %d times, want once", election.IsLeader(), advice.Load())
+			t.Errorf("IsLeader() = %t; the flag was logged %d times, want once", election.IsLeader(), advice.Load())
 		}
 		l.namespaceExists.Store(true)
 		time.Sleep(acquireTimeout)
 		synctest.Wait()
 		if !election.IsLeader() {
-			t.Error("nobody leads although the namespace exists")
+			t.Error("no leader after the namespace was created")
 		}
 	})
 }

@@ -27,34 +27,34 @@ func TestGuardDeniesByDefault(t *testing.T) {
 		class string
 		addrs []string
 	}{
-		"loopback":              {"loopback", []string{"127.0.0.1", "127.255.255.254", "::1"}},
-		"unspecified":           {"unspecified", []string{"0.0.0.0", "0.1.2.3", "::"}},
-		"link-local":            {"link-local", []string{"169.254.0.1", "169.254.169.254", "169.254.170.2", "fe80::1", "febf::1", "fe80::1%eth0"}},
-		"site-local":            {"site-local", []string{"fec0::1", "feff::1"}},
-		"unique-local":          {"unique-local", []string{"fd00::1", "fc00::1", "fd00:ec2::254", "fdff:ffff::1"}},
-		"shared":                {"shared", []string{"100.64.0.1", "100.100.100.200", "100.127.255.255"}},
-		"multicast":             {"multicast", []string{"224.0.0.1", "239.255.255.255", "ff02::1"}},
-		"broadcast":             {"broadcast", []string{"255.255.255.255"}},
-		"reserved":              {"reserved", []string{"240.0.0.1", "255.255.255.254"}},
-		"platform":              {"platform", []string{"168.63.129.16"}},
-		"protocol assignments":  {"protocol", []string{"192.0.0.192"}},
-		"IPv4-mapped":           {"loopback", []string{"::ffff:127.0.0.1", "::ffff:7f00:1"}},
-		"IPv4-mapped metadata":  {"link-local", []string{"::ffff:169.254.169.254"}},
-		"IPv4-compatible":       {"loopback", []string{"::127.0.0.1"}},
-		"IPv4-translated":       {"loopback", []string{"::ffff:0:127.0.0.1"}},
-		"NAT64":                 {"loopback", []string{"64:ff9b::127.0.0.1"}},
-		"NAT64 metadata":        {"link-local", []string{"64:ff9b::a9fe:a9fe"}},
-		"NAT64 of a local kind": {"local NAT64", []string{"64:ff9b:1::1"}},
-		"6to4":                  {"loopback", []string{"2002:7f00:1::", "2002:7f00:0001:abcd::1"}},
-		"6to4 metadata":         {"link-local", []string{"2002:a9fe:a9fe::1"}},
-		"Teredo":                {"Teredo", []string{"2001:0:1::1"}},
+		"loopback":             {"loopback", []string{"127.0.0.1", "127.255.255.254", "::1"}},
+		"unspecified":          {"unspecified", []string{"0.0.0.0", "0.1.2.3", "::"}},
+		"link-local":           {"link-local", []string{"169.254.0.1", "169.254.169.254", "169.254.170.2", "fe80::1", "febf::1", "fe80::1%eth0"}},
+		"site-local":           {"site-local", []string{"fec0::1", "feff::1"}},
+		"unique-local":         {"unique-local", []string{"fd00::1", "fc00::1", "fd00:ec2::254", "fdff:ffff::1"}},
+		"shared":               {"shared", []string{"100.64.0.1", "100.100.100.200", "100.127.255.255"}},
+		"multicast":            {"multicast", []string{"224.0.0.1", "239.255.255.255", "ff02::1"}},
+		"broadcast":            {"broadcast", []string{"255.255.255.255"}},
+		"reserved":             {"reserved", []string{"240.0.0.1", "255.255.255.254"}},
+		"platform":             {"platform", []string{"168.63.129.16"}},
+		"protocol assignments": {"protocol", []string{"192.0.0.192"}},
+		"IPv4-mapped":          {"loopback", []string{"::ffff:127.0.0.1", "::ffff:7f00:1"}},
+		"IPv4-mapped metadata": {"link-local", []string{"::ffff:169.254.169.254"}},
+		"IPv4-compatible":      {"loopback", []string{"::127.0.0.1"}},
+		"IPv4-translated":      {"loopback", []string{"::ffff:0:127.0.0.1"}},
+		"NAT64":                {"loopback", []string{"64:ff9b::127.0.0.1"}},
+		"NAT64 metadata":       {"link-local", []string{"64:ff9b::a9fe:a9fe"}},
+		"local-use NAT64":      {"local NAT64", []string{"64:ff9b:1::1"}},
+		"6to4":                 {"loopback", []string{"2002:7f00:1::", "2002:7f00:0001:abcd::1"}},
+		"6to4 metadata":        {"link-local", []string{"2002:a9fe:a9fe::1"}},
+		"Teredo":               {"Teredo", []string{"2001:0:1::1"}},
 	}
 	for name, tc := range cases {
 		for _, addr := range tc.addrs {
 			for kind, guard := range map[string]*delivery.Guard{"zero": {}, "new": delivery.NewGuard(nil, nil)} {
 				err := guard.Control("tcp", net.JoinHostPort(addr, "443"), nil)
 				if !errors.Is(err, delivery.ErrAddressForbidden) {
-					t.Errorf("%s: %s guard lets %s pass: %v", name, kind, addr, err)
+					t.Errorf("%s: %s guard allows %s: %v", name, kind, addr, err)
 					continue
 				}
 				if !strings.Contains(err.Error(), tc.class) || !strings.Contains(err.Error(), "--allow-provider-cidr") {
@@ -89,31 +89,31 @@ func TestGuardAllowsConfiguredPrefixes(t *testing.T) {
 		addr    string
 		open    bool
 	}{
-		"a range":                            {[]string{"127.0.0.0/8"}, "127.0.0.1", true},
-		"a range, written with host bits":    {[]string{"127.0.0.1/8"}, "127.9.9.9", true},
-		"a range, address mapped":            {[]string{"127.0.0.0/8"}, "::ffff:127.0.0.1", true},
-		"a mapped range":                     {[]string{"::ffff:127.0.0.0/104"}, "127.0.0.1", true},
-		"a range, address through NAT64":     {[]string{"127.0.0.0/8"}, "64:ff9b::127.0.0.1", true},
-		"all of NAT64":                       {[]string{"64:ff9b::/96"}, "64:ff9b::127.0.0.1", true},
-		"unique-local":                       {[]string{"fd00:10:96::/112"}, "fd00:10:96::a", true},
-		"everything of IPv4":                 {[]string{"0.0.0.0/0"}, "169.254.169.254", true},
-		"another range":                      {[]string{"127.0.0.0/30"}, "127.0.0.4", false},
-		"IPv4 does not open IPv6":            {[]string{"0.0.0.0/0"}, "::1", false},
-		"IPv6 does not open IPv4":            {[]string{"::/0"}, "127.0.0.1", false},
-		"IPv6 does not open a mapped one":    {[]string{"::1/128"}, "::ffff:127.0.0.1", false},
-		"one of several":                     {[]string{"10.0.0.0/8", "fe80::/10", "100.64.0.0/10"}, "100.64.1.1", true},
-		"Services in the shared range":       {[]string{"100.64.0.0/10"}, "100.64.0.10", true},
-		"but not metadata there":             {[]string{"100.64.0.0/10", "0.0.0.0/0"}, "100.100.100.200", false},
-		"nor through NAT64":                  {[]string{"100.64.0.0/10", "64:ff9b::/96"}, "64:ff9b::100.100.100.200", false},
-		"unless it is named":                 {[]string{"100.100.100.200/32"}, "100.100.100.200", true},
-		"Services in the unique-local range": {[]string{"fc00::/7"}, "fd00:10:96::a", true},
-		"but not Amazon's metadata":          {[]string{"fc00::/7", "::/0"}, "fd00:ec2::254", false},
-		"nor that of its pods":               {[]string{"fd00:ec2::/32"}, "fd00:ec2::23", false},
-		"nor Google's":                       {[]string{"fc00::/7"}, "fd20:ce::254", false},
-		"nor half of a name":                 {[]string{"fd00:ec2::254/127"}, "fd00:ec2::254", false},
-		"unless it is named in full":         {[]string{"fd00:ec2::254/128"}, "fd00:ec2::254", true},
-		"a zone is no way around":            {[]string{"fe80::1/128"}, "fe80::2%eth0", false},
-		"a zone does not close what is open": {[]string{"fe80::/10"}, "fe80::2%eth0", true},
+		"a range":                               {[]string{"127.0.0.0/8"}, "127.0.0.1", true},
+		"a range, written with host bits":       {[]string{"127.0.0.1/8"}, "127.9.9.9", true},
+		"a range, address mapped":               {[]string{"127.0.0.0/8"}, "::ffff:127.0.0.1", true},
+		"a mapped range":                        {[]string{"::ffff:127.0.0.0/104"}, "127.0.0.1", true},
+		"a range, address through NAT64":        {[]string{"127.0.0.0/8"}, "64:ff9b::127.0.0.1", true},
+		"all of NAT64":                          {[]string{"64:ff9b::/96"}, "64:ff9b::127.0.0.1", true},
+		"unique-local":                          {[]string{"fd00:10:96::/112"}, "fd00:10:96::a", true},
+		"all of IPv4":                           {[]string{"0.0.0.0/0"}, "169.254.169.254", true},
+		"another range":                         {[]string{"127.0.0.0/30"}, "127.0.0.4", false},
+		"IPv4 range does not allow IPv6":        {[]string{"0.0.0.0/0"}, "::1", false},
+		"IPv6 range does not allow IPv4":        {[]string{"::/0"}, "127.0.0.1", false},
+		"IPv6 range does not allow mapped IPv4": {[]string{"::1/128"}, "::ffff:127.0.0.1", false},
+		"one of several":                        {[]string{"10.0.0.0/8", "fe80::/10", "100.64.0.0/10"}, "100.64.1.1", true},
+		"Services in the shared range":          {[]string{"100.64.0.0/10"}, "100.64.0.10", true},
+		"metadata in the shared range":          {[]string{"100.64.0.0/10", "0.0.0.0/0"}, "100.100.100.200", false},
+		"metadata through NAT64":                {[]string{"100.64.0.0/10", "64:ff9b::/96"}, "64:ff9b::100.100.100.200", false},
+		"metadata allowed by /32":               {[]string{"100.100.100.200/32"}, "100.100.100.200", true},
+		"Services in the unique-local range":    {[]string{"fc00::/7"}, "fd00:10:96::a", true},
+		"AWS metadata":                          {[]string{"fc00::/7", "::/0"}, "fd00:ec2::254", false},
+		"EKS Pod Identity":                      {[]string{"fd00:ec2::/32"}, "fd00:ec2::23", false},
+		"Google metadata":                       {[]string{"fc00::/7"}, "fd20:ce::254", false},
+		"metadata not allowed by /127":          {[]string{"fd00:ec2::254/127"}, "fd00:ec2::254", false},
+		"metadata allowed by /128":              {[]string{"fd00:ec2::254/128"}, "fd00:ec2::254", true},
+		"zone does not bypass the guard":        {[]string{"fe80::1/128"}, "fe80::2%eth0", false},
+		"zone in an allowed range":              {[]string{"fe80::/10"}, "fe80::2%eth0", true},
 	}
 	for name, tc := range cases {
 		err := delivery.NewGuard(prefixes(tc.allowed...), nil).Control("tcp", net.JoinHostPort(tc.addr, "80"), nil)
@@ -147,28 +147,28 @@ func TestGuardProtectsTheAPIServer(t *testing.T) {
 		addr    string
 		open    bool
 	}{
-		"a private address":                {"10.96.0.1:443", nil, "10.96.0.1:443", false},
-		"its other ports":                  {"10.96.0.1:443", nil, "10.96.0.1:8443", true},
-		"its neighbours":                   {"10.96.0.1:443", nil, "10.96.0.2:443", true},
-		"a range does not open it":         {"10.96.0.1:443", []string{"10.0.0.0/8", "0.0.0.0/0"}, "10.96.0.1:443", false},
-		"nor one of two addresses":         {"10.96.0.1:443", []string{"10.96.0.0/31"}, "10.96.0.1:443", false},
-		"a /32 opens it":                   {"10.96.0.1:443", []string{"10.96.0.1/32"}, "10.96.0.1:443", true},
-		"another /32 does not":             {"10.96.0.1:443", []string{"10.96.0.2/32"}, "10.96.0.1:443", false},
-		"mapped":                           {"10.96.0.1:443", nil, "[::ffff:10.96.0.1]:443", false},
-		"through NAT64":                    {"10.96.0.1:443", nil, "[64:ff9b::10.96.0.1]:443", false},
-		"through 6to4":                     {"10.96.0.1:443", nil, "[2002:a60:1::]:443", false},
-		"given as mapped":                  {"[::ffff:10.96.0.1]:443", nil, "10.96.0.1:443", false},
-		"IPv6":                             {"[2001:db8::1]:443", []string{"2001:db8::/64"}, "[2001:db8::1]:443", false},
-		"IPv6, named":                      {"[2001:db8::1]:443", []string{"2001:db8::1/128"}, "[2001:db8::1]:443", true},
-		"on loopback":                      {"127.0.0.1:6443", []string{"127.0.0.0/8"}, "127.0.0.1:6443", false},
-		"on loopback, other ports":         {"127.0.0.1:6443", []string{"127.0.0.0/8"}, "127.0.0.1:8080", true},
-		"on loopback, by another address":  {"127.0.0.1:6443", []string{"127.0.0.0/8"}, "127.0.0.2:6443", false},
-		"on loopback, by the unspecified":  {"127.0.0.1:6443", []string{"0.0.0.0/8"}, "0.0.0.0:6443", false},
-		"on loopback, by IPv6":             {"127.0.0.1:6443", []string{"::/0"}, "[::1]:6443", false},
-		"on loopback, the very address":    {"127.0.0.1:6443", []string{"127.0.0.1/32"}, "127.0.0.1:6443", true},
-		"on loopback, named but another":   {"127.0.0.1:6443", []string{"127.0.0.1/32", "127.0.0.0/8"}, "127.0.0.2:6443", false},
-		"with a zone":                      {"[fe80::1%eth0]:6443", []string{"fe80::/10"}, "[fe80::1%eth1]:6443", false},
-		"the name alone opens other ports": {"127.0.0.1:6443", []string{"127.0.0.1/32"}, "127.0.0.1:80", true},
+		"a private address":                    {"10.96.0.1:443", nil, "10.96.0.1:443", false},
+		"other port":                           {"10.96.0.1:443", nil, "10.96.0.1:8443", true},
+		"adjacent address":                     {"10.96.0.1:443", nil, "10.96.0.2:443", true},
+		"not allowed by a range":               {"10.96.0.1:443", []string{"10.0.0.0/8", "0.0.0.0/0"}, "10.96.0.1:443", false},
+		"not allowed by /31":                   {"10.96.0.1:443", []string{"10.96.0.0/31"}, "10.96.0.1:443", false},
+		"allowed by /32":                       {"10.96.0.1:443", []string{"10.96.0.1/32"}, "10.96.0.1:443", true},
+		"not allowed by another /32":           {"10.96.0.1:443", []string{"10.96.0.2/32"}, "10.96.0.1:443", false},
+		"mapped":                               {"10.96.0.1:443", nil, "[::ffff:10.96.0.1]:443", false},
+		"through NAT64":                        {"10.96.0.1:443", nil, "[64:ff9b::10.96.0.1]:443", false},
+		"through 6to4":                         {"10.96.0.1:443", nil, "[2002:a60:1::]:443", false},
+		"given as mapped":                      {"[::ffff:10.96.0.1]:443", nil, "10.96.0.1:443", false},
+		"IPv6":                                 {"[2001:db8::1]:443", []string{"2001:db8::/64"}, "[2001:db8::1]:443", false},
+		"IPv6, allowed by /128":                {"[2001:db8::1]:443", []string{"2001:db8::1/128"}, "[2001:db8::1]:443", true},
+		"on loopback":                          {"127.0.0.1:6443", []string{"127.0.0.0/8"}, "127.0.0.1:6443", false},
+		"on loopback, other ports":             {"127.0.0.1:6443", []string{"127.0.0.0/8"}, "127.0.0.1:8080", true},
+		"on loopback, by another address":      {"127.0.0.1:6443", []string{"127.0.0.0/8"}, "127.0.0.2:6443", false},
+		"on loopback, by 0.0.0.0":              {"127.0.0.1:6443", []string{"0.0.0.0/8"}, "0.0.0.0:6443", false},
+		"on loopback, by IPv6":                 {"127.0.0.1:6443", []string{"::/0"}, "[::1]:6443", false},
+		"on loopback, allowed by /32":          {"127.0.0.1:6443", []string{"127.0.0.1/32"}, "127.0.0.1:6443", true},
+		"on loopback, /32 for another address": {"127.0.0.1:6443", []string{"127.0.0.1/32", "127.0.0.0/8"}, "127.0.0.2:6443", false},
+		"with a zone":                          {"[fe80::1%eth0]:6443", []string{"fe80::/10"}, "[fe80::1%eth1]:6443", false},
+		"/32 also allows other ports":          {"127.0.0.1:6443", []string{"127.0.0.1/32"}, "127.0.0.1:80", true},
 	}
 	for name, tc := range cases {
 		guard := delivery.NewGuard(prefixes(tc.allowed...), []netip.AddrPort{netip.MustParseAddrPort(tc.server)})
@@ -191,7 +191,7 @@ func TestGuardRejectsInvalidAddresses(t *testing.T) {
 		}
 	}
 	if err := guard.Check(netip.AddrPort{}); !errors.Is(err, delivery.ErrAddressForbidden) {
-		t.Errorf("no address at all: %v", err)
+		t.Errorf("zero address: %v", err)
 	}
 }
 
@@ -222,6 +222,6 @@ func TestGuardAtTheDialer(t *testing.T) {
 		}
 	}
 	if err := dial("127.0.0.1", delivery.NewGuard(prefixes("127.0.0.0/8"), nil)); err != nil {
-		t.Errorf("an open address: %v", err)
+		t.Errorf("allowed address: %v", err)
 	}
 }

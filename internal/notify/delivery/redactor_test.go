@@ -30,27 +30,27 @@ func TestRedactorFindsEveryEncoding(t *testing.T) {
 	}
 	inJSON := strings.Trim(string(marshalled), `"`)
 	cases := map[string]string{
-		"plain":                    secret,
-		"in the middle":            "before " + secret + " after",
-		"twice":                    secret + secret,
-		"upper case":               strings.ToUpper("s3cr3t/<Pa+ss>&\"w ") + "ö\\RD\"==",
-		"in a query":               "?a=" + url.QueryEscape(secret),
-		"in a query, lower case":   strings.ToLower(url.QueryEscape(secret)),
-		"in a query, with %20":     strings.ReplaceAll(url.QueryEscape(secret), "+", "%20"),
-		"in a path":                "/" + url.PathEscape(secret),
-		"in JSON":                  `{"a":"` + inJSON + `"}`,
-		"in JSON, slashes escaped": strings.ReplaceAll(inJSON, "/", `\/`),
-		"in HTML":                  html.EscapeString(secret),
-		"in base64":                base64.StdEncoding.EncodeToString([]byte(secret)),
-		"in base64 for URLs":       base64.RawURLEncoding.EncodeToString([]byte(secret)),
-		"in base64, one before":    base64.StdEncoding.EncodeToString([]byte("u" + secret + "v")),
-		"in base64, two before":    base64.StdEncoding.EncodeToString([]byte("u:" + secret + "vw")),
-		"in base64, three before":  base64.StdEncoding.EncodeToString([]byte("ab:" + secret)),
-		"split by a control":       secret[:5] + "\x00" + secret[5:],
-		"split by an invisible":    secret[:5] + "\u200b" + secret[5:],
-		"split by invalid UTF-8":   secret[:5] + "\xff" + secret[5:],
-		"a line break for a space": strings.ReplaceAll(secret, " ", "\n"),
-		"a tab for a space":        strings.ReplaceAll(secret, " ", "\t"),
+		"plain":                        secret,
+		"in the middle":                "before " + secret + " after",
+		"twice":                        secret + secret,
+		"upper case":                   strings.ToUpper("s3cr3t/<Pa+ss>&\"w ") + "ö\\RD\"==",
+		"in a query":                   "?a=" + url.QueryEscape(secret),
+		"in a query, lower case":       strings.ToLower(url.QueryEscape(secret)),
+		"in a query, with %20":         strings.ReplaceAll(url.QueryEscape(secret), "+", "%20"),
+		"in a path":                    "/" + url.PathEscape(secret),
+		"in JSON":                      `{"a":"` + inJSON + `"}`,
+		"in JSON, slashes escaped":     strings.ReplaceAll(inJSON, "/", `\/`),
+		"in HTML":                      html.EscapeString(secret),
+		"in base64":                    base64.StdEncoding.EncodeToString([]byte(secret)),
+		"in base64 for URLs":           base64.RawURLEncoding.EncodeToString([]byte(secret)),
+		"in base64, one before":        base64.StdEncoding.EncodeToString([]byte("u" + secret + "v")),
+		"in base64, two before":        base64.StdEncoding.EncodeToString([]byte("u:" + secret + "vw")),
+		"in base64, three before":      base64.StdEncoding.EncodeToString([]byte("ab:" + secret)),
+		"split by a control character": secret[:5] + "\x00" + secret[5:],
+		"split by a zero-width space":  secret[:5] + "\u200b" + secret[5:],
+		"split by invalid UTF-8":       secret[:5] + "\xff" + secret[5:],
+		"a line break for a space":     strings.ReplaceAll(secret, " ", "\n"),
+		"a tab for a space":            strings.ReplaceAll(secret, " ", "\t"),
 	}
 	redactor := delivery.NewRedactor(secret)
 	for name, text := range cases {
@@ -59,7 +59,7 @@ func TestRedactorFindsEveryEncoding(t *testing.T) {
 			t.Errorf("%s: %q became %q", name, text, got)
 		}
 		if strings.Contains(strings.ToLower(got), "s3cr3t") {
-			t.Errorf("%s: %q is left", name, got)
+			t.Errorf("%s: secret remains in %q", name, got)
 		}
 	}
 }
@@ -71,20 +71,20 @@ func TestRedactor(t *testing.T) {
 		text    string
 		want    string
 	}{
-		"nothing to hide":                  {nil, "plain text", "plain text"},
-		"an empty secret":                  {[]string{"", "  ", "\n"}, "plain text", "plain text"},
-		"a secret with a line break after": {[]string{"hunter22\n"}, "is hunter22.", "is [REDACTED]."},
-		"secrets that touch":               {[]string{"aaaabbbb", "ccccdddd"}, "aaaabbbbccccdddd", "[REDACTED]"},
-		"secrets that overlap":             {[]string{"abcdef", "defghi"}, "xabcdefghix", "x[REDACTED]x"},
-		"a secret within another":          {[]string{"cdef", "abcdefgh"}, "xabcdefghx", "x[REDACTED]x"},
-		"a secret that overlaps itself":    {[]string{"abab"}, "xabababx", "x[REDACTED]x"},
-		"a short secret":                   {[]string{"pw"}, "the pw is pw", "[REDACTED]"},
-		"a short secret that is not there": {[]string{"xyz"}, "the text", "the text"},
-		"control characters":               {nil, "a\x00b\x1b[31mc\x7fd\u0085e", "ab[31mcd e"},
-		"line breaks":                      {nil, "a\r\nb\tc\u2028d", "a  b c d"},
-		"text direction":                   {nil, "a\u202eb\u2066c\u200fd", "abcd"},
-		"invalid UTF-8":                    {nil, "a\xff\xc3b", "ab"},
-		"other scripts":                    {nil, "Grüße 世界 🎉", "Grüße 世界 🎉"},
+		"no secrets":                     {nil, "plain text", "plain text"},
+		"an empty secret":                {[]string{"", "  ", "\n"}, "plain text", "plain text"},
+		"trailing newline in the secret": {[]string{"hunter22\n"}, "is hunter22.", "is [REDACTED]."},
+		"adjacent secrets":               {[]string{"aaaabbbb", "ccccdddd"}, "aaaabbbbccccdddd", "[REDACTED]"},
+		"secrets that overlap":           {[]string{"abcdef", "defghi"}, "xabcdefghix", "x[REDACTED]x"},
+		"a secret within another":        {[]string{"cdef", "abcdefgh"}, "xabcdefghx", "x[REDACTED]x"},
+		"a secret that overlaps itself":  {[]string{"abab"}, "xabababx", "x[REDACTED]x"},
+		"a short secret":                 {[]string{"pw"}, "the pw is pw", "[REDACTED]"},
+		"short secret not in the text":   {[]string{"xyz"}, "the text", "the text"},
+		"control characters":             {nil, "a\x00b\x1b[31mc\x7fd\u0085e", "ab[31mcd e"},
+		"line breaks":                    {nil, "a\r\nb\tc\u2028d", "a  b c d"},
+		"text direction":                 {nil, "a\u202eb\u2066c\u200fd", "abcd"},
+		"invalid UTF-8":                  {nil, "a\xff\xc3b", "ab"},
+		"other scripts":                  {nil, "Grüße 世界 🎉", "Grüße 世界 🎉"},
 	}
 	for name, tc := range cases {
 		if got := delivery.NewRedactor(tc.secrets...).Text(tc.text); got != tc.want {
@@ -132,7 +132,7 @@ func TestRedactorExcerpt(t *testing.T) {
 	}
 	broken := io.MultiReader(strings.NewReader("a "+token[:9]), iotest.ErrReader(errors.New("reset")))
 	if got := redactor.Excerpt(broken); got != "a " {
-		t.Errorf("broken off: %q", got)
+		t.Errorf("read error: %q", got)
 	}
 	endless := &counter{}
 	if got := redactor.Excerpt(endless); len(got) != delivery.MaxText {
@@ -189,7 +189,7 @@ func TestURLSecrets(t *testing.T) {
 		}
 	}
 	if got := redactor.Text("v1 B0 / no such host"); got != "v1 B0 / no such host" {
-		t.Errorf("too much: %q", got)
+		t.Errorf("redacted too much: %q", got)
 	}
 }
 
@@ -200,7 +200,7 @@ func TestUserSecrets(t *testing.T) {
 		hidden []string
 		shown  []string
 	}{
-		"nobody":         {"https://example.com/", nil, []string{"https://example.com/"}},
+		"no user info":   {"https://example.com/", nil, []string{"https://example.com/"}},
 		"a password":     {"https://team:hunter22@example.com/", []string{"hunter22", "dGVhbTpodW50ZXIyMg=="}, []string{"team", "example.com"}},
 		"only a user":    {"https://ghp_token@example.com/", []string{"ghp_token", "Z2hwX3Rva2VuOg=="}, []string{"example.com"}},
 		"an empty user":  {"https://@example.com/", nil, []string{"example.com"}},
@@ -234,7 +234,7 @@ func FuzzRedactor(f *testing.F) {
 		redactor := delivery.NewRedactor(secret)
 		for _, got := range []string{redactor.Text(text + secret + text), redactor.Excerpt(strings.NewReader(text + secret))} {
 			if len(got) > delivery.MaxText || !utf8.ValidString(got) || strings.ContainsFunc(got, func(c rune) bool { return !unicode.IsPrint(c) }) {
-				t.Errorf("not fit to print: %q", got)
+				t.Errorf("unprintable or too long: %q", got)
 			}
 			// Substitute a separator for the placeholder so that the surrounding text is not joined. The placeholder
 			// itself may be truncated.

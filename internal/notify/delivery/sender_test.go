@@ -22,10 +22,10 @@ func TestCancellationResults(t *testing.T) {
 		reason string
 		why    string
 	}{
-		"cancelled":            {context.Canceled, outcome.ReasonCancelled, "context canceled"},
-		"out of time":          {context.DeadlineExceeded, outcome.ReasonTimeout, "context deadline exceeded"},
-		"out of time, wrapped": {fmt.Errorf("timeout of hunter22: %w", context.DeadlineExceeded), outcome.ReasonTimeout, "timeout of [REDACTED]: context deadline exceeded"},
-		"a cause of ours":      {errors.New("the claim runs out"), outcome.ReasonCancelled, "the claim runs out"},
+		"cancelled":          {context.Canceled, outcome.ReasonCancelled, "context canceled"},
+		"timed out":          {context.DeadlineExceeded, outcome.ReasonTimeout, "context deadline exceeded"},
+		"timed out, wrapped": {fmt.Errorf("timeout of hunter22: %w", context.DeadlineExceeded), outcome.ReasonTimeout, "timeout of [REDACTED]: context deadline exceeded"},
+		"custom cause":       {errors.New("claim expired"), outcome.ReasonCancelled, "claim expired"},
 	}
 	redactor := delivery.NewRedactor("hunter22")
 	for name, tc := range cases {
@@ -41,6 +41,6 @@ func TestCancellationResults(t *testing.T) {
 		}
 	}
 	if got := delivery.StoppedBefore(t.Context(), nil); got.Reason != outcome.ReasonCancelled {
-		t.Errorf("a context that has not ended: %+v", got)
+		t.Errorf("active context: %+v", got)
 	}
 }

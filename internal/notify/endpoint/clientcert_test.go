@@ -42,15 +42,15 @@ func TestClientCertificateSecretLayouts(t *testing.T) {
 		reason string // Empty if the certificate is usable.
 		says   string
 	}{
-		"a Secret of the type kubernetes.io/tls": {map[string]string{"tls.crt": cert, "tls.key": key}, "tls.crt", "", ""},
-		"all in one":                             {map[string]string{"client.pem": cert + key}, "client.pem", "", ""},
-		"all in one, under a plain name":         {map[string]string{"tls.crt": key + cert, "tls.key": other}, "tls.crt", "", ""},
-		"two files":                              {map[string]string{"client.crt": cert, "client.key": key}, "client.crt", "", ""},
-		"no private key beside it":               {map[string]string{"tls.crt": cert}, "tls.crt", v1alpha1.ReasonSecretNotFound, "under the key tls.key"},
-		"no private key in it":                   {map[string]string{"client.pem": cert}, "client.pem", v1alpha1.ReasonSecretInvalid, "client.pem of the Secret client cannot be used: it has no private key"},
-		"another one's private key":              {map[string]string{"tls.crt": cert, "tls.key": other}, "tls.crt", v1alpha1.ReasonSecretInvalid, "does not match"},
-		"the private key for both":               {map[string]string{"tls.key": key}, "tls.key", v1alpha1.ReasonSecretInvalid, "certificate"},
-		"nothing":                                {nil, "tls.crt", v1alpha1.ReasonSecretNotFound, "tls.crt"},
+		"kubernetes.io/tls Secret":   {map[string]string{"tls.crt": cert, "tls.key": key}, "tls.crt", "", ""},
+		"combined PEM":               {map[string]string{"client.pem": cert + key}, "client.pem", "", ""},
+		"combined PEM in tls.crt":    {map[string]string{"tls.crt": key + cert, "tls.key": other}, "tls.crt", "", ""},
+		"two files":                  {map[string]string{"client.crt": cert, "client.key": key}, "client.crt", "", ""},
+		"missing tls.key":            {map[string]string{"tls.crt": cert}, "tls.crt", v1alpha1.ReasonSecretNotFound, "under the key tls.key"},
+		"PEM without a private key":  {map[string]string{"client.pem": cert}, "client.pem", v1alpha1.ReasonSecretInvalid, "client.pem of the Secret client cannot be used: it has no private key"},
+		"mismatched private key":     {map[string]string{"tls.crt": cert, "tls.key": other}, "tls.crt", v1alpha1.ReasonSecretInvalid, "does not match"},
+		"private key as certificate": {map[string]string{"tls.key": key}, "tls.key", v1alpha1.ReasonSecretInvalid, "certificate"},
+		"empty Secret":               {nil, "tls.crt", v1alpha1.ReasonSecretNotFound, "tls.crt"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -67,7 +67,7 @@ func TestClientCertificateSecretLayouts(t *testing.T) {
 			}
 			for line := range strings.Lines(key + other) {
 				if err != nil && strings.Contains(err.Error(), strings.TrimSpace(line)) {
-					t.Errorf("%v shows a private key", err)
+					t.Errorf("%v leaks a private key", err)
 				}
 			}
 		})

@@ -92,7 +92,7 @@ func secret(name string, data map[string]string) *corev1.Secret {
 func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
 // A value is at most two seconds old when it is used, and all callers within that time share one read.
-func TestASecretIsAtMostTwoSecondsOld(t *testing.T) {
+func TestSecretCacheExpiresAfterTwoSeconds(t *testing.T) {
 	t.Parallel()
 	a := newAPI(secret("s", map[string]string{"token": "one", "other": "two"}))
 	r := a.resolver()
@@ -123,7 +123,7 @@ func TestASecretIsAtMostTwoSecondsOld(t *testing.T) {
 	}
 }
 
-func TestNoSecretNoRead(t *testing.T) {
+func TestProviderWithoutSecretsReadsNone(t *testing.T) {
 	t.Parallel()
 	a := newAPI()
 	ep, err := a.resolver().Resolve(t.Context(), hook().Obj(), endpoint.Now)
@@ -132,7 +132,7 @@ func TestNoSecretNoRead(t *testing.T) {
 	}
 }
 
-func TestProblems(t *testing.T) {
+func TestResolveReportsProblems(t *testing.T) {
 	t.Parallel()
 	gr := schema.GroupResource{Resource: "secrets"}
 	cases := map[string]struct {
@@ -140,16 +140,16 @@ func TestProblems(t *testing.T) {
 		err      error
 		want     string
 	}{
-		"no such Secret":        {hook().HeaderFrom("X-A", "missing", "token"), nil, v1alpha1.ReasonSecretNotFound},
-		"no such key":           {hook().HeaderFrom("X-A", "s", "missing"), nil, v1alpha1.ReasonSecretNotFound},
-		"nothing but space":     {hook().HeaderFrom("X-A", "s", "blank"), nil, v1alpha1.ReasonSecretNotFound},
-		"may not be read":       {hook().Signed("s", "key"), apierrors.NewForbidden(gr, "s", errors.New("rbac")), v1alpha1.ReasonSecretForbidden},
-		"no signing key":        {hook().Signed("s", "bad"), nil, v1alpha1.ReasonSecretInvalid},
-		"no URL":                {hook().URLFrom("s", "bad"), nil, v1alpha1.ReasonSecretInvalid},
-		"no certificate":        {hook().CA("s", "bad"), nil, v1alpha1.ReasonSecretInvalid},
-		"no value for a header": {hook().HeaderFrom("X-A", "s", "lines"), nil, v1alpha1.ReasonSecretInvalid},
-		"no webhook":            {hook(), nil, v1alpha1.ReasonSecretInvalid},
-		"the API server's own trouble": {
+		"no such Secret":       {hook().HeaderFrom("X-A", "missing", "token"), nil, v1alpha1.ReasonSecretNotFound},
+		"no such key":          {hook().HeaderFrom("X-A", "s", "missing"), nil, v1alpha1.ReasonSecretNotFound},
+		"blank value":          {hook().HeaderFrom("X-A", "s", "blank"), nil, v1alpha1.ReasonSecretNotFound},
+		"forbidden":            {hook().Signed("s", "key"), apierrors.NewForbidden(gr, "s", errors.New("rbac")), v1alpha1.ReasonSecretForbidden},
+		"invalid signing key":  {hook().Signed("s", "bad"), nil, v1alpha1.ReasonSecretInvalid},
+		"invalid URL":          {hook().URLFrom("s", "bad"), nil, v1alpha1.ReasonSecretInvalid},
+		"invalid certificate":  {hook().CA("s", "bad"), nil, v1alpha1.ReasonSecretInvalid},
+		"invalid header value": {hook().HeaderFrom("X-A", "s", "lines"), nil, v1alpha1.ReasonSecretInvalid},
+		"no webhook":           {hook(), nil, v1alpha1.ReasonSecretInvalid},
+		"internal server error": {
 			hook().Signed("s", "key"), apierrors.NewInternalError(errors.New("etcd")), "",
 		},
 		"a timeout": {hook().Signed("s", "key"), context.DeadlineExceeded, ""},
@@ -182,7 +182,7 @@ func TestProblems(t *testing.T) {
 				}
 			}
 			if ep.Sender != nil {
-				t.Error("there is a sender all the same")
+				t.Error("got a sender despite the error")
 			}
 		})
 	}
@@ -204,23 +204,23 @@ func TestTransientErrorsAreNotCached(t *testing.T) {
 	}
 	a.setError(nil)
 	if err := get(); err != nil {
-		t.Errorf("the trouble is over, and yet: %v", err)
+		t.Errorf("error was cached: %v", err)
 	}
 	// A failed read does not fall back to an expired value.
 	a.clock.SetTime(noon.Add(2 * time.Second))
 	a.setError(errors.New("connection refused"))
 	if err := get(); err == nil {
-		t.Error("an old value is used")
+		t.Error("an expired value was used")
 	}
 	a.setError(apierrors.NewNotFound(schema.GroupResource{Resource: "secrets"}, "s"))
 	reads := a.reads
 	for range 3 {
 		if _, ok := errors.AsType[*endpoint.Problem](get()); !ok {
-			t.Error("a Secret that is gone is no problem")
+			t.Error("a deleted Secret was not reported as a Problem")
 		}
 	}
 	if a.reads != reads+1 {
-		t.Errorf("%d reads of a Secret that is gone, within one moment", a.reads-reads)
+		t.Errorf("%d reads of a deleted Secret within the cache TTL", a.reads-reads)
 	}
 }
 
@@ -240,22 +240,22 @@ func TestSendersAreKeptUntilTheConfigurationChanges(t *testing.T) {
 	}
 	first := resolve()
 	if again := resolve(); again.Sender != first.Sender || again.Secrets != first.Secrets {
-		t.Error("another sender for the same configuration")
+		t.Error("sender was recreated for the same configuration")
 	}
 	if !strings.HasPrefix(first.Secrets, "s@") {
 		t.Errorf("secrets %q", first.Secrets)
 	}
 	for what, change := range map[string]func(){
-		"a header":        func() { a.set(t, "s", map[string]string{"token": "two", "key": signingKey}) },
-		"the signing key": func() { a.set(t, "s", map[string]string{"token": "two", "key": signingKey + " " + signingKey}) },
-		"the URL":         func() { provider.Spec.Webhook.URL = "https://other.example.com" },
-		"the dialect":     func() { provider.Spec.Idempotency.Dialect = v1alpha1.DialectRaw },
-		"the life":        func() { r.Forget(provider.UID) },
+		"a header":                func() { a.set(t, "s", map[string]string{"token": "two", "key": signingKey}) },
+		"the signing key":         func() { a.set(t, "s", map[string]string{"token": "two", "key": signingKey + " " + signingKey}) },
+		"the URL":                 func() { provider.Spec.Webhook.URL = "https://other.example.com" },
+		"the dialect":             func() { provider.Spec.Idempotency.Dialect = v1alpha1.DialectRaw },
+		"the provider's identity": func() { r.Forget(provider.UID) },
 	} {
 		before := resolve()
 		change()
 		if after := resolve(); after.Sender == before.Sender {
-			t.Errorf("%s changed, and the sender is the old one", what)
+			t.Errorf("%s changed, but the sender was reused", what)
 		}
 	}
 }
@@ -276,7 +276,7 @@ func TestRotationOfNonUTF8Values(t *testing.T) {
 		t.Fatal(err)
 	}
 	if before.Sender == after.Sender {
-		t.Error("the value was rotated, and the sender still has the old one")
+		t.Error("the value was rotated, but the sender was reused")
 	}
 }
 
@@ -288,8 +288,8 @@ func TestHasSecrets(t *testing.T) {
 		provider *v1alpha1.NotificationProvider
 		want     bool
 	}{
-		"a plain one": {hook().Obj(), false}, "no webhook": {none, false}, "its URL": {hook().URLFrom("s", "k").Obj(), true},
-		"its signature": {hook().Signed("s", "k").Obj(), true}, "its authorities": {hook().CA("s", "k").Obj(), true}, "a header": {hook().HeaderFrom("X-A", "s", "k").Obj(), true},
+		"default": {hook().Obj(), false}, "no webhook": {none, false}, "URL": {hook().URLFrom("s", "k").Obj(), true},
+		"signing key": {hook().Signed("s", "k").Obj(), true}, "CA bundle": {hook().CA("s", "k").Obj(), true}, "header": {hook().HeaderFrom("X-A", "s", "k").Obj(), true},
 	} {
 		if got := endpoint.HasSecrets(tc.provider); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)

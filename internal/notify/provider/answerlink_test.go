@@ -57,7 +57,7 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 				}
 			}
 			if len(signed) != len(got.Body) || strings.Contains(got.Body, token) {
-				t.Errorf("%s: the frozen body can be used, or it has another length than the signed one", kind)
+				t.Errorf("%s: the stored body contains a valid token, or signing changed its length", kind)
 			}
 		}
 	}
@@ -80,7 +80,7 @@ func TestWebhookAnswerLinkIsOptIn(t *testing.T) {
 		}
 		p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, "'<' + event.data.answerURL + '>'"
 		if got, err := provider.RenderPayload(p, event); err != nil || (got.Body == "<>") == (setting == v1alpha1.AnswerURLInclude) {
-			t.Errorf("%q: the expression gives %v, %s", setting, err, got.Body)
+			t.Errorf("%q: expression returned %v, %s", setting, err, got.Body)
 		}
 	}
 }

@@ -74,9 +74,8 @@ func Validate(p *v1alpha1.NotificationProvider) error {
 	return err
 }
 
-// RenderPayload renders the payload that an outbox stores for an event. It returns the same errors as Validate. If the
-// expression fails only for this event, Payload falls back to the type's default rendering and records the failure in
-// ExpressionError.
+// RenderPayload renders the payload that an outbox stores for an event. It returns the same errors as Validate. If the expression fails
+// only for this event, RenderPayload falls back to the type's default rendering and records the failure in ExpressionError.
 func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Payload, error) {
 	t, err := TypeOf(p)
 	if err != nil {

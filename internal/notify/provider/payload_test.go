@@ -70,7 +70,7 @@ func TestLongBodyIsTruncated(t *testing.T) {
 		t.Fatalf("got %v, %s", err, got.ExpressionError)
 	}
 	if len(got.Body) > 20000 || len(got.Body) < 19980 || !strings.HasSuffix(got.Body, `…","c":"Renew"}`) {
-		t.Errorf("%d bytes, which end with %s", len(got.Body), got.Body[len(got.Body)-30:])
+		t.Errorf("%d bytes, ending with %s", len(got.Body), got.Body[len(got.Body)-30:])
 	}
 	got, err = provider.RenderPayload(newExpressionWebhook("{'a': '"+strings.Repeat("x", 4000)+"'.replace('x', 'xxxxxx')}"), event)
 	if err != nil || !strings.Contains(got.ExpressionError, "it gives 24008 bytes, and at most 20000 can be sent") || !strings.HasPrefix(got.Body, `{"specversion"`) {

@@ -32,7 +32,7 @@ func TestEveryTypeInTheCRDIsRegistered(t *testing.T) {
 	}
 	admitted := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["type"].Enum
 	if len(admitted) == 0 {
-		t.Fatal("the definition names no types")
+		t.Fatal("the CRD lists no types")
 	}
 	for _, value := range admitted {
 		p := wrappers.MakeProvider("ops", "ops").Obj()

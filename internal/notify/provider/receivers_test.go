@@ -72,7 +72,7 @@ func (r receiver) start(t *testing.T) (url, tickets string) {
 		return err == nil, nil
 	})
 	if err != nil {
-		t.Fatalf("the receiver does not listen: %v", err)
+		t.Fatalf("the receiver is not listening: %v", err)
 	}
 	return "http://" + address + "/", tickets
 }

@@ -50,7 +50,7 @@ func readSample(t *testing.T, name string) sample {
 		t.Fatal(err)
 	}
 	if s.secret.Name != name || s.provider.Name != name {
-		t.Errorf("the Secret is called %s, and the provider %s", s.secret.Name, s.provider.Name)
+		t.Errorf("the Secret is named %s and the provider %s", s.secret.Name, s.provider.Name)
 	}
 	return s
 }
@@ -63,7 +63,7 @@ func (s sample) fill(t *testing.T, values map[string]string) {
 			value = strings.ReplaceAll(value, placeholder, by)
 		}
 		if left := regexp.MustCompile(`[A-Z]{2,}`).FindString(value); left != "" {
-			t.Errorf("the placeholder %s of the key %s is not known to the test", left, key)
+			t.Errorf("unknown placeholder %s in key %s", left, key)
 		}
 		s.secret.StringData[key] = value
 	}
@@ -87,7 +87,7 @@ func (s sample) send(t *testing.T, server *deliverytest.Server, event message.Ev
 	sender, err := kind.Open(&s.provider, func(ref v1alpha1.SecretKeyReference) (string, error) {
 		value := s.secret.StringData[ref.Key]
 		if ref.Name != s.secret.Name || value == "" || !slices.Contains(named, ref) {
-			t.Errorf("the key %s of the Secret %s is not there", ref.Key, ref.Name)
+			t.Errorf("key %s of Secret %s is missing", ref.Key, ref.Name)
 		}
 		return strings.Replace(value, "https://", server.URL()+"/", 1), nil
 	}, delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)})
@@ -145,12 +145,12 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 					long.Data.Links = append(long.Data.Links, message.Link{Title: repeatToLength("😀", 128), URL: "https://" + repeatToLength("x", 1016)})
 				}
 				if got := providerSample.send(t, server, long); got.Class != outcome.Accepted {
-					t.Errorf("as much of %q as there can be: got %+v", letter, got)
+					t.Errorf("maximum length of %q: got %+v", letter, got)
 				}
 			}
 			takes = false
 			if got := providerSample.send(t, server, newEvent(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.throttleReason {
-				t.Errorf("too many calls: got %+v, want %s", got, s.throttleReason)
+				t.Errorf("throttled: got %+v, want %s", got, s.throttleReason)
 			}
 			if s.invalidValues == nil {
 				return
@@ -159,7 +159,7 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 			other.fill(t, s.invalidValues)
 			other.listen(t, server, s.handler)
 			if got := other.send(t, server, newEvent(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.rejectReason {
-				t.Errorf("with another credential: got %+v, want %s", got, s.rejectReason)
+				t.Errorf("invalid credentials: got %+v, want %s", got, s.rejectReason)
 			}
 		})
 	}
@@ -203,7 +203,7 @@ func TestSamplesEscapeUserText(t *testing.T) {
 			read := strings.ReplaceAll(s.visibleText(t, body), "\r\n", "\n")
 			for _, want := range []string{title, strings.ReplaceAll(description, "\r\n", "\n")} {
 				if !strings.Contains(read, want) {
-					t.Errorf("people read\n%s\nwant in it\n%s", read, want)
+					t.Errorf("visible text is\n%s\nwant it to contain\n%s", read, want)
 				}
 			}
 		})

@@ -233,7 +233,7 @@ func discord(call deliverytest.Call) deliverytest.Response {
 		return badRequest(`{"code": 50035, "errors": "%v, %d characters"}`, err, utf16Length(m.Content))
 	}
 	if m.AllowedMentions == nil || m.AllowedMentions.Parse == nil || len(m.AllowedMentions.Parse) > 0 {
-		return badRequest("everybody is notified")
+		return badRequest("mentions are not disabled")
 	}
 	if call.Query != "wait=true" {
 		return newResponse(204, "")

@@ -170,7 +170,7 @@ func DeleteProviderSeries(namespace, provider string) {
 // RecordLateResult counts an outcome that arrived too late to be recorded.
 func RecordLateResult() { lateResults.Inc() }
 
-// AnswerRequestObserver returns the observer for the duration, in seconds, of answer page requests with the given outcome. The
+// AnswerRequestObserver returns the observer for the duration, in seconds, of action page requests with the given outcome. The
 // first call creates the series.
 func AnswerRequestObserver(outcome string) prometheus.Observer {
 	return answerRequests.WithLabelValues(outcome)

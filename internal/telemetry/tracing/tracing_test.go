@@ -22,11 +22,11 @@ func TestEnvironmentEnablesTracing(t *testing.T) {
 		"nothing":              {},
 		"a sampler alone":      {env: map[string]string{"OTEL_TRACES_SAMPLER": "always_on"}},
 		"an endpoint":          {env: map[string]string{url: "http://collector:4318"}, on: true},
-		"one for traces":       {env: map[string]string{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "http://collector:4318/v1/traces"}, on: true},
+		"traces endpoint":      {env: map[string]string{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "http://collector:4318/v1/traces"}, on: true},
 		"the exporter":         {env: map[string]string{"OTEL_TRACES_EXPORTER": "otlp"}, on: true},
 		"no exporter":          {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "none"}},
 		"another exporter":     {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "zipkin"}, wrong: "OTEL_TRACES_EXPORTER"},
-		"no SDK":               {env: map[string]string{url: "http://collector:4318", "OTEL_SDK_DISABLED": "true"}},
+		"SDK disabled":         {env: map[string]string{url: "http://collector:4318", "OTEL_SDK_DISABLED": "true"}},
 		"gRPC":                 {env: map[string]string{url: "http://collector:4317", protocol: "grpc"}, wrong: protocol},
 		"gRPC, not for traces": {env: map[string]string{url: "http://collector:4318", protocol: "grpc", "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL": "http/protobuf"}, on: true},
 	} {
@@ -36,7 +36,7 @@ func TestEnvironmentEnablesTracing(t *testing.T) {
 			}
 			on, err := isEnabled()
 			if on != tc.on || (err != nil) != (tc.wrong != "") || (err != nil && !strings.Contains(err.Error(), tc.wrong)) {
-				t.Errorf("on is %t, and the error %v", on, err)
+				t.Errorf("isEnabled() = %t, %v", on, err)
 			}
 		})
 	}
@@ -51,7 +51,7 @@ func TestParseEndpoint(t *testing.T) {
 		"none":            {want: "http://localhost:4318/v1/traces"},
 		"for all signals": {env: map[string]string{all: "https://collector/otlp/"}, want: "https://collector/otlp/v1/traces"},
 		"for traces":      {env: map[string]string{all: "https://collector", traces: "http://traces:4318/in"}, want: "http://traces:4318/in"},
-		"no URL":          {env: map[string]string{all: "collector:4318"}},
+		"invalid URL":     {env: map[string]string{all: "collector:4318"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for key, value := range tc.env {
@@ -95,10 +95,10 @@ func TestDisabledTracingDoesNotAllocate(t *testing.T) {
 		attempt.EndRequest(outcome.Result{})
 		attempt.End()
 		if callCtx != ctx {
-			t.Error("the context of a call has changed")
+			t.Error("StartAttempt returned a different context")
 		}
 	})
 	if allocations != 0 || ob.Annotations != nil {
-		t.Errorf("there are %v allocations and the annotations %v", allocations, ob.Annotations)
+		t.Errorf("got %v allocations and annotations %v", allocations, ob.Annotations)
 	}
 }

@@ -16,16 +16,16 @@ func TestFillFromBuildInfo(t *testing.T) {
 		build  debug.BuildInfo
 		want   Info
 	}{
-		"the linker's word counts": {
+		"linker flags take precedence": {
 			linked: Info{Version: "v1.2.3", Commit: "def"},
 			build:  debug.BuildInfo{Main: debug.Module{Version: "v0.0.1"}, Settings: changed},
 			want:   Info{Version: "v1.2.3", Commit: "def"},
 		},
-		"what the toolchain recorded": {
+		"falls back to build info": {
 			build: debug.BuildInfo{Main: debug.Module{Version: "v0.0.1"}, Settings: stamped},
 			want:  Info{Version: "v0.0.1", Commit: "abc"},
 		},
-		"other changes than the commit": {
+		"dirty working tree": {
 			build: debug.BuildInfo{Main: debug.Module{Version: "v0.0.1+dirty"}, Settings: changed},
 			want:  Info{Version: "v0.0.1+dirty", Commit: "abc-dirty"},
 		},

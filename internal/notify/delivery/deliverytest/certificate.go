@@ -26,7 +26,7 @@ func newCertificate(now time.Time) (tls.Certificate, []byte, error) {
 	}
 	serial, err := rand.Int(rand.Reader, big.NewInt(1<<62))
 	if err != nil {
-		return tls.Certificate{}, nil, fmt.Errorf("drawing a serial number: %w", err)
+		return tls.Certificate{}, nil, fmt.Errorf("generating a serial number: %w", err)
 	}
 	template := &x509.Certificate{
 		SerialNumber:          serial,
@@ -58,7 +58,7 @@ type Identity struct {
 func NewIdentity() (Identity, error) {
 	cert, bundle, err := newCertificate(time.Now()) //nolint:forbidigo // real clock, as in NewServer; no caller needs to inject one
 	if err != nil {
-		return Identity{}, fmt.Errorf("making a certificate: %w", err)
+		return Identity{}, fmt.Errorf("creating a certificate: %w", err)
 	}
 	key, err := x509.MarshalPKCS8PrivateKey(cert.PrivateKey)
 	if err != nil {

@@ -98,7 +98,7 @@ func (e *Endpoint) WaitFor(ctx context.Context, reached func(calls []Call) bool)
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for calls, of which there are %d: %w", len(calls), context.Cause(ctx))
+			return fmt.Errorf("waiting for requests, got %d: %w", len(calls), context.Cause(ctx))
 		}
 	}
 }

@@ -86,7 +86,7 @@ func NewServer(opts ServerOptions) (*Server, error) {
 	if opts.TLS {
 		cert, bundle, err := newCertificate(s.now())
 		if err != nil {
-			return nil, fmt.Errorf("making a certificate: %w", err)
+			return nil, fmt.Errorf("creating a certificate: %w", err)
 		}
 		s.caBundle, s.identity = bundle, &cert
 		s.server.TLSConfig = opts.tlsConfig(cert)

@@ -61,50 +61,50 @@ func TestDialects(t *testing.T) {
 		steps   []step
 		effects int
 	}{
-		"IETF wants quotes": {deliverytest.IETF, nil, []step{{"", "a", 400}, {"k", "a", 400}, {`"`, "a", 400}, {`""`, "a", 400}, {`"k"`, "a", 200}}, 1},
+		"IETF requires quotes": {deliverytest.IETF, nil, []step{{"", "a", 400}, {"k", "a", 400}, {`"`, "a", 400}, {`""`, "a", 400}, {`"k"`, "a", 200}}, 1},
 		"IETF replays and compares": {
 			deliverytest.IETF, deliverytest.Always(deliverytest.Response{Status: 201}),
 			[]step{{`"k"`, "a", 201}, {`"k"`, "a", 201}, {`"k"`, "b", 422}, {`"l"`, "b", 201}},
 			2,
 		},
-		"IETF lets a failed call be made again": {
+		"IETF allows retrying a failed request": {
 			deliverytest.IETF, deliverytest.Sequence(fails(500), fails(503), ok),
 			[]step{{`"k"`, "a", 500}, {`"k"`, "a", 503}, {`"k"`, "a", 200}, {`"k"`, "a", 200}},
 			1,
 		},
-		"IETF remembers an effect though failing": {
+		"IETF stores a side effect despite an error": {
 			deliverytest.IETF, deliverytest.Always(deliverytest.Response{Status: 504, Effect: true}),
 			[]step{{`"k"`, "a", 504}, {`"k"`, "a", 200}},
 			1,
 		},
-		"IETF remembers an effect though dropped": {
+		"IETF stores a side effect despite a dropped connection": {
 			deliverytest.IETF, deliverytest.Sequence(deliverytest.Response{Drop: true, Effect: true}),
 			[]step{{`"k"`, "a", 0}, {`"k"`, "a", 200}},
 			1,
 		},
-		"IETF forgets a call dropped before the effect": {
+		"IETF releases a key dropped before the side effect": {
 			deliverytest.IETF, deliverytest.Sequence(deliverytest.Response{Drop: true}, ok),
 			[]step{{`"k"`, "a", 0}, {`"k"`, "a", 200}},
 			1,
 		},
-		"Raw takes the key as it is": {deliverytest.Raw, nil, []step{{"", "a", 400}, {"k", "a", 200}, {`"k"`, "a", 200}, {"k", "b", 400}}, 2},
-		"Raw keeps a failure": {
+		"Raw uses the key verbatim": {deliverytest.Raw, nil, []step{{"", "a", 400}, {"k", "a", 200}, {`"k"`, "a", 200}, {"k", "b", 400}}, 2},
+		"Raw replays a failure": {
 			deliverytest.Raw, deliverytest.Sequence(fails(500), ok),
 			[]step{{"k", "a", 500}, {"k", "a", 500}, {"l", "a", 500}},
 			0,
 		},
-		"Raw keeps nothing of what it did not execute": {
+		"Raw stores nothing for unexecuted requests": {
 			deliverytest.Raw, deliverytest.Sequence(fails(429), fails(503), fails(400), deliverytest.Response{Drop: true}, ok),
 			[]step{{"k", "a", 429}, {"k", "a", 503}, {"k", "a", 400}, {"k", "a", 0}, {"k", "a", 200}, {"k", "a", 200}},
 			1,
 		},
-		"Raw keeps a failure with an effect": {
+		"Raw replays a failure with a side effect": {
 			deliverytest.Raw, deliverytest.Always(deliverytest.Response{Status: 503, Effect: true}),
 			[]step{{"k", "a", 503}, {"k", "a", 503}},
 			1,
 		},
 		"SilentReplay does not compare": {deliverytest.SilentReplay, nil, []step{{"k", "a", 200}, {`"k"`, "b", 200}, {"", "a", 400}}, 1},
-		"None keeps no keys":            {deliverytest.None, nil, []step{{"k", "a", 200}, {"k", "a", 200}, {"", "a", 200}}, 3},
+		"None ignores keys":             {deliverytest.None, nil, []step{{"k", "a", 200}, {"k", "a", 200}, {"", "a", 200}}, 3},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -124,7 +124,7 @@ func TestDialects(t *testing.T) {
 }
 
 // A different payload is a conflict even while the first request is in progress.
-func TestConflictComesBeforeProgress(t *testing.T) {
+func TestPayloadConflictTakesPrecedenceOverInProgress(t *testing.T) {
 	t.Parallel()
 	for dialect, want := range map[deliverytest.Dialect][2]int{
 		deliverytest.IETF: {422, 409}, deliverytest.Raw: {400, 409}, deliverytest.SilentReplay: {409, 409},
@@ -144,7 +144,7 @@ func TestConflictComesBeforeProgress(t *testing.T) {
 		}
 		close(release)
 		if got := (<-first).Status; got != 200 {
-			t.Errorf("%s: the first call: %d", dialect, got)
+			t.Errorf("%s: first request: %d", dialect, got)
 		}
 		if perKey, all := endpoint.Peak(); perKey != 2 || all != 2 {
 			t.Errorf("%s: peaks of %d and %d, want 2", dialect, perKey, all)
@@ -161,7 +161,7 @@ func TestRequestLog(t *testing.T) {
 	}))
 	for _, key := range []string{`"k"`, `"l"`, `"k"`} {
 		if got := post(t.Context(), &http.Client{}, endpoint.URL()+"?q=1", key, "body"); got != (reply{202, "taken"}) {
-			t.Errorf("answered %+v", got)
+			t.Errorf("got response %+v", got)
 		}
 	}
 	post(t.Context(), &http.Client{}, server.URL()+"/stray", "", "")
@@ -183,13 +183,13 @@ func TestRequestLog(t *testing.T) {
 	second.Key, second.WireKey, second.Nth = "l", `"l"`, 2
 	third.NthForKey, third.Nth, third.Replayed = 2, 3, true
 	if diff := cmp.Diff([]deliverytest.Call{want, second, third}, got); diff != "" {
-		t.Errorf("ledger (-want +got):\n%s", diff)
+		t.Errorf("request log (-want +got):\n%s", diff)
 	}
 	if diff := cmp.Diff(map[string]int{"k": 1, "l": 1}, endpoint.EffectsByKey()); diff != "" {
 		t.Errorf("effects (-want +got):\n%s", diff)
 	}
 	if diff := cmp.Diff([]string{"POST /stray"}, server.UnmatchedRequests()); diff != "" {
-		t.Errorf("strays (-want +got):\n%s", diff)
+		t.Errorf("unmatched requests (-want +got):\n%s", diff)
 	}
 	if perKey, all := endpoint.Peak(); perKey != 1 || all != 1 {
 		t.Errorf("peaks of %d and %d", perKey, all)
@@ -214,10 +214,10 @@ func TestClientGone(t *testing.T) {
 		t.Fatal(err)
 	}
 	if n := endpoint.Effects(); n != 0 {
-		t.Errorf("%d effects before the call is released", n)
+		t.Errorf("%d effects before the request is released", n)
 	}
 	if got := post(t.Context(), &http.Client{}, endpoint.URL(), `"k"`, "a").Status; got != 409 {
-		t.Errorf("status %d while the first call is held", got)
+		t.Errorf("status %d while the first request is held", got)
 	}
 	close(release)
 	happened := func([]deliverytest.Call) bool { return endpoint.Effects() == 1 }
@@ -225,7 +225,7 @@ func TestClientGone(t *testing.T) {
 		t.Fatal(err)
 	}
 	if call := endpoint.Calls()[0]; call.Status != 0 || !call.ClientGone {
-		t.Errorf("the ledger says %+v", call)
+		t.Errorf("logged request is %+v", call)
 	}
 }
 
@@ -241,13 +241,13 @@ func TestSetScript(t *testing.T) {
 	}
 }
 
-func TestWaitEndsWithItsContext(t *testing.T) {
+func TestWaitReturnsWhenContextIsDone(t *testing.T) {
 	t.Parallel()
 	endpoint := deliverytest.StartServer(t, deliverytest.ServerOptions{}).Endpoint("/hook", deliverytest.None, nil)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := endpoint.WaitForCalls(ctx, 1); err == nil {
-		t.Error("no error though no call came")
+		t.Error("got no error without a request")
 	}
 }
 
@@ -264,7 +264,7 @@ func TestClose(t *testing.T) {
 	server.Close()
 	server.Close()
 	if got := <-done; got.Status != 0 {
-		t.Errorf("answered %+v", got)
+		t.Errorf("got response %+v", got)
 	}
 	if n := held.Effects(); n != 0 {
 		t.Errorf("%d effects", n)
@@ -327,6 +327,6 @@ func TestSchemes(t *testing.T) {
 		t.Error("HTTP/2 without TLS was accepted")
 	}
 	if _, err := deliverytest.NewServer(deliverytest.ServerOptions{Addr: "256.0.0.1:x"}); err == nil {
-		t.Error("a broken address was accepted")
+		t.Error("an invalid address was accepted")
 	}
 }

@@ -100,7 +100,7 @@ func TestAuthenticationMechanisms(t *testing.T) {
 			// The server echoes the credentials it received.
 			for _, secret := range []string{cfg.Password, base64.StdEncoding.EncodeToString([]byte("\x00operator\x00" + cfg.Password))} {
 				if strings.Contains(got.Message, secret) {
-					t.Errorf("%s: %q shows the password", offered, got.Message)
+					t.Errorf("%s: %q leaks the password", offered, got.Message)
 				}
 			}
 		}
@@ -113,7 +113,7 @@ func TestNoPasswordWithoutTLS(t *testing.T) {
 	cfg := configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	if _, err := email.New(cfg); err == nil {
-		t.Error("an account is taken without TLS")
+		t.Error("credentials were accepted without TLS")
 	}
 	// The password is not sent if the server, or a man in the middle, hides STARTTLS.
 	server = startServer(t, email.StartTLS, func(s *channels.MailServer) { s.Replies["EHLO"] = "250-mail.test\r\n250 AUTH PLAIN" })
@@ -121,7 +121,7 @@ func TestNoPasswordWithoutTLS(t *testing.T) {
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	newSender(t, cfg).Send(t.Context(), overdueMessage())
 	if commands := server.Commands(); slices.ContainsFunc(commands, func(line string) bool { return strings.HasPrefix(line, "AUTH") }) {
-		t.Errorf("said %q", commands)
+		t.Errorf("sent commands %q", commands)
 	}
 }
 

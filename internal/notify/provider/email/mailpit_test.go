@@ -58,7 +58,7 @@ func startMailpit(t *testing.T) (smtp string, api *http.Client) {
 			return err == nil, nil
 		})
 		if err != nil {
-			t.Fatalf("Mailpit does not listen: %v", err)
+			t.Fatalf("Mailpit is not listening: %v", err)
 		}
 	}
 	return smtp, &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
@@ -137,7 +137,7 @@ func TestMailpitParsesMessage(t *testing.T) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	if diff := cmp.Diff([]address{{"Work items", "work@example.com"}, {"Zoë", "zoe@example.com"}, {"", "ops@example.com"}}, append([]address{got.From}, got.To...)); diff != "" {
-		t.Errorf("people (-want +got):\n%s", diff)
+		t.Errorf("addresses (-want +got):\n%s", diff)
 	}
 	if !got.Date.Equal(noon) || got.MessageID != strings.ReplaceAll(key, ":", ".")+"@example.com" {
 		t.Errorf("date %s, ID %s", got.Date, got.MessageID)

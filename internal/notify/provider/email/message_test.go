@@ -110,7 +110,7 @@ func TestUserTextIsShownLiterally(t *testing.T) {
 		}
 		shown := extractText(t, page)
 		if strings.Count(shown, line) < 3 || !strings.Contains(shown, strings.ReplaceAll(strings.TrimSpace(text), "\r\n", "")) {
-			t.Errorf("%q is not in the page as it is:\n%s", text, shown)
+			t.Errorf("%q does not appear literally in the page:\n%s", text, shown)
 		}
 	}
 }

@@ -31,7 +31,7 @@ func TestRecipientOverride(t *testing.T) {
 	}
 }
 
-// Only replies about the recipient are kept from affecting other recipients.
+// Only replies about the recipient are attributed to it, and so do not affect other recipients.
 func TestRejectionAttribution(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
@@ -55,7 +55,7 @@ func TestRejectionAttribution(t *testing.T) {
 	}
 }
 
-func TestResumedDeliverySkipsSettledRecipients(t *testing.T) {
+func TestResumedDeliverySkipsFinishedRecipients(t *testing.T) {
 	t.Parallel()
 	const ada, bob, gone = "ada@x.test", "bob@x.test", "gone@x.test"
 	first := startServer(t, email.None, func(s *channels.MailServer) {
@@ -87,7 +87,7 @@ func TestResumedDeliverySkipsSettledRecipients(t *testing.T) {
 			t.Errorf("%s: got %+v, want %s", name, got, tc.want)
 		}
 		if server.CountCommands("RCPT TO:<"+ada+">")+server.CountCommands("RCPT TO:<"+gone+">") > 0 {
-			t.Errorf("%s: a settled recipient is in %q", name, server.Commands())
+			t.Errorf("%s: a finished recipient is in %q", name, server.Commands())
 		}
 		if mails := server.Mails(); len(mails) > 0 && slices.Equal(tc.to, cfg.To) && !bytes.Equal(mails[0], first.Mails()[0]) {
 			t.Errorf("%s: the retry has different bytes", name)

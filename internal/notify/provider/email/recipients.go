@@ -55,15 +55,15 @@ func (l recipientList) hasNothingToResend() bool {
 	return l.isResumed && len(l.listPending()) == 0
 }
 
-// setPendingState gives all remaining recipients the same result.
+// setPendingState sets the same result for all pending recipients.
 func (l recipientList) setPendingState(state outcome.RecipientState, message string) {
 	for _, r := range l.listPending() {
 		r.State, r.Message = state, message
 	}
 }
 
-// summarize returns the result of an attempt after which every recipient has a state, and at least one has
-// the message. class is Accepted if this attempt delivered a copy.
+// summarize returns the result of an attempt after which every recipient has a state and at least one has received the message. class is
+// Accepted if this attempt delivered a copy.
 func (l recipientList) summarize(class outcome.Class) outcome.Result {
 	result := outcome.Result{Class: class, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonPartiallyDelivered, Recipients: l.all}
 	var failures []string

@@ -184,7 +184,7 @@ func (s *Sender) send(ctx context.Context, msg delivery.Message) outcome.Result 
 	})
 }
 
-// transmit runs one SMTP session. early limits everything before the end of the message.
+// transmit runs one SMTP session. sendCtx limits everything before the end of the message.
 func (s *Sender) transmit(ctx, sendCtx context.Context, out outgoingMessage) outcome.Result {
 	conn, err := s.dialer.DialContext(sendCtx, "tcp", s.address())
 	if err != nil {

@@ -93,7 +93,7 @@ func TestReplyClassification(t *testing.T) {
 			t.Errorf("%s %s: sent is %t", tc.command, tc.reply, sent)
 		}
 		if commands := server.Commands(); tc.want.Reason == outcome.ReasonTLSFailed && len(commands) > 2 {
-			t.Errorf("%s: went on without TLS: %q", tc.reply, commands)
+			t.Errorf("%s: continued without TLS: %q", tc.reply, commands)
 		}
 	}
 }
@@ -106,11 +106,11 @@ func TestPartialRecipientRejection(t *testing.T) {
 	cfg := configFor(t, server.Target())
 	cfg.To = []string{"gone@example.com", "Ann <ann@example.com>", "full@example.com"}
 	got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-	expectResult(t, "one is left", got, outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientsDeferred},
+	expectResult(t, "one recipient accepted", got, outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientsDeferred},
 		"not sent to gone@example.com: 550 5.1.1 unknown", "not sent to full@example.com: 452 4.2.2 full", "queued as 4711")
 	cfg.To = []string{"gone@example.com", "full@example.com"}
 	got = newSender(t, cfg).Send(t.Context(), overdueMessage())
-	expectResult(t, "one may be there later", got, retryResult(outcome.ReasonUnavailable), "452 4.2.2 full")
+	expectResult(t, "no recipient accepted, one deferred", got, retryResult(outcome.ReasonUnavailable), "452 4.2.2 full")
 }
 
 func TestThreads(t *testing.T) {
@@ -118,12 +118,12 @@ func TestThreads(t *testing.T) {
 	const first = "<work-item.5d0c3f8e-6f0a-4a5e-9c60-0e2f1b7a9d11.status.Overdue.1.mail@example.com>"
 	server, msg := startServer(t, email.None), overdueMessage()
 	if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Receipt != first || readSingleMessage(t, server).Header.Get("Message-ID") != first {
-		t.Errorf("the receipt of the first is %q", got.Receipt)
+		t.Errorf("first receipt is %q", got.Receipt)
 	}
 	server, msg.Key, msg.Thread = startServer(t, email.None), key+"-2", first
 	got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg)
 	if header := readSingleMessage(t, server).Header; got.Receipt != first || header.Get("References") != first || header.Get("In-Reply-To") != first {
-		t.Errorf("the receipt of the second is %q, its headers are %v", got.Receipt, header)
+		t.Errorf("second receipt is %q, headers are %v", got.Receipt, header)
 	}
 }
 
@@ -170,17 +170,17 @@ func TestConnectionFailureReasons(t *testing.T) {
 		change func(*email.Config)
 		reason string
 	}{
-		"closed":       {func(c *email.Config) { c.Network = delivery.Network{} }, outcome.ReasonAddressForbidden},
-		"no trust":     {func(c *email.Config) { c.CABundle = nil }, outcome.ReasonTLSFailed},
-		"no TLS":       {func(c *email.Config) { c.TLS = email.Implicit }, outcome.ReasonTLSFailed},
-		"no such name": {func(c *email.Config) { c.Host = "no such host" }, outcome.ReasonNameNotResolved},
+		"blocked address":       {func(c *email.Config) { c.Network = delivery.Network{} }, outcome.ReasonAddressForbidden},
+		"untrusted certificate": {func(c *email.Config) { c.CABundle = nil }, outcome.ReasonTLSFailed},
+		"no TLS":                {func(c *email.Config) { c.TLS = email.Implicit }, outcome.ReasonTLSFailed},
+		"unresolvable host":     {func(c *email.Config) { c.Host = "no such host" }, outcome.ReasonNameNotResolved},
 	} {
 		cfg := good
 		tc.change(&cfg)
 		expectResult(t, name, newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(tc.reason))
 	}
 	server.Close()
-	expectResult(t, "nobody there", newSender(t, good).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonConnectionRefused))
+	expectResult(t, "server down", newSender(t, good).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonConnectionRefused))
 }
 
 func TestAddresses(t *testing.T) {
@@ -191,7 +191,7 @@ func TestAddresses(t *testing.T) {
 	newSender(t, cfg).Send(t.Context(), overdueMessage())
 	want := []string{"EHLO xn--mller-kva.example", "MAIL FROM:<zoe@xn--mller-kva.example> BODY=8BITMIME", `RCPT TO:<"a b"@example.com>`, "RCPT TO:<c@example.com>", "DATA"}
 	if commands := server.Commands(); !slices.Equal(commands[:min(5, len(commands))], want) {
-		t.Errorf("said %q, want %q", commands, want)
+		t.Errorf("sent commands %q, want %q", commands, want)
 	}
 	from, err := readSingleMessage(t, server).Header.AddressList("From")
 	if err != nil || from[0].Name != "Zoë, ops" {
@@ -200,7 +200,7 @@ func TestAddresses(t *testing.T) {
 	for _, bad := range []string{"", "ops", "ops@", "a@example.com, b@example.com", "a@example.com\r\nBcc: b@example.com", "zoë@example.com", "a@exa mple.com"} {
 		cfg.To = []string{bad}
 		if _, err := email.New(cfg); err == nil {
-			t.Errorf("%q is taken", bad)
+			t.Errorf("%q was accepted", bad)
 		}
 	}
 }
@@ -209,16 +209,16 @@ func TestInvalidMessageIsNotSent(t *testing.T) {
 	t.Parallel()
 	server := startServer(t, email.None)
 	for name, change := range map[string]func(*delivery.Message){
-		"no JSON":     func(m *delivery.Message) { m.Body = []byte("hello") },
-		"another":     func(m *delivery.Message) { m.Body = []byte(`{"title":"Renew"}`) },
-		"no key":      func(m *delivery.Message) { m.Key = "" },
-		"a wrong key": func(m *delivery.Message) { m.Key = "a>\r\nBcc: b@example.com" },
+		"invalid JSON": func(m *delivery.Message) { m.Body = []byte("hello") },
+		"other format": func(m *delivery.Message) { m.Body = []byte(`{"title":"Renew"}`) },
+		"no key":       func(m *delivery.Message) { m.Key = "" },
+		"invalid key":  func(m *delivery.Message) { m.Key = "a>\r\nBcc: b@example.com" },
 	} {
 		msg := overdueMessage()
 		change(&msg)
 		expectResult(t, name, newSender(t, configFor(t, server.Target())).Send(context.WithoutCancel(t.Context()), msg), outcome.Unsendable(""))
 	}
 	if commands := server.Commands(); len(commands) > 0 {
-		t.Errorf("said %q", commands)
+		t.Errorf("sent commands %q", commands)
 	}
 }

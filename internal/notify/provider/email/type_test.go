@@ -55,7 +55,7 @@ func TestOpenFromManifest(t *testing.T) {
 	secrets := map[string]string{"ca.crt": string(server.Target().CABundle), "password": "s3cret\n"}
 	sender, err := email.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
 		if !slices.Contains(email.Type{}.Secrets(p), ref) {
-			t.Errorf("the type does not name the Secret %v that it reads", ref)
+			t.Errorf("Secrets() does not list %v, which Open reads", ref)
 		}
 		return secrets[ref.Key], nil
 	}, network)
@@ -92,6 +92,6 @@ func TestDefaults(t *testing.T) {
 	p := provider(t)
 	p.Spec.Email = nil
 	if _, err := (email.Type{}).Open(p, nil, network); err == nil {
-		t.Error("a provider without settings is opened")
+		t.Error("Open accepted a provider without settings")
 	}
 }

@@ -54,15 +54,15 @@ func TestClassifierReceivesResponseBody(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: `{"ok":false,"error":"hunter2222 is archived"}`}))
-	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, HTTPStatus: 200, Message: "it said no"}
+	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, HTTPStatus: 200, Message: "rejected"}
 	got := newSender(t, httpcall.Config{URL: endpoint.URL(), Secrets: []string{"hunter2222"}}).Post(t.Context(), requestFor(newMessage()), func(answer httpcall.Response) outcome.Result {
 		if answer.Status != 200 || !bytes.Contains(answer.Body, []byte(`"ok":false`)) {
-			t.Errorf("the judge is told %d %s", answer.Status, answer.Body)
+			t.Errorf("classifier received %d %s", answer.Status, answer.Body)
 		}
 		return refused
 	})
 	checkResult(t, "sending", got, refused)
-	if want := `it said no: {"ok":false,"error":"[REDACTED] is archived"}`; got.Message != want {
+	if want := `rejected: {"ok":false,"error":"[REDACTED] is archived"}`; got.Message != want {
 		t.Errorf("%q, want %q", got.Message, want)
 	}
 }

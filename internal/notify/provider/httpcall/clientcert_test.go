@@ -58,7 +58,7 @@ func TestUntrustedClientCertificateIsStillSent(t *testing.T) {
 	got := sender.Send(t.Context(), newMessage())
 	checkResult(t, "with another certificate", got, outcome.NotSent(outcome.ReasonTLSFailed, ""))
 	if strings.Contains(got.Message, "certificate required") {
-		t.Errorf("%q says that there was none", got.Message)
+		t.Errorf("%q reports a missing certificate", got.Message)
 	}
 }
 
@@ -73,7 +73,7 @@ func TestBrokenClientCertificates(t *testing.T) {
 		"no PEM":                  {[]byte("hunter2222"), "client certificate"},
 		"no private key":          {one.Certificate, "private key"},
 		"no certificate":          {one.PrivateKey, "certificate"},
-		"another one's key":       {slices.Concat(one.Certificate, other.PrivateKey), "does not match"},
+		"mismatched key":          {slices.Concat(one.Certificate, other.PrivateKey), "does not match"},
 		"a key with a passphrase": {slices.Concat(one.Certificate, encrypted), "without a passphrase"},
 	} {
 		_, err := httpcall.New(httpcall.Config{URL: "https://example.com/", ClientCertificate: tc.bundle})
@@ -83,7 +83,7 @@ func TestBrokenClientCertificates(t *testing.T) {
 		}
 		for _, secret := range []string{"hunter2222", strings.Split(string(one.PrivateKey), "\n")[1]} {
 			if strings.Contains(err.Error(), secret) {
-				t.Errorf("%s: %v shows a secret", name, err)
+				t.Errorf("%s: %v leaks a secret", name, err)
 			}
 		}
 	}

@@ -30,14 +30,14 @@ func TestSealedConnectionRejectsWrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	if w.mayHaveWritten() {
-		t.Error("begun without a connection")
+		t.Error("reported as written without a connection")
 	}
 	w.gotConn(c)
 	if w.mayHaveWritten() {
-		t.Error("begun without a write")
+		t.Error("reported as written without a write")
 	}
 	if _, err := c.Write([]byte("too late")); !errors.Is(err, net.ErrClosed) {
-		t.Errorf("written after all: %v", err)
+		t.Errorf("write to a sealed connection: got %v, want ErrClosed", err)
 	}
 }
 
@@ -60,7 +60,7 @@ func TestFailedWriteCountsOnlyIfPartial(t *testing.T) {
 				t.Fatal("no error")
 			}
 			if got := w.mayHaveWritten(); got != want {
-				t.Errorf("%d bytes written, shared %t: begun is %t", takes, shared, got)
+				t.Errorf("%d bytes written, shared %t: mayHaveWritten() = %t", takes, shared, got)
 			}
 		}
 	}
@@ -73,10 +73,10 @@ func TestSharedConnectionIsNotSealed(t *testing.T) {
 	w.gotConn(c)
 	w.shared = true
 	if !w.mayHaveWritten() {
-		t.Error("taken for untouched, though it may still be written to")
+		t.Error("reported as unwritten, although a write is still possible")
 	}
 	if _, err := c.Write([]byte("another call")); err != nil {
-		t.Errorf("the other call failed: %v", err)
+		t.Errorf("the other request failed: %v", err)
 	}
 }
 
@@ -87,7 +87,7 @@ func TestUntrackedConnectionCountsAsWritten(t *testing.T) {
 		w := &requestTracker{}
 		w.gotConn(c)
 		if !w.mayHaveWritten() {
-			t.Errorf("%s: taken for untouched", name)
+			t.Errorf("%s: reported as unwritten", name)
 		}
 	}
 }
@@ -101,7 +101,7 @@ func TestTransport(t *testing.T) {
 	}
 	transport := client.transport
 	if transport.TLSClientConfig.RootCAs != nil {
-		t.Error("without a bundle, the system's authorities do not count")
+		t.Error("system CAs are not used without a bundle")
 	}
 	if transport.Proxy != nil {
 		t.Error("the transport uses a proxy")

@@ -23,7 +23,7 @@ func TestEnvelopePreservesObjectBytes(t *testing.T) {
 	}
 	for _, object := range []string{"", "[]", `"text"`} {
 		if got, err := httpcall.PrependMembers([]byte(object)); err == nil {
-			t.Errorf("%q is no object, and gave %q", object, got)
+			t.Errorf("%q is not an object, but got %q", object, got)
 		}
 	}
 }

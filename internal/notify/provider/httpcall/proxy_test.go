@@ -60,13 +60,13 @@ func TestSendThroughProxy(t *testing.T) {
 				checkResult(t, "through the proxy", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 			}
 			if calls := endpoint.Calls(); len(calls) != 2 {
-				t.Fatalf("%d calls, want 2", len(calls))
+				t.Fatalf("%d requests, want 2", len(calls))
 			}
 			want := deliverytest.ProxyRequest{
 				Method: method, Target: target, Authorization: "Basic " + base64.StdEncoding.EncodeToString([]byte("team:hunter222")),
 			}
 			if diff := cmp.Diff(want, through.Requests()[0]); diff != "" {
-				t.Errorf("what the proxy was asked for (-want +got):\n%s", diff)
+				t.Errorf("proxy request (-want +got):\n%s", diff)
 			}
 		})
 	}
@@ -96,23 +96,23 @@ func TestProxyRejectionNamesProxy(t *testing.T) {
 		checkResult(t, tc.words, got, want)
 		for _, words := range []string{"the proxy " + address, tc.words} {
 			if !strings.Contains(got.Message, words) {
-				t.Errorf("%s, %d: %q does not say %q", tc.url, tc.status, got.Message, words)
+				t.Errorf("%s, %d: %q does not contain %q", tc.url, tc.status, got.Message, words)
 			}
 		}
 		if strings.Contains(got.Message, "hunter2222") {
-			t.Errorf("%q shows the password", got.Message)
+			t.Errorf("%q leaks the password", got.Message)
 		}
 	}
 	through.RejectWith(403)
 	got := newSender(t, httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
-	checkResult(t, "an answer that may be the receiver's", got, httpcall.FromStatus(403))
+	checkResult(t, "response from the proxy or the receiver", got, httpcall.FromStatus(403))
 	if !strings.Contains(got.Message, "or the proxy "+address) {
 		t.Errorf("%q does not name the proxy", got.Message)
 	}
 	through.Close()
 	for _, url := range []string{"http://hooks.test/hook", "https://hooks.test/hook"} {
 		got := newSender(t, httpcall.Config{URL: url, URLIsSecret: true, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
-		checkResult(t, "nothing listens", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
+		checkResult(t, "proxy down", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
 		if !strings.Contains(got.Message, "the proxy "+address) || strings.Contains(got.Message, "hunter2222") {
 			t.Errorf("%q", got.Message)
 		}
@@ -128,7 +128,7 @@ func TestBlockedAddressesAreNotProxied(t *testing.T) {
 		checkResult(t, url, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
 	if asked := through.Requests(); len(asked) > 0 {
-		t.Errorf("the proxy was asked for %v", asked)
+		t.Errorf("proxy received %v", asked)
 	}
 }
 
@@ -144,10 +144,10 @@ func TestNoProxyHostsAreDialedDirectly(t *testing.T) {
 		cfg := httpcall.Config{URL: "http://" + host + port + "/hook", Network: delivery.Network{Proxy: proxy}}
 		checkResult(t, host, newSender(t, cfg).Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 		cfg.Network.Guard = &delivery.Guard{}
-		checkResult(t, host+", closed", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
+		checkResult(t, host+", blocked", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
 	if calls, asked := len(endpoint.Calls()), through.Requests(); calls != 5 || len(asked) > 0 {
-		t.Errorf("%d calls, want 5; the proxy was asked for %v", calls, asked)
+		t.Errorf("%d requests, want 5; proxy received %v", calls, asked)
 	}
 }
 
@@ -160,12 +160,12 @@ func TestNewProxyRejectsInvalidURL(t *testing.T) {
 	} {
 		_, err := httpcall.NewProxy(address, "")
 		if err == nil {
-			t.Errorf("%s is accepted", address)
+			t.Errorf("%s was accepted", address)
 		} else if strings.Contains(err.Error(), "hunter2222") {
-			t.Errorf("%v shows the password", err)
+			t.Errorf("%v leaks the password", err)
 		}
 	}
 	if proxy, err := httpcall.NewProxy("", "example.com"); proxy != nil || err != nil {
-		t.Errorf("none is %v, %v", proxy, err)
+		t.Errorf("empty URL: got %v, %v", proxy, err)
 	}
 }

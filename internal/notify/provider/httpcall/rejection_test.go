@@ -45,10 +45,10 @@ func TestRejectedClientCertificateCountsAsNotSent(t *testing.T) {
 				}
 			}
 			if named == 0 {
-				t.Error("no message names the refusal")
+				t.Error("no message includes the TLS alert")
 			}
 			if calls := endpoint.Calls(); len(calls) > 0 {
-				t.Errorf("%d calls", len(calls))
+				t.Errorf("%d requests, want 0", len(calls))
 			}
 		})
 	}
@@ -111,15 +111,15 @@ func TestRefusedStreams(t *testing.T) {
 		respond func(*http2.Framer, uint32) error
 		want    outcome.Result
 	}{
-		"refused":                   {reset(http2.ErrCodeRefusedStream), refused},
-		"cancelled":                 {reset(http2.ErrCodeCancel), lost},
-		"failed":                    {reset(http2.ErrCodeInternal), lost},
-		"a breach of the protocol":  {reset(http2.ErrCodeProtocol), lost},
-		"going away before it":      {goAway(1, http2.ErrCodeNo), refused},
-		"throttled before it":       {goAway(1, http2.ErrCodeEnhanceYourCalm), refused},
-		"going away after it":       {goAway(0, http2.ErrCodeNo), lost},
-		"throttled after it":        {goAway(0, http2.ErrCodeEnhanceYourCalm), lost},
-		"closed without any reason": {func(*http2.Framer, uint32) error { return io.EOF }, lost},
+		"refused":                     {reset(http2.ErrCodeRefusedStream), refused},
+		"cancelled":                   {reset(http2.ErrCodeCancel), lost},
+		"failed":                      {reset(http2.ErrCodeInternal), lost},
+		"protocol error":              {reset(http2.ErrCodeProtocol), lost},
+		"GOAWAY before the stream":    {goAway(1, http2.ErrCodeNo), refused},
+		"throttled before the stream": {goAway(1, http2.ErrCodeEnhanceYourCalm), refused},
+		"GOAWAY after the stream":     {goAway(0, http2.ErrCodeNo), lost},
+		"throttled after the stream":  {goAway(0, http2.ErrCodeEnhanceYourCalm), lost},
+		"closed without any reason":   {func(*http2.Framer, uint32) error { return io.EOF }, lost},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -128,7 +128,7 @@ func TestRefusedStreams(t *testing.T) {
 				got := sender.Send(t.Context(), newMessage())
 				checkResult(t, name, got, tc.want)
 				if tc.want.Reason == refused.Reason && !strings.Contains(got.Message, "did not process") {
-					t.Errorf("%q does not say so", got.Message)
+					t.Errorf("%q does not report an unprocessed request", got.Message)
 				}
 			}
 		})

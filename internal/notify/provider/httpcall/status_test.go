@@ -26,35 +26,35 @@ func TestFromStatus(t *testing.T) {
 			statuses: []int{200, 201, 202, 203, 204, 205, 206, 207, 226, 299},
 			want:     outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted},
 		},
-		"a redirect parks the provider": {
+		"a redirect pauses the provider": {
 			statuses: []int{300, 301, 302, 303, 304, 305, 307, 308, 399},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "Redirected"},
 		},
-		"a 4xx without a meaning of its own is a refusal for good": {
+		"any other 4xx is a permanent rejection": {
 			statuses: []int{400, 402, 405, 406, 407, 411, 412, 413, 414, 415, 418, 421, 423, 424, 426, 428, 431, 451, 499},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused},
 		},
-		"401 parks the provider": {
+		"401 pauses the provider": {
 			statuses: []int{401},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "Unauthorized"},
 		},
-		"403 parks the provider": {
+		"403 pauses the provider": {
 			statuses: []int{403},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "Forbidden"},
 		},
-		"404 parks the provider": {
+		"404 pauses the provider": {
 			statuses: []int{404},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: "EndpointNotFound"},
 		},
-		"410 closes the provider": {
+		"410 marks the endpoint as gone": {
 			statuses: []int{410},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDisable, Reason: "EndpointGone"},
 		},
-		"422 is a conflict of keys": {
+		"422 is an idempotency key conflict": {
 			statuses: []int{422},
 			want:     outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: "IdempotencyKeyConflict"},
 		},
-		"409 leaves the first call's end open": {
+		"409 means the first request is in progress": {
 			statuses: []int{409},
 			want:     outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "RequestInProgress"},
 		},
@@ -78,7 +78,7 @@ func TestFromStatus(t *testing.T) {
 			statuses: []int{500, 501, 502, 504, 505, 506, 507, 508, 510, 511, 520, 599},
 			want:     outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonServerError},
 		},
-		"what is no final answer is ambiguous": {
+		"a non-final status is ambiguous": {
 			statuses: []int{math.MinInt, -1, 0, 1, 99, 100, 101, 102, 103, 199, 600, 999, math.MaxInt},
 			want:     outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer},
 		},
@@ -101,7 +101,7 @@ func TestFromStatus(t *testing.T) {
 }
 
 // Retry-After turns 408 and 503 from Ambiguous into Rejected, and affects the classification of no other status.
-func TestFromAnswer(t *testing.T) {
+func TestFromResponse(t *testing.T) {
 	t.Parallel()
 	for status := 100; status < 600; status++ {
 		plain, asked := httpcall.FromStatus(status), httpcall.FromResponse(status, time.Minute)
@@ -136,10 +136,10 @@ func TestFromStatusIsConsistent(t *testing.T) {
 			t.Errorf("status %d: ambiguous, but %s", status, got.Follow)
 		}
 		if !camelCase.MatchString(got.Reason) {
-			t.Errorf("status %d: reason %q is no condition reason", status, got.Reason)
+			t.Errorf("status %d: %q is not a valid condition reason", status, got.Reason)
 		}
 		if got.RetryAfter != 0 {
-			t.Errorf("status %d: a status alone asks for %s", status, got.RetryAfter)
+			t.Errorf("status %d: RetryAfter is %s without a header", status, got.RetryAfter)
 		}
 	}
 }

@@ -59,14 +59,14 @@ func TestNoRetryOnReusedConnection(t *testing.T) {
 				checkResult(t, "sending", sender.Send(t.Context(), msg), want)
 			}
 			if n := server.Connections(); n != 1 {
-				t.Fatalf("%d connections: the third call was not made on a kept one", n)
+				t.Fatalf("%d connections: the third request did not reuse the connection", n)
 			}
 			calls := endpoint.Calls()
 			if len(calls) != 3 {
-				t.Errorf("%d calls, want 3", len(calls))
+				t.Errorf("%d requests, want 3", len(calls))
 			}
 			if got := calls[2].Proto; got != tc.proto {
-				t.Errorf("the call was made over %s", got)
+				t.Errorf("request used %s", got)
 			}
 		})
 	}
@@ -109,20 +109,20 @@ func TestUnusualResponses(t *testing.T) {
 		answer string
 		want   outcome.Result
 	}{
-		"nothing":                     {"", lost},
-		"half a status line":          {"HTTP/1.1 2", lost},
-		"no HTTP":                     {"SSH-2.0-OpenSSH_9.9\r\n\r\n", lost},
-		"no status":                   {"HTTP/1.1 abc OK\r\n\r\n", lost},
-		"half a header":               {"HTTP/1.1 200 OK\r\nContent-Le", lost},
-		"headers without end":         {"HTTP/1.1 200 OK\r\n" + strings.Repeat("X-A: "+strings.Repeat("a", 1000)+"\r\n", 200) + "\r\n", lost},
-		"informational answers alone": {"HTTP/1.1 103 Early Hints\r\n\r\n", lost},
-		"an informational one before": {"HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n", httpcall.FromStatus(204)},
-		"another protocol":            {"HTTP/1.1 101 Switching Protocols\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n", httpcall.FromStatus(101)},
-		"half a body":                 {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", httpcall.FromStatus(200)},
-		"half a chunk":                {"HTTP/1.1 503 No\r\nTransfer-Encoding: chunked\r\n\r\n64\r\nhalf", httpcall.FromStatus(503)},
-		"a body that is no gzip":      {"HTTP/1.1 400 No\r\nContent-Encoding: gzip\r\nContent-Length: 4\r\n\r\nhalf", httpcall.FromStatus(400)},
-		"status 999":                  {"HTTP/1.1 999 Odd\r\nContent-Length: 0\r\n\r\n", httpcall.FromStatus(999)},
-		"status 000":                  {"HTTP/1.1 000 Odd\r\nContent-Length: 0\r\n\r\n", httpcall.FromStatus(0)},
+		"empty response":                {"", lost},
+		"half a status line":            {"HTTP/1.1 2", lost},
+		"not HTTP":                      {"SSH-2.0-OpenSSH_9.9\r\n\r\n", lost},
+		"no status":                     {"HTTP/1.1 abc OK\r\n\r\n", lost},
+		"half a header":                 {"HTTP/1.1 200 OK\r\nContent-Le", lost},
+		"oversized headers":             {"HTTP/1.1 200 OK\r\n" + strings.Repeat("X-A: "+strings.Repeat("a", 1000)+"\r\n", 200) + "\r\n", lost},
+		"only a 1xx response":           {"HTTP/1.1 103 Early Hints\r\n\r\n", lost},
+		"1xx before the final response": {"HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n", httpcall.FromStatus(204)},
+		"another protocol":              {"HTTP/1.1 101 Switching Protocols\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n", httpcall.FromStatus(101)},
+		"half a body":                   {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", httpcall.FromStatus(200)},
+		"half a chunk":                  {"HTTP/1.1 503 No\r\nTransfer-Encoding: chunked\r\n\r\n64\r\nhalf", httpcall.FromStatus(503)},
+		"invalid gzip body":             {"HTTP/1.1 400 No\r\nContent-Encoding: gzip\r\nContent-Length: 4\r\n\r\nhalf", httpcall.FromStatus(400)},
+		"status 999":                    {"HTTP/1.1 999 Odd\r\nContent-Length: 0\r\n\r\n", httpcall.FromStatus(999)},
+		"status 000":                    {"HTTP/1.1 000 Odd\r\nContent-Length: 0\r\n\r\n", httpcall.FromStatus(0)},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -146,7 +146,7 @@ func TestEndlessResponsesDoNotBlock(t *testing.T) {
 	}{
 		"another protocol": {"HTTP/1.1 101 Switching Protocols\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n", httpcall.FromStatus(101)},
 		"a body":           {"HTTP/1.1 200 OK\r\n\r\nonce upon a time", httpcall.FromStatus(200)},
-		"a failure's body": {"HTTP/1.1 400 No\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nonce\r\n", httpcall.FromStatus(400)},
+		"an error body":    {"HTTP/1.1 400 No\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nonce\r\n", httpcall.FromStatus(400)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -259,7 +259,7 @@ func TestForbiddenAddresses(t *testing.T) {
 		got := sender.Send(t.Context(), newMessage())
 		checkResult(t, host, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 		if !strings.Contains(got.Message, "--allow-provider-cidr") {
-			t.Errorf("%s: %q does not say what to do", host, got.Message)
+			t.Errorf("%s: %q does not include the remedy", host, got.Message)
 		}
 	}
 	// Go's resolver does not resolve these, and a C library resolves them to 127.0.0.1. Neither may reach the server.
@@ -272,7 +272,7 @@ func TestForbiddenAddresses(t *testing.T) {
 		checkResult(t, host, got, want)
 	}
 	if calls := endpoint.Calls(); len(calls) > 0 {
-		t.Errorf("%d calls reached a forbidden address", len(calls))
+		t.Errorf("%d requests reached a forbidden address", len(calls))
 	}
 }
 
@@ -290,7 +290,7 @@ func TestDNSRebindingIsBlocked(t *testing.T) {
 	rebound.Store(2)
 	checkResult(t, "second", sender.Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	if calls := endpoint.Calls(); len(calls) != 1 {
-		t.Errorf("%d calls, want 1", len(calls))
+		t.Errorf("%d requests, want 1", len(calls))
 	}
 }
 
@@ -307,12 +307,12 @@ func TestHostOfSecretURLIsRedacted(t *testing.T) {
 		checkResult(t, name, got, outcome.NotSent(reason, ""))
 		for _, hidden := range []string{name, "a-secret-path", "127.0.0.1"} {
 			if strings.Contains(got.Message, hidden) {
-				t.Errorf("%s: %q shows %q", name, got.Message, hidden)
+				t.Errorf("%s: %q leaks %q", name, got.Message, hidden)
 			}
 		}
 		open := newSender(t, httpcall.Config{URL: "https://" + name + port + "/a-path", Network: delivery.Network{Guard: &delivery.Guard{}}}).Send(t.Context(), newMessage())
 		if reason == outcome.ReasonNameNotResolved && !strings.Contains(open.Message, name) {
-			t.Errorf("%q does not say which name", open.Message)
+			t.Errorf("%q does not include the host name", open.Message)
 		}
 	}
 }
@@ -326,7 +326,7 @@ func TestSecretsInMalformedResponsesAreRedacted(t *testing.T) {
 		got := sender.Send(t.Context(), newMessage())
 		checkResult(t, answer, got, outcome.NoResponse(outcome.ReasonConnectionLost, ""))
 		if strings.Contains(got.Message, "hunter") {
-			t.Errorf("%q shows the token", got.Message)
+			t.Errorf("%q leaks the token", got.Message)
 		}
 	}
 }

@@ -71,7 +71,7 @@ func parseBody(t *testing.T, raw string) body {
 	t.Helper()
 	var b body
 	if err := json.Unmarshal([]byte(raw), &b); err != nil || !utf8.ValidString(raw) {
-		t.Fatalf("no JSON in UTF-8: %v\n%s", err, raw)
+		t.Fatalf("invalid JSON or UTF-8: %v\n%s", err, raw)
 	}
 	return b
 }
@@ -87,14 +87,14 @@ func TestBodies(t *testing.T) {
 func TestUserTextIsNotEscaped(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
-		"a mention":        "<!channel> @everyone <at>all</at>",
-		"Markdown":         "*bold* [a](http://b) `code`",
-		"a formula":        "{{DATE(2026-12-01T11:00:00Z)}}",
-		"right to left":    "\u202eשלום \u200fمرحبا",
-		"as many emoji":    strings.Repeat("😀", 256),
-		"HTML":             `<b onclick="a()">&amp;</b>`,
-		"JSON":             `","routing_key":"x`,
-		"more than a line": "a\r\nBcc: x",
+		"a mention":               "<!channel> @everyone <at>all</at>",
+		"Markdown":                "*bold* [a](http://b) `code`",
+		"a formula":               "{{DATE(2026-12-01T11:00:00Z)}}",
+		"right to left":           "\u202eשלום \u200fمرحبا",
+		"maximum number of emoji": strings.Repeat("😀", 256),
+		"HTML":                    `<b onclick="a()">&amp;</b>`,
+		"JSON":                    `","routing_key":"x`,
+		"multiple lines":          "a\r\nBcc: x",
 	} {
 		event := overdueEvent()
 		event.Data.Title, event.Data.Description, event.Data.Assignee, event.Data.Links[0].Title = text, text, text, text
@@ -119,7 +119,7 @@ func TestLongTextsFit(t *testing.T) {
 		t.Errorf("the summary has %d characters", got)
 	}
 	if len(raw) > 20000 || len(raw) < 20000-16 {
-		t.Errorf("%d bytes, want as many of 20000 as fit", len(raw))
+		t.Errorf("%d bytes, want just under 20000", len(raw))
 	}
 }
 

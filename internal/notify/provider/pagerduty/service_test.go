@@ -101,7 +101,7 @@ func openSender(t *testing.T, manifest, keys string) delivery.Sender {
 	named := pagerduty.Type{}.Secrets(p)
 	sender, err := pagerduty.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
 		if len(named) != 1 || ref != named[0] || ref != (v1alpha1.SecretKeyReference{Name: "pagerduty", Key: "routing-key"}) {
-			t.Errorf("asked for %v, and named %v", ref, named)
+			t.Errorf("Open read %v, but Secrets() lists %v", ref, named)
 		}
 		return keys, nil
 	}, loopback)
@@ -172,7 +172,7 @@ func TestClearedEventResolvesIncident(t *testing.T) {
 	}
 	s.key = "another"
 	if got := openSender(t, manifest+"    url: "+s.url+"\n", oldKey+" "+newKey).Send(t.Context(), msg); got.Follow != outcome.FollowHold || !strings.Contains(got.Message, "PagerDuty refuses") {
-		t.Errorf("PagerDuty refuses the old key: got %+v", got)
+		t.Errorf("old key rejected: got %+v", got)
 	}
 }
 
@@ -191,7 +191,7 @@ func TestRejectionsAreClassified(t *testing.T) {
 	event.Data.Title = "Replace the routing_key"
 	event.ID = strings.Repeat("x", 256)
 	if got := send(t, sender, event); got.Follow != outcome.FollowDeadLetter || !strings.Contains(got.Message, "the payload is invalid") {
-		t.Errorf("an event that is invalid: got %+v", got)
+		t.Errorf("invalid event: got %+v", got)
 	}
 	s.budget = 0
 	if got := send(t, sender, overdueEvent()); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.Reason != outcome.ReasonRateLimited {
@@ -208,7 +208,7 @@ func TestRegions(t *testing.T) {
 	} {
 		previewer, ok := openSender(t, manifest+region, newKey).(delivery.Previewer)
 		if !ok {
-			t.Fatal("there is no preview")
+			t.Fatal("sender does not implement Previewer")
 		}
 		text, err := previewer.Preview(delivery.Message{Key: overdueEvent().ID, Body: []byte(render(overdueEvent()))})
 		if err != nil {

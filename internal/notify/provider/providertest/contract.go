@@ -48,7 +48,7 @@ func timeoutContext(t *testing.T) context.Context {
 func checkAccepted(t *testing.T, what string, got outcome.Result) {
 	t.Helper()
 	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Reachable {
-		t.Errorf("%s: got %+v, want it accepted", what, got)
+		t.Errorf("%s: got %+v, want Accepted", what, got)
 	}
 }
 
@@ -77,7 +77,7 @@ func (s suite) testRejection(t *testing.T, receiver Receiver) {
 	receiver.SetBehaviour(Reject)
 	got := s.New(t, receiver.Target()).Send(timeoutContext(t), s.newSendableMessage("refused"))
 	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.HasResponse() || outcome.HealthOf(got) != outcome.Reachable {
-		t.Errorf("got %+v, want a refusal for good", got)
+		t.Errorf("got %+v, want a permanent rejection", got)
 	}
 }
 
@@ -86,7 +86,7 @@ func (s suite) testReceiverDown(t *testing.T, receiver Receiver) {
 	receiver.Close()
 	got := s.New(t, target).Send(timeoutContext(t), s.newSendableMessage("absent"))
 	if got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || got.HasResponse() {
-		t.Errorf("got %+v, want a call that was not made", got)
+		t.Errorf("got %+v, want a retry of an unsent request", got)
 	}
 }
 
@@ -95,10 +95,10 @@ var cancelCauses = map[string]struct {
 	cause  error
 	reason string
 }{
-	"cancelled":  {context.Canceled, outcome.ReasonCancelled},
-	"for cause":  {errors.New("the claim runs out"), outcome.ReasonCancelled},
-	"timed out":  {context.DeadlineExceeded, outcome.ReasonTimeout},
-	"without it": {nil, outcome.ReasonCancelled},
+	"cancelled":    {context.Canceled, outcome.ReasonCancelled},
+	"custom cause": {errors.New("claim expired"), outcome.ReasonCancelled},
+	"timed out":    {context.DeadlineExceeded, outcome.ReasonTimeout},
+	"nil cause":    {nil, outcome.ReasonCancelled},
 }
 
 func (s suite) testCancelBeforeSend(t *testing.T, receiver Receiver) {
@@ -130,7 +130,7 @@ func (s suite) testCancelInFlight(t *testing.T, receiver Receiver) {
 		cancel(tc.cause)
 		checkResult(t, name, <-result, outcome.NoResponse(tc.reason, ""))
 		if err := receiver.WaitForDisconnect(timeoutContext(t)); err != nil {
-			t.Errorf("%s: the call goes on after Send: %v", name, err)
+			t.Errorf("%s: the request is still open after Send returned: %v", name, err)
 		}
 	}
 	if arrived := receiver.Received(); len(arrived) != calls {
@@ -146,13 +146,13 @@ func (s suite) testNoImplicitRetry(t *testing.T, receiver Receiver) {
 		broken := n%2 == 0
 		if broken {
 			receiver.SetBehaviour(Disconnect)
-			checkResult(t, "broken off", sender.Send(timeoutContext(t), s.newSendableMessage("once")), outcome.NoResponse(outcome.ReasonConnectionLost, ""))
+			checkResult(t, "disconnected", sender.Send(timeoutContext(t), s.newSendableMessage("once")), outcome.NoResponse(outcome.ReasonConnectionLost, ""))
 		} else {
 			receiver.SetBehaviour(Accept)
 			checkAccepted(t, "afterwards", sender.Send(timeoutContext(t), s.newSendableMessage("once")))
 		}
 		if arrived := receiver.Received(); len(arrived) != n+1 {
-			t.Fatalf("%d messages arrived after %d times Send", len(arrived), n+1)
+			t.Fatalf("%d messages arrived after %d calls to Send", len(arrived), n+1)
 		}
 	}
 }
@@ -161,12 +161,12 @@ func (s suite) testRedaction(t *testing.T, receiver Receiver) {
 	target := receiver.Target()
 	target.URLIsSecret, target.Credential = true, credential
 	sender := s.New(t, target)
-	for name, behaviour := range map[string]Behaviour{"accepted": Accept, "refused": Reject, "broken off": Disconnect} {
+	for name, behaviour := range map[string]Behaviour{"accepted": Accept, "rejected": Reject, "disconnected": Disconnect} {
 		receiver.SetBehaviour(behaviour)
 		checkText(t, name, sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
 	}
 	receiver.Close()
-	checkText(t, "nobody there", sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
+	checkText(t, "receiver down", sender.Send(timeoutContext(t), s.newSendableMessage("secret")), credential, target.URL)
 }
 
 func (s suite) testConcurrency(t *testing.T, receiver Receiver) {
@@ -182,7 +182,7 @@ func (s suite) testConcurrency(t *testing.T, receiver Receiver) {
 	}
 	receiver.SetBehaviour(Accept)
 	for range calls {
-		checkAccepted(t, "one of many", <-results)
+		checkAccepted(t, "concurrent request", <-results)
 	}
 	if arrived := receiver.Received(); len(arrived) != calls {
 		t.Errorf("%d messages arrived, want %d", len(arrived), calls)

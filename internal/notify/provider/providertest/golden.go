@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-var update = flag.Bool("update", false, "write what is kept in testdata anew")
+var update = flag.Bool("update", false, "update the golden files in testdata")
 
 // CheckGolden compares a payload with the golden file testdata/<name>.
 func CheckGolden(t *testing.T, name, got string) {

@@ -18,17 +18,17 @@ import (
 // testHTTP runs the tests that apply only to HTTP-based types.
 func (s suite) testHTTP(t *testing.T) {
 	t.Parallel()
-	t.Run("the request is the same in every attempt", s.testIdenticalRequests)
-	t.Run("keys are understood", s.testIdempotencyKeys)
-	t.Run("every status has its outcome", s.testStatuses)
-	t.Run("a pause that is asked for is reported", s.testRetryAfter)
+	t.Run("retries send identical requests", s.testIdenticalRequests)
+	t.Run("idempotency keys", s.testIdempotencyKeys)
+	t.Run("status classification", s.testStatuses)
+	t.Run("Retry-After is reported", s.testRetryAfter)
 	t.Run("redirects are not followed", s.testRedirects)
-	t.Run("nothing listens", s.testConnectionRefused)
-	t.Run("a certificate is not trusted", s.testUntrustedCertificate)
-	t.Run("a long answer is bounded", s.testLongResponse)
-	t.Run("an endless answer is not waited for", s.testEndlessResponse)
-	t.Run("secrets are not in answers' texts", s.testSecretsInResponses)
-	t.Run("secrets are not in errors' texts", s.testSecretsInErrors)
+	t.Run("connection refused", s.testConnectionRefused)
+	t.Run("untrusted certificate", s.testUntrustedCertificate)
+	t.Run("long response is truncated", s.testLongResponse)
+	t.Run("endless response does not block", s.testEndlessResponse)
+	t.Run("secrets in responses are redacted", s.testSecretsInResponses)
+	t.Run("secrets in errors are redacted", s.testSecretsInErrors)
 }
 
 // newSender returns a sender for an endpoint of server.
@@ -64,25 +64,25 @@ func (s suite) testIdenticalRequests(t *testing.T) {
 	}
 	calls := endpoint.Calls()
 	if len(calls) != 3 {
-		t.Fatalf("%d calls, want 3", len(calls))
+		t.Fatalf("%d requests, want 3", len(calls))
 	}
 	want := s.expectedBody(Target{URL: endpoint.URL()}, sent)
 	for _, call := range calls {
 		if call.Method != http.MethodPost || !bytes.Equal(call.Body, want) {
-			t.Errorf("call %d: %s with body %q, want %q", call.Nth, call.Method, call.Body, want)
+			t.Errorf("request %d: %s with body %q, want %q", call.Nth, call.Method, call.Body, want)
 		}
 		if got := call.Header.Get("Content-Type"); got == "" || got != calls[0].Header.Get("Content-Type") {
-			t.Errorf("call %d: content type %q", call.Nth, got)
+			t.Errorf("request %d: content type %q", call.Nth, got)
 		}
 		if s.HTTP.WireKey != nil && call.WireKey != s.HTTP.WireKey(msg.Key) {
-			t.Errorf("call %d: key %q on the wire, want %q", call.Nth, call.WireKey, s.HTTP.WireKey(msg.Key))
+			t.Errorf("request %d: key %q on the wire, want %q", call.Nth, call.WireKey, s.HTTP.WireKey(msg.Key))
 		}
 		if s.HTTP.Dialect != deliverytest.None && call.Key != msg.Key {
-			t.Errorf("call %d: key %q, want %q", call.Nth, call.Key, msg.Key)
+			t.Errorf("request %d: key %q, want %q", call.Nth, call.Key, msg.Key)
 		}
 	}
 	if strays := server.UnmatchedRequests(); len(strays) > 0 {
-		t.Errorf("stray requests: %q", strays)
+		t.Errorf("unmatched requests: %q", strays)
 	}
 }
 
@@ -90,7 +90,7 @@ func (s suite) testIdenticalRequests(t *testing.T) {
 func (s suite) testIdempotencyKeys(t *testing.T) {
 	t.Parallel()
 	if s.HTTP.Dialect == deliverytest.None {
-		t.Skip("this provider's counterpart keeps no keys")
+		t.Skip("this provider type does not support idempotency keys")
 	}
 	conflict := httpcall.FromStatus(http.StatusUnprocessableEntity)
 	cases := map[deliverytest.Dialect]outcome.Result{ // Expected result for a changed payload.
@@ -124,21 +124,21 @@ func (s suite) newDialectTest(dialect deliverytest.Dialect, changed outcome.Resu
 		}
 		effects := 1
 		if dialect == deliverytest.None {
-			checkResult(t, "beside the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
+			checkResult(t, "during the first request", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
 			effects = 4
 		} else {
-			checkResult(t, "beside the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusConflict))
+			checkResult(t, "during the first request", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusConflict))
 		}
 		close(release)
-		checkResult(t, "the first call", <-first, httpcall.FromStatus(http.StatusOK))
-		checkResult(t, "after the first call", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
+		checkResult(t, "first request", <-first, httpcall.FromStatus(http.StatusOK))
+		checkResult(t, "after the first request", sender.Send(ctx, msg), httpcall.FromStatus(http.StatusOK))
 		msg.Body = []byte(`{"title":"another"}`)
 		checkResult(t, "with another payload", sender.Send(ctx, msg), changed)
 		if got := endpoint.Effects(); got != effects {
 			t.Errorf("%d effects, want %d", got, effects)
 		}
 		if got := len(endpoint.Calls()); got != 4 {
-			t.Errorf("%d calls, want 4", got)
+			t.Errorf("%d requests, want 4", got)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func (s suite) testStatuses(t *testing.T) {
 		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.wrapScript(deliverytest.AlwaysStatus(status)))
 		checkResult(t, http.StatusText(status), s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("status")), s.HTTP.expectedResult(status, s.HTTP.responseBody(status)))
 		if got := len(endpoint.Calls()); got != 1 {
-			t.Errorf("status %d: %d calls, want 1", status, got)
+			t.Errorf("status %d: %d requests, want 1", status, got)
 		}
 	}
 }
@@ -38,19 +38,19 @@ func (s suite) testRetryAfter(t *testing.T) {
 		value  string
 		want   time.Duration
 	}{
-		"seconds":               {429, "7", 7 * time.Second},
-		"seconds while down":    {503, "7", 7 * time.Second},
-		"seconds to be heard":   {408, "7", 7 * time.Second},
-		"a date":                {429, msg.Time.Add(time.Minute).Format(http.TimeFormat), time.Minute - 999*time.Nanosecond},
-		"far too long":          {429, "99999999999999999999", httpcall.MaxRetryAfter},
-		"negative":              {429, "-1", 0},
-		"exponent":              {429, "1e9", 0},
-		"junk":                  {503, "soon", 0},
-		"past while down":       {503, msg.Time.Add(-time.Minute).Format(http.TimeFormat), 0},
-		"past":                  {429, msg.Time.Add(-time.Minute).Format(http.TimeFormat), 0},
-		"none":                  {429, "", 0},
-		"after an acceptance":   {202, "7", 0},
-		"after a final refusal": {400, "7", 0},
+		"seconds":          {429, "7", 7 * time.Second},
+		"seconds with 503": {503, "7", 7 * time.Second},
+		"seconds with 408": {408, "7", 7 * time.Second},
+		"a date":           {429, msg.Time.Add(time.Minute).Format(http.TimeFormat), time.Minute - 999*time.Nanosecond},
+		"far too long":     {429, "99999999999999999999", httpcall.MaxRetryAfter},
+		"negative":         {429, "-1", 0},
+		"exponent":         {429, "1e9", 0},
+		"junk":             {503, "soon", 0},
+		"past with 503":    {503, msg.Time.Add(-time.Minute).Format(http.TimeFormat), 0},
+		"past":             {429, msg.Time.Add(-time.Minute).Format(http.TimeFormat), 0},
+		"none":             {429, "", 0},
+		"ignored with 202": {202, "7", 0},
+		"ignored with 400": {400, "7", 0},
 	}
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for name, tc := range cases {
@@ -62,7 +62,7 @@ func (s suite) testRetryAfter(t *testing.T) {
 		}
 		checkResult(t, name, got, want)
 		if got.RetryAfter != tc.want {
-			t.Errorf("%s: pause of %s, want %s", name, got.RetryAfter, tc.want)
+			t.Errorf("%s: RetryAfter is %s, want %s", name, got.RetryAfter, tc.want)
 		}
 	}
 }
@@ -77,7 +77,7 @@ func (s suite) testRedirects(t *testing.T) {
 		checkResult(t, http.StatusText(status), s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("redirect")), httpcall.FromStatus(status))
 	}
 	if calls, strays := trap.Calls(), server.UnmatchedRequests(); len(calls) > 0 || len(strays) > 0 {
-		t.Errorf("followed: %d calls, strays %q", len(calls), strays)
+		t.Errorf("redirect was followed: %d requests, unmatched %q", len(calls), strays)
 	}
 }
 
@@ -109,11 +109,11 @@ func (s suite) testUntrustedCertificate(t *testing.T) {
 	server, other := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}), deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
 	want := outcome.NotSent(outcome.ReasonTLSFailed, "")
-	for name, bundle := range map[string][]byte{"the system's authorities": nil, "another authority": other.CABundle()} {
+	for name, bundle := range map[string][]byte{"system CAs": nil, "another CA": other.CABundle()} {
 		got := s.New(t, Target{URL: endpoint.URL(), CABundle: bundle}).Send(timeoutContext(t), newMessage("untrusted"))
 		checkResult(t, name, got, want)
 	}
 	if calls := endpoint.Calls(); len(calls) > 0 {
-		t.Errorf("%d calls without trust", len(calls))
+		t.Errorf("%d requests to an untrusted server", len(calls))
 	}
 }

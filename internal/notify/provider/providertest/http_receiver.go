@@ -17,7 +17,7 @@ import (
 func httpReceivers(service *HTTP) map[string]func(t *testing.T) Receiver {
 	receivers := map[string]func(t *testing.T) Receiver{}
 	for name, opts := range map[string]deliverytest.ServerOptions{
-		"by HTTP/1.1": {}, "by HTTP/1.1 over TLS": {TLS: true}, "by HTTP/2 over TLS": {TLS: true, HTTP2: true},
+		"HTTP/1.1": {}, "HTTP/1.1 over TLS": {TLS: true}, "HTTP/2 over TLS": {TLS: true, HTTP2: true},
 	} {
 		receivers[name] = func(t *testing.T) Receiver {
 			t.Helper()

@@ -29,7 +29,7 @@ func checkText(t *testing.T, what string, got outcome.Result, secrets ...string)
 	t.Helper()
 	checkResult(t, what, got, got)
 	if !utf8.ValidString(got.Message) || strings.ContainsFunc(got.Message, unicode.IsControl) {
-		t.Errorf("%s: not fit to print: %q", what, got.Message)
+		t.Errorf("%s: unprintable message: %q", what, got.Message)
 	}
 	text := strings.ToLower(got.Reason + " " + got.Message)
 	for _, secret := range secrets {
@@ -38,7 +38,7 @@ func checkText(t *testing.T, what string, got outcome.Result, secrets ...string)
 			base64.StdEncoding.EncodeToString([]byte(secret)), base64.URLEncoding.EncodeToString([]byte(secret)),
 		} {
 			if strings.Contains(text, strings.ToLower(form)) {
-				t.Errorf("%s: %q shows a secret", what, got.Message)
+				t.Errorf("%s: %q leaks a secret", what, got.Message)
 			}
 		}
 	}
@@ -87,17 +87,17 @@ func buildEchoBodies(call deliverytest.Call, self string) map[string]string {
 	authorization := call.Header.Get("Authorization")
 	inJSON, _ := json.Marshal(map[string]any{"headers": call.Header, "url": self})
 	return map[string]string{
-		"header":      "bad token " + authorization,
-		"headers":     fmt.Sprint(call.Header),
-		"JSON":        string(inJSON),
-		"JSON of PHP": strings.ReplaceAll(string(inJSON), "/", `\/`),
-		"URL":         "no route for POST " + self,
-		"body":        string(call.Body),
-		"path":        call.Path + "?" + call.Query,
-		"query":       url.QueryEscape(self) + " " + url.QueryEscape(authorization),
-		"base64":      base64.StdEncoding.EncodeToString([]byte(authorization + " " + self)),
-		"late":        strings.Repeat("x", 1000) + authorization + self,
-		"split":       strings.Join(strings.Split(authorization+self, ""), "\x00"),
+		"header":         "bad token " + authorization,
+		"headers":        fmt.Sprint(call.Header),
+		"JSON":           string(inJSON),
+		"PHP-style JSON": strings.ReplaceAll(string(inJSON), "/", `\/`),
+		"URL":            "no route for POST " + self,
+		"body":           string(call.Body),
+		"path":           call.Path + "?" + call.Query,
+		"query":          url.QueryEscape(self) + " " + url.QueryEscape(authorization),
+		"base64":         base64.StdEncoding.EncodeToString([]byte(authorization + " " + self)),
+		"late":           strings.Repeat("x", 1000) + authorization + self,
+		"split":          strings.Join(strings.Split(authorization+self, ""), "\x00"),
 	}
 }
 
@@ -154,5 +154,5 @@ func (s suite) testSecretsInErrors(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(timeoutContext(t))
 	cancel(fmt.Errorf("while calling %s: %w", dropped.URL(), context.Canceled))
 	got := s.New(t, Target{URL: dropped.URL(), URLIsSecret: true}).Send(ctx, newMessage("secret"))
-	checkText(t, "a cause that shows it", got, urlToken, dropped.URL())
+	checkText(t, "secret in the cancellation cause", got, urlToken, dropped.URL())
 }

@@ -81,7 +81,7 @@ func (s socketSender) Send(ctx context.Context, msg delivery.Message) outcome.Re
 	case err != nil:
 		return outcome.NoResponse(outcome.ReasonConnectionLost, s.redactor.Error(err))
 	case response == "yes\n":
-		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "it said yes"}
+		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "accepted"}
 	}
 	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, Message: s.redactor.Text(response)}
 }
@@ -151,14 +151,14 @@ func TestNonHTTPTypeConformance(t *testing.T) {
 	t.Parallel()
 	providertest.RunConformance(t, providertest.Subject{
 		SendsKeys: true,
-		Receivers: map[string]func(*testing.T) providertest.Receiver{"by a unix socket": startSocket},
+		Receivers: map[string]func(*testing.T) providertest.Receiver{"Unix socket": startSocket},
 		New: func(t *testing.T, target providertest.Target) delivery.Sender {
 			t.Helper()
 			p := &v1alpha1.NotificationProvider{}
 			p.Annotations = map[string]string{"path": target.URL}
 			sender, err := socketType{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
 				if !slices.Contains(socketType{}.Secrets(p), ref) {
-					t.Errorf("the type does not name the Secret %v that it reads", ref)
+					t.Errorf("Secrets() does not list %v, which Open reads", ref)
 				}
 				return target.Credential + "-", nil
 			}, delivery.Network{})

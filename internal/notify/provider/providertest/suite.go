@@ -153,14 +153,14 @@ func RunConformance(t *testing.T, subject Subject) {
 		t.Run(transport, func(t *testing.T) {
 			t.Parallel()
 			for name, test := range map[string]func(*testing.T, Receiver){
-				"a message is the same in every attempt": s.testIdenticalAttempts,
-				"a refusal is one":                       s.testRejection,
-				"nobody is there":                        s.testReceiverDown,
-				"the context has ended before":           s.testCancelBeforeSend,
-				"the context ends in flight":             s.testCancelInFlight,
-				"a call is made once":                    s.testNoImplicitRetry,
-				"secrets are in no text":                 s.testRedaction,
-				"calls run at the same time":             s.testConcurrency,
+				"retries send identical messages": s.testIdenticalAttempts,
+				"permanent rejection":             s.testRejection,
+				"receiver down":                   s.testReceiverDown,
+				"cancelled before sending":        s.testCancelBeforeSend,
+				"cancelled in flight":             s.testCancelInFlight,
+				"no implicit retry":               s.testNoImplicitRetry,
+				"secrets are redacted":            s.testRedaction,
+				"concurrent requests":             s.testConcurrency,
 			} {
 				t.Run(name, func(t *testing.T) { test(t, receivers[transport](t)) })
 			}

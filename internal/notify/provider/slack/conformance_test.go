@@ -31,7 +31,7 @@ func newSender(t *testing.T, cfg slack.Config) *slack.Sender {
 	return sender
 }
 
-// acceptOnly specifies the response bodies that mean that a message was posted.
+// acceptOnly returns an ExpectedResult function that accepts only the given response bodies.
 func acceptOnly(yes ...string) func(int, string) outcome.Result {
 	return func(status int, body string) outcome.Result {
 		if slices.Contains(yes, body) {

@@ -87,7 +87,7 @@ func TestUserTextIsShownLiterally(t *testing.T) {
 			t.Errorf("%q (-want +got):\n%s", words, diff)
 		}
 		if post.Notification != "Overdue: "+words {
-			t.Errorf("the notification is %q of %q", post.Notification, words)
+			t.Errorf("notification is %q for title %q", post.Notification, words)
 		}
 	}
 }
@@ -104,7 +104,7 @@ func TestLongTextsFit(t *testing.T) {
 		event.Data.Links = event.Data.Links[2:]
 		body, _ := slack.Type{}.Render(nil, event)
 		if !utf8.ValidString(body) || strings.HasSuffix(body, " ") {
-			t.Errorf("%s: not valid, or with spaces at the end", name)
+			t.Errorf("%s: invalid UTF-8 or trailing spaces", name)
 		}
 		counted := 0
 		for _, r := range body {
@@ -115,7 +115,7 @@ func TestLongTextsFit(t *testing.T) {
 			}
 		}
 		if counted > 10000 || counted < 6000 {
-			t.Errorf("%s: %d characters, want as many of 10000 as fit", name, counted)
+			t.Errorf("%s: %d characters, want 6000 to 10000", name, counted)
 		}
 		if _, err := channels.ReadPost([]byte(body)); err != nil {
 			t.Errorf("%s: %v", name, err)

@@ -24,7 +24,7 @@ func TestChannelOverride(t *testing.T) {
 		got := send(t, w, sender, msg)
 		receipt := expectAccepted(t, got)
 		if !got.IsRecipientSpecific {
-			t.Errorf("%s: an accepted message says something about the usual channel", own)
+			t.Errorf("%s: the result is not marked as recipient-specific", own)
 		}
 		msg = renderMessage(escalated(), receipt)
 		msg.Recipient = own
@@ -35,7 +35,7 @@ func TestChannelOverride(t *testing.T) {
 		// The thread does not exist in the default channel.
 		expectAccepted(t, send(t, w, sender, renderMessage(escalated(), receipt)))
 		if len(ops.Posts) != 1 || ops.Posts[0].Thread != "" {
-			t.Errorf("%s: the usual channel has %+v", own, ops.Posts)
+			t.Errorf("%s: the default channel has %+v", own, ops.Posts)
 		}
 
 		w.change(func() { payments.Archived = true })
@@ -84,7 +84,7 @@ func TestMemberIsMentioned(t *testing.T) {
 		}
 	}
 	if ops.Posts[1].Thread != ops.Posts[0].Time {
-		t.Error("who is mentioned decides about the thread")
+		t.Error("a mention changed the thread")
 	}
 }
 

@@ -71,7 +71,7 @@ func TestResponseClassification(t *testing.T) {
 				t.Errorf("%d %s: got %+v", tc.status, tc.body, got)
 			}
 			if !strings.Contains(got.Message, tc.says) {
-				t.Errorf("%d %s: %q does not say %q", tc.status, tc.body, got.Message, tc.says)
+				t.Errorf("%d %s: %q does not contain %q", tc.status, tc.body, got.Message, tc.says)
 			}
 		}
 	}

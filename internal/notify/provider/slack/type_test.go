@@ -51,7 +51,7 @@ func open(t *testing.T, secrets map[string]string, spec string) (delivery.Previe
 	}
 	sender, err := slack.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
 		if diff := cmp.Diff([]v1alpha1.SecretKeyReference{ref}, slack.Type{}.Secrets(p)); diff != "" {
-			t.Errorf("the type names other Secrets than it reads: %s", diff)
+			t.Errorf("Secrets() differs from the Secrets that Open reads: %s", diff)
 		}
 		if value := secrets[ref.Name+"/"+ref.Key]; value != "" {
 			return value, nil
@@ -134,7 +134,7 @@ func TestRejectedReplyFallsBackToChannel(t *testing.T) {
 	t.Parallel()
 	for name, happens := range map[string]func(w *workspace, ops *channels.Channel){
 		"locked": func(_ *workspace, ops *channels.Channel) { ops.Locked = true },
-		"archived, and its name given away": func(w *workspace, ops *channels.Channel) {
+		"archived and name reused": func(w *workspace, ops *channels.Channel) {
 			ops.Archived, ops.Name = true, "ops-of-last-year"
 			w.Channels = append(w.Channels, &channels.Channel{ID: "C0NEW", Name: "ops"})
 		},
@@ -220,7 +220,7 @@ func TestOpenReportsConfigurationErrors(t *testing.T) {
 	} {
 		sender, err := open(t, map[string]string{"slack/k": tc.value}, spec)
 		if err == nil || sender != nil || !strings.Contains(err.Error(), tc.says) || strings.Contains(err.Error(), "hunter22") {
-			t.Errorf("%s: got %v, want it to say %q", spec, err, tc.says)
+			t.Errorf("%s: got %v, want an error containing %q", spec, err, tc.says)
 		}
 	}
 }

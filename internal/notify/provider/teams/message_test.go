@@ -77,7 +77,7 @@ func parseCard(t *testing.T, raw string) (post, []string) {
 	t.Helper()
 	var p post
 	if err := json.Unmarshal([]byte(raw), &p); err != nil || !utf8.ValidString(raw) || len(p.Attachments) != 1 {
-		t.Fatalf("no message in UTF-8 with a card: %v\n%s", err, raw)
+		t.Fatalf("want a UTF-8 message with one card: %v\n%s", err, raw)
 	}
 	var texts []string
 	for _, element := range p.Attachments[0].Content.Body {
@@ -117,22 +117,22 @@ func TestCardText(t *testing.T) {
 		t.Errorf("the card (-want +got):\n%s", diff)
 	}
 	if got.Summary != texts[0] || got.Attachments[0].Content.FallbackText != texts[0] {
-		t.Errorf("on a phone: %q, %q", got.Summary, got.Attachments[0].Content.FallbackText)
+		t.Errorf("summary and fallback text: %q, %q", got.Summary, got.Attachments[0].Content.FallbackText)
 	}
 }
 
 func TestUserTextIsShownLiterally(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
-		"a mention":        "<!channel> @everyone <at>all</at>",
-		"Markdown":         "*bold* **b** _i_ [a](http://b) `code` - 1. #",
-		"formulas":         "{{DATE(2026-12-01T11:00:00Z, SHORT)}} {{{TIME(2026-12-01T11:00:00Z)}}} {{ .Values }} ${title}",
-		"right to left":    "\u202eשלום \u200fمرحبا",
-		"as many emoji":    strings.Repeat("😀", 256),
-		"as many formulas": strings.Repeat("{{DATE(", 36),
-		"HTML":             `<b onclick="a()">&amp;</b><br>`,
-		"JSON":             `"},{"type":"Image`,
-		"more than a line": "a\r\nBcc: x",
+		"a mention":                  "<!channel> @everyone <at>all</at>",
+		"Markdown":                   "*bold* **b** _i_ [a](http://b) `code` - 1. #",
+		"formulas":                   "{{DATE(2026-12-01T11:00:00Z, SHORT)}} {{{TIME(2026-12-01T11:00:00Z)}}} {{ .Values }} ${title}",
+		"right to left":              "\u202eשלום \u200fمرحبا",
+		"maximum number of emoji":    strings.Repeat("😀", 256),
+		"maximum number of formulas": strings.Repeat("{{DATE(", 36),
+		"HTML":                       `<b onclick="a()">&amp;</b><br>`,
+		"JSON":                       `"},{"type":"Image`,
+		"multiple lines":             "a\r\nBcc: x",
 	} {
 		event := overdue()
 		event.Data.Title, event.Data.Description, event.Data.Assignee, event.Data.Links[0].Title = text, text, text, text
@@ -145,7 +145,7 @@ func TestUserTextIsShownLiterally(t *testing.T) {
 		}
 		for _, element := range got.Attachments[0].Content.Body {
 			if element.Type != "RichTextBlock" && element.Type != "ActionSet" {
-				t.Errorf("%s: a %s may read texts as markup", name, element.Type)
+				t.Errorf("%s: a %s may interpret text as markup", name, element.Type)
 			}
 		}
 	}
@@ -165,7 +165,7 @@ func TestAllLinksAreShownAndLongTextsFit(t *testing.T) {
 	}
 	event.Data.Description = strings.Repeat("\u2028.", 4096)
 	if got := len(render(event)); got > 14000 || got < 14000-16 {
-		t.Errorf("%d bytes, want as many of 14000 as fit", got)
+		t.Errorf("%d bytes, want just under 14000", got)
 	}
 	event.Data.Links[0].URL += strings.Repeat("a", 14000)
 	if got := len(render(event)); got > 14000 {

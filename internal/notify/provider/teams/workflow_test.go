@@ -101,7 +101,7 @@ spec:
 	named := teams.Type{}.Secrets(p)
 	return teams.Type{}.Open(p, func(ref v1alpha1.SecretKeyReference) (string, error) {
 		if len(named) != 1 || ref != named[0] || ref != (v1alpha1.SecretKeyReference{Name: "teams", Key: "url"}) {
-			t.Errorf("asked for %v, and named %v", ref, named)
+			t.Errorf("Open read %v, but Secrets() lists %v", ref, named)
 		}
 		return url + "\n", nil
 	}, loopback)
@@ -146,17 +146,17 @@ func TestWorkflowErrorClassification(t *testing.T) {
 			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
 			[]string{"WorkflowTriggerIsNotEnabled", "turn it on in Teams"},
 		},
-		"another form": {
+		"schema mismatch": {
 			&workflow{state: "Started", expects: "text"}, "",
 			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, HTTPStatus: 400},
 			[]string{"TriggerInputSchemaMismatch", "create one that posts when it receives a webhook request"},
 		},
-		"a part of the URL": {
+		"truncated URL": {
 			&workflow{state: "Started"}, "&sig=" + signature,
 			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonUnauthorized, HTTPStatus: 401},
 			[]string{"AuthorizationRequired", "copy the whole URL again"},
 		},
-		"too many": {
+		"rate limited": {
 			&workflow{state: "Started", busy: true}, "",
 			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRateLimited, HTTPStatus: 429, RetryAfter: 17 * time.Second},
 			[]string{"Too many requests"},
@@ -165,16 +165,16 @@ func TestWorkflowErrorClassification(t *testing.T) {
 		got := send(t, startWorkflow(t, tc.workflow, tc.cut))
 		for _, words := range tc.says {
 			if !strings.Contains(got.Message, words) {
-				t.Errorf("%s: %q does not say %q", name, got.Message, words)
+				t.Errorf("%s: %q does not contain %q", name, got.Message, words)
 			}
 		}
 		for _, secret := range []string{signature, "4f1c9d2e8a7b", "127.0.0.1"} {
 			if strings.Contains(got.Message, secret) {
-				t.Errorf("%s: %q shows a part of the URL", name, got.Message)
+				t.Errorf("%s: %q leaks part of the URL", name, got.Message)
 			}
 		}
 		if got.HasAdvice != (got.Follow == outcome.FollowPause) {
-			t.Errorf("%s: it says what to do: %t", name, got.HasAdvice)
+			t.Errorf("%s: HasAdvice = %t", name, got.HasAdvice)
 		}
 		got.Message, got.HasAdvice = "", false
 		if !reflect.DeepEqual(got, tc.want) {

@@ -70,6 +70,6 @@ func TestPreviewRedactsSecrets(t *testing.T) {
 		}
 	}
 	if header.Get("Webhook-Id") != newMessage().Key || body != string(newMessage().Body) {
-		t.Errorf("what is no secret is not shown: %v %s", header, body)
+		t.Errorf("non-secret values are missing: %v %s", header, body)
 	}
 }

@@ -40,7 +40,7 @@ func sendOne(t *testing.T, cfg webhook.Config, msg delivery.Message) deliverytes
 	}
 	calls := endpoint.Calls()
 	if len(calls) != 1 {
-		t.Fatalf("%d calls, want 1", len(calls))
+		t.Fatalf("%d requests, want 1", len(calls))
 	}
 	return calls[0]
 }
@@ -183,7 +183,7 @@ func TestUnsendableMessages(t *testing.T) {
 		"no key":       func(m *delivery.Message) { m.Key = "" },
 		"a line break": func(m *delivery.Message) { m.Key = "a\r\nX-Other: b" },
 		"a space":      func(m *delivery.Message) { m.Key = "a " },
-		"beyond ASCII": func(m *delivery.Message) { m.Key = "ä" },
+		"non-ASCII":    func(m *delivery.Message) { m.Key = "ä" },
 	}
 	for _, dialect := range []webhook.Dialect{webhook.IETF, webhook.Raw} {
 		sender := newSender(t, webhook.Config{URL: endpoint.URL(), Dialect: dialect})
@@ -197,6 +197,6 @@ func TestUnsendableMessages(t *testing.T) {
 		}
 	}
 	if calls := endpoint.Calls(); len(calls) > 0 {
-		t.Errorf("%d calls", len(calls))
+		t.Errorf("%d requests, want 0", len(calls))
 	}
 }

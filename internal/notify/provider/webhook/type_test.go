@@ -49,6 +49,6 @@ func TestBodyIsEventWithinSizeLimit(t *testing.T) {
 	}
 	event.Data.Description = strings.Repeat("\u2028", 4096)
 	if got, _ := (webhook.Type{}).Render(nil, event); len(got) > 20000 || len(got) < 20000-16 {
-		t.Errorf("%d bytes, want as many of 20000 as fit", len(got))
+		t.Errorf("%d bytes, want just under 20000", len(got))
 	}
 }

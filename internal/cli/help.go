@@ -49,12 +49,12 @@ func wrapHelp(root *cobra.Command) {
 			`"`+cmd.CommandPath()+` [command] --help" says more.`, 1))
 		return err
 	})
-	var each func(*cobra.Command)
-	each = func(cmd *cobra.Command) {
+	var wrapCommand func(*cobra.Command)
+	wrapCommand = func(cmd *cobra.Command) {
 		cmd.Long = wrapParagraphs(cmd.Long)
 		for _, child := range cmd.Commands() {
-			each(child)
+			wrapCommand(child)
 		}
 	}
-	each(root)
+	wrapCommand(root)
 }

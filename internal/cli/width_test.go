@@ -38,8 +38,8 @@ func findLongLines(text string) []string {
 func TestHelp_FitsEightyColumns(t *testing.T) {
 	t.Parallel()
 	root := cli.New(genericiooptions.NewTestIOStreamsDiscard())
-	var each func(*cobra.Command)
-	each = func(cmd *cobra.Command) {
+	var checkCommand func(*cobra.Command)
+	checkCommand = func(cmd *cobra.Command) {
 		var help bytes.Buffer
 		cmd.SetOut(&help)
 		if err := cmd.Help(); err != nil {
@@ -49,10 +49,10 @@ func TestHelp_FitsEightyColumns(t *testing.T) {
 			t.Errorf("the help of %s has\n%s", cmd.CommandPath(), strings.Join(long, "\n"))
 		}
 		for _, child := range cmd.Commands() {
-			each(child)
+			checkCommand(child)
 		}
 	}
-	each(root)
+	checkCommand(root)
 }
 
 // Covers the common commands and their errors.
@@ -69,9 +69,9 @@ func TestMessages_FitEightyColumns(t *testing.T) {
 	late := wrappers.MakeWorkItem(name, "ops").Due(clitest.Now.Add(-26*time.Hour)).Assignee("sre-oncall").Notify("ops-webhook").
 		Escalate(time.Hour, "ops-webhook", "pager").Escalate(48*time.Hour, "ops-webhook", "pager")
 	deny.Create = clitest.FakeOperator(nil).Create
-	taken, done := clitest.MakeAcknowledgedItem("system:serviceaccount:ops:importer", func(*v1alpha1.Acknowledgement) {}), wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCompleted).Obj()
+	acknowledged, done := clitest.MakeAcknowledgedItem("system:serviceaccount:ops:importer", func(*v1alpha1.Acknowledgement) {}), wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCompleted).Obj()
 	done.Spec.Completion = &v1alpha1.Completion{By: "ada@example.com", Time: clitest.MetaTime(clitest.Now.Add(-time.Hour)), Note: "the new certificate has the serial number 4711"}
-	s := clitest.NewShell(t, deny, late.State(v1alpha1.StateCompleted).Obj(), wrappers.MakeWorkItem("refused", "ops").Obj(), taken, done,
+	s := clitest.NewShell(t, deny, late.State(v1alpha1.StateCompleted).Obj(), wrappers.MakeWorkItem("refused", "ops").Obj(), acknowledged, done,
 		wrappers.MakeWorkItem("next-year", "ops").Due(clitest.Now.Add(8760*time.Hour)).Obj())
 	s.Width = 80
 	for _, command := range []string{

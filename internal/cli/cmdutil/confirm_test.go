@@ -13,14 +13,14 @@ import (
 
 func TestAskYesNo_AcceptsOnlyYes(t *testing.T) {
 	t.Parallel()
-	for typed, want := range map[string]bool{
+	for input, want := range map[string]bool{
 		"y\n": true, "Yes\n": true, " y \r\n": true,
 		"\n": false, "n\n": false, "yesterday\n": false, "": false, "y": false, // No newline before EOF.
 	} {
-		var shown bytes.Buffer
-		f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader(typed), Out: &shown, ErrOut: &shown})
-		if got := askYesNo(f, "Cancel x?"); got != want || !strings.HasPrefix(shown.String(), "Cancel x? [y/N] ") {
-			t.Errorf("%q: got %t, it shows %q", typed, got, shown.String())
+		var out bytes.Buffer
+		f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader(input), Out: &out, ErrOut: &out})
+		if got := askYesNo(f, "Cancel x?"); got != want || !strings.HasPrefix(out.String(), "Cancel x? [y/N] ") {
+			t.Errorf("%q: got %t, it shows %q", input, got, out.String())
 		}
 	}
 }

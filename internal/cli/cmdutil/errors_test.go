@@ -52,11 +52,11 @@ func TestClassifyError_KeepsAdmissionDenialMessage(t *testing.T) {
 
 func TestClassifyError_NamesFailingCluster(t *testing.T) {
 	t.Parallel()
-	at := httptest.NewServer(http.NotFoundHandler())
-	at.Close() // The port now refuses connections.
+	server := httptest.NewServer(http.NotFoundHandler())
+	server.Close() // The port now refuses connections.
 	config := filepath.Join(t.TempDir(), "config")
 	text := strings.ReplaceAll(`{"current-context":"staging","contexts":[{"name":"staging","context":{"cluster":"a"}},{"name":"prod","context":{"cluster":"a"}}],
-"clusters":[{"name":"a","cluster":{"server":"URL"}}]}`, "URL", at.URL)
+"clusters":[{"name":"a","cluster":{"server":"URL"}}]}`, "URL", server.URL)
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +64,7 @@ func TestClassifyError_NamesFailingCluster(t *testing.T) {
 		var stderr bytes.Buffer
 		f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &stderr})
 		code := cli.RunWithFactory(t.Context(), f, strings.Fields("list --kubeconfig "+config+flags))
-		if want := "error: the API server " + at.URL + " (context " + context + ") cannot be reached: dial tcp "; code != cmdutil.ExitFailed || !strings.HasPrefix(stderr.String(), want) {
+		if want := "error: the API server " + server.URL + " (context " + context + ") cannot be reached: dial tcp "; code != cmdutil.ExitFailed || !strings.HasPrefix(stderr.String(), want) {
 			t.Errorf("got %d %q, want %q", code, stderr.String(), want)
 		}
 	}

@@ -29,11 +29,11 @@ func TestCompleteNames_OmitsNamesAlreadyGiven(t *testing.T) {
 	cmd := &cobra.Command{}
 	cmd.SetContext(t.Context())
 	for _, c := range []struct {
-		kind  string
-		limit int
-		args  []string
-		typed string
-		want  string
+		kind       string
+		limit      int
+		args       []string
+		toComplete string
+		want       string
 	}{
 		{v1alpha1.KindWorkItem, 0, nil, "", "a b"},
 		{v1alpha1.KindWorkItem, 0, []string{"a"}, "", "b"},
@@ -44,7 +44,7 @@ func TestCompleteNames_OmitsNamesAlreadyGiven(t *testing.T) {
 		{v1alpha1.KindNotificationProvider, 0, nil, "platform/", "platform/pager"},
 		{v1alpha1.KindNotificationProvider, 0, nil, "platform/x", ""},
 	} {
-		got, _ := cmdutil.CompleteNames(f, c.kind, c.limit)(cmd, c.args, c.typed)
+		got, _ := cmdutil.CompleteNames(f, c.kind, c.limit)(cmd, c.args, c.toComplete)
 		slices.Sort(got)
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%+v: got %q", c, got)
@@ -68,9 +68,9 @@ func TestNewGroup_RejectsUnknownCommand(t *testing.T) {
 	group := cmdutil.NewGroup("outbox", "Decide on notifications", &cobra.Command{Use: "list", Run: func(*cobra.Command, []string) {}})
 	group.SilenceErrors, group.SilenceUsage = true, true
 	group.SetOut(&strings.Builder{})
-	for args, fine := range map[string]bool{"": true, "list": true, "lisp": false} {
+	for args, valid := range map[string]bool{"": true, "list": true, "lisp": false} {
 		group.SetArgs(strings.Fields(args))
-		if err := group.Execute(); (err == nil) != fine {
+		if err := group.Execute(); (err == nil) != valid {
 			t.Errorf("%q: got %v", args, err)
 		}
 	}

@@ -27,8 +27,8 @@ import (
 // maxSteps limits the number of transitions shown. An item that repeats hourly has hundreds.
 const maxSteps = 10
 
-// colourCount is the number of colours available for processes.
-const colourCount = 4
+// colorCount is the number of colors available for processes.
+const colorCount = 4
 
 // builder builds the diagram of one item.
 type builder struct {
@@ -42,8 +42,8 @@ type builder struct {
 type strip struct {
 	label string
 	start time.Time
-	// holds are the successive holders of the claim.
-	holds    []hold
+	// claims are the successive holders of the claim.
+	claims   []claimPeriod
 	attempts []*timeline.Fact
 	notes    []string
 	// result is the last phase or reason in the timeline.
@@ -51,13 +51,13 @@ type strip struct {
 	end    time.Time
 }
 
-type hold struct {
+type claimPeriod struct {
 	holder string
 	from   time.Time
 }
 
-// Build builds the diagram of an item. more is the number of older transitions that were omitted.
-func Build(d *snapshot.Snapshot, explained *explain.Explanation) (steps []ui.Step, processes []ui.Process, more int) {
+// Build builds the diagram of an item. omitted is the number of older transitions that are not shown.
+func Build(d *snapshot.Snapshot, explanation *explain.Explanation) (steps []ui.Step, processes []ui.Process, omitted int) {
 	m := &builder{Snapshot: d, intents: map[string]*v1alpha1.Intent{}, findings: map[string]*explain.Finding{}}
 	for i := range d.Outboxes {
 		spec := &d.Outboxes[i].Spec
@@ -69,15 +69,15 @@ func Build(d *snapshot.Snapshot, explained *explain.Explanation) (steps []ui.Ste
 		in := &d.Item.Status.Notifications[i]
 		m.intents[snapshot.NotificationLabel(in.IdempotencyKey)] = in
 	}
-	for i := range explained.Findings {
-		m.findings[explained.Findings[i].Notification] = &explained.Findings[i]
+	for i := range explanation.Findings {
+		m.findings[explanation.Findings[i].Notification] = &explanation.Findings[i]
 	}
 	groups := m.groupByTransition(timeline.Build(d).Facts)
-	more = max(len(groups)-maxSteps, 0)
-	for _, strips := range groups[:len(groups)-more] {
+	omitted = max(len(groups)-maxSteps, 0)
+	for _, strips := range groups[:len(groups)-omitted] {
 		steps = append(steps, m.buildStep(strips))
 	}
-	return steps, m.processes, more
+	return steps, m.processes, omitted
 }
 
 // groupByTransition returns the notifications grouped by transition, latest first.
@@ -104,8 +104,8 @@ func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
 			}
 			all[at] = append(all[at], s)
 		}
-		if s.addFact(f); len(s.holds) > 0 {
-			m.ensureProcess(s.holds[len(s.holds)-1].holder) // Assign letters in order of appearance.
+		if s.addFact(f); len(s.claims) > 0 {
+			m.ensureProcess(s.claims[len(s.claims)-1].holder) // Assign letters in order of appearance.
 		}
 	}
 	slices.SortStableFunc(all, func(a, b []*strip) int { return b[0].start.Compare(a[0].start) })
@@ -120,8 +120,8 @@ func (s *strip) addFact(f *timeline.Fact) {
 		if f.What == timeline.TakenOver && f.Until != nil {
 			at = f.Until.Time // The latest possible time of the takeover.
 		}
-		if f.By != "" && (len(s.holds) == 0 || s.holds[len(s.holds)-1].holder != f.By) {
-			s.holds = append(s.holds, hold{f.By, at})
+		if f.By != "" && (len(s.claims) == 0 || s.claims[len(s.claims)-1].holder != f.By) {
+			s.claims = append(s.claims, claimPeriod{f.By, at})
 		}
 		if f.Attempt != nil {
 			s.attempts = append(s.attempts, f)
@@ -149,7 +149,7 @@ func finishTime(f *timeline.Fact) time.Time {
 	return f.Attempt.FinishTime.Time
 }
 
-// ensureProcess returns the legend entry for a holder, assigning a letter and colour on first use.
+// ensureProcess returns the legend entry for a holder, assigning a letter and color on first use.
 func (m *builder) ensureProcess(holder string) ui.Process {
 	name := cmp.Or(snapshot.ShortReplicaName(holder), "not recorded")
 	for _, p := range m.processes {
@@ -158,7 +158,7 @@ func (m *builder) ensureProcess(holder string) ui.Process {
 		}
 	}
 	n := len(m.processes)
-	p := ui.Process{Letter: strconv.Itoa(n + 1), Colour: n % colourCount, Name: name}
+	p := ui.Process{Letter: strconv.Itoa(n + 1), Color: n % colorCount, Name: name}
 	if n < 26 {
 		p.Letter = string(rune('A' + n))
 	}
@@ -170,7 +170,7 @@ func (m *builder) buildStep(strips []*strip) ui.Step {
 	scale := m.buildScale(strips)
 	out := ui.Step{Name: describeTransition(m.intents[strips[0].label]), At: strips[0].start}
 	for _, s := range strips {
-		out.Strips = append(out.Strips, m.buildStrip(s, scale))
+		out.Timelines = append(out.Timelines, m.buildStrip(s, scale))
 	}
 	return out
 }
@@ -211,36 +211,36 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 			out.Advice = NewAdvice(a)
 		}
 	}
-	if out.Kind = styleForState(out.State); out.Kind == "open" && a != nil && a.NeedsUserAction() {
-		out.Kind = "unsure"
+	if out.Style = styleForState(out.State); out.Style == "open" && a != nil && a.NeedsUserAction() {
+		out.Style = "unsure"
 	}
 	for i, f := range s.attempts {
 		p := m.ensureProcess(f.By)
-		kind, sign := styleForOutcome(f.Attempt.Outcome)
-		if kind == "good" && outcome.IsPartial(f.Attempt.Reason) {
-			kind, sign = "unsure", "!"
+		style, symbol := styleForOutcome(f.Attempt.Outcome)
+		if style == "good" && outcome.IsPartial(f.Attempt.Reason) {
+			style, symbol = "unsure", "!"
 		}
-		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Kind: kind, Sign: sign})
+		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Style: style, Symbol: symbol})
 		_, detail, _ := strings.Cut(f.Detail, " ")
 		_, detail, _ = strings.Cut(detail, " ") // Drop "number N": the list order shows it.
-		out.Calls = append(out.Calls, ui.Attempt{Process: p, Sign: sign, Kind: kind, At: f.Time.Time, Says: detail})
+		out.Attempts = append(out.Attempts, ui.Attempt{Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: detail})
 		if i > 0 {
 			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
 		}
 	}
-	if len(s.attempts) == 0 && len(s.holds) > 0 && s.result == "" { // The first attempt is recorded only when it ends.
-		kind, sign := styleForOutcome("")
-		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(s.holds[0].from, stageClaimed)), Kind: kind, Sign: sign})
+	if len(s.attempts) == 0 && len(s.claims) > 0 && s.result == "" { // The first attempt is recorded only when it ends.
+		style, symbol := styleForOutcome("")
+		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(s.claims[0].from, stageClaimed)), Style: style, Symbol: symbol})
 	}
-	for i, h := range s.holds {
+	for i, h := range s.claims {
 		from, to := scale.position(h.from, stageClaimed), scale.position(s.end, stageFinished)
-		if i+1 < len(s.holds) {
-			to = scale.position(s.holds[i+1].from, stageClaimed)
+		if i+1 < len(s.claims) {
+			to = scale.position(s.claims[i+1].from, stageClaimed)
 		}
-		out.Holds = append(out.Holds, ui.Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
+		out.Claims = append(out.Claims, ui.Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
 	}
-	out.Repeated, out.Taken = len(s.attempts) > 1, len(s.holds) > 1
-	out.Says = m.summarizeStrip(s)
+	out.WasRetried, out.WasTakenOver = len(s.attempts) > 1, len(s.claims) > 1
+	out.AltText = m.summarizeStrip(s)
 	return out
 }
 
@@ -248,18 +248,18 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 func (m *builder) summarizeStrip(s *strip) string {
 	text := strconv.Itoa(len(s.attempts)) + " calls"
 	switch {
-	case len(s.holds) == 0:
+	case len(s.claims) == 0:
 		return "no call"
 	case len(s.attempts) == 0:
-		return m.ensureProcess(s.holds[len(s.holds)-1].holder).Letter + " has it, and no call is recorded yet"
+		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " has it, and no call is recorded yet"
 	case len(s.attempts) == 1:
 		text = "1 call"
 	}
-	for i, h := range s.holds {
+	for i, h := range s.claims {
 		if i == 0 {
 			text += ", first by " + m.ensureProcess(h.holder).Letter
 		} else {
-			text += ", taken over by " + m.ensureProcess(h.holder).Letter + " after " + duration.HumanDuration(h.from.Sub(s.holds[0].from))
+			text += ", taken over by " + m.ensureProcess(h.holder).Letter + " after " + duration.HumanDuration(h.from.Sub(s.claims[0].from))
 		}
 	}
 	return text
@@ -271,7 +271,7 @@ func NewAdvice(a *explain.Finding) *ui.Advice {
 }
 
 // styleForOutcome returns the style and symbol for an attempt's outcome.
-func styleForOutcome(result v1alpha1.AttemptOutcome) (kind, sign string) {
+func styleForOutcome(result v1alpha1.AttemptOutcome) (style, symbol string) {
 	switch result {
 	case v1alpha1.OutcomeAccepted:
 		return "good", "✓"

@@ -26,8 +26,8 @@ import (
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 const (
-	here  = "here_11111111-2222"
-	there = "there_33333333-4444"
+	replicaA = "here_11111111-2222"
+	replicaB = "there_33333333-4444"
 )
 
 // newOverdueStage returns a stage whose item has just become overdue and notifies two providers.
@@ -39,16 +39,16 @@ func newOverdueStage() *stage.Stage {
 	return stage.New(noon.Add(-time.Hour), item, provider("hook"), provider("mail")).Reconcile().AdvanceTime(time.Hour).Reconcile()
 }
 
-// draw builds the diagram of a stage, and checks that it runs from left to right and stays within its frame.
-func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
+// buildDiagram builds the diagram of a stage, and checks that it runs from left to right and stays within its frame.
+func buildDiagram(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 	t.Helper()
-	explained := explain.Build(&s.Snapshot)
-	steps, processes, more := diagram.Build(&s.Snapshot, &explained)
-	if more != 0 {
-		t.Errorf("%d steps are left out", more)
+	explanation := explain.Build(&s.Snapshot)
+	steps, processes, omitted := diagram.Build(&s.Snapshot, &explanation)
+	if omitted != 0 {
+		t.Errorf("%d steps are left out", omitted)
 	}
 	for _, step := range steps {
-		for _, strip := range step.Strips {
+		for _, strip := range step.Timelines {
 			last := 0.0
 			for _, m := range strip.Marks {
 				x := parsePercent(t, m.X)
@@ -57,10 +57,10 @@ func draw(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 				}
 				last = x
 			}
-			for i, h := range strip.Holds {
+			for i, h := range strip.Claims {
 				end := parsePercent(t, h.X) + parsePercent(t, h.Width)
-				if end > 100 || (i+1 < len(strip.Holds) && end > parsePercent(t, strip.Holds[i+1].X)+.01) {
-					t.Errorf("the claims %v are not one after the other", strip.Holds)
+				if end > 100 || (i+1 < len(strip.Claims) && end > parsePercent(t, strip.Claims[i+1].X)+.01) {
+					t.Errorf("the claims %v are not one after the other", strip.Claims)
 				}
 			}
 		}
@@ -79,68 +79,68 @@ func parsePercent(t *testing.T, percent string) float64 {
 
 // summarize returns a compact text form of a strip.
 func summarize(s ui.Timeline) string {
-	var marks, holds, gaps []string
+	var marks, claims, gaps []string
 	for _, m := range s.Marks {
-		marks = append(marks, m.Sign)
+		marks = append(marks, m.Symbol)
 	}
-	for _, h := range s.Holds {
-		holds = append(holds, h.Letter)
+	for _, h := range s.Claims {
+		claims = append(claims, h.Letter)
 	}
 	for _, g := range s.Gaps {
-		gaps = append(gaps, g.Length)
+		gaps = append(gaps, g.Duration)
 	}
-	return fmt.Sprintf("%s %s %v %v %v again=%t taken=%t", s.Provider, s.State, marks, holds, gaps, s.Repeated, s.Taken)
+	return fmt.Sprintf("%s %s %v %v %v again=%t taken=%t", s.Provider, s.State, marks, claims, gaps, s.WasRetried, s.WasTakenOver)
 }
 
 func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage()
-	s.RunAttempt(here, "mail", httpcall.FromStatus(200), 0)
-	s.BeginAttempt(here, "hook")
-	s.AdvanceTime(70*time.Second).RunAttempt(there, "hook", httpcall.FromStatus(200), 0).Reconcile()
-	steps, processes := draw(t, s)
-	if len(steps) != 1 || steps[0].Name != "Overdue" || len(steps[0].Strips) != 2 {
+	s.RunAttempt(replicaA, "mail", httpcall.FromStatus(200), 0)
+	s.BeginAttempt(replicaA, "hook")
+	s.AdvanceTime(70*time.Second).RunAttempt(replicaB, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	steps, processes := buildDiagram(t, s)
+	if len(steps) != 1 || steps[0].Name != "Overdue" || len(steps[0].Timelines) != 2 {
 		t.Fatalf("got the steps %+v", steps)
 	}
-	got := []string{summarize(steps[0].Strips[0]), summarize(steps[0].Strips[1])}
+	got := []string{summarize(steps[0].Timelines[0]), summarize(steps[0].Timelines[1])}
 	want := []string{"hook Sent [? ✓] [A B] [70s] again=true taken=true", "mail Sent [✓] [A] [] again=false taken=false"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("the drawing is another one (-want +got):\n%s", diff)
 	}
-	if want := "2 calls, first by A, taken over by B after 70s"; steps[0].Strips[0].Says != want {
-		t.Errorf("a screen reader says %q, want %q", steps[0].Strips[0].Says, want)
+	if want := "2 calls, first by A, taken over by B after 70s"; steps[0].Timelines[0].AltText != want {
+		t.Errorf("a screen reader says %q, want %q", steps[0].Timelines[0].AltText, want)
 	}
-	if diff := cmp.Diff([]ui.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Colour: 1, Name: "there_33333333"}}, processes); diff != "" {
+	if diff := cmp.Diff([]ui.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Color: 1, Name: "there_33333333"}}, processes); diff != "" {
 		t.Errorf("the processes are others (-want +got):\n%s", diff)
 	}
-	if call := steps[0].Strips[0].Calls[0]; !call.At.Equal(noon) || !strings.HasPrefix(call.Says, "ended Ambiguous (HolderLost)") {
-		t.Errorf("the first call is told as %+v", call)
+	if attempt := steps[0].Timelines[0].Attempts[0]; !attempt.At.Equal(noon) || !strings.HasPrefix(attempt.Description, "ended Ambiguous (HolderLost)") {
+		t.Errorf("the first call is told as %+v", attempt)
 	}
 }
 
-func TestEveryStateOfADeliveryIsDrawn(t *testing.T) {
+func TestEachDeliveryStateIsDrawn(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		play func(*stage.Stage)
-		want string
+		setup func(*stage.Stage)
+		want  string
 	}{
 		"a lost answer": {func(s *stage.Stage) {
-			s.RunAttempt(here, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "no answer came"), 3*time.Second)
-			s.AdvanceTime(time.Minute).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
+			s.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "no answer came"), 3*time.Second)
+			s.AdvanceTime(time.Minute).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 		}, "hook Sent [? ✓] [A] [63s] again=true taken=false"},
-		"a refusal":   {func(s *stage.Stage) { s.RunAttempt(here, "hook", httpcall.FromStatus(400), 0).Reconcile() }, "hook DeadLettered [✕] [A] [] again=false taken=false"},
-		"a call":      {func(s *stage.Stage) { s.BeginAttempt(here, "hook"); s.AdvanceTime(time.Second) }, "hook Claimed […] [A] [] again=false taken=false"},
+		"a refusal":   {func(s *stage.Stage) { s.RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).Reconcile() }, "hook DeadLettered [✕] [A] [] again=false taken=false"},
+		"a call":      {func(s *stage.Stage) { s.BeginAttempt(replicaA, "hook"); s.AdvanceTime(time.Second) }, "hook Claimed […] [A] [] again=false taken=false"},
 		"nothing yet": {func(*stage.Stage) {}, "hook Expected [] [] [] again=false taken=false"},
 		"its outbox gone": {func(s *stage.Stage) {
-			s.RunAttempt(here, "mail", httpcall.FromStatus(200), 0).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().DeleteOutboxes()
+			s.RunAttempt(replicaA, "mail", httpcall.FromStatus(200), 0).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().DeleteOutboxes()
 		}, "hook Sent [] [] [] again=false taken=false"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newOverdueStage()
-			c.play(s)
-			steps, _ := draw(t, s)
-			strips := steps[0].Strips
+			c.setup(s)
+			steps, _ := buildDiagram(t, s)
+			strips := steps[0].Timelines
 			at := slices.IndexFunc(strips, func(s ui.Timeline) bool { return s.Provider == "hook" })
 			if got := summarize(strips[at]); got != c.want {
 				t.Errorf("got  %s\nwant %s", got, c.want)
@@ -155,11 +155,11 @@ func TestOnlyTheLatestRepeatsAreDrawn(t *testing.T) {
 	item.Spec.RepeatEvery = "1h"
 	s := stage.New(noon, item, wrappers.MakeProvider("hook", "ops").Obj()).Reconcile()
 	for range 14 {
-		s.RunAttempt(here, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Hour).Reconcile()
+		s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Hour).Reconcile()
 	}
-	explained := explain.Build(&s.Snapshot)
-	steps, _, more := diagram.Build(&s.Snapshot, &explained)
-	if len(steps) != 10 || more != 5 || steps[0].Name != "Told again, repetition 14" {
-		t.Errorf("got %d steps and %d more, the first is %q", len(steps), more, steps[0].Name)
+	explanation := explain.Build(&s.Snapshot)
+	steps, _, omitted := diagram.Build(&s.Snapshot, &explanation)
+	if len(steps) != 10 || omitted != 5 || steps[0].Name != "Told again, repetition 14" {
+		t.Errorf("got %d steps and %d more, the first is %q", len(steps), omitted, steps[0].Name)
 	}
 }

@@ -51,13 +51,13 @@ const (
 func (m *builder) buildScale(strips []*strip) scale {
 	var points []point
 	for _, s := range strips {
-		for _, h := range s.holds {
+		for _, h := range s.claims {
 			points = append(points, newPoint(h.from, stageClaimed))
 		}
 		for _, f := range s.attempts {
 			points = append(points, newPoint(f.Time.Time, stageAttempted))
 		}
-		if len(s.holds) == 0 {
+		if len(s.claims) == 0 {
 			continue // The notification was never claimed.
 		}
 		if len(s.attempts) == 0 || s.attempts[len(s.attempts)-1].Attempt.Outcome == "" {
@@ -87,7 +87,7 @@ func (s scale) buildGap(before, after *timeline.Fact) []ui.Gap {
 	if to-from < minGapWidth {
 		return nil
 	}
-	return []ui.Gap{{X: formatPercent((from + to) / 2), Length: duration.HumanDuration(after.Time.Sub(before.Time.Time))}}
+	return []ui.Gap{{X: formatPercent((from + to) / 2), Duration: duration.HumanDuration(after.Time.Sub(before.Time.Time))}}
 }
 
 func formatPercent(x float64) string { return strconv.FormatFloat(x, 'f', 2, 64) + "%" }

@@ -100,10 +100,10 @@ func (e explainer) explainWaiting(f outbox.Facts) Finding {
 		return e.explainPaused(f)
 	}
 	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is made at "+e.formatTime(at)+", with the same key.", at
-	switch end, counting := outbox.RetryDeadline(st, f.Provider.Spec.Retry, e.Now); {
-	case counting && end.Before(at):
+	switch end, hasDeadline := outbox.RetryDeadline(st, f.Provider.Spec.Retry, e.Now); {
+	case hasDeadline && end.Before(at):
 		next, then = "No further attempt is made: the operator gives up at "+e.formatTime(end)+".", end
-	case counting:
+	case hasDeadline:
 		next += " The operator gives up at " + e.formatTime(end) + "."
 	}
 	finding := Finding{State: BackingOff, Next: next, Do: "Put the receiver right, and test it.", Command: e.testProviderCommand(name)}

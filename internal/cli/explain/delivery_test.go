@@ -23,11 +23,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
+func TestIncompleteDeliveriesAppearInExplanationAndTimeline(t *testing.T) {
 	t.Parallel()
-	unclear := newOverdueStage(makeWebhookProvider().Obj())
+	ambiguous := newOverdueStage(makeWebhookProvider().Obj())
 	for range 3 {
-		unclear.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonUnclearAnswer, "HTML"), 0)
+		ambiguous.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonUnclearAnswer, "HTML"), 0)
 	}
 	relay := makeWebhookProvider().Type(v1alpha1.ProviderEmail).Obj()
 	relay.Spec.Email = &v1alpha1.EmailProvider{Auth: &v1alpha1.EmailAuth{Username: "work"}}
@@ -43,7 +43,7 @@ func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
 			newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", stage.PartialResult(outcome.RecipientRejected), 0),
 			"Rejected: bob@x.test.", "spec.email.to", "only some recipients (PartiallyDelivered)",
 		},
-		"duplicate limit":   {unclear, "does not deduplicate", "mark it as sent", "DuplicateLimitReached"},
+		"duplicate limit":   {ambiguous, "does not deduplicate", "mark it as sent", "DuplicateLimitReached"},
 		"password rejected": {newOverdueStage(relay).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
 	} {
 		if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Why, tc.why) || !strings.Contains(got.Do, tc.do) {
@@ -55,7 +55,7 @@ func TestIncompleteDeliveriesAreExplainedAndInTheTimeline(t *testing.T) {
 	}
 }
 
-func TestRateLimitIsExplainedAlsoAfterQuietHours(t *testing.T) {
+func TestRateLimitIsExplainedWithAndWithoutQuietHours(t *testing.T) {
 	t.Parallel()
 	for reason, s := range map[string]*stage.Stage{
 		v1alpha1.ReasonWaitingForRateLimit: newOverdueStage(makeWebhookProvider().Obj()),

@@ -44,10 +44,10 @@ func newOverdueStage(providers ...*v1alpha1.NotificationProvider) *stage.Stage {
 func unavailableResult(after time.Duration) outcome.Result { return httpcall.FromResponse(503, after) }
 
 // addOtherOutbox adds the outbox of another item to the stage, with its claim if it has one.
-func addOtherOutbox(s *stage.Stage, name string, call func(*stage.Stage)) {
+func addOtherOutbox(s *stage.Stage, name string, setup func(*stage.Stage)) {
 	other := stage.New(s.Now.Add(-time.Minute), wrappers.MakeWorkItem(name, "ops").Due(s.Now.Add(-time.Minute)).Notify("hook").Obj(), makeWebhookProvider().Obj())
 	other.Reconcile()
-	call(other)
+	setup(other)
 	s.Others = append(s.Others, *other.LastOutboxFor("hook"))
 	s.Leases = append(s.Leases, other.Leases...)
 }
@@ -60,49 +60,49 @@ func snoozeItem(item *v1alpha1.WorkItem) {
 func TestEachStateIsExplained(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		stage *stage.Stage
-		about string
-		want  explain.State
+		stage        *stage.Stage
+		notification string
+		want         explain.State
 		// at is the time of the next event relative to noon, or -1 if there is none or it is unknown.
 		at time.Duration
-		// says is text that the finding must contain.
-		says string
+		// contains is text that the finding must contain.
+		contains string
 	}{
 		"no due time": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Obj()).Reconcile(),
-			want:  explain.NoDueTime, at: -1, says: "kubectl workitem -n ops snooze renew",
+			want:  explain.NoDueTime, at: -1, contains: "kubectl workitem -n ops snooze renew",
 		},
 		"not yet due": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile(),
-			want:  explain.NotDue, says: "due at 2026-12-01T12:00:00Z, in 60m. It becomes overdue then; hook will be notified.",
+			want:  explain.NotDue, contains: "due at 2026-12-01T12:00:00Z, in 60m. It becomes overdue then; hook will be notified.",
 		},
 		"not yet due, and the name of a later one is misspelt": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
-			want:  explain.NotDue, says: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
+			want:  explain.NotDue, contains: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
 		"just created, and a name is misspelt": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()),
-			want:  explain.Expected, at: -1, says: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
+			want:  explain.Expected, at: -1, contains: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
 		"no due time, and a name is misspelt": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
-			want:  explain.NoDueTime, at: -1, says: "There is one called pager.",
+			want:  explain.NoDueTime, at: -1, contains: "There is one called pager.",
 		},
 		"no operator looks, and a name is misspelt": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).AdvanceTime(30 * time.Minute),
-			want:  explain.NotWatched, at: -1, says: "There is one called pager.",
+			want:  explain.NotWatched, at: -1, contains: "There is one called pager.",
 		},
 		"overdue, and the name of a later one is misspelt": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).
 				Reconcile().AdvanceTime(time.Hour).Reconcile(),
-			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, says: "There is one called pager.",
+			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, contains: "There is one called pager.",
 		},
 		"overdue, without escalations": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, says: "Nothing, until somebody answers.",
+			stage: newOverdueStage(makeWebhookProvider().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "Nothing, until somebody answers.",
 		},
 		"not yet due, and the provider does not exist": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Reconcile(),
-			want:  explain.NotDue, says: "as soon as the NotificationProvider exists: hook",
+			want:  explain.NotDue, contains: "as soon as the NotificationProvider exists: hook",
 		},
 		"due earlier than before": {
 			stage: func() *stage.Stage {
@@ -112,11 +112,11 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.RecordWrite(s.Item, "kubectl-patch", "", `{"f:spec":{"f:dueTime":{}}}`)
 				return s.Reconcile()
 			}(),
-			want: explain.NotDue, at: -30 * time.Minute, says: "The item is due at 2026-12-01T11:30:00Z",
+			want: explain.NotDue, at: -30 * time.Minute, contains: "The item is due at 2026-12-01T11:30:00Z",
 		},
 		"snoozed when it was overdue": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Reconcile(),
-			want:  explain.Snoozed, at: time.Hour, says: "moved to 2026-12-01T13:00:00Z",
+			want:  explain.Snoozed, at: time.Hour, contains: "moved to 2026-12-01T13:00:00Z",
 		},
 		"snoozed by an earlier version of the plugin": {
 			stage: func() *stage.Stage {
@@ -125,14 +125,14 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.RecordWrite(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{}}}`)
 				return s.Reconcile()
 			}(),
-			want: explain.Snoozed, at: time.Hour, says: "moved to 2026-12-01T13:00:00Z",
+			want: explain.Snoozed, at: time.Hour, contains: "moved to 2026-12-01T13:00:00Z",
 		},
 		"put off": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(snoozeItem).Reconcile(),
-			want:  explain.Snoozed, at: time.Hour, says: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
+			want:  explain.Snoozed, at: time.Hour, contains: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
 		},
 		"put off before there was an outbox": {
-			stage: newOverdueStage().UpdateSpec(snoozeItem), about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "The item was put off",
+			stage: newOverdueStage().UpdateSpec(snoozeItem), notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "The item was put off",
 		},
 		"the provider's expression does not compile": {
 			stage: func() *stage.Stage {
@@ -144,23 +144,23 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Providers = append(s.Providers, *p)
 				return s
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, says: "Spec.text cannot be used: undefined field 'titel'.",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, contains: "Spec.text cannot be used: undefined field 'titel'.",
 		},
 		"taken out of the item before there was an outbox": {
-			stage: newOverdueStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
-			about: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, says: "does not name hook any more",
+			stage:        newOverdueStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
+			notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "does not name hook any more",
 		},
 		"completed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
-			want:  explain.State(v1alpha1.PhaseCompleted), at: -1, says: "kubectl workitem -n ops reopen renew",
+			want:  explain.State(v1alpha1.PhaseCompleted), at: -1, contains: "kubectl workitem -n ops reopen renew",
 		},
 		"overdue, and escalated later": {
 			stage: stage.New(noon, makeItem().Escalate(2*time.Hour, "pager").Obj(), makeWebhookProvider().Obj()).Reconcile(),
-			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, says: "It escalates at 2026-12-01T14:00:00Z",
+			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, contains: "It escalates at 2026-12-01T14:00:00Z",
 		},
 		"overdue, and nobody to notify": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Reconcile(),
-			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, says: "names nobody to notify",
+			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "names nobody to notify",
 		},
 		"just created": {
 			stage: stage.New(noon, makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Second),
@@ -168,15 +168,15 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"the namespace is not watched": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Minute),
-			want:  explain.NotWatched, at: -1, says: "since 2026-12-01T11:00:00Z, 60s ago: no operator runs, or none watches the namespace ops",
+			want:  explain.NotWatched, at: -1, contains: "since 2026-12-01T11:00:00Z, 60s ago: no operator runs, or none watches the namespace ops",
 		},
 		"the operator stopped before the item was due": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(2 * time.Hour),
-			want:  explain.NotWatched, at: -1, says: "since 2026-12-01T12:00:00Z, 60m ago",
+			want:  explain.NotWatched, at: -1, contains: "since 2026-12-01T12:00:00Z, 60m ago",
 		},
 
 		"the provider does not exist": {
-			stage: newOverdueStage(), about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1, says: "kubectl -n ops get notificationproviders.workitem.dev",
+			stage: newOverdueStage(), notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1, contains: "kubectl -n ops get notificationproviders.workitem.dev",
 		},
 		"the provider was deleted": {
 			stage: func() *stage.Stage {
@@ -184,48 +184,48 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Providers = nil
 				return s
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1,
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1,
 		},
 		"a Secret does not exist": {
-			stage: newOverdueStage(makeWebhookProvider().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "the Secret hook does not exist").Obj()).Dispatch("hook"),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonSecretNotFound), at: -1, says: "The Secret hook does not exist.",
+			stage:        newOverdueStage(makeWebhookProvider().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "the Secret hook does not exist").Obj()).Dispatch("hook"),
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonSecretNotFound), at: -1, contains: "The Secret hook does not exist.",
 		},
 		"the provider is suspended": {
-			stage: newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook"),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: `patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'`,
+			stage:        newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook"),
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, contains: `patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'`,
 		},
 		"the provider has quiet hours": {
-			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: 2 * time.Hour, says: "Quiet hours delay it until 2026-12-01T14:00:00Z.",
+			stage:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: 2 * time.Hour, contains: "Quiet hours delay it until 2026-12-01T14:00:00Z.",
 		},
 		"the provider's quiet hours never end": {
-			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("00:00", "24:00")).Obj()).Dispatch("hook"),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: -1,
-			says: "Nothing, until spec.quiet of hook is changed. The wait does not count towards its deadline. Leave a time in spec.quiet that is not quiet, or remove it. " +
+			stage:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("00:00", "24:00")).Obj()).Dispatch("hook"),
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: -1,
+			contains: "Nothing, until spec.quiet of hook is changed. The wait does not count towards its deadline. Leave a time in spec.quiet that is not quiet, or remove it. " +
 				"kubectl -n ops edit notificationproviders.workitem.dev hook",
 		},
 		"quiet hours are over, and there is newer news": {
 			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook").
 				UpdateSpec(wrappers.Escalate(time.Hour, "hook")).AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Hour),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, says: "a later notification tells hook more by now",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, contains: "a later notification tells hook more by now",
 		},
 		"the credential is wrong": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, says: "hook is not called (Unauthorized)",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, contains: "hook is not called (Unauthorized)",
 		},
 		"completed after a lost answer": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).AdvanceTime(30 * time.Second).
 				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
-			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "without another call",
+			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "without another call",
 		},
 		"given up, and completed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).
 				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "it would not be sent again",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "it would not be sent again",
 		},
 		"the deadline comes before the next attempt": {
-			stage: newOverdueStage(makeWebhookProvider().Retry(time.Second, time.Hour, time.Hour).Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0),
-			about: firstNotification, want: explain.BackingOff, at: time.Second, says: "No further attempt is made",
+			stage:        newOverdueStage(makeWebhookProvider().Retry(time.Second, time.Hour, time.Hour).Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0),
+			notification: firstNotification, want: explain.BackingOff, at: time.Second, contains: "No further attempt is made",
 		},
 		"claims cannot be read": {
 			stage: func() *stage.Stage {
@@ -233,15 +233,15 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "you lack a permission"}}
 				return s
 			}(),
-			about: firstNotification, want: explain.Unknown, at: -1, says: "you lack a permission",
+			notification: firstNotification, want: explain.Unknown, at: -1, contains: "you lack a permission",
 		},
 		"the endpoint is gone": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(410), 0),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, says: "once the provider or its Secret is corrected",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(410), 0),
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, contains: "once the provider or its Secret is corrected",
 		},
 		"throttled by Retry-After": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", unavailableResult(5*time.Minute), 0),
-			about: firstNotification, want: explain.Throttled, at: 5 * time.Minute, says: "hook asked to be left alone until 2026-12-01T12:05:00Z",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", unavailableResult(5*time.Minute), 0),
+			notification: firstNotification, want: explain.Throttled, at: 5 * time.Minute, contains: "hook asked to be left alone until 2026-12-01T12:05:00Z",
 		},
 		"throttled by maxInFlight": {
 			stage: func() *stage.Stage {
@@ -251,7 +251,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			about: firstNotification, want: explain.SlotsFull, at: -1, says: "here_11111111 has 2 calls to hook under way",
+			notification: firstNotification, want: explain.SlotsFull, at: -1, contains: "here_11111111 has 2 calls to hook under way",
 		},
 		"the circuit breaker is open": {
 			stage: func() *stage.Stage {
@@ -261,7 +261,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			about: firstNotification, want: explain.BreakerOpen, at: 15 * time.Second, says: "The last 10 calls of here_11111111 to hook failed",
+			notification: firstNotification, want: explain.BreakerOpen, at: 15 * time.Second, contains: "The last 10 calls of here_11111111 to hook failed",
 		},
 		"nine failures open no circuit breaker": {
 			stage: func() *stage.Stage {
@@ -271,11 +271,11 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			about: firstNotification, want: explain.Expected, at: -1,
+			notification: firstNotification, want: explain.Expected, at: -1,
 		},
 		"backing off": {
-			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 0),
-			about: firstNotification, want: explain.BackingOff, at: 30 * time.Second, says: "Attempt 1 was Rejected (TooEarly)",
+			stage:        newOverdueStage(makeWebhookProvider().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 0),
+			notification: firstNotification, want: explain.BackingOff, at: 30 * time.Second, contains: "Attempt 1 was Rejected (TooEarly)",
 		},
 		"claimed by another": {
 			stage: func() *stage.Stage {
@@ -283,7 +283,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.AdvanceTime(10 * time.Second)
 			}(),
-			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "here_11111111 has the claim",
+			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "here_11111111 has the claim",
 		},
 		"claimed by a replica that has stopped": {
 			stage: func() *stage.Stage {
@@ -291,7 +291,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.AdvanceTime(2 * time.Minute)
 			}(),
-			about: firstNotification, want: explain.ClaimLeft, at: -1, says: "it has probably stopped in the middle of a call",
+			notification: firstNotification, want: explain.ClaimLeft, at: -1, contains: "it has probably stopped in the middle of a call",
 		},
 		"the claim is refused": {
 			stage: func() *stage.Stage {
@@ -299,14 +299,14 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.LastOutboxFor("hook").Status = wrappers.MakeOutbox("x", "ops").Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused).Obj().Status
 				return s
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonClaimRefused), at: -1,
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonClaimRefused), at: -1,
 		},
 		"no dispatcher": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute), about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
+			stage: newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute), notification: firstNotification, want: explain.NotWatched, at: -1, contains: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
 		},
 		"no more wanted, and not ended yet": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
-			about: firstNotification, want: explain.NotWatched, at: -1, says: "The notification has been due to end as Superseded (WorkItemCompleted)",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
+			notification: firstNotification, want: explain.NotWatched, at: -1, contains: "The notification has been due to end as Superseded (WorkItemCompleted)",
 		},
 		"no more wanted, and being called": {
 			stage: func() *stage.Stage {
@@ -314,17 +314,17 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
 			}(),
-			about: firstNotification, want: explain.Claimed, at: time.Minute, says: "unless the call is accepted",
+			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "unless the call is accepted",
 		},
-		"to be sent in a moment": {stage: newOverdueStage(makeWebhookProvider().Obj()), about: firstNotification, want: explain.Expected, at: -1},
+		"to be sent in a moment": {stage: newOverdueStage(makeWebhookProvider().Obj()), notification: firstNotification, want: explain.Expected, at: -1},
 
 		"held": {
-			stage: newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxHeld), at: -1, says: "kubectl workitem -n ops outbox replay renew-overdue-1-",
+			stage:        newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxHeld), at: -1, contains: "kubectl workitem -n ops outbox replay renew-overdue-1-",
 		},
 		"dead-lettered": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, says: "The operator gave up (Refused)",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "The operator gave up (Refused)",
 		},
 		"a decision is on its way": {
 			stage: func() *stage.Stage {
@@ -334,15 +334,15 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			about: firstNotification, want: explain.Deciding, at: -1, says: "anna decided Replay",
+			notification: firstNotification, want: explain.Deciding, at: -1, contains: "anna decided Replay",
 		},
 		"superseded": {
-			stage: newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Reconcile(),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxSuperseded), at: -1, says: "WorkItemCompleted",
+			stage:        newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Reconcile(),
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSuperseded), at: -1, contains: "WorkItemCompleted",
 		},
 		"sent": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it at attempt 1",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(),
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted it at attempt 1",
 		},
 		"sent, to a recipient of the assignee": {
 			stage: func() *stage.Stage {
@@ -350,7 +350,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.LastOutboxFor("hook").Status.LastAttempt.Recipient, s.LastOutboxFor("hook").Spec.Payload.Format = "U0ADA", v1alpha1.ProviderSlack
 				return s
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "hook accepted it for U0ADA at attempt 1",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted it for U0ADA at attempt 1",
 		},
 		"sent to a channel, which has no key to ask for": {
 			stage: func() *stage.Stage {
@@ -358,11 +358,11 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.LastOutboxFor("hook").Spec.Payload.Format = v1alpha1.ProviderSlack
 				return s
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "If nobody saw it, look for it in Slack",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "If nobody saw it, look for it in Slack",
 		},
 		"sent, and collected": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().DeleteOutboxes(),
-			about: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, says: "there is no outbox for it",
+			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().DeleteOutboxes(),
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "there is no outbox for it",
 		},
 		"the name is taken": {
 			stage: func() *stage.Stage {
@@ -370,7 +370,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.LastOutboxFor("hook").Spec.WorkItemRef.UID = "another"
 				return s.Reconcile()
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonOutboxNameTaken), at: -1, says: "kubectl -n ops delete notificationoutboxes.workitem.dev renew-overdue-1-",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonOutboxNameTaken), at: -1, contains: "kubectl -n ops delete notificationoutboxes.workitem.dev renew-overdue-1-",
 		},
 		"the provider cannot be read": {
 			stage: func() *stage.Stage {
@@ -378,7 +378,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Providers, s.Unread = nil, []snapshot.Unread{{Kind: v1alpha1.KindNotificationProvider, Cause: "you lack a permission"}}
 				return s
 			}(),
-			about: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, says: "could not be read: you lack a permission",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, contains: "could not be read: you lack a permission",
 		},
 		"outboxes cannot be read": {
 			stage: func() *stage.Stage {
@@ -386,20 +386,20 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Outboxes, s.Unread = nil, []snapshot.Unread{{Kind: v1alpha1.KindNotificationOutbox, Cause: "you lack a permission"}}
 				return s
 			}(),
-			about: firstNotification, want: explain.Unknown, at: -1, says: "you lack a permission",
+			notification: firstNotification, want: explain.Unknown, at: -1, contains: "you lack a permission",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := getFinding(t, explain.Build(&tc.stage.Snapshot), tc.about)
+			got := getFinding(t, explain.Build(&tc.stage.Snapshot), tc.notification)
 			if got.State != tc.want {
 				t.Errorf("the state is %s, want %s: %+v", got.State, tc.want, got)
 			}
 			if tc.at == -1 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
 				t.Errorf("the time is %v, want %s after noon: %+v", got.Time, tc.at, got)
 			}
-			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); !strings.Contains(text, tc.says) {
-				t.Errorf("%q is not said: %s", tc.says, text)
+			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); !strings.Contains(text, tc.contains) {
+				t.Errorf("%q is not said: %s", tc.contains, text)
 			}
 			for _, sentence := range []string{got.Why, got.Next, got.Do} {
 				if !strings.HasSuffix(sentence, ".") || strings.HasSuffix(sentence, "..") {
@@ -417,9 +417,9 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 	gone := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: "the incident x has another key"}
 	accepted := httpcall.FromStatus(200)
 	for name, tc := range map[string]struct {
-		stage *stage.Stage
-		want  explain.State
-		says  string
+		stage    *stage.Stage
+		want     explain.State
+		contains string
 	}{
 		"not before what it takes back": {
 			stage: func() *stage.Stage {
@@ -427,25 +427,25 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.UpdateSpec(done).Reconcile()
 			}(),
-			want: explain.State(v1alpha1.NotificationPending), says: "It is about hook/overdue-1, and must not come first.",
+			want: explain.State(v1alpha1.NotificationPending), contains: "It is about hook/overdue-1, and must not come first.",
 		},
 		"to be sent in a moment": {
-			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile(), want: explain.Expected, says: "ready to be sent",
+			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile(), want: explain.Expected, contains: "ready to be sent",
 		},
 		"dead-lettered": {
 			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
-			want:  explain.State(v1alpha1.OutboxDeadLettered), says: "outbox replay --provider hook",
+			want:  explain.State(v1alpha1.OutboxDeadLettered), contains: "outbox replay --provider hook",
 		},
 		"an incident that cannot be resolved": {
 			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", gone, 0),
-			want:  explain.State(v1alpha1.OutboxHeld), says: "the incident x has another key. Nothing, until a person decides. Resolve it there",
+			want:  explain.State(v1alpha1.OutboxHeld), contains: "the incident x has another key. Nothing, until a person decides. Resolve it there",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			got := getFinding(t, explain.Build(&tc.stage.Snapshot), "hook/cleared-1-1")
-			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); got.State != tc.want || !strings.Contains(text, tc.says) {
-				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
+			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); got.State != tc.want || !strings.Contains(text, tc.contains) {
+				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.contains)
 			}
 		})
 	}
@@ -473,11 +473,11 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 	}
 	overdue := func() *stage.Stage { return open().AdvanceTime(time.Hour).Reconcile() }
 	for name, tc := range map[string]struct {
-		stage *stage.Stage
-		want  explain.State
-		at    time.Duration
-		next  v1alpha1.Transition
-		says  string
+		stage    *stage.Stage
+		want     explain.State
+		at       time.Duration
+		next     v1alpha1.Transition
+		contains string
 	}{
 		"a reminder": {
 			open(), explain.NotDue, -30 * time.Minute, v1alpha1.TransitionReminder,
@@ -507,8 +507,8 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			got := getFinding(t, explain.Build(&tc.stage.Snapshot), "")
-			if text := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(text, tc.says) {
-				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.says)
+			if text := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(text, tc.contains) {
+				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.contains)
 			}
 			if tc.at == -1 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
 				t.Errorf("the time is %v, want %s after noon", got.Time, tc.at)
@@ -530,8 +530,8 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 	}
 	const after = "; hook will be notified; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in "
 	for name, tc := range map[string]struct {
-		stage *stage.Stage
-		says  string
+		stage    *stage.Stage
+		contains string
 	}{
 		"a reminder":     {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. It becomes overdue when it is due" + after + "7h."},
 		"a repetition":   {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h" + after + "6h."},
@@ -541,21 +541,21 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), ""); !strings.Contains(got.Next, tc.says) {
-				t.Errorf("%q is not said: %s", tc.says, got.Next)
+			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), ""); !strings.Contains(got.Next, tc.contains) {
+				t.Errorf("%q is not said: %s", tc.contains, got.Next)
 			}
 		})
 	}
 }
 
-func getFinding(t *testing.T, x explain.Explanation, about string) explain.Finding {
+func getFinding(t *testing.T, x explain.Explanation, notification string) explain.Finding {
 	t.Helper()
 	for _, a := range x.Findings {
-		if a.Notification == about {
+		if a.Notification == notification {
 			return a
 		}
 	}
-	t.Fatalf("there is no answer for %q: %+v", about, x.Findings)
+	t.Fatalf("there is no answer for %q: %+v", notification, x.Findings)
 	return explain.Finding{}
 }
 
@@ -595,12 +595,12 @@ func TestAdviceMatchesFailure(t *testing.T) {
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
 		do    string
-		// with is text that the command must contain.
-		with string
+		// command is text that the command must contain.
+		command string
 	}{
 		"the text is too long": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
-			do:    "Shorten title or description", with: "snooze renew --for 1m",
+			do:    "Shorten title or description", command: "snooze renew --for 1m",
 		},
 		"this text alone is refused": {
 			stage: func() *stage.Stage {
@@ -608,41 +608,41 @@ func TestAdviceMatchesFailure(t *testing.T) {
 				addOtherOutbox(s, "other", func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0) })
 				return s
 			}(),
-			do: "hook accepts others", with: "snooze renew --for 1m",
+			do: "hook accepts others", command: "snooze renew --for 1m",
 		},
 		"nothing is known to be accepted": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
-			do:    "Put the receiver right", with: "outbox replay --provider hook",
+			do:    "Put the receiver right", command: "outbox replay --provider hook",
 		},
 		"a key conflict is stored for a receiver without keys": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
-			do:    "Put the receiver right", with: "outbox replay",
+			do:    "Put the receiver right", command: "outbox replay",
 		},
 		"the key is known with another text": {
 			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
-			do:    "mark this as sent", with: "outbox resolve renew-overdue-1-",
+			do:    "mark this as sent", command: "outbox resolve renew-overdue-1-",
 		},
-		"a receiver keeps a 500 under the key": {stage: repeated, do: "no replay helps", with: "--mark sent"},
+		"a receiver keeps a 500 under the key": {stage: repeated, do: "no replay helps", command: "--mark sent"},
 		"the receiver takes too long": {
 			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, time.Minute, time.Minute).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
-			do:    "Set spec.timeout of hook (it is 10s)", with: "provider test hook",
+			do:    "Set spec.timeout of hook (it is 10s)", command: "provider test hook",
 		},
 		"the credential is wrong": {
 			stage: newOverdueStage(makeWebhookProvider().HeaderFrom("Authorization", "keys", "token").Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
-			do:    "the key token of the Secret keys (header Authorization)", with: "provider test hook",
+			do:    "the key token of the Secret keys (header Authorization)", command: "provider test hook",
 		},
 		"the address is wrong": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(404), 0),
-			do:    "Correct the address: spec.webhook.url.", with: "provider test hook",
+			do:    "Correct the address: spec.webhook.url.", command: "provider test hook",
 		},
 		"the name is misspelt": {
 			stage: newOverdueStage(wrappers.MakeProvider("hooks", "ops").Obj()),
-			do:    "correct the name in spec.notify", with: "edit workitems.workitem.dev renew",
+			do:    "correct the name in spec.notify", command: "edit workitems.workitem.dev renew",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.with) {
+			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.command) {
 				t.Errorf("the answer is %+v", got)
 			}
 		})

@@ -73,9 +73,9 @@ func (e explainer) explainUnreconciled() Finding {
 // time-based transition after it.
 func (e explainer) unreconciledSince() time.Time {
 	written := snapshot.LastSpecWriteTime(e.Item)
-	then := lifecycle.Evaluate(e.Item, nil, written)
-	if e.Item.Status.ObservedGeneration == e.Item.Generation && !then.HasChanged && !then.NextCheck.IsZero() {
-		return then.NextCheck
+	atWrite := lifecycle.Evaluate(e.Item, nil, written)
+	if e.Item.Status.ObservedGeneration == e.Item.Generation && !atWrite.HasChanged && !atWrite.NextCheck.IsZero() {
+		return atWrite.NextCheck
 	}
 	return written
 }

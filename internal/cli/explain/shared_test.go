@@ -21,21 +21,21 @@ import (
 // provider.
 func TestSharedProviderIsExplained(t *testing.T) {
 	t.Parallel()
-	const name, about = "platform/pager", "platform/pager/overdue-1"
+	const name, notification = "platform/pager", "platform/pager/overdue-1"
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify(name)
 	shared := wrappers.MakeProvider("pager", "platform").Obj()
 	for what, tc := range map[string]struct {
-		stage *stage.Stage
-		want  explain.State
-		says  string
+		stage    *stage.Stage
+		want     explain.State
+		contains string
 	}{
 		"not shared":  {stage.New(noon, item.Obj()).Reconcile(), explain.State(v1alpha1.ReasonProviderNotFound), "No NotificationProvider platform/pager is shared with the namespace ops."},
 		"sent":        {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted it at attempt 1"},
 		"unavailable": {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(503), 0).AdvanceTime(time.Millisecond), explain.State("Unavailable"), "ask the people of the namespace platform"},
 	} {
-		a := getFinding(t, explain.Build(&tc.stage.Snapshot), about)
-		if text := a.Why + a.Next + a.Do; a.State != tc.want || !strings.Contains(text, tc.says) {
-			t.Errorf("%s: %+v, want %s and %q", what, a, tc.want, tc.says)
+		a := getFinding(t, explain.Build(&tc.stage.Snapshot), notification)
+		if text := a.Why + a.Next + a.Do; a.State != tc.want || !strings.Contains(text, tc.contains) {
+			t.Errorf("%s: %+v, want %s and %q", what, a, tc.want, tc.contains)
 		}
 	}
 }

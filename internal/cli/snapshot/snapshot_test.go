@@ -93,9 +93,9 @@ func TestPeriodsAreFormattedCompactly(t *testing.T) {
 func TestSimilarNameIsSuggested(t *testing.T) {
 	t.Parallel()
 	names := []string{"pager", "ops-webhook", "mail"}
-	for typed, want := range map[string]string{"ops-webhok": "ops-webhook", "opswebhook": "ops-webhook", "pagr": "pager", "chat": "", "mail": ""} {
-		if got := snapshot.FindSimilar(typed, names); got != want {
-			t.Errorf("%s: got %q, want %q", typed, got, want)
+	for input, want := range map[string]string{"ops-webhok": "ops-webhook", "opswebhook": "ops-webhook", "pagr": "pager", "chat": "", "mail": ""} {
+		if got := snapshot.FindSimilar(input, names); got != want {
+			t.Errorf("%s: got %q, want %q", input, got, want)
 		}
 	}
 }

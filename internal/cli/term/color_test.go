@@ -33,9 +33,9 @@ last     Open        Overdue
 // Yellow, white and bright colors are unreadable on white, and blue is unreadable on black.
 func TestPhaseColors_AreReadableOnBlackAndWhite(t *testing.T) {
 	t.Parallel()
-	for phase, colour := range phaseColors {
-		if !slices.Contains([]string{"\x1b[31m", "\x1b[32m", "\x1b[35m", "\x1b[36m"}, colour) {
-			t.Errorf("%s has the colour %q", phase, colour)
+	for phase, color := range phaseColors {
+		if !slices.Contains([]string{"\x1b[31m", "\x1b[32m", "\x1b[35m", "\x1b[36m"}, color) {
+			t.Errorf("%s has the colour %q", phase, color)
 		}
 	}
 }

@@ -26,8 +26,8 @@ import (
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 const (
-	here  = "here_11111111-2222"
-	there = "there_33333333-4444"
+	replicaA = "here_11111111-2222"
+	replicaB = "there_33333333-4444"
 )
 
 func newWebhookProvider() *wrappers.Provider {
@@ -71,14 +71,14 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 	item.Spec.Reminders, item.Spec.RepeatEvery = []v1alpha1.Reminder{{Before: "30m"}}, "1h"
 	s := stage.New(noon.Add(-time.Hour), item, newWebhookProvider().Obj()).Reconcile()
 	for _, later := range []time.Duration{30 * time.Minute, 30 * time.Minute, time.Hour, time.Hour} {
-		s.AdvanceTime(later).Reconcile().RunAttempt(here, "hook", httpcall.FromStatus(200), 0)
+		s.AdvanceTime(later).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
 	}
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
 			By: "ada", Time: &metav1.Time{Time: s.Now}, Until: &metav1.Time{Time: s.Now.Add(time.Hour)}, Note: "waiting", UID: item.UID, Occurrence: 1,
 		}
 	}).Reconcile()
-	story := slices.DeleteFunc(formatFacts(t, s), func(line string) bool { return strings.Contains(line, "/") })
+	history := slices.DeleteFunc(formatFacts(t, s), func(line string) bool { return strings.Contains(line, "/") })
 	want := []string{
 		"11:00:00 Created  [kubectl-create]  (WorkItem)",
 		"11:30:00 Reminder  [] 30m before the due time 2026-12-01T12:00:00Z (WorkItem)",
@@ -88,7 +88,7 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 		"14:00:00 Repeated  [] occurrence 1, repetition 2 (WorkItem)",
 		"14:00:00 Acknowledged  [ada] waiting; until 2026-12-01T15:00:00Z (WorkItem)",
 	}
-	if diff := cmp.Diff(want, story); diff != "" {
+	if diff := cmp.Diff(want, history); diff != "" {
 		t.Errorf("the story is another one (-want +got):\n%s", diff)
 	}
 }
@@ -96,8 +96,8 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
-	s.RunAttempt(here, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended before an answer came"), 3*time.Second)
-	s.AdvanceTime(time.Minute).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	s.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended before an answer came"), 3*time.Second)
+	s.AdvanceTime(time.Minute).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -115,8 +115,8 @@ func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 func TestTimelineShowsTakeoverAfterCrash(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
-	s.BeginAttempt(here, "hook")
-	s.AdvanceTime(70*time.Second).RunAttempt(there, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	s.BeginAttempt(replicaA, "hook")
+	s.AdvanceTime(70*time.Second).RunAttempt(replicaB, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -134,7 +134,7 @@ func TestTimelineShowsTakeoverAfterCrash(t *testing.T) {
 
 func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().AdvanceTime(time.Hour).DeleteOutboxes()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().AdvanceTime(time.Hour).DeleteOutboxes()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -146,8 +146,8 @@ func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 
 func TestManualDecisionIsShown(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(400), 0).AdvanceTime(time.Hour).ApplyDecision("hook", v1alpha1.DecisionReplay, "mended", "anna")
-	s.RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).AdvanceTime(time.Hour).ApplyDecision("hook", v1alpha1.DecisionReplay, "mended", "anna")
+	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.Events = []corev1.Event{{
 		ObjectMeta:     metav1.ObjectMeta{Name: "end"},
 		InvolvedObject: corev1.ObjectReference{Name: s.LastOutboxFor("hook").Name, UID: s.LastOutboxFor("hook").UID},
@@ -172,7 +172,7 @@ func TestManualDecisionIsShown(t *testing.T) {
 
 func TestUnreadableKindsAreReported(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.Leases, s.Providers = nil, nil
 	s.Unread = []snapshot.Unread{{Kind: snapshot.KindLease, Cause: "no lists"}, {Kind: v1alpha1.KindNotificationProvider, Cause: "no providers"}}
 	expectTimeline(t, s, `
@@ -209,10 +209,10 @@ func TestCompletionShowsItsAuthor(t *testing.T) {
 func TestCompletionNotificationIsShown(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }).Obj())
-	s.RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Hour)
+	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Hour)
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
-	s.Reconcile().RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
-	story := formatFacts(t, s)
+	s.Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	history := formatFacts(t, s)
 	want := []string{
 		"13:00:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)",
 		"13:00:00 Intent hook/cleared-1-1 [] committed with the transition; key work-item:UID:status:Cleared-1:1:hook; about hook/overdue-1 (WorkItem)",
@@ -222,16 +222,16 @@ func TestCompletionNotificationIsShown(t *testing.T) {
 		"13:00:00 Sent hook/cleared-1-1 [] after 1 attempt (NotificationOutbox)",
 		"13:00:00 Guarantee hook/cleared-1-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T13:00:00Z, so a repeated call has no further effect (NotificationOutbox)",
 	}
-	if diff := cmp.Diff(want, story[max(len(story)-len(want), 0):]); diff != "" {
+	if diff := cmp.Diff(want, history[max(len(history)-len(want), 0):]); diff != "" {
 		t.Errorf("the end of the story is another one (-want +got):\n%s", diff)
 	}
 }
 
 func TestEarlierOccurrencesAreReadFromOutboxes(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Minute)
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Minute)
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
-	s.Reconcile().AdvanceTime(time.Hour).Reconcile().BeginAttempt(there, "hook")
+	s.Reconcile().AdvanceTime(time.Hour).Reconcile().BeginAttempt(replicaB, "hook")
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Overdue  [] occurrence 1 (NotificationOutbox)
@@ -253,20 +253,20 @@ func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
 	for range 12 {
-		s.RunAttempt(here, "hook", httpcall.FromStatus(425), 2*time.Second).AdvanceTime(time.Minute)
+		s.RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 2*time.Second).AdvanceTime(time.Minute)
 	}
 	got := formatFacts(t, s)
-	if says := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts, of which nothing more is kept (NotificationOutbox)"; got[6] != says {
-		t.Errorf("the story says %q, want %q", got[6], says)
+	if want := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts, of which nothing more is kept (NotificationOutbox)"; got[6] != want {
+		t.Errorf("the story says %q, want %q", got[6], want)
 	}
-	if says := "number 12 ended Rejected after 2s (HTTP 425 TooEarly)"; !strings.Contains(got[16], says) {
-		t.Errorf("the story says %q, want %q", got[16], says)
+	if want := "number 12 ended Rejected after 2s (HTTP 425 TooEarly)"; !strings.Contains(got[16], want) {
+		t.Errorf("the story says %q, want %q", got[16], want)
 	}
 }
 
 func TestClockSkewKeepsCausalOrder(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile()
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.LastOutboxFor("hook").CreationTimestamp = metav1.Time{Time: noon.Add(5 * time.Second)}
 	s.Leases[0].CreationTimestamp = metav1.Time{Time: noon.Add(6 * time.Second)}
 	var got []timeline.FactType
@@ -278,15 +278,15 @@ func TestClockSkewKeepsCausalOrder(t *testing.T) {
 	}
 }
 
-func TestOnlyFactsWithTheirOwnTimes(t *testing.T) {
+func TestFactsUseOnlyRecordedTimes(t *testing.T) {
 	t.Parallel()
 	for name, s := range map[string]*stage.Stage{
-		"held":      newOverdueStage(newWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(here, "hook", httpcall.FromStatus(500), 0).Reconcile(),
-		"pending":   newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(503), 0).Reconcile(),
+		"held":      newOverdueStage(newWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).Reconcile(),
+		"pending":   newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(503), 0).Reconcile(),
 		"suspended": newOverdueStage(newWebhookProvider().Suspend().Obj()).Dispatch("hook"),
 		"claimed": func() *stage.Stage {
 			s := newOverdueStage(newWebhookProvider().Obj())
-			s.BeginAttempt(here, "hook")
+			s.BeginAttempt(replicaA, "hook")
 			return s
 		}(),
 	} {
@@ -314,43 +314,43 @@ func TestResponseIsShownForAcceptedAttempts(t *testing.T) {
 	t.Parallel()
 	failed := httpcall.FromStatus(200)
 	failed.Message += ": delivery failed, the channel answered 429"
-	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", failed, 0)), "\n")
-	if seen := "number 1 ended Accepted (HTTP 200): delivery failed, the channel answered 429 ("; !strings.Contains(story, seen) {
-		t.Errorf("nobody is told %q:\n%s", seen, story)
+	history := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", failed, 0)), "\n")
+	if want := "number 1 ended Accepted (HTTP 200): delivery failed, the channel answered 429 ("; !strings.Contains(history, want) {
+		t.Errorf("nobody is told %q:\n%s", want, history)
 	}
 }
 
 func TestRecipientIsShown(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0)
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
 	s.LastOutboxFor("hook").Status.History[0].Recipient = "U0ADA"
-	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to U0ADA ended Accepted") {
-		t.Errorf("nobody is told who got it:\n%s", story)
+	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to U0ADA ended Accepted") {
+		t.Errorf("nobody is told who got it:\n%s", history)
 	}
 	shared := newWebhookProvider().Obj()
 	shared.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "U0ADA"}
-	s = newOverdueStage(shared).RunAttempt(here, "hook", httpcall.FromStatus(200), 0)
-	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to the usual recipient ended Accepted") {
-		t.Errorf("nobody is told who got it:\n%s", story)
+	s = newOverdueStage(shared).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
+	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to the usual recipient ended Accepted") {
+		t.Errorf("nobody is told who got it:\n%s", history)
 	}
 	s.LastOutboxFor("hook").Status.History[0].Recipient, s.Item.Spec.Assignee = "U0ADA", "ada"
-	if story := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(story, "number 1 to ada (U0ADA) ended Accepted") {
-		t.Errorf("nobody is told who got it:\n%s", story)
+	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to ada (U0ADA) ended Accepted") {
+		t.Errorf("nobody is told who got it:\n%s", history)
 	}
 }
 
 func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 	t.Parallel()
 	mail := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "250 queued"}
-	story := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", mail, 0)), "\n")
-	if seen := "number 1 ended Accepted: 250 queued ("; !strings.Contains(story, seen) {
-		t.Errorf("nobody is told %q:\n%s", seen, story)
+	history := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", mail, 0)), "\n")
+	if want := "number 1 ended Accepted: 250 queued ("; !strings.Contains(history, want) {
+		t.Errorf("nobody is told %q:\n%s", want, history)
 	}
 }
 
 // newSnoozedStage returns a stage whose item was snoozed while overdue and is now overdue again.
 func newSnoozedStage() *stage.Stage {
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(here, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(5 * time.Minute)
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(5 * time.Minute)
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
 	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
 	return s.Reconcile().AdvanceTime(55 * time.Minute).Reconcile().DeleteOutboxes()
@@ -358,14 +358,14 @@ func newSnoozedStage() *stage.Stage {
 
 func TestActiveSnoozeIsShown(t *testing.T) {
 	t.Parallel()
-	putOff := func(s *stage.Stage) *stage.Stage {
+	snooze := func(s *stage.Stage) *stage.Stage {
 		s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} })
 		// The same client created the item, so its fields share one timestamp.
 		s.Item.ManagedFields = nil
 		s.RecordWrite(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{},"f:snoozedUntil":{},"f:title":{}}}`)
 		return s.Reconcile()
 	}
-	expectTimeline(t, putOff(newOverdueStage().AdvanceTime(5*time.Minute)), `
+	expectTimeline(t, snooze(newOverdueStage().AdvanceTime(5*time.Minute)), `
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
@@ -376,14 +376,14 @@ func TestActiveSnoozeIsShown(t *testing.T) {
 13:00:00 Due  [] still to come: the snooze ends (WorkItem)
 `)
 	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()).Reconcile().AdvanceTime(5 * time.Minute)
-	expectTimeline(t, putOff(early), `
+	expectTimeline(t, snooze(early), `
 11:00:00 Created  []  (WorkItem)
 11:00:00 Open  [workitem-operator] seen by the operator (WorkItem)
 13:00:00 Due  [] still to come: the snooze ends (WorkItem)
 `)
 }
 
-func TestASnoozeHasItsOwnTimes(t *testing.T) {
+func TestSnoozeIsShownOnlyIfItsTimeIsKnown(t *testing.T) {
 	t.Parallel()
 	s := newSnoozedStage()
 	expectTimeline(t, s, `
@@ -402,8 +402,8 @@ func TestASnoozeHasItsOwnTimes(t *testing.T) {
 		item.ManagedFields = item.ManagedFields[:1]
 	})
 	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:completion":{},"f:snoozedUntil":{},"f:state":{}}}`)
-	if story := strings.Join(formatFacts(t, s.Reconcile()), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "14:00:00 Done  [anna]") {
-		t.Errorf("the snooze has a time that is not its own:\n%s", story)
+	if history := strings.Join(formatFacts(t, s.Reconcile()), "\n"); strings.Contains(history, "Snoozed") || !strings.Contains(history, "14:00:00 Done  [anna]") {
+		t.Errorf("the snooze has a time that is not its own:\n%s", history)
 	}
 }
 
@@ -411,8 +411,8 @@ func TestASnoozeHasItsOwnTimes(t *testing.T) {
 func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	t.Parallel()
 	item := func() *v1alpha1.WorkItem { return wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj() }
-	// wrote simulates a write by the plugin to an item that the plugin created.
-	wrote := func(s *stage.Stage, fields string, change func(*v1alpha1.WorkItem)) *stage.Stage {
+	// applyWrite simulates a write by the plugin to an item that the plugin created.
+	applyWrite := func(s *stage.Stage, fields string, change func(*v1alpha1.WorkItem)) *stage.Stage {
 		s.UpdateSpec(change)
 		s.Item.ManagedFields = nil
 		s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:dueTime":{},"f:title":{}`+fields+`}}`)
@@ -427,15 +427,15 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	const done = `,"f:completion":{},"f:state":{}`
 
 	early := noon.Add(-time.Minute)
-	s := wrote(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(59*time.Minute), done, complete("serial", early)).Reconcile()
-	s = wrote(s.AdvanceTime(time.Hour), done, complete("serial 4711", early)).Reconcile()
+	s := applyWrite(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(59*time.Minute), done, complete("serial", early)).Reconcile()
+	s = applyWrite(s.AdvanceTime(time.Hour), done, complete("serial 4711", early)).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 11:59:00 Done  [anna] serial 4711 (WorkItem)
 11:59:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
 `)
 
-	s = wrote(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Minute), done, complete("", noon.Add(time.Minute))).Reconcile()
+	s = applyWrite(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Minute), done, complete("", noon.Add(time.Minute))).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
@@ -448,7 +448,7 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	s = newSnoozedStage().AdvanceTime(time.Hour)
 	s.Item.ManagedFields = s.Item.ManagedFields[:1]
 	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:snoozedUntil":{}}}`)
-	if story := strings.Join(formatFacts(t, s), "\n"); strings.Contains(story, "Snoozed") || !strings.Contains(story, "13:00:00 Due  [] the snooze ended") {
-		t.Errorf("the snooze begins after its end:\n%s", story)
+	if history := strings.Join(formatFacts(t, s), "\n"); strings.Contains(history, "Snoozed") || !strings.Contains(history, "13:00:00 Due  [] the snooze ended") {
+		t.Errorf("the snooze begins after its end:\n%s", history)
 	}
 }

@@ -129,7 +129,7 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	}
 	_, isSnooze := a.findSnoozeOption()
 	if notice := obsoleteLinkNotice(item, a.grant, a.receivedAt); notice != nil && (!isSnooze || !lifecycle.IsActive(item)) {
-		return notice.Says // The form was resubmitted and the item has changed since.
+		return notice.Message // The form was resubmitted and the item has changed since.
 	}
 	if isSnooze {
 		return ui.Sentence{Before: "Your answer was written: this is put off until", At: item.Spec.SnoozedUntil.Time, After: ". There will be another message then, if it is not done."}

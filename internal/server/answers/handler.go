@@ -36,7 +36,7 @@ type response struct {
 
 // noticeResponse returns a page with a single message and optional advice.
 func noticeResponse(status int, title, sentence, advice string) response {
-	return response{status, ui.Notice{Title: title, Says: ui.Sentence{Before: sentence}, Do: advice}}
+	return response{status, ui.Notice{Title: title, Message: ui.Sentence{Before: sentence}, Advice: advice}}
 }
 
 // ServeHTTP implements http.Handler.
@@ -183,22 +183,22 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 	switch res {
 	case resultWritten:
 		if obsoleteLinkNotice(item, a.grant, h.clock.Now()) != nil {
-			return response{http.StatusOK, ui.Notice{Title: item.Spec.Title, Says: a.describeSuccess(item), Good: true}}
+			return response{http.StatusOK, ui.Notice{Title: item.Spec.Title, Message: a.describeSuccess(item), IsSuccess: true}}
 		}
 		p := h.buildActionPage(item, a.grant, keys)
-		p.News = &ui.ActionResult{Good: true, Says: a.describeSuccess(item)}
+		p.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item)}
 		return response{http.StatusOK, p}
 	case resultLinkObsolete:
 		notice := obsoleteLinkNotice(item, a.grant, a.receivedAt)
-		notice.Do, notice.Calm = "Your answer was not written. "+notice.Do, false
+		notice.Advice, notice.IsNeutral = "Your answer was not written. "+notice.Advice, false
 		return response{http.StatusConflict, *notice}
 	case resultItemChanged:
 		p := h.buildActionPage(item, a.grant, keys)
-		p.News = &ui.ActionResult{Says: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
+		p.Result = &ui.ActionResult{Message: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
 		if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
-			p.News.Says = ui.Sentence{Before: "Your answer was not written: this is not due before", At: item.Spec.DueTime.Time, After: ". Choose a later time."}
-		} else if p.Holder != nil {
-			p.News.Says.Before = "Your answer was not written: somebody else has answered meanwhile. Look at it, and answer again if you have to."
+			p.Result.Message = ui.Sentence{Before: "Your answer was not written: this is not due before", At: item.Spec.DueTime.Time, After: ". Choose a later time."}
+		} else if p.Acknowledgement != nil {
+			p.Result.Message.Before = "Your answer was not written: somebody else has answered meanwhile. Look at it, and answer again if you have to."
 		}
 		p.Form.Name, p.Form.Note = name, note
 		return response{http.StatusConflict, p}

@@ -379,9 +379,9 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		change func(*v1alpha1.WorkItem)
-		// opened is the expected text when the link is opened after the change, and answered when a form from before
+		// opened is the expected text when the link is opened after the change, and submitted when a form from before
 		// the change is submitted.
-		opened, answered string
+		opened, submitted string
 	}{
 		"completed": {func(i *v1alpha1.WorkItem) {
 			i.Spec.State, i.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ada@example.com", Note: "4.2\nis out"}
@@ -413,7 +413,7 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 					s.Fatal(err)
 				}
 				status, page := s.submitForm(seal, "have", "name", "Ada", "note", "me")
-				s.expectPage(status, page, http.StatusConflict, tc.answered)
+				s.expectPage(status, page, http.StatusConflict, tc.submitted)
 				status, page = s.request(http.MethodGet, s.grant.Token(keys), nil)
 				if tc.opened != "" {
 					s.expectPage(status, page, http.StatusGone, tc.opened)
@@ -444,7 +444,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 			form          url.Values
 			headers       []string
 			status        int
-			says          string
+			message       string
 		}{
 			"cut off":                     {"GET", token[:len(token)-3], nil, nil, 404, "The link is not complete"},
 			"none":                        {"GET", "", nil, nil, 404, "There is no page here"},
@@ -465,8 +465,8 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 			"with a very long note":     {"POST", token, with("note", strings.Repeat("ä", 20000)), nil, 400, "It is too long"},
 		} {
 			status, page := s.request(tc.method, tc.token, tc.form, tc.headers...)
-			if status != tc.status || !strings.Contains(page, tc.says) || strings.Contains(page, "Title of approve") {
-				s.Errorf("%s: got %d, want %d with %q:\n%s", name, status, tc.status, tc.says, page)
+			if status != tc.status || !strings.Contains(page, tc.message) || strings.Contains(page, "Title of approve") {
+				s.Errorf("%s: got %d, want %d with %q:\n%s", name, status, tc.status, tc.message, page)
 			}
 		}
 		if s.writes > 0 || s.getItem().Generation != 1 {
@@ -490,12 +490,12 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 				for _, times := range []int{1, 2, 1000} {
 					t.Run(fmt.Sprintf("%s: %d times %s, after it: %t", kind, times, verb, after), func(t *testing.T) {
 						runWithFixture(t, func(s *fixture) {
-							seal, left := s.openPage(), times
+							seal, remaining := s.openPage(), times
 							s.fault = func(v string, a bool) error {
-								if v != verb || a != after || left == 0 {
+								if v != verb || a != after || remaining == 0 {
 									return nil
 								}
-								left--
+								remaining--
 								return errors.New("connection lost")
 							}
 							status, page := s.submitForm(seal, kind, "name", "Ada")
@@ -512,7 +512,7 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 							if want := map[bool]int{true: 1}[status == http.StatusOK]; s.writes != want {
 								s.Errorf("%d writes, and the page has the status %d", s.writes, status)
 							}
-							left = 0
+							remaining = 0
 							status, page = s.submitForm(seal, kind, "name", "Ada")
 							s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							if s.writes != 1 {

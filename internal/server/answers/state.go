@@ -41,31 +41,31 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 // nil if it does not exist.
 func obsoleteLinkNotice(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) *ui.Notice {
 	if item == nil || string(item.UID) != g.UID || item.DeletionTimestamp != nil {
-		return &ui.Notice{Title: "There is nothing left to do", Says: ui.Sentence{Before: "This work item was deleted."}, Calm: true}
+		return &ui.Notice{Title: "There is nothing left to do", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
 	}
-	n := &ui.Notice{Title: item.Spec.Title, Do: "There is nothing left to do here.", Calm: true}
+	n := &ui.Notice{Title: item.Spec.Title, Advice: "There is nothing left to do here.", IsNeutral: true}
 	state := observeState(item, now)
 	switch item.Spec.Wanted() {
 	case v1alpha1.StateCompleted:
-		n.Good, n.Says = true, describeCompletion(item.Spec.Completion)
+		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
 		return n
 	case v1alpha1.StateCancelled:
-		n.Says.Before = "This was cancelled."
+		n.Message.Before = "This was cancelled."
 		return n
 	case v1alpha1.StateActive:
 	}
 	due := item.Spec.DueAt()
 	switch {
 	case due == nil: // Checked first: a reminder's link is for the next occurrence, which would still match.
-		n.Says.Before = "This has no due time any more."
+		n.Message.Before = "This has no due time any more."
 	case state.occurrence == g.Occurrence && !state.dueTimeChangedAt.After(g.Since): // A reminder's link is tied to its due time.
 		return nil
 	case state.phase == v1alpha1.PhaseOverdue:
-		n.Says.Before, n.Do = "This link is of an earlier message, and the item is overdue again.", "Open the link in the latest message."
+		n.Message.Before, n.Advice = "This link is of an earlier message, and the item is overdue again.", "Open the link in the latest message."
 	case due != item.Spec.DueTime:
-		n.Says, n.Do = ui.Sentence{Before: "This was put off until", At: due.Time, After: "."}, "There will be another message then."
+		n.Message, n.Advice = ui.Sentence{Before: "This was put off until", At: due.Time, After: "."}, "There will be another message then."
 	default:
-		n.Says, n.Do = ui.Sentence{Before: "The date was moved: this is due", At: due.Time, After: "."}, "There will be another message then."
+		n.Message, n.Advice = ui.Sentence{Before: "The date was moved: this is due", At: due.Time, After: "."}, "There will be another message then."
 	}
 	return n
 }

@@ -23,16 +23,16 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	spec, state := &item.Spec, observeState(item, now)
 	p := ui.Item{
 		Title: spec.Title, State: "Not due yet", Description: strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(spec.Description)),
-		Place: item.Namespace + "/" + item.Name, Ahead: listUpcoming(item, now), Told: listHistory(item),
+		Name: item.Namespace + "/" + item.Name, Upcoming: listUpcoming(item, now), History: listHistory(item),
 	}
 	if state.phase == v1alpha1.PhaseOverdue {
-		p.State, p.Late = "Overdue", true
+		p.State, p.IsOverdue = "Overdue", true
 	}
 	if spec.DueTime != nil {
 		p.Due = spec.DueTime.Local()
 	}
 	if until := spec.SnoozedUntil; until != nil && until.After(now) {
-		p.State, p.Snoozed = "Put off", until.Local()
+		p.State, p.SnoozedUntil = "Put off", until.Local()
 	}
 	for _, fact := range []ui.Fact{{Name: "Assignee", Value: spec.Assignee}, {Name: "Priority", Value: string(spec.Priority)}} {
 		if fact.Value != "" {
@@ -48,15 +48,15 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	}
 	if ack := spec.Acknowledgement; state.isAcknowledged {
 		name := describeActor(ack.By)
-		p.Holder = &ui.Acknowledgement{Who: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
+		p.Acknowledgement = &ui.Acknowledgement{By: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
 		if name == ack.By {
-			p.Holder.Who = name // Do not capitalize a user name.
+			p.Acknowledgement.By = name // Do not capitalize a user name.
 		}
 		if ack.Time != nil {
-			p.Holder.Since = ack.Time.Local()
+			p.Acknowledgement.Since = ack.Time.Local()
 		}
 		if ack.Until != nil {
-			p.Holder.Until = ack.Until.Local()
+			p.Acknowledgement.Until = ack.Until.Local()
 		}
 	}
 	return p
@@ -80,7 +80,7 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 		if !ok || in.Phase == v1alpha1.NotificationSuperseded || in.TransitionTime == nil {
 			continue
 		}
-		out = append(out, ui.Event{At: in.TransitionTime.Local(), Who: in.ProviderName, What: "was told that it is " + label, Problem: problems[in.Phase]})
+		out = append(out, ui.Event{At: in.TransitionTime.Local(), Recipient: in.ProviderName, Description: "was told that it is " + label, Problem: problems[in.Phase]})
 	}
 	slices.SortStableFunc(out, func(a, b ui.Event) int { return b.At.Compare(a.At) })
 	return out[:min(len(out), maxHistory)]
@@ -97,7 +97,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	}
 	if every, err := period.Parse(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
 		// This server has no permission to read providers, so it cannot know which repeats are skipped.
-		out = append(out, ui.Event{What: "Whoever was told last is told again every " + formatDuration(every) +
+		out = append(out, ui.Event{Description: "Whoever was told last is told again every " + formatDuration(every) +
 			". An incident service such as PagerDuty gets no repeats while its incident is unacknowledged."})
 	}
 	return out
@@ -105,13 +105,13 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 
 func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1alpha1.NotifyTarget) ui.Event {
 	if len(targets) == 0 {
-		return ui.Event{At: at.Local(), What: "It is " + transitionLabels[transition] + ", and nobody is told."}
+		return ui.Event{At: at.Local(), Description: "It is " + transitionLabels[transition] + ", and nobody is told."}
 	}
 	var names []string
 	for _, target := range targets {
 		names = append(names, target.ProviderName)
 	}
-	return ui.Event{At: at.Local(), Who: strings.Join(names, ", "), What: "will be told that it is " + transitionLabels[transition]}
+	return ui.Event{At: at.Local(), Recipient: strings.Join(names, ", "), Description: "will be told that it is " + transitionLabels[transition]}
 }
 
 // formatDuration formats a duration as text, such as "day", "2 days" or "90 minutes".

@@ -147,7 +147,7 @@ func TestReadKeysReportsInvalidKeys(t *testing.T) {
 	}
 }
 
-func TestTokenIn(t *testing.T) {
+func TestTokenFromPath(t *testing.T) {
 	t.Parallel()
 	for path, want := range map[string]string{"/a/abc": "abc", "/duties/items/a/abc": "abc", "/": "", "/a": "", "/a/": "", "/favicon.ico": ""} {
 		if got := signedlink.TokenFromPath(path); got != want {

@@ -74,42 +74,42 @@ func doRequest(h http.Handler, method, target, token, body string) *httptest.Res
 
 func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 	t.Parallel()
-	everywhere := fakeReviewer{namespaces: []string{"", "ops", "dev"}}
+	allowAll := fakeReviewer{namespaces: []string{"", "ops", "dev"}}
 	for name, c := range map[string]struct {
 		method, target, token, body string
 		reviewer                    fakeReviewer
 		watched                     []string
-		passer                      fakeProcessor
+		processor                   fakeProcessor
 		status                      int
-		words                       string
+		detail                      string
 		header                      [2]string
 	}{
-		"no token":               {method: "POST", target: Path, reviewer: everywhere, status: 401, words: "kubectl create token", header: [2]string{"WWW-Authenticate", "Bearer"}},
-		"an unknown token":       {method: "POST", target: Path, token: "bad", reviewer: everywhere, status: 401, words: "token", header: [2]string{"WWW-Authenticate", "Bearer"}},
-		"no right":               {method: "POST", target: Path + "?namespace=ops", token: "good", status: 403, words: "in namespace ops"},
-		"a right in one only":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, status: 403, words: "?namespace="},
-		"not in each watched":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, words: "in namespace dev"},
-		"GET":                    {method: "GET", target: Path, token: "good", reviewer: everywhere, status: 405, words: "POST", header: [2]string{"Allow", "POST"}},
-		"writing the contract":   {method: "POST", target: OpenAPIPath, status: 405, words: "GET", header: [2]string{"Allow", "GET, HEAD"}},
-		"another path":           {method: "POST", target: "/v1/overdue", token: "good", status: 404, words: Path},
-		"an unknown parameter":   {method: "POST", target: Path + "?dryRun=true", token: "good", reviewer: everywhere, status: 400, words: `"dryRun"`},
-		"a parameter twice":      {method: "POST", target: Path + "?wait=1s&wait=2s", token: "good", reviewer: everywhere, status: 400, words: "once"},
-		"a query that is none":   {method: "POST", target: Path + "?wait=%zz", token: "good", reviewer: everywhere, status: 400, words: "query"},
-		"no name":                {method: "POST", target: Path + "?namespace=Not_One", token: "good", reviewer: everywhere, status: 400, words: `"Not_One"`},
-		"an empty name":          {method: "POST", target: Path + "?namespace=", token: "good", reviewer: everywhere, status: 400, words: `""`},
-		"not watched":            {method: "POST", target: Path + "?namespace=prod", token: "good", reviewer: everywhere, watched: []string{"ops"}, status: 400, words: "only ops"},
-		"a wait of no duration":  {method: "POST", target: Path + "?wait=30", token: "good", reviewer: everywhere, status: 400, words: "30s"},
-		"a wait below nothing":   {method: "POST", target: Path + "?wait=-1s", token: "good", reviewer: everywhere, status: 400, words: "0s"},
-		"a wait without end":     {method: "POST", target: Path + "?wait=5m1s", token: "good", reviewer: everywhere, status: 400, words: "5m"},
-		"a body":                 {method: "POST", target: Path, token: "good", body: `{"namespace":"ops"}`, reviewer: everywhere, status: 400, words: "query"},
-		"a large body":           {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: everywhere, status: 413, words: "4096"},
-		"an unfinished pass":     {method: "POST", target: Path, token: "good", reviewer: everywhere, passer: fakeProcessor{err: errors.New("stopped")}, status: 503, words: "nothing is lost"},
-		"nobody to ask":          {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, words: "API server"},
-		"the contract elsewhere": {method: "GET", target: "/openapi.json", status: 404, words: OpenAPIPath},
+		"no token":               {method: "POST", target: Path, reviewer: allowAll, status: 401, detail: "kubectl create token", header: [2]string{"WWW-Authenticate", "Bearer"}},
+		"an unknown token":       {method: "POST", target: Path, token: "bad", reviewer: allowAll, status: 401, detail: "token", header: [2]string{"WWW-Authenticate", "Bearer"}},
+		"no right":               {method: "POST", target: Path + "?namespace=ops", token: "good", status: 403, detail: "in namespace ops"},
+		"a right in one only":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, status: 403, detail: "?namespace="},
+		"not in each watched":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, detail: "in namespace dev"},
+		"GET":                    {method: "GET", target: Path, token: "good", reviewer: allowAll, status: 405, detail: "POST", header: [2]string{"Allow", "POST"}},
+		"writing the contract":   {method: "POST", target: OpenAPIPath, status: 405, detail: "GET", header: [2]string{"Allow", "GET, HEAD"}},
+		"another path":           {method: "POST", target: "/v1/overdue", token: "good", status: 404, detail: Path},
+		"an unknown parameter":   {method: "POST", target: Path + "?dryRun=true", token: "good", reviewer: allowAll, status: 400, detail: `"dryRun"`},
+		"a parameter twice":      {method: "POST", target: Path + "?wait=1s&wait=2s", token: "good", reviewer: allowAll, status: 400, detail: "once"},
+		"a query that is none":   {method: "POST", target: Path + "?wait=%zz", token: "good", reviewer: allowAll, status: 400, detail: "query"},
+		"no name":                {method: "POST", target: Path + "?namespace=Not_One", token: "good", reviewer: allowAll, status: 400, detail: `"Not_One"`},
+		"an empty name":          {method: "POST", target: Path + "?namespace=", token: "good", reviewer: allowAll, status: 400, detail: `""`},
+		"not watched":            {method: "POST", target: Path + "?namespace=prod", token: "good", reviewer: allowAll, watched: []string{"ops"}, status: 400, detail: "only ops"},
+		"a wait of no duration":  {method: "POST", target: Path + "?wait=30", token: "good", reviewer: allowAll, status: 400, detail: "30s"},
+		"a wait below nothing":   {method: "POST", target: Path + "?wait=-1s", token: "good", reviewer: allowAll, status: 400, detail: "0s"},
+		"a wait without end":     {method: "POST", target: Path + "?wait=5m1s", token: "good", reviewer: allowAll, status: 400, detail: "5m"},
+		"a body":                 {method: "POST", target: Path, token: "good", body: `{"namespace":"ops"}`, reviewer: allowAll, status: 400, detail: "query"},
+		"a large body":           {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: allowAll, status: 413, detail: "4096"},
+		"an unfinished pass":     {method: "POST", target: Path, token: "good", reviewer: allowAll, processor: fakeProcessor{err: errors.New("stopped")}, status: 503, detail: "nothing is lost"},
+		"nobody to ask":          {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, detail: "API server"},
+		"the contract elsewhere": {method: "GET", target: "/openapi.json", status: 404, detail: OpenAPIPath},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			response := doRequest(newHandler(&c.passer, c.reviewer, c.watched...), c.method, c.target, c.token, c.body)
+			response := doRequest(newHandler(&c.processor, c.reviewer, c.watched...), c.method, c.target, c.token, c.body)
 			var p problem
 			if err := json.Unmarshal(response.Body.Bytes(), &p); err != nil {
 				t.Fatalf("the answer is no problem: %v: %s", err, response.Body)
@@ -118,8 +118,8 @@ func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 				response.Header().Get("Content-Type") != "application/problem+json" {
 				t.Errorf("answered %d %v: %s", response.Code, response.Header(), response.Body)
 			}
-			if !strings.Contains(p.Detail, c.words) {
-				t.Errorf("%q does not say %q", p.Detail, c.words)
+			if !strings.Contains(p.Detail, c.detail) {
+				t.Errorf("%q does not say %q", p.Detail, c.detail)
 			}
 			if c.header[0] != "" && response.Header().Get(c.header[0]) != c.header[1] {
 				t.Errorf("the header %s is %q", c.header[0], response.Header().Get(c.header[0]))
@@ -127,7 +127,7 @@ func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 			if strings.Contains(p.Detail, "10.0.0.1") {
 				t.Error("the answer tells what is inside")
 			}
-			if c.status != 503 && c.passer.calls != 0 {
+			if c.status != 503 && c.processor.calls != 0 {
 				t.Error("a pass was made")
 			}
 		})
@@ -138,21 +138,21 @@ func TestAuthorizedRequestsAreProcessed(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		target    string
-		rights    []string
+		allowed   []string
 		watched   []string
 		namespace string
 		wait      time.Duration
 	}{
-		"everywhere":           {target: Path, rights: []string{""}},
-		"in one namespace":     {target: Path + "?namespace=ops&wait=30s", rights: []string{"ops"}, namespace: "ops", wait: 30 * time.Second},
-		"in each watched":      {target: Path, rights: []string{"ops", "dev"}, watched: []string{"ops", "dev"}},
-		"in one of them":       {target: Path + "?namespace=dev", rights: []string{"dev"}, watched: []string{"ops", "dev"}, namespace: "dev"},
-		"without waiting long": {target: Path + "?wait=0s", rights: []string{""}},
+		"everywhere":           {target: Path, allowed: []string{""}},
+		"in one namespace":     {target: Path + "?namespace=ops&wait=30s", allowed: []string{"ops"}, namespace: "ops", wait: 30 * time.Second},
+		"in each watched":      {target: Path, allowed: []string{"ops", "dev"}, watched: []string{"ops", "dev"}},
+		"in one of them":       {target: Path + "?namespace=dev", allowed: []string{"dev"}, watched: []string{"ops", "dev"}, namespace: "dev"},
+		"without waiting long": {target: Path + "?wait=0s", allowed: []string{""}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := &fakeProcessor{result: Result{ProcessedCount: 2, NotificationCount: 3}}
-			response := doRequest(newHandler(p, fakeReviewer{namespaces: c.rights}, c.watched...), http.MethodPost, c.target, "good", "{}")
+			response := doRequest(newHandler(p, fakeReviewer{namespaces: c.allowed}, c.watched...), http.MethodPost, c.target, "good", "{}")
 			want := `{"processedCount":2,"notificationCount":3,"failedNotificationWorkItemIds":[]}` + "\n"
 			if response.Code != 200 || response.Body.String() != want || response.Header().Get("Content-Type") != "application/json" {
 				t.Errorf("answered %d %v: %s", response.Code, response.Header(), response.Body)

@@ -39,16 +39,16 @@ var LivePolicy = strings.NewReplacer(
 
 // Board is the overview page that lists work items.
 type Board struct {
-	// Place describes the scope of the list.
-	Place string
-	// Sum is a short status summary.
-	Sum string
-	// Old is a warning that the data is stale or incomplete. It is empty otherwise.
-	Old string
-	// Parts are groups of items, the most urgent first.
-	Parts []Section
-	// Rest describes the items that are not listed.
-	Rest string
+	// Scope describes the scope of the list.
+	Scope string
+	// Summary is a short status summary.
+	Summary string
+	// Warning is a warning that the data is stale or incomplete. It is empty otherwise.
+	Warning string
+	// Sections are groups of items, the most urgent first.
+	Sections []Section
+	// Unlisted describes the items that are not listed.
+	Unlisted string
 }
 
 // Section is a section of a Board.
@@ -57,32 +57,32 @@ type Section struct {
 	Name  string
 	Count int
 	Rows  []Row
-	// None is the text shown if there are no rows.
-	None string
-	// More reports how many items are omitted. It is empty if none are.
-	More string
+	// EmptyText is the text shown if there are no rows.
+	EmptyText string
+	// Omitted reports how many items are omitted. It is empty if none are.
+	Omitted string
 }
 
 // Row is one item on a Board.
 type Row struct {
 	// Link is the URL of the item's page.
 	Link string
-	// Title is user input. Place is the item's name, with its namespace where needed.
-	Title, Place string
+	// Title is user input. Name is the item's name, with its namespace where needed.
+	Title, Name string
 	// Priority is empty for normal priority.
 	Priority string
-	// Due is the due time relative to now, and At the absolute time. Late is true once it has passed.
-	Due  string
-	At   time.Time
-	Late bool
-	// Holder is who acknowledged the item, or empty if it is unacknowledged. Assignee is who it is assigned to.
-	Holder, Assignee string
+	// Due is the due time relative to now, and DueTime the absolute time. IsOverdue is true once it has passed.
+	Due       string
+	DueTime   time.Time
+	IsOverdue bool
+	// AcknowledgedBy is who acknowledged the item, or empty if it is unacknowledged. Assignee is who it is assigned to.
+	AcknowledgedBy, Assignee string
 	// Next describes the next scheduled notification, if any.
 	Next string
-	// Told is the notification status. Trouble is true if it needs manual action, which makes it a link to the item's
+	// DeliveryStatus is the notification status. HasProblem is true if it needs manual action, which makes it a link to the item's
 	// page.
-	Told    string
-	Trouble bool
+	DeliveryStatus string
+	HasProblem     bool
 }
 
 // LiveNotice is a self-refreshing Notice, shown in place of a page that may become available later.

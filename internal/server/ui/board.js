@@ -1,16 +1,16 @@
 (() => {
   const ended = document.getElementById("ended");
-  let looking = false;
-  const look = async () => {
-    if (looking || document.hidden) return;
-    looking = true;
+  let refreshing = false;
+  const refresh = async () => {
+    if (refreshing || document.hidden) return;
+    refreshing = true;
     try {
-      const answer = await fetch(location.href, {cache: "no-store", signal: AbortSignal.timeout(20000)});
-      const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+      const response = await fetch(location.href, {cache: "no-store", signal: AbortSignal.timeout(20000)});
+      const page = new DOMParser().parseFromString(await response.text(), "text/html");
       const main = document.querySelector("main"), next = page.querySelector("main");
       ended.hidden = true;
       if (!next || !getSelection().isCollapsed) return;
-      inZone(next);
+      localizeTimes(next);
       if (next.innerHTML === main.innerHTML) return;
       const focused = main.contains(document.activeElement) && document.activeElement.id;
       main.replaceWith(next);
@@ -19,9 +19,9 @@
     } catch {
       ended.hidden = false;
     } finally {
-      looking = false;
+      refreshing = false;
     }
   };
-  setInterval(look, 2000);
-  document.addEventListener("visibilitychange", look);
+  setInterval(refresh, 2000);
+  document.addEventListener("visibilitychange", refresh);
 })();

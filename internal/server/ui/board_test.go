@@ -17,20 +17,20 @@ import (
 // livePages returns the self-refreshing pages, populated with text.
 func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	advice := ui.Advice{Why: text, Next: text, Do: text, Command: text}
-	process := ui.Process{Letter: "A", Colour: 1, Name: text}
+	process := ui.Process{Letter: "A", Color: 1, Name: text}
 	return map[string]interface{ Write(w io.Writer) error }{
 		"board": ui.Board{
-			Place: text, Sum: text, Old: text, Rest: text, Parts: []ui.Section{{Name: text, Count: 1, None: text}, {Name: text, Count: 2, More: text, Rows: []ui.Row{{
-				Link: "items/ops/a", Title: text, Place: text, Priority: text, Due: text, At: noon, Late: true, Holder: text, Assignee: text, Next: text, Told: text, Trouble: true,
+			Scope: text, Summary: text, Warning: text, Unlisted: text, Sections: []ui.Section{{Name: text, Count: 1, EmptyText: text}, {Name: text, Count: 2, Omitted: text, Rows: []ui.Row{{
+				Link: "items/ops/a", Title: text, Name: text, Priority: text, Due: text, DueTime: noon, IsOverdue: true, AcknowledgedBy: text, Assignee: text, Next: text, DeliveryStatus: text, HasProblem: true,
 			}}}},
 		},
-		"notice": ui.LiveNotice{Title: text, Says: ui.Sentence{Before: text}, Do: text, Board: "../../"},
+		"notice": ui.LiveNotice{Title: text, Message: ui.Sentence{Before: text}, Advice: text, BoardURL: "../../"},
 		"delivery": ui.Delivery{
-			Board: "../../", State: text, Late: true, Due: noon, Since: text, Title: text, Place: text, Old: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,
-			Processes: []ui.Process{process}, More: text, Unread: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Strips: []ui.Timeline{{
-				Provider: text, State: text, Kind: "good", Says: text, Repeated: true, Taken: true, Holds: []ui.Claim{{Process: process, X: "3.00%", Width: "9.00%"}},
-				Marks: []ui.Mark{{X: "3.00%", Kind: "good", Sign: "✓"}}, Gaps: []ui.Gap{{X: "9.00%", Length: text}},
-				Calls: []ui.Attempt{{Process: process, Kind: "good", Sign: "✓", At: noon, Says: text}}, Notes: []string{text}, Advice: &advice,
+			BoardURL: "../../", State: text, IsOverdue: true, Due: noon, RelativeDue: text, Title: text, Name: text, Warning: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,
+			Processes: []ui.Process{process}, Omitted: text, ReadErrors: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Timelines: []ui.Timeline{{
+				Provider: text, State: text, Style: "good", AltText: text, WasRetried: true, WasTakenOver: true, Claims: []ui.Claim{{Process: process, X: "3.00%", Width: "9.00%"}},
+				Marks: []ui.Mark{{X: "3.00%", Style: "good", Symbol: "✓"}}, Gaps: []ui.Gap{{X: "9.00%", Duration: text}},
+				Attempts: []ui.Attempt{{Process: process, Style: "good", Symbol: "✓", At: noon, Description: text}}, Notes: []string{text}, Advice: &advice,
 			}}}},
 		},
 	}

@@ -21,7 +21,7 @@ import (
 
 // accessibilityScript returns the accessibility problems of a page.
 //
-//go:embed testdata/faults.js
+//go:embed testdata/accessibility.js
 var accessibilityScript string
 
 // document is a renderable page.
@@ -46,11 +46,11 @@ func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)
 	pages := livePages("A text that is as long as people write them when nobody stops them, with a_word_that_is_longer_than_any_line_of_a_phone_has_room_for")
-	for _, good := range []bool{false, true} {
+	for _, success := range []bool{false, true} {
 		item := fullItem("Renew the certificate")
-		item.Late, item.News.Good = !good, good
-		pages[fmt.Sprintf("item, good: %t", good)] = item
-		pages[fmt.Sprintf("notice, good: %t", good)] = ui.Notice{Title: "It is done", Says: ui.Sentence{Before: "It was done at", At: noon}, Do: "Nothing", Good: good}
+		item.IsOverdue, item.Result.IsSuccess = !success, success
+		pages[fmt.Sprintf("item, good: %t", success)] = item
+		pages[fmt.Sprintf("notice, good: %t", success)] = ui.Notice{Title: "It is done", Message: ui.Sentence{Before: "It was done at", At: noon}, Advice: "Nothing", IsSuccess: success}
 	}
 	for name, page := range pages {
 		address, _ := servePage(t, page)
@@ -99,24 +99,24 @@ func must(t *testing.T, errs ...error) {
 func TestBoardRefreshesInPlace(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)
-	board := func(sum string, items ...string) ui.Board {
-		part := ui.Section{Name: "Overdue"}
+	board := func(summary string, items ...string) ui.Board {
+		section := ui.Section{Name: "Overdue"}
 		for _, item := range items {
-			part.Rows = append(part.Rows, ui.Row{Link: item, Title: item, At: noon})
+			section.Rows = append(section.Rows, ui.Row{Link: item, Title: item, DueTime: noon})
 		}
-		return ui.Board{Sum: sum, Parts: []ui.Section{part}}
+		return ui.Board{Summary: summary, Sections: []ui.Section{section}}
 	}
 	address, replace := servePage(t, board("1 is overdue", "mine"))
-	await := func(what string) {
+	waitFor := func(condition string) {
 		t.Helper()
-		must(t, window.Evaluate("new Promise(seen => { const look = () => "+what+" ? seen() : setTimeout(look, 50); look(); })", nil))
+		must(t, window.Evaluate("new Promise(seen => { const look = () => "+condition+" ? seen() : setTimeout(look, 50); look(); })", nil))
 	}
 	must(t, window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
-	await(`document.activeElement.id === "mine"`)
+	waitFor(`document.activeElement.id === "mine"`)
 	replace(board("40 are overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
-	await(`document.querySelector("h1").innerText === "40 are overdue" && document.title.startsWith("40")`)
-	await(`document.activeElement.id === "mine" && document.activeElement.closest("li").querySelector("time").innerText.includes("17:30")`)
+	waitFor(`document.querySelector("h1").innerText === "40 are overdue" && document.title.startsWith("40")`)
+	waitFor(`document.activeElement.id === "mine" && document.activeElement.closest("li").querySelector("time").innerText.includes("17:30")`)
 	must(t, window.Evaluate("scrollTo(0, document.body.scrollHeight)", nil))
 	replace(nil)
-	await(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
+	waitFor(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
 }

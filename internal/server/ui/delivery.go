@@ -11,29 +11,29 @@ import (
 // Delivery is the page that shows the notifications of one work item: their providers, attempts and the processes that
 // sent them. Timestamps in its texts must be in UTC, as in 2026-12-01T12:00:00Z.
 type Delivery struct {
-	// Board is the URL of the overview page.
-	Board string
-	// State is a short label such as Overdue. Late is true once the due time has passed.
-	State string
-	Late  bool
-	// Title is user input. Place is the item's namespace and name.
-	Title, Place string
-	// Old is a warning that the data is stale. It is empty otherwise.
-	Old string
-	// Due is the due time, or zero if there is none. Since is the same time relative to now.
-	Due   time.Time
-	Since string
+	// BoardURL is the URL of the overview page.
+	BoardURL string
+	// State is a short label such as Overdue. IsOverdue is true once the due time has passed.
+	State     string
+	IsOverdue bool
+	// Title is user input. Name is the item's namespace and name.
+	Title, Name string
+	// Warning is a warning that the data is stale. It is empty otherwise.
+	Warning string
+	// Due is the due time, or zero if there is none. RelativeDue is the same time relative to now.
+	Due         time.Time
+	RelativeDue string
 	// Facts are additional details of the item.
 	Facts []Fact
 	// Advice describes what happens next.
 	Advice Advice
 	// Processes are the processes that handled the notifications.
 	Processes []Process
-	// Steps are the transitions that caused notifications, newest first. More reports how many are omitted.
-	Steps []Step
-	More  string
-	// Unread lists the objects that could not be read, so the page may be incomplete.
-	Unread []string
+	// Steps are the transitions that caused notifications, newest first. Omitted reports how many are omitted.
+	Steps   []Step
+	Omitted string
+	// ReadErrors lists the objects that could not be read, so the page may be incomplete.
+	ReadErrors []string
 }
 
 // Advice explains the cause of a state, what happens next and what the user can do.
@@ -41,34 +41,34 @@ type Advice struct{ Why, Next, Do, Command string }
 
 // Process is an operator process that sends notifications.
 type Process struct {
-	// Letter labels the process in the diagram, and Colour is its palette index.
+	// Letter labels the process in the diagram, and Color is its palette index.
 	Letter string
-	Colour int
+	Color  int
 	Name   string
 }
 
-// Step is an event that caused notifications, such as the item becoming overdue. Its strips share one time scale.
+// Step is an event that caused notifications, such as the item becoming overdue. Its timelines share one time scale.
 type Step struct {
-	Name   string
-	At     time.Time
-	Strips []Timeline
+	Name      string
+	At        time.Time
+	Timelines []Timeline
 }
 
 // Timeline is the timeline of one notification, drawn from left to right. Positions and widths are percentages.
 type Timeline struct {
-	// Provider is the notified provider, and State the delivery state. Kind is good, bad, unsure or open.
-	Provider, State, Kind string
-	// Says is the text alternative of the diagram.
-	Says string
-	// Repeated is true if there were several attempts, and Taken if another process took over the claim.
-	Repeated, Taken bool
-	// Holds are the claims, Marks the attempts, and Gaps the delays between attempts.
-	Holds []Claim
-	Marks []Mark
-	Gaps  []Gap
-	// Calls describe the attempts as text, and Notes add further details.
-	Calls []Attempt
-	Notes []string
+	// Provider is the notified provider, and State the delivery state. Style is good, bad, unsure or open.
+	Provider, State, Style string
+	// AltText is the text alternative of the diagram.
+	AltText string
+	// WasRetried is true if there were several attempts, and WasTakenOver if another process took over the claim.
+	WasRetried, WasTakenOver bool
+	// Claims, Marks and Gaps are the shapes in the diagram.
+	Claims []Claim
+	Marks  []Mark
+	Gaps   []Gap
+	// Attempts are the same attempts as text, and Notes add further details.
+	Attempts []Attempt
+	Notes    []string
 	// Advice is nil if there is no problem.
 	Advice *Advice
 }
@@ -81,18 +81,18 @@ type Claim struct {
 }
 
 // Mark is a delivery attempt in the diagram. Kind is good, bad, unsure or open.
-type Mark struct{ X, Kind, Sign string }
+type Mark struct{ X, Style, Symbol string }
 
 // Gap is the delay between two attempts.
-type Gap struct{ X, Length string }
+type Gap struct{ X, Duration string }
 
 // Attempt describes a delivery attempt as text.
 type Attempt struct {
 	Process
 
-	Sign, Kind string
-	At         time.Time
-	Says       string
+	Symbol, Style string
+	At            time.Time
+	Description   string
 }
 
 // Write renders the page to w.

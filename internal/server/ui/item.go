@@ -10,35 +10,35 @@ import (
 
 // Item is the answer page of one work item. Its strings are unescaped user input.
 type Item struct {
-	// News is the result of the submitted action, or nil if there was none.
-	News *ActionResult
-	// State is a short label such as Overdue. Late is true once the due time has passed.
-	State string
-	Late  bool
-	Title string
-	// Due is the due time, or zero if unknown. Snoozed is the end of the snooze, or zero if there is none.
-	Due, Snoozed time.Time
+	// Result is the result of the submitted action, or nil if there was none.
+	Result *ActionResult
+	// State is a short label such as Overdue. IsOverdue is true once the due time has passed.
+	State     string
+	IsOverdue bool
+	Title     string
+	// Due is the due time, or zero if unknown. SnoozedUntil is the end of the snooze, or zero if there is none.
+	Due, SnoozedUntil time.Time
 	// Facts are additional details of the item.
 	Facts       []Fact
 	Description string
 	Links       []Link
-	// Holder is nil if the item is unacknowledged.
-	Holder *Acknowledgement
+	// Acknowledgement is nil if the item is unacknowledged.
+	Acknowledgement *Acknowledgement
 	// Form is nil if no action is available.
 	Form *Form
-	// Ahead lists the notifications that will be sent if the user takes no action.
-	Ahead []Event
-	// Told lists the past notifications, newest first.
-	Told []Event
-	// Place is the item's namespace and name.
-	Place string
+	// Upcoming lists the notifications that will be sent if the user takes no action.
+	Upcoming []Event
+	// History lists the past notifications, newest first.
+	History []Event
+	// Name is the item's namespace and name.
+	Name string
 }
 
 // ActionResult is the result of a submitted action.
 type ActionResult struct {
-	// Good is true if the action was applied.
-	Good bool
-	Says Sentence
+	// IsSuccess is true if the action was applied.
+	IsSuccess bool
+	Message   Sentence
 }
 
 // Fact is a labelled detail of an item.
@@ -49,8 +49,8 @@ type Link struct{ Title, URL string }
 
 // Acknowledgement describes the acknowledgement of an item.
 type Acknowledgement struct {
-	// Who is the user's name or, without one, the channel they used.
-	Who string
+	// By is the user's name or, without one, the channel they used.
+	By string
 	// Since and Until are zero if unknown.
 	Since, Until time.Time
 	Note         string
@@ -78,8 +78,8 @@ type Snooze struct {
 type Event struct {
 	// At is zero for a recurring event.
 	At time.Time
-	// Who is the recipient and may be empty. What describes the notification.
-	Who, What string
+	// Recipient may be empty. Description describes the notification.
+	Recipient, Description string
 	// Problem explains why the notification was not delivered. It is empty if it was.
 	Problem string
 }

@@ -106,15 +106,15 @@ type Sentence struct {
 
 // Notice is a page that shows a single status message.
 type Notice struct {
-	// Title is the heading, and Says the message.
-	Title string
-	Says  Sentence
-	// Do is an optional suggestion for the user.
-	Do string
-	// Good styles the message as a success, and Calm as neutral. With neither, it is styled as an error.
-	Good, Calm bool
-	// Board is the URL of the overview page, if there is one.
-	Board string
+	// Title is the heading above Message.
+	Title   string
+	Message Sentence
+	// Advice is an optional suggestion for the user.
+	Advice string
+	// IsSuccess styles the message as a success, and IsNeutral as neutral. With neither, it is styled as an error.
+	IsSuccess, IsNeutral bool
+	// BoardURL is the URL of the overview page, if there is one.
+	BoardURL string
 }
 
 // Write renders the page to w.

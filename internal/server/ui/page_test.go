@@ -21,11 +21,11 @@ var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 // fullItem returns an item that uses every section of the page, populated with text.
 func fullItem(text string) ui.Item {
 	return ui.Item{
-		News: &ui.ActionResult{Says: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, Snoozed: noon,
+		Result: &ui.ActionResult{Message: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, SnoozedUntil: noon,
 		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
-		Holder: &ui.Acknowledgement{Who: text, Since: noon, Until: noon, Note: text},
-		Form:   &ui.Form{Seal: "1.Open", Name: text, Note: text, Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}}},
-		Ahead:  []ui.Event{{What: text}}, Told: []ui.Event{{At: noon, Who: text, What: text, Problem: text}}, Place: "ops/" + text,
+		Acknowledgement: &ui.Acknowledgement{By: text, Since: noon, Until: noon, Note: text},
+		Form:            &ui.Form{Seal: "1.Open", Name: text, Note: text, Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}}},
+		Upcoming:        []ui.Event{{Description: text}}, History: []ui.Event{{At: noon, Recipient: text, Description: text, Problem: text}}, Name: "ops/" + text,
 	}
 }
 
@@ -65,8 +65,8 @@ func TestItemPageEscapesUserInput(t *testing.T) {
 		`</style></title><script>alert(1)</script><img src=x onerror=alert(1)>`, `"><b onclick='a'>`, `{{.Form.Seal}} </textarea><form action=//evil.example>`, "&lt;b&gt; \u202e",
 	} {
 		got := renderItem(t, fullItem(text))
-		if shaped := documentStructure(t, got); shaped != want {
-			t.Errorf("%s: the page is\n%s\nwant\n%s", text, shaped, want)
+		if structure := documentStructure(t, got); structure != want {
+			t.Errorf("%s: the page is\n%s\nwant\n%s", text, structure, want)
 		}
 	}
 	if got := renderItem(t, ui.Item{Title: "a", Links: []ui.Link{{Title: "b", URL: "javascript:alert(1)"}}}); strings.Contains(got, "javascript:") {
@@ -107,7 +107,7 @@ func TestPagesHaveSemanticMarkup(t *testing.T) {
 		}
 	}
 	var b strings.Builder
-	if err := (ui.Notice{Title: "Gone", Says: ui.Sentence{Before: "It was deleted."}, Do: "Nothing."}).Write(&b); err != nil {
+	if err := (ui.Notice{Title: "Gone", Message: ui.Sentence{Before: "It was deleted."}, Advice: "Nothing."}).Write(&b); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(b.String(), `role="status">It was deleted.</p>`) || strings.Contains(b.String(), "<form") {

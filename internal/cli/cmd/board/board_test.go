@@ -105,7 +105,7 @@ func TestBoard_RequiresTokenAndLoopbackHost(t *testing.T) {
 
 func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 	t.Parallel()
-	var many []client.Object
+	var items []client.Object
 	for i := range 10_000 {
 		item, ok := clitest.SampleItems()[2].(*v1alpha1.WorkItem)
 		if !ok {
@@ -115,9 +115,9 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 		if i < 9_999 { // Only the last item is unacknowledged.
 			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 		}
-		many = append(many, item)
+		items = append(items, item)
 	}
-	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, many...), http.MethodGet, address)
+	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, items...), http.MethodGet, address)
 	if rows := strings.Count(page, `<li class="late">`); rows != board.MaxRows {
 		t.Errorf("the page has %d rows, want %d", rows, board.MaxRows)
 	}
@@ -127,10 +127,10 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 // The item is read once, regardless of the number of page loads.
 func TestBoard_CachesItemPage(t *testing.T) {
 	t.Parallel()
-	var asked atomic.Int32
+	var reads atomic.Int32
 	b := newBoard(t, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-			asked.Add(1)
+			reads.Add(1)
 			return c.Get(ctx, key, obj, opts...)
 		},
 	}, clitest.SampleItems()...)
@@ -138,33 +138,33 @@ func TestBoard_CachesItemPage(t *testing.T) {
 		_, page := fetchPage(t, b, http.MethodGet, address+"items/ops/c-late")
 		assertContainsInOrder(t, page, "All items", "Overdue")
 	}
-	if n := asked.Load(); n != 1 {
+	if n := reads.Load(); n != 1 {
 		t.Errorf("the item was read %d times, want once", n)
 	}
 }
 
 func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 	t.Parallel()
-	noted := make(chan struct{})
-	var dead atomic.Bool
+	failureRecorded := make(chan struct{})
+	var disconnected atomic.Bool
 	var once sync.Once
 	b := newBoard(t, interceptor.Funcs{
 		Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) (watch.Interface, error) {
 			if _, ok := list.(*v1alpha1.WorkItemList); !ok {
 				return c.Watch(ctx, list, opts...)
 			}
-			dead.Store(true)
+			disconnected.Store(true)
 			return nil, errors.New("the line is dead")
 		},
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-			if _, ok := list.(*v1alpha1.WorkItemList); !ok || !dead.Load() {
+			if _, ok := list.(*v1alpha1.WorkItemList); !ok || !disconnected.Load() {
 				return c.List(ctx, list, opts...)
 			}
-			once.Do(func() { close(noted) }) // The watch failure is already recorded.
+			once.Do(func() { close(failureRecorded) }) // The watch failure is already recorded.
 			return errors.New("the line is dead")
 		},
 	}, clitest.SampleItems()...)
-	<-noted
+	<-failureRecorded
 	s, ok := b.Clock.(interface{ Step(d time.Duration) })
 	if !ok {
 		t.Fatal("the clock cannot be set")
@@ -176,10 +176,10 @@ func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 
 func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 	t.Parallel()
-	var asked atomic.Int32
+	var reads atomic.Int32
 	b := newBoard(t, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-			if asked.Add(1) > 1 {
+			if reads.Add(1) > 1 {
 				return errors.New("the line is dead")
 			}
 			return c.Get(ctx, key, obj, opts...)
@@ -199,7 +199,7 @@ func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 		}
 		assertContainsInOrder(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. The line is dead.")
 	}
-	if n := asked.Load(); n != 2 {
+	if n := reads.Load(); n != 2 {
 		t.Errorf("the item was asked for %d times, want 2: once, and once in vain", n)
 	}
 }

@@ -62,39 +62,39 @@ func (b *server) buildOverview(ctx context.Context) ui.Board {
 			upcoming = append(upcoming, item)
 		}
 	}
-	out := ui.Board{Place: b.scope, Sum: "Nothing is overdue", Parts: []ui.Section{
+	out := ui.Board{Scope: b.scope, Summary: "Nothing is overdue", Sections: []ui.Section{
 		b.buildSection(ctx, "Overdue", "Nothing is overdue.", overdue), b.buildSection(ctx, "Next", "Nothing else has a due time.", upcoming),
 	}}
 	if len(overdue)+len(upcoming)+undated+finished == 0 {
-		out.Sum = "There are no work items"
+		out.Summary = "There are no work items"
 	}
 	if len(overdue) > 0 {
-		out.Sum = pluralize(len(overdue), "is overdue", "are overdue")
+		out.Summary = pluralize(len(overdue), "is overdue", "are overdue")
 	}
 	switch {
 	case unacknowledged == 0:
 	case len(overdue) == 1:
-		out.Sum += ", and nobody has it"
+		out.Summary += ", and nobody has it"
 	case unacknowledged == len(overdue):
-		out.Sum += ", and nobody has them"
+		out.Summary += ", and nobody has them"
 	default:
-		out.Sum += ", and nobody has " + strconv.Itoa(unacknowledged) + " of them"
+		out.Summary += ", and nobody has " + strconv.Itoa(unacknowledged) + " of them"
 	}
-	var rest []string
+	var unlisted []string
 	if undated > 0 {
-		rest = append(rest, pluralize(undated, "item without a due time", "items without a due time"))
+		unlisted = append(unlisted, pluralize(undated, "item without a due time", "items without a due time"))
 	}
 	if finished > 0 {
-		rest = append(rest, pluralize(finished, "item that has ended", "items that have ended"))
+		unlisted = append(unlisted, pluralize(finished, "item that has ended", "items that have ended"))
 	}
-	if len(rest) > 0 {
-		out.Rest = "Not listed: " + strings.Join(rest, ", ") + "."
+	if len(unlisted) > 0 {
+		out.Unlisted = "Not listed: " + strings.Join(unlisted, ", ") + "."
 	}
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
-		out.Old = b.describeStaleness(since, cause)
+		out.Warning = b.describeStaleness(since, cause)
 	} else if _, cause := b.outboxes.StaleSince(); cause != nil {
 		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-		out.Old = capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
+		out.Warning = capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
 	}
 	return out
 }
@@ -109,12 +109,12 @@ func (b *server) buildSection(ctx context.Context, name, emptyText string, items
 	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int {
 		return cmp.Or(acknowledged[x]-acknowledged[y], itemcmd.Compare(*x, *y))
 	})
-	out := ui.Section{Name: name, Count: len(items), None: emptyText}
+	out := ui.Section{Name: name, Count: len(items), EmptyText: emptyText}
 	for _, item := range items[:min(len(items), maxRows)] {
 		out.Rows = append(out.Rows, b.buildRow(ctx, item))
 	}
 	if more := len(items) - len(out.Rows); more > 0 {
-		out.More = "And " + strconv.Itoa(more) + ` more. "kubectl workitem list" has all of them.`
+		out.Omitted = "And " + strconv.Itoa(more) + ` more. "kubectl workitem list" has all of them.`
 	}
 	return out
 }
@@ -127,17 +127,17 @@ var problemNotices = []diagnosis.Notice{
 func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
 	at := item.Spec.DueAt()
 	out := ui.Row{
-		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Place: item.Name, Assignee: item.Spec.Assignee,
-		Due: itemcmd.FormatDue(item, b.Clock.Now()), At: at.Local(), Late: !at.After(b.Clock.Now()),
+		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Name: item.Name, Assignee: item.Spec.Assignee,
+		Due: itemcmd.FormatDue(item, b.Clock.Now()), DueTime: at.Local(), IsOverdue: !at.After(b.Clock.Now()),
 	}
 	if b.allNamespaces {
-		out.Place = item.Namespace + "/" + item.Name
+		out.Name = item.Namespace + "/" + item.Name
 	}
 	if p := item.Spec.Priority; p == v1alpha1.PriorityHigh || p == v1alpha1.PriorityCritical {
 		out.Priority = string(p)
 	}
-	if holder := itemcmd.AcknowledgedBy(item, b.Clock.Now()); holder != printers.None {
-		out.Holder = holder
+	if by := itemcmd.AcknowledgedBy(item, b.Clock.Now()); by != printers.None {
+		out.AcknowledgedBy = by
 	}
 	b.Warn("the board may show repeats that are skipped", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
 	if next := b.forecaster.Next(item, b.Clock.Now()); itemcmd.TransitionLabels[next.Transition] != "" {
@@ -148,13 +148,13 @@ func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
 	})
 	for _, n := range diagnosis.Notices {
 		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
-			out.Told = capitalize(n.Means)
+			out.DeliveryStatus = capitalize(n.Means)
 		}
 	}
 	if notice == diagnosis.NoticeNobody {
-		out.Told = "Nobody is told"
+		out.DeliveryStatus = "Nobody is told"
 	}
-	out.Trouble = slices.Contains(problemNotices, notice)
+	out.HasProblem = slices.Contains(problemNotices, notice)
 	return out
 }
 
@@ -187,9 +187,9 @@ func capitalize(text string) string {
 }
 
 // pluralize returns n followed by the singular or plural phrase.
-func pluralize(n int, one, several string) string {
+func pluralize(n int, singular, plural string) string {
 	if n == 1 {
-		return "1 " + one
+		return "1 " + singular
 	}
-	return strconv.Itoa(n) + " " + several
+	return strconv.Itoa(n) + " " + plural
 }

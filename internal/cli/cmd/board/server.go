@@ -98,16 +98,16 @@ type page interface{ Write(w io.Writer) error }
 
 func (b *server) route(req *http.Request) (int, page) {
 	if !isLoopbackHost(req.Host) {
-		return http.StatusMisdirectedRequest, ui.Notice{Title: "This does not work", Says: ui.Sentence{Before: "The board answers to 127.0.0.1 and localhost only."}}
+		return http.StatusMisdirectedRequest, ui.Notice{Title: "This does not work", Message: ui.Sentence{Before: "The board answers to 127.0.0.1 and localhost only."}}
 	}
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
-		return http.StatusMethodNotAllowed, ui.Notice{Title: "This does not work", Says: ui.Sentence{Before: "The board can only be read."}}
+		return http.StatusMethodNotAllowed, ui.Notice{Title: "This does not work", Message: ui.Sentence{Before: "The board can only be read."}}
 	}
 	token, path, _ := strings.Cut(strings.TrimPrefix(req.URL.Path, "/"), "/")
 	if subtle.ConstantTimeCompare([]byte(token), []byte(b.token)) != 1 {
 		return http.StatusNotFound, ui.Notice{
-			Title: "There is no page here", Says: ui.Sentence{Before: "Each board has an address of its own."},
-			Do: `Use the whole address that "kubectl workitem board" has printed last.`,
+			Title: "There is no page here", Message: ui.Sentence{Before: "Each board has an address of its own."},
+			Advice: `Use the whole address that "kubectl workitem board" has printed last.`,
 		}
 	}
 	if path == "" {
@@ -116,7 +116,7 @@ func (b *server) route(req *http.Request) (int, page) {
 	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
 		return b.serveItem(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})
 	}
-	return http.StatusNotFound, ui.Notice{Title: "There is no page here", Says: ui.Sentence{Before: "The board has no such page."}}
+	return http.StatusNotFound, ui.Notice{Title: "There is no page here", Message: ui.Sentence{Before: "The board has no such page."}}
 }
 
 // isLoopbackHost reports whether a Host header is 127.0.0.1 or localhost. Rejecting other names prevents DNS rebinding,
@@ -166,14 +166,14 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, pag
 	case entry.err == nil:
 		return http.StatusOK, entry.page
 	case apierrors.IsNotFound(entry.err):
-		return http.StatusNotFound, ui.LiveNotice{Title: "There is no such item", Says: ui.Sentence{Before: key.String() + " does not exist, or not any more."}, Board: overviewLink}
+		return http.StatusNotFound, ui.LiveNotice{Title: "There is no such item", Message: ui.Sentence{Before: key.String() + " does not exist, or not any more."}, BoardURL: overviewLink}
 	case entry.readTime.IsZero():
 		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
-		return http.StatusBadGateway, ui.LiveNotice{Title: "This item cannot be read", Says: ui.Sentence{Before: capitalize(message) + "."}, Board: overviewLink}
+		return http.StatusBadGateway, ui.LiveNotice{Title: "This item cannot be read", Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink}
 	}
-	old := entry.page
-	old.Old = b.describeStaleness(entry.readTime, entry.err)
-	return http.StatusOK, old
+	stale := entry.page
+	stale.Warning = b.describeStaleness(entry.readTime, entry.err)
+	return http.StatusOK, stale
 }
 
 // isStale reports whether an item must be read again.
@@ -182,8 +182,8 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
 	}
 	age := b.Clock.Since(entry.readTime)
-	known := resource.Lookup[*v1alpha1.WorkItem](b.items, key)
-	changed := known == nil || known.ResourceVersion != entry.resourceVersion
+	cached := resource.Lookup[*v1alpha1.WorkItem](b.items, key)
+	changed := cached == nil || cached.ResourceVersion != entry.resourceVersion
 	isPendingDue := entry.hasPending && age >= pendingRefreshInterval
 	isChangeDue := changed && age >= minRefreshInterval
 	return age >= idleRefreshInterval || isPendingDue || isChangeDue
@@ -201,20 +201,20 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	}
 	entry.readTime, entry.resourceVersion = b.Clock.Now(), item.ResourceVersion
 	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
-	explained := loader.Explain(ctx)
+	explanation := loader.Explain(ctx)
 	p := ui.Delivery{
-		Board: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), Late: item.Status.Phase == v1alpha1.PhaseOverdue,
-		Title: item.Spec.Title, Place: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explained.Findings[0]),
+		BoardURL: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), IsOverdue: item.Status.Phase == v1alpha1.PhaseOverdue,
+		Title: item.Spec.Title, Name: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explanation.Findings[0]),
 	}
 	if at := item.Spec.DueAt(); !at.IsZero() {
-		p.Due, p.Since = at.Local(), printers.RelativeTime(at, b.Clock.Now())
+		p.Due, p.RelativeDue = at.Local(), printers.RelativeTime(at, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {
-		p.Unread = append(p.Unread, "Not shown: "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
+		p.ReadErrors = append(p.ReadErrors, "Not shown: "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
 	}
-	var more int
-	if p.Steps, p.Processes, more = diagram.Build(loader.Snapshot, &explained); more > 0 {
-		p.More = pluralize(more, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
+	var omitted int
+	if p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation); omitted > 0 {
+		p.Omitted = pluralize(omitted, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
 	}
 	entry.page = p
 	return nil

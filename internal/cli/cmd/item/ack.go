@@ -81,10 +81,10 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	}
 	a.seen[item.UID] = observed
 	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
-		switch mine := old.By == a.by; {
-		case mine && a.until == nil && a.note == "":
+		switch isSameUser := old.By == a.by; {
+		case isSameUser && a.until == nil && a.note == "":
 			return resource.ChangeResult{SkipReason: "is yours already: you said so" + formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil
-		case !mine && !a.takeOver:
+		case !isSameUser && !a.takeOver:
 			return resource.ChangeResult{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", displayName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
 		}
 	}

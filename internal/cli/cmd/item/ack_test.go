@@ -21,8 +21,8 @@ func TestAck_RecordsObservedPhaseAndOccurrence(t *testing.T) {
 	t.Parallel()
 	soon := wrappers.MakeWorkItem("soon", "ops").UID("uid-1").Due(clitest.Now.Add(2 * time.Hour)).Phase(v1alpha1.PhaseOpen).Occurrence(2)
 	for command, want := range map[string]struct {
-		says, note string
-		answer     v1alpha1.Acknowledgement
+		operation, note string
+		ack             v1alpha1.Acknowledgement
 	}{
 		"ack late":              {"acknowledged", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue}},
 		"ack late 4h --note CA": {"acknowledged until 2026-12-01T13:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue, Until: clitest.MetaTime(clitest.Now.Add(4 * time.Hour)), Note: "CA"}},
@@ -37,11 +37,11 @@ func TestAck_RecordsObservedPhaseAndOccurrence(t *testing.T) {
 			wrappers.MakeWorkItem("unseen", "ops").UID("uid-1").Due(clitest.Now.Add(-time.Second)).Obj())
 		out, errOut, code := s.Run(command)
 		name := strings.Fields(command)[1]
-		if line := "workitem.workitem.dev/" + name + " " + want.says + "\n"; code != cmdutil.ExitOK || out != line || !strings.Contains(errOut, want.note) || (errOut == "") != (want.note == "") {
+		if line := "workitem.workitem.dev/" + name + " " + want.operation + "\n"; code != cmdutil.ExitOK || out != line || !strings.Contains(errOut, want.note) || (errOut == "") != (want.note == "") {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
-		want.answer.By, want.answer.Time, want.answer.UID, want.answer.DueTime = "anna", clitest.MetaTime(clitest.Now), "uid-1", s.GetItem(name).Spec.DueTime
-		if diff := cmp.Diff(&want.answer, s.GetItem(name).Spec.Acknowledgement); diff != "" {
+		want.ack.By, want.ack.Time, want.ack.UID, want.ack.DueTime = "anna", clitest.MetaTime(clitest.Now), "uid-1", s.GetItem(name).Spec.DueTime
+		if diff := cmp.Diff(&want.ack, s.GetItem(name).Spec.Acknowledgement); diff != "" {
 			t.Errorf("%s (-want +got)\n%s", command, diff)
 		}
 	}
@@ -49,30 +49,30 @@ func TestAck_RecordsObservedPhaseAndOccurrence(t *testing.T) {
 
 func TestAck_ReportsResult(t *testing.T) {
 	t.Parallel()
-	stands := func(*v1alpha1.Acknowledgement) {}
+	unchanged := func(*v1alpha1.Acknowledgement) {}
 	done := clitest.MakeOverdueItem("x").State(v1alpha1.StateCompleted).Obj()
 	done.Spec.Completion = &v1alpha1.Completion{By: "ada", Time: clitest.MetaTime(clitest.Now.Add(-time.Minute)), Note: "serial"}
-	const yours = "workitem.workitem.dev/x acknowledged\n"
+	const acknowledged = "workitem.workitem.dev/x acknowledged\n"
 	for name, tc := range map[string]struct {
-		item      *v1alpha1.WorkItem
-		command   string
-		out, says string
+		item         *v1alpha1.WorkItem
+		command      string
+		out, wantErr string
 	}{
-		"somebody else has it":   {clitest.MakeAcknowledgedItem("ada", stands), "ack x", "", "work item x was acknowledged by ada 5m ago (waiting); --take-over makes it yours"},
-		"it is taken over":       {clitest.MakeAcknowledgedItem("ada", stands), "ack x --take-over", yours, ""},
-		"it is yours already":    {clitest.MakeAcknowledgedItem("anna", stands), "ack x", "workitem.workitem.dev/x unchanged\n", "x is yours already: you said so 5m ago (waiting)"},
-		"yours, with a new end":  {clitest.MakeAcknowledgedItem("anna", stands), "ack x --for 1h", "workitem.workitem.dev/x acknowledged until 2026-12-01T10:00:00Z\n", ""},
-		"that ended":             {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", yours, ""},
-		"of another occurrence":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", yours, ""},
-		"of before the due time": {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", yours, ""},
-		"copied from another":    {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", yours, ""},
+		"somebody else has it":   {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x", "", "work item x was acknowledged by ada 5m ago (waiting); --take-over makes it yours"},
+		"it is taken over":       {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x --take-over", acknowledged, ""},
+		"it is yours already":    {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x", "workitem.workitem.dev/x unchanged\n", "x is yours already: you said so 5m ago (waiting)"},
+		"yours, with a new end":  {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x --for 1h", "workitem.workitem.dev/x acknowledged until 2026-12-01T10:00:00Z\n", ""},
+		"that ended":             {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", acknowledged, ""},
+		"of another occurrence":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", acknowledged, ""},
+		"of before the due time": {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", acknowledged, ""},
+		"copied from another":    {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", acknowledged, ""},
 		"somebody completed it":  {done, "ack x", "", "work item x was completed by ada 60s ago (serial): nothing is left to do"},
 		"it need not be done":    {clitest.MakeOverdueItem("x").State(v1alpha1.StateCancelled).Obj(), "ack x", "", "work item x is Cancelled: nothing is left to do"},
-		"it is taken back":       {clitest.MakeAcknowledgedItem("anna", stands), "reopen x", "workitem.workitem.dev/x reopened\n", ""},
+		"it is taken back":       {clitest.MakeAcknowledgedItem("anna", unchanged), "reopen x", "workitem.workitem.dev/x reopened\n", ""},
 	} {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), tc.item)
 		out, errOut, code := s.Run(tc.command)
-		if out != tc.out || !strings.Contains(errOut, tc.says) || (errOut == "") != (tc.says == "") || (code == cmdutil.ExitOK) != (tc.out != "") {
+		if out != tc.out || !strings.Contains(errOut, tc.wantErr) || (errOut == "") != (tc.wantErr == "") || (code == cmdutil.ExitOK) != (tc.out != "") {
 			t.Errorf("%s: exit code %d\n%s%s", name, code, out, errOut)
 		}
 	}
@@ -80,7 +80,7 @@ func TestAck_ReportsResult(t *testing.T) {
 
 func TestAck_ReportsConcurrentChange(t *testing.T) {
 	t.Parallel()
-	for says, write := range map[string]func(c client.Client, item *v1alpha1.WorkItem) error{
+	for wantErr, write := range map[string]func(c client.Client, item *v1alpha1.WorkItem) error{
 		"was acknowledged by ada": func(c client.Client, item *v1alpha1.WorkItem) error {
 			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 2}
 			item.Generation++ // The fake client does not increment it.
@@ -99,11 +99,11 @@ func TestAck_ReportsConcurrentChange(t *testing.T) {
 		funcs := writeBeforeFirstPatch(t, write)
 		funcs.Create = clitest.FakeOperator(nil).Create
 		s := clitest.NewShell(t, funcs, clitest.MakeOverdueItem("x").Obj())
-		if out, errOut, code := s.Run("ack x"); code != cmdutil.ExitFailed || out != "" || !strings.Contains(errOut, says) {
-			t.Errorf("%s: exit code %d\n%s%s", says, code, out, errOut)
+		if out, errOut, code := s.Run("ack x"); code != cmdutil.ExitFailed || out != "" || !strings.Contains(errOut, wantErr) {
+			t.Errorf("%s: exit code %d\n%s%s", wantErr, code, out, errOut)
 		}
 		if a := s.GetItem("x").Spec.Acknowledgement; a != nil && a.By == "anna" {
-			t.Errorf("%s, and it was acknowledged all the same", says)
+			t.Errorf("%s, and it was acknowledged all the same", wantErr)
 		}
 	}
 }

@@ -71,8 +71,8 @@ func TestChange_KeepsConcurrentSpecChange(t *testing.T) {
 func TestCommands_UpdateStateAndSnooze(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]struct {
-		says  string
-		state v1alpha1.WorkItemState
+		operation string
+		state     v1alpha1.WorkItemState
 		// until is the expected snooze duration; 0 means not snoozed.
 		until time.Duration
 	}{
@@ -89,7 +89,7 @@ func TestCommands_UpdateStateAndSnooze(t *testing.T) {
 			wrappers.MakeWorkItem("done", "ops").Due(clitest.Now.Add(-time.Hour)).State(v1alpha1.StateCompleted).Obj())
 		out, errOut, code := s.Run(command)
 		name := strings.Fields(command)[1]
-		if line := "workitem.workitem.dev/" + name + " " + want.says + "\n"; code != cmdutil.ExitOK || out != line {
+		if line := "workitem.workitem.dev/" + name + " " + want.operation + "\n"; code != cmdutil.ExitOK || out != line {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
 		item := s.GetItem(name)

@@ -67,9 +67,9 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 	case isCompleted && o.note == "" && (first == nil || first.By == o.by), hasCompletion && first.By == o.by && first.Note == o.note:
 		return resource.ChangeResult{}, nil
 	case hasCompletion && first.By == o.by:
-		corrected := *first
-		corrected.Note = o.note
-		item.Spec.Completion = &corrected
+		updated := *first
+		updated.Note = o.note
+		item.Spec.Completion = &updated
 		return resource.ChangeResult{Operation: "completed"}, nil
 	case hasCompletion && !o.takeOver && o.note == "":
 		return resource.ChangeResult{SkipReason: describeCompletion(first, o.Clock.Now())}, nil

@@ -38,10 +38,10 @@ func TestComplete_KeepsFirstCompletion(t *testing.T) {
 	t.Parallel()
 	const serial = "was completed by ada 5m ago (serial)"
 	for command, want := range map[string]struct {
-		by         string
-		says, errs string
-		code       int
-		answer     v1alpha1.Completion
+		by          string
+		out, errOut string
+		code        int
+		completion  v1alpha1.Completion
 	}{
 		"complete x --note mine":             {"ada", "", "error: work item x " + serial + "; --take-over replaces that\n", cmdutil.ExitFailed, v1alpha1.Completion{By: "ada", Note: "serial"}},
 		"complete x":                         {"ada", "unchanged", "Note: x " + serial + "\n", cmdutil.ExitOK, v1alpha1.Completion{By: "ada", Note: "serial"}},
@@ -55,17 +55,17 @@ func TestComplete_KeepsFirstCompletion(t *testing.T) {
 		item.Spec.Completion = &v1alpha1.Completion{By: want.by, Time: first, Note: "serial", DueTime: item.Spec.DueTime}
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
 		out, errOut, code := s.Run(command)
-		if want.says != "" {
-			want.says = "workitem.workitem.dev/x " + want.says + "\n"
+		if want.out != "" {
+			want.out = "workitem.workitem.dev/x " + want.out + "\n"
 		}
-		if out != want.says || errOut != want.errs || code != want.code {
+		if out != want.out || errOut != want.errOut || code != want.code {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
-		want.answer.Time, want.answer.DueTime = first, item.Spec.DueTime
-		if want.answer.By != want.by {
-			want.answer.Time = clitest.MetaTime(clitest.Now)
+		want.completion.Time, want.completion.DueTime = first, item.Spec.DueTime
+		if want.completion.By != want.by {
+			want.completion.Time = clitest.MetaTime(clitest.Now)
 		}
-		if diff := cmp.Diff(&want.answer, s.GetItem("x").Spec.Completion); diff != "" {
+		if diff := cmp.Diff(&want.completion, s.GetItem("x").Spec.Completion); diff != "" {
 			t.Errorf("%s (-want +got)\n%s", command, diff)
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func notifyTargets(names ...string) []v1alpha1.NotifyTarget {
+func makeNotifyTargets(names ...string) []v1alpha1.NotifyTarget {
 	var targets []v1alpha1.NotifyTarget
 	for _, name := range names {
 		targets = append(targets, v1alpha1.NotifyTarget{ProviderName: name})
@@ -39,12 +39,12 @@ func TestCreate_BuildsSpecFromFlags(t *testing.T) {
 		Title: "Renew it", Description: "serial", Assignee: "ada", Priority: v1alpha1.PriorityHigh,
 		DueTime:     clitest.MetaTime(time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)),
 		Links:       []v1alpha1.Link{{Title: "Runbook", URL: "https://a.example/?b=c"}, {URL: "https://a.example/?b=c"}},
-		Notify:      notifyTargets("chat"),
-		Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d", Notify: notifyTargets("pager", "boss")}},
+		Notify:      makeNotifyTargets("chat"),
+		Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d", Notify: makeNotifyTargets("pager", "boss")}},
 		RepeatEvery: "1d",
 		Escalations: []v1alpha1.EscalationStep{
-			{After: metav1.Duration{Duration: time.Hour}, Notify: notifyTargets("pager", "boss")},
-			{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: notifyTargets("boss")},
+			{After: metav1.Duration{Duration: time.Hour}, Notify: makeNotifyTargets("pager", "boss")},
+			{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: makeNotifyTargets("boss")},
 		},
 	}
 	if diff := cmp.Diff(want, s.GetItem("renew-it").Spec); diff != "" {

@@ -51,21 +51,21 @@ name what you may not read.`,
 }
 
 func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
-	for i, a := range explanation.Findings {
-		about := a.Notification
+	for i, finding := range explanation.Findings {
+		subject := finding.Notification
 		if i > 0 {
 			fmt.Fprintln(w)
 		}
-		if about == "" {
-			about = explanation.Name
+		if subject == "" {
+			subject = explanation.Name
 		}
-		fmt.Fprintf(w, "%s: %s\n", about, a.State)
+		fmt.Fprintf(w, "%s: %s\n", subject, finding.State)
 		const indent = "         "
-		for _, part := range []struct{ head, text string }{{"  Why:   ", a.Why}, {"  Next:  ", a.Next}, {"  Do:    ", a.Do}} {
+		for _, part := range []struct{ head, text string }{{"  Why:   ", finding.Why}, {"  Next:  ", finding.Next}, {"  Do:    ", finding.Do}} {
 			fmt.Fprintln(w, part.head+term.Wrap(term.Sanitize(part.text), width, indent))
 		}
-		if a.Command != "" {
-			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(a.Command), width, indent))
+		if finding.Command != "" {
+			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(finding.Command), width, indent))
 		}
 	}
 }

@@ -54,12 +54,12 @@ a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nob
 
 func TestList_MarksSnoozedItems(t *testing.T) {
 	t.Parallel()
-	put := func(name string, until time.Duration) client.Object {
+	makeSnoozedItem := func(name string, until time.Duration) client.Object {
 		item := wrappers.MakeWorkItem(name, "ops").Due(clitest.Now.Add(-time.Hour)).Phase(v1alpha1.PhaseOpen).Obj()
 		item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(until))
 		return item
 	}
-	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, put("off", 2*time.Hour), put("over", -time.Minute)).Run("list --no-headers")
+	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, makeSnoozedItem("off", 2*time.Hour), makeSnoozedItem("over", -time.Minute)).Run("list --no-headers")
 	want := `over   Open   Normal   60s ago            <none>   <none>   <none>   Nobody   <unknown>
 off    Open   Normal   in 120m, snoozed   due      <none>   <none>   Nobody   <unknown>
 `
@@ -76,9 +76,9 @@ func TestList_ShowsNextNotificationAndAcknowledgement(t *testing.T) {
 	escalating.Spec.RepeatEvery = "1d"
 	repeating := clitest.MakeOverdueItem("upgrade-cluster").Notify("chat").Obj()
 	repeating.Spec.RepeatEvery = "1d"
-	taken := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
-	taken.Name, taken.Spec.RepeatEvery = "order-disks", "1d"
-	s := clitest.NewShell(t, interceptor.Funcs{}, soon, escalating, repeating, taken)
+	acknowledged := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
+	acknowledged.Name, acknowledged.Spec.RepeatEvery = "order-disks", "1d"
+	s := clitest.NewShell(t, interceptor.Funcs{}, soon, escalating, repeating, acknowledged)
 	s.Width = 80
 	want := `NAME                        PHASE     DUE       NEXT           HAS IT   NOTIFIED
 order-disks                 Overdue   60m ago   <none>         ada      Nobody

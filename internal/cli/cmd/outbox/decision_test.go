@@ -48,16 +48,16 @@ func TestDecisions_AreAppliedByOperator(t *testing.T) {
 
 func TestDecisions_ExplainRejection(t *testing.T) {
 	t.Parallel()
-	sentMeanwhile := func(ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxSent }
+	markSent := func(ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxSent }
 	for name, tc := range map[string]struct {
-		command string
-		between func(*v1alpha1.NotificationOutbox)
-		want    string
-		code    int
+		command        string
+		beforeDecision func(*v1alpha1.NotificationOutbox)
+		want           string
+		code           int
 	}{
 		"already sent":            {"outbox resolve a-sent --mark abandoned --reason x --yes", nil, "the outbox is Sent, which is final", cmdutil.ExitFailed},
 		"on its way":              {"outbox replay b-new", nil, "only an outbox that is Held or DeadLettered can be replayed", cmdutil.ExitFailed},
-		"sent meanwhile":          {"outbox resolve b-new --mark abandoned --reason x --yes", sentMeanwhile, "the outbox is Sent, which is final", cmdutil.ExitFailed},
+		"sent meanwhile":          {"outbox resolve b-new --mark abandoned --reason x --yes", markSent, "the outbox is Sent, which is final", cmdutil.ExitFailed},
 		"without a reason":        {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
 		"with an end of its own":  {"outbox resolve e-held --mark lost --reason x", nil, `--mark is "lost": write sent or abandoned`, cmdutil.ExitUsage},
 		"without consent":         {"outbox resolve e-held --mark sent --reason x", nil, "this needs --yes", cmdutil.ExitUsage},
@@ -66,7 +66,7 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			out, errOut, code := clitest.NewShell(t, clitest.FakeOperator(tc.between), clitest.SampleOutboxes()...).Run(tc.command)
+			out, errOut, code := clitest.NewShell(t, clitest.FakeOperator(tc.beforeDecision), clitest.SampleOutboxes()...).Run(tc.command)
 			if out != "" || !strings.Contains(errOut, tc.want) || code != tc.code {
 				t.Errorf("got %d %q %q, want %d %q", code, out, errOut, tc.code, tc.want)
 			}
@@ -76,9 +76,9 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 
 func TestDecisions_RespectTimeout(t *testing.T) {
 	t.Parallel()
-	nobody := clitest.FakeOperator(nil)
-	nobody.Patch = nil // No operator is running.
-	s := clitest.NewShell(t, nobody, clitest.SampleOutboxes()...)
+	noOperator := clitest.FakeOperator(nil)
+	noOperator.Patch = nil // No operator is running.
+	s := clitest.NewShell(t, noOperator, clitest.SampleOutboxes()...)
 	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
 		t.Errorf("got %d %q %q", code, out, errOut)
 	}
@@ -96,9 +96,9 @@ func TestDecisions_RespectTimeout(t *testing.T) {
 func TestReplay_ReportsDeliveryResult(t *testing.T) {
 	t.Parallel()
 	objects := clitest.SampleOutboxes()
-	fussy := clitest.MakeOutbox("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
-	fussy.Spec.ProviderName = "fussy"
-	s := clitest.NewShell(t, clitest.FakeOperator(nil), append(objects, fussy)...)
+	rejected := clitest.MakeOutbox("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
+	rejected.Spec.ProviderName = "fussy"
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), append(objects, rejected)...)
 	for range 2 { // The second replay happens within the same second.
 		if out, errOut, code := s.Run("outbox replay e-held"); code != cmdutil.ExitOK || errOut != "" || !strings.HasPrefix(out, "notificationoutbox.workitem.dev/e-held ") {
 			t.Errorf("got %d %q %q", code, out, errOut)

@@ -16,8 +16,8 @@ import (
 
 // resolutions maps each value of --mark to its action and the text for the output.
 var resolutions = map[string]struct {
-	action v1alpha1.DecisionAction
-	done   string
+	action    v1alpha1.DecisionAction
+	operation string
 }{
 	"sent":      {v1alpha1.DecisionMarkSent, "marked as sent"},
 	"abandoned": {v1alpha1.DecisionAbandon, "abandoned"},
@@ -64,7 +64,7 @@ told any more. Your name and the reason are recorded.`,
 		if err := cmdutil.Confirm(cmd.Context(), f, fmt.Sprintf("Never send, and record as %s: %s?", mark, which), *yes); err != nil {
 			return err
 		}
-		d.action, d.operation = result.action, result.done
+		d.action, d.operation = result.action, result.operation
 		return d.run(cmd.Context(), args, output)
 	}
 	return cmd

@@ -87,9 +87,9 @@ func operatorObjects(condition corev1.ConditionStatus) []client.Object {
 func TestProcess_ReachesAReadyPodThroughTheAPIServer(t *testing.T) {
 	t.Parallel()
 	o := &fakeTrigger{status: http.StatusOK, response: trigger.Result{ProcessedCount: 1}}
-	inside := httptest.NewTLSServer(o)
-	t.Cleanup(inside.Close)
-	api := startPortForwardServer(t, inside.Listener.Addr().String())
+	podServer := httptest.NewTLSServer(o)
+	t.Cleanup(podServer.Close)
+	api := startPortForwardServer(t, podServer.Listener.Addr().String())
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, operatorObjects(corev1.ConditionTrue)...).Run("process --token secret --insecure-skip-tls-verify -s " + api.URL)
 	if code != cmdutil.ExitOK || !strings.HasPrefix(out, "Work items processed: 1\n") {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)

@@ -53,9 +53,9 @@ func TestProcess_SendsUserTokenAndPrintsCounts(t *testing.T) {
 	done := trigger.Result{ProcessedCount: 2, NotificationCount: 3, FailedNotificationWorkItemIDs: []string{}}
 	failed := trigger.Result{ProcessedCount: 1, NotificationCount: 1, FailedNotificationWorkItemIDs: []string{"ops/x"}}
 	for command, c := range map[string]struct {
-		answer       trigger.Result
-		query, shown string
-		code         int
+		response   trigger.Result
+		query, out string
+		code       int
 	}{
 		"process":              {done, "namespace=ops&wait=0s", "Work items processed: 2\nNotifications recorded: 3\n", cmdutil.ExitOK},
 		"process -A --wait 9s": {done, "wait=9s", "Work items processed: 2\nNotifications recorded: 3\n", cmdutil.ExitOK},
@@ -68,9 +68,9 @@ func TestProcess_SendsUserTokenAndPrintsCounts(t *testing.T) {
 			"failedNotificationWorkItemIds:\n- ops/x\nnotificationCount: 1\nprocessedCount: 1\n", cmdutil.ExitFailed,
 		},
 	} {
-		o := &fakeTrigger{status: http.StatusOK, response: c.answer}
+		o := &fakeTrigger{status: http.StatusOK, response: c.response}
 		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run(command + o.serve(t))
-		if out != c.shown || code != c.code {
+		if out != c.out || code != c.code {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
 		if len(o.requests) != 1 {
@@ -86,8 +86,8 @@ func TestProcess_SendsUserTokenAndPrintsCounts(t *testing.T) {
 func TestProcess_ExplainsErrorResponses(t *testing.T) {
 	t.Parallel()
 	for status, want := range map[int]struct {
-		says string
-		code int
+		message string
+		code    int
 	}{
 		http.StatusForbidden:       {"kubectl auth can-i process workitems.workitem.dev -n ops", cmdutil.ExitDenied},
 		http.StatusUnauthorized:    {"does not accept your token", cmdutil.ExitDenied},
@@ -95,7 +95,7 @@ func TestProcess_ExplainsErrorResponses(t *testing.T) {
 	} {
 		o := &fakeTrigger{status: status, response: map[string]string{"detail": "do something else"}}
 		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t))
-		if code != want.code || !strings.Contains(errOut, want.says) || strings.Contains(errOut, "secret") {
+		if code != want.code || !strings.Contains(errOut, want.message) || strings.Contains(errOut, "secret") {
 			t.Errorf("%d: exit code %d\n%s%s", status, code, out, errOut)
 		}
 	}
@@ -107,7 +107,7 @@ func TestProcess_ExplainsErrorResponses(t *testing.T) {
 
 func TestProcess_AcceptsCAFileWithWindowsEncoding(t *testing.T) {
 	t.Parallel()
-	for name, save := range map[string]transform.Transformer{
+	for name, encoder := range map[string]transform.Transformer{
 		"UTF-8 with a byte order mark": unicode.UTF8BOM.NewEncoder(),
 		"UTF-16":                       unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder(),
 	} {
@@ -118,11 +118,11 @@ func TestProcess_AcceptsCAFileWithWindowsEncoding(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		saved, _, err := transform.Bytes(save, text)
+		encoded, _, err := transform.Bytes(encoder, text)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(file, saved, 0o600); err != nil {
+		if err := os.WriteFile(file, encoded, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + flags); code != cmdutil.ExitOK {

@@ -35,14 +35,14 @@ func TestProviderCreate_CreatesProviderAndSecret(t *testing.T) {
 		"webhook chat":               "Webhook url",
 		"email chat --host mail.example.com --from a@example.com --to b@example.com,c@example.com --user ops": "Email password",
 	} {
-		s, typed := clitest.NewShell(t, interceptor.Funcs{}), credential
+		s, input := clitest.NewShell(t, interceptor.Funcs{}), credential
 		switch command {
 		case "slack chat --channel C0123":
-			typed = botToken
+			input = botToken
 		case "pagerduty chat --region eu":
-			typed = "0123456789abcdef01234567890s3cret"
+			input = "0123456789abcdef01234567890s3cret"
 		}
-		s.Input = typed + "\nanother line\n"
+		s.Input = input + "\nanother line\n"
 		out, errOut, code := s.Run("provider create " + command)
 		if code != cmdutil.ExitOK || !strings.Contains(out, "notificationprovider.workitem.dev/chat created") || !strings.Contains(out, "secret/chat created") {
 			t.Fatalf("%s: %d %q %q", command, code, out, errOut)
@@ -57,7 +57,7 @@ func TestProviderCreate_CreatesProviderAndSecret(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if string(p.Spec.Type) != kind || secret.StringData[key] != typed {
+		if string(p.Spec.Type) != kind || secret.StringData[key] != input {
 			t.Errorf("%s: the provider is %+v, the Secret has %v", command, p.Spec, secret.StringData)
 		}
 	}
@@ -117,7 +117,7 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 		flow    = "https://prod-12.westeurope.logic.azure.com:443/workflows/s3cret/triggers/manual/paths/invoke?sig=s3cret"
 		email   = "email chat --from a@example.com --to b@example.com --host "
 	)
-	for _, tc := range []struct{ command, typed, want string }{
+	for _, tc := range []struct{ command, input, want string }{
 		{"slack chat", botToken, "the credential is a token of Slack, and needed here is: URL of the incoming webhook. For a token of Slack there is: kubectl workitem provider create slack chat --channel CHANNEL"},
 		{"slack chat", flow, "For a URL of Microsoft Teams there is: kubectl workitem provider create teams chat"},
 		{"slack chat --channel C0123", webhook, "For the URL of an incoming webhook in Slack there is: kubectl workitem provider create slack chat\n"},
@@ -134,7 +134,7 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 		s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
 			return errors.New("something was made")
 		}})
-		s.Input = tc.typed
+		s.Input = tc.input
 		out, errOut, code := s.Run("provider create " + tc.command)
 		if code != cmdutil.ExitUsage || !strings.Contains(errOut, tc.want) || strings.Contains(out+errOut, "s3cret") {
 			t.Errorf("%s: %d %q %q, want %q", tc.command, code, out, errOut, tc.want)
@@ -160,13 +160,13 @@ func TestProviderCreate_RollsBackSecretOnRejection(t *testing.T) {
 	}
 }
 
-func TestProviderCreate_ReplacesACredentialAndKeepsTheRest(t *testing.T) {
+func TestProviderCreate_ReplacesCredentialAndPreservesSpec(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{})
-	for _, step := range []struct{ typed, flags, want string }{
+	for _, step := range []struct{ input, flags, want string }{
 		{"https://hooks.example.com/services/old", "", "created"}, {credential, "", "add --replace"}, {credential, " --replace", "replaced"},
 	} {
-		s.Input = step.typed
+		s.Input = step.input
 		if out, errOut, _ := s.Run("provider create slack chat" + step.flags); !strings.Contains(out+errOut, step.want) {
 			t.Fatalf("%q %q, want %q", out, errOut, step.want)
 		}
@@ -189,13 +189,13 @@ func TestProviderCreate_ReplacesACredentialAndKeepsTheRest(t *testing.T) {
 }
 
 // --replace keeps settings that were not specified, except those that conflict with the new ones.
-func TestProviderCreate_ReplaceKeepsTheSettingsOfItsType(t *testing.T) {
+func TestProviderCreate_ReplacePreservesTypeSettings(t *testing.T) {
 	t.Parallel()
 	key := &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "x", Key: "old"}}
 	for name, tc := range map[string]struct {
 		spec           v1alpha1.NotificationProviderSpec
 		command, input string
-		keeps          func(v1alpha1.NotificationProviderSpec) bool
+		isPreserved    func(v1alpha1.NotificationProviderSpec) bool
 	}{
 		"region": {
 			v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderPagerDuty, PagerDuty: &v1alpha1.PagerDutyProvider{RoutingKeyFrom: *key, Region: "EU"}},
@@ -224,7 +224,7 @@ func TestProviderCreate_ReplaceKeepsTheSettingsOfItsType(t *testing.T) {
 			t.Errorf("%s: %q %q", name, out, errOut)
 			continue
 		}
-		if err := s.Client.Get(t.Context(), client.ObjectKeyFromObject(p), p); err != nil || !tc.keeps(p.Spec) {
+		if err := s.Client.Get(t.Context(), client.ObjectKeyFromObject(p), p); err != nil || !tc.isPreserved(p.Spec) {
 			t.Errorf("%s is lost: %+v %+v %+v, %v", name, p.Spec.Slack, p.Spec.PagerDuty, p.Spec.Webhook, err)
 		}
 	}

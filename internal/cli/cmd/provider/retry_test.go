@@ -27,16 +27,16 @@ func TestProviderTest_RequestsRetryOnSuccess(t *testing.T) {
 	}}
 	item := wrappers.MakeWorkItem("one", "ops").Obj()
 	for name, tc := range map[string]struct {
-		funcs  interceptor.Funcs
-		phase  v1alpha1.OutboxPhase
-		script deliverytest.Script
-		says   string
-		asked  bool
+		funcs     interceptor.Funcs
+		phase     v1alpha1.OutboxPhase
+		script    deliverytest.Script
+		message   string
+		wantRetry bool
 	}{
-		"something waits":                  {phase: v1alpha1.OutboxPending, says: "was asked to send what waits for hook (1) now", asked: true},
+		"something waits":                  {phase: v1alpha1.OutboxPending, message: "was asked to send what waits for hook (1) now", wantRetry: true},
 		"nothing waits":                    {phase: v1alpha1.OutboxSent},
-		"it is still unwell":               {phase: v1alpha1.OutboxPending, script: deliverytest.AlwaysStatus(403), says: "did not accept"},
-		"the user may not ask for it":      {phase: v1alpha1.OutboxPending, funcs: forbid, says: "annotate --overwrite notificationproviders.workitem.dev hook workitem.dev/retry-now=2026-12-01T09:00:00Z"},
+		"it is still unwell":               {phase: v1alpha1.OutboxPending, script: deliverytest.AlwaysStatus(403), message: "did not accept"},
+		"the user may not ask for it":      {phase: v1alpha1.OutboxPending, funcs: forbid, message: "annotate --overwrite notificationproviders.workitem.dev hook workitem.dev/retry-now=2026-12-01T09:00:00Z"},
 		"nothing waits that could be sent": {phase: v1alpha1.OutboxDeadLettered, funcs: forbid},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -44,14 +44,14 @@ func TestProviderTest_RequestsRetryOnSuccess(t *testing.T) {
 			endpoint := clitest.StartReceiver(t, tc.script)
 			s := clitest.NewShell(t, tc.funcs, item, clitest.MakeOutbox("n", item, tc.phase, "", 1), wrappers.MakeProvider("hook", "ops").URL(endpoint.URL()).Obj())
 			_, errOut, _ := s.Run("provider test hook" + clitest.LoopbackFlags(t))
-			if !strings.Contains(errOut, tc.says) || (tc.says == "" && strings.Contains(errOut, "waits")) {
+			if !strings.Contains(errOut, tc.message) || (tc.message == "" && strings.Contains(errOut, "waits")) {
 				t.Errorf("it says %s", errOut)
 			}
 			provider := &v1alpha1.NotificationProvider{}
 			if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "hook"}, provider); err != nil {
 				t.Fatal(err)
 			}
-			if at := provider.Annotations[v1alpha1.AnnotationRetryNow]; (at != "") != tc.asked {
+			if at := provider.Annotations[v1alpha1.AnnotationRetryNow]; (at != "") != tc.wantRetry {
 				t.Errorf("the provider has the time %q", at)
 			}
 		})

@@ -126,25 +126,25 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	return requestRetry(ctx, f, provider)
 }
 
-// findRecipient returns the provider's recipient for an assignee. who may also be a configured recipient itself. Test
+// findRecipient returns the provider's recipient for an assignee. It also accepts a configured recipient itself. Test
 // events cannot be sent to any other address.
-func findRecipient(p *v1alpha1.NotificationProvider, who string) (v1alpha1.Recipient, error) {
-	if who == "" {
+func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Recipient, error) {
+	if name == "" {
 		return "", nil
 	}
-	if to, ok := p.Spec.Recipients[who]; ok {
+	if to, ok := p.Spec.Recipients[name]; ok {
 		return to, nil
 	}
 	known := slices.Sorted(maps.Keys(p.Spec.Recipients))
 	for _, assignee := range known {
-		if to := p.Spec.Recipients[assignee]; string(to) == who {
+		if to := p.Spec.Recipients[assignee]; string(to) == name {
 			return to, nil
 		}
 	}
 	if len(known) == 0 {
-		return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has no recipients: all items go to the usual one", who, p.Name)
+		return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has no recipients: all items go to the usual one", name, p.Name)
 	}
-	return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has recipients only for %s; items of others go to the usual one", who, p.Name, strings.Join(known, ", "))
+	return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has recipients only for %s; items of others go to the usual one", name, p.Name, strings.Join(known, ", "))
 }
 
 // newTestMessage renders the test event for a provider. expressionError is set if the provider's expression fails for

@@ -137,7 +137,7 @@ Webhook-Timestamp: 1796115600
 	}
 }
 
-func TestProviderTest_ReachesTheRecipientOfAnAssignee(t *testing.T) {
+func TestProviderTest_SendsToAssigneeRecipient(t *testing.T) {
 	t.Parallel()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{})
 	if err != nil {
@@ -169,14 +169,14 @@ func TestProviderTest_ReachesTheRecipientOfAnAssignee(t *testing.T) {
 
 func TestProviderTest_NamesMissingPermission(t *testing.T) {
 	t.Parallel()
-	refuse := interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	forbidSecrets := interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 		if _, ok := obj.(*corev1.Secret); ok {
-			why := errors.New(`User "anna" cannot get resource "secrets" in API group "" in the namespace "ops"`)
-			return apierrors.NewForbidden(schema.GroupResource{Resource: "secrets"}, key.Name, why)
+			cause := errors.New(`User "anna" cannot get resource "secrets" in API group "" in the namespace "ops"`)
+			return apierrors.NewForbidden(schema.GroupResource{Resource: "secrets"}, key.Name, cause)
 		}
 		return c.Get(ctx, key, obj, opts...)
 	}}
-	_, errOut, code := clitest.NewShell(t, refuse, wrappers.MakeProvider("ops", "ops").Signed("hook", "whsec").Obj()).Run("provider test ops" + clitest.StartAPIServer(t))
+	_, errOut, code := clitest.NewShell(t, forbidSecrets, wrappers.MakeProvider("ops", "ops").Signed("hook", "whsec").Obj()).Run("provider test ops" + clitest.StartAPIServer(t))
 	if code != cmdutil.ExitDenied || !strings.Contains(errOut, "you (anna) lack the permission to get secrets in namespace ops") {
 		t.Errorf("got %d %q", code, errOut)
 	}

@@ -107,7 +107,7 @@ var providerTypes = []providerType{
 			if mode := values["tls"]; mode != "" {
 				email.TLS = &v1alpha1.EmailTLS{Mode: v1alpha1.EmailTLSMode(mode)}
 			}
-			if host, text, one := strings.Cut(email.Host, ":"); one {
+			if host, text, hasPort := strings.Cut(email.Host, ":"); hasPort {
 				if port, err := strconv.ParseUint(text, 10, 16); err == nil {
 					email.Host, email.Port = host, int32(port)
 				}

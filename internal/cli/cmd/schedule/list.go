@@ -89,16 +89,16 @@ func upcomingDueTime(s *v1alpha1.WorkItemSchedule) *metav1.Time {
 }
 
 func compareSchedules(a, b v1alpha1.WorkItemSchedule) int {
-	never := func(s v1alpha1.WorkItemSchedule) int {
+	rank := func(s v1alpha1.WorkItemSchedule) int {
 		if upcomingDueTime(&s) == nil {
 			return 1
 		}
 		return 0
 	}
-	if order := cmp.Compare(never(a), never(b)); order != 0 {
+	if order := cmp.Compare(rank(a), rank(b)); order != 0 {
 		return order
 	}
-	if never(a) == 0 {
+	if rank(a) == 0 {
 		if order := upcomingDueTime(&a).Compare(upcomingDueTime(&b).Time); order != 0 {
 			return order
 		}

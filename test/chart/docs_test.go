@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	begin = "<!-- values: begin; make test-chart WRITE=1 writes this table -->\n"
-	end   = "<!-- values: end -->\n"
+	tableBegin = "<!-- values: begin; make test-chart WRITE=1 writes this table -->\n"
+	tableEnd   = "<!-- values: end -->\n"
 )
 
 // TestValuesAreDocumented compares the table in docs/chart.md with the comments in
@@ -32,20 +32,20 @@ func TestValuesAreDocumented(t *testing.T) {
 	if err := yaml.Unmarshal(content, &doc); err != nil {
 		t.Fatal(err)
 	}
-	table := "| value | default | says |\n|---|---|---|\n" + rows(t, doc.Content[0], "")
+	table := "| value | default | says |\n|---|---|---|\n" + formatTableRows(t, doc.Content[0], "")
 
 	const path = root + "/docs/chart.md"
 	page, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	before, rest, ok := strings.Cut(string(page), begin)
-	old, after, ok2 := strings.Cut(rest, end)
+	before, rest, ok := strings.Cut(string(page), tableBegin)
+	old, after, ok2 := strings.Cut(rest, tableEnd)
 	if !ok || !ok2 {
-		t.Fatalf("%s has no place for the table, between\n%s%s", path, begin, end)
+		t.Fatalf("%s has no place for the table, between\n%s%s", path, tableBegin, tableEnd)
 	}
 	if *write {
-		if err := os.WriteFile(path, []byte(before+begin+table+end+after), 0o644); err != nil {
+		if err := os.WriteFile(path, []byte(before+tableBegin+table+tableEnd+after), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	} else if diff := cmp.Diff(old, table); diff != "" {
@@ -55,7 +55,7 @@ func TestValuesAreDocumented(t *testing.T) {
 }
 
 // rows describes each value that has a comment of its own.
-func rows(t *testing.T, mapping *yaml.Node, prefix string) string {
+func formatTableRows(t *testing.T, mapping *yaml.Node, prefix string) string {
 	t.Helper()
 	var out strings.Builder
 	for i := 0; i < len(mapping.Content); i += 2 {
@@ -64,7 +64,7 @@ func rows(t *testing.T, mapping *yaml.Node, prefix string) string {
 			if value.Kind != yaml.MappingNode || len(value.Content) == 0 {
 				t.Errorf("values.yaml does not say what %s%s is", prefix, key.Value)
 			}
-			out.WriteString(rows(t, value, prefix+key.Value+"."))
+			out.WriteString(formatTableRows(t, value, prefix+key.Value+"."))
 			continue
 		}
 		var plain any
@@ -75,8 +75,8 @@ func rows(t *testing.T, mapping *yaml.Node, prefix string) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		says := strings.ReplaceAll(strings.TrimPrefix(key.HeadComment, "# "), "\n# ", " ")
-		fmt.Fprintf(&out, "| `%s%s` | `%s` | %s |\n", prefix, key.Value, text, says)
+		description := strings.ReplaceAll(strings.TrimPrefix(key.HeadComment, "# "), "\n# ", " ")
+		fmt.Fprintf(&out, "| `%s%s` | `%s` | %s |\n", prefix, key.Value, text, description)
 	}
 	return out.String()
 }

@@ -47,7 +47,7 @@ func TestMain(m *testing.M) {
 }
 
 // tool is the path of a program that make test-chart builds.
-func tool(t *testing.T, variable string) string {
+func findTool(t *testing.T, variable string) string {
 	t.Helper()
 	path := os.Getenv(variable)
 	if !filepath.IsAbs(path) {
@@ -59,7 +59,7 @@ func tool(t *testing.T, variable string) string {
 // helm runs Helm with a configuration of its own and returns what it prints.
 func helm(t *testing.T, args ...string) (string, error) {
 	t.Helper()
-	return run(t, tool(t, "HELM"), args...)
+	return run(t, findTool(t, "HELM"), args...)
 }
 
 // run runs a program and returns its standard output; that of errors is in the error.
@@ -87,7 +87,7 @@ func render(t *testing.T, values ...string) string {
 }
 
 // objects reads manifests, by kind, namespace and name.
-func objects(t *testing.T, manifests string) map[string]*unstructured.Unstructured {
+func parseObjects(t *testing.T, manifests string) map[string]*unstructured.Unstructured {
 	t.Helper()
 	out := map[string]*unstructured.Unstructured{}
 	reader := utilyaml.NewYAMLReader(newReader(manifests))

@@ -19,7 +19,7 @@ func TestEveryNetworkPolicyAllowsTheAPIServerPorts(t *testing.T) {
 		"apiServerPorts={443,16443}": {443, 16443},
 	} {
 		t.Run(value, func(t *testing.T) {
-			rendered := objects(t, render(t, "--set", "answers.enabled=true,answers.url=https://workitems.example.com", "--set", "networkPolicy."+value))
+			rendered := parseObjects(t, render(t, "--set", "answers.enabled=true,answers.url=https://workitems.example.com", "--set", "networkPolicy."+value))
 			for _, name := range []string{"workitem-operator", "workitem-operator-planner", "workitem-operator-answers"} {
 				var policy networkingv1.NetworkPolicy
 				if err := runtime.DefaultUnstructuredConverter.FromUnstructured(rendered["NetworkPolicy "+namespace+"/"+name].Object, &policy); err != nil {

@@ -27,8 +27,8 @@ import (
 )
 
 const (
-	startWithin = 15 * time.Minute
-	seenWithin  = time.Minute
+	startTimeout = 15 * time.Minute
+	pollTimeout  = time.Minute
 )
 
 // cluster is an API server without nodes: enough for Helm, which waits for nothing here.
@@ -40,7 +40,7 @@ type cluster struct {
 
 func newCluster(t *testing.T) *cluster {
 	t.Helper()
-	ctx, stop := context.WithTimeout(t.Context(), startWithin)
+	ctx, stop := context.WithTimeout(t.Context(), startTimeout)
 	defer stop()
 	c := &cluster{kubeconfig: filepath.Join(t.TempDir(), "kubeconfig")}
 	plane, err := launch.StartPlane(ctx, launch.PlaneOptions{Kubeconfig: c.kubeconfig, Logf: t.Logf})
@@ -69,7 +69,7 @@ func (c *cluster) helm(t *testing.T, args ...string) {
 }
 
 // TestStrict has the API server check every field of what the chart renders.
-func TestStrict(t *testing.T) {
+func TestRenderedObjectsPassStrictValidation(t *testing.T) {
 	c := newCluster(t)
 	for _, name := range []string{namespace, "team-a", "team-b", "20261201"} {
 		if err := c.client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
@@ -82,7 +82,7 @@ func TestStrict(t *testing.T) {
 		"numbers":     {"--values", "testdata/numbers.yaml"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			for key, obj := range objects(t, render(t, values...)) {
+			for key, obj := range parseObjects(t, render(t, values...)) {
 				if err := c.client.Create(t.Context(), obj, client.DryRunAll, client.FieldValidation(metav1.FieldValidationStrict)); err != nil {
 					t.Errorf("%s: %v", key, err)
 				}
@@ -96,26 +96,26 @@ func TestStrict(t *testing.T) {
 // a word, so definitions that an upgrade leaves alone lose data.
 func TestUpgradeUpdatesCRDs(t *testing.T) {
 	c := newCluster(t)
-	older := olderChart(t)
+	older := createOlderChart(t)
 	c.helm(t, "install", release, older, "--create-namespace")
 	item := wrappers.DraftWorkItem("item", namespace, func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "somebody" })
 	c.eventually(t, "the definitions to be served", func(ctx context.Context) bool {
 		return c.client.Create(ctx, item.DeepCopy()) == nil
 	})
-	if got := c.assignee(t); got != "" {
+	if got := c.getAssignee(t); got != "" {
 		t.Fatalf("the older definitions keep the field, so this test shows nothing: %q", got)
 	}
 
 	c.helm(t, "upgrade", release, chartDir)
-	c.eventually(t, "the field to be kept after the upgrade", c.keepsAssignee(t))
+	c.eventually(t, "the field to be kept after the upgrade", c.isAssigneeStored(t))
 
 	c.helm(t, "rollback", release, "1")
-	c.eventually(t, "the older definitions after the rollback", func(ctx context.Context) bool { return !c.keepsAssignee(t)(ctx) })
+	c.eventually(t, "the older definitions after the rollback", func(ctx context.Context) bool { return !c.isAssigneeStored(t)(ctx) })
 
 	c.helm(t, "upgrade", release, chartDir)
-	c.eventually(t, "the field to be kept after the second upgrade", c.keepsAssignee(t))
+	c.eventually(t, "the field to be kept after the second upgrade", c.isAssigneeStored(t))
 	c.helm(t, "upgrade", release, older, "--set", "crds.enabled=false")
-	if !c.keepsAssignee(t)(t.Context()) {
+	if !c.isAssigneeStored(t)(t.Context()) {
 		t.Error("an older chart without its definitions took the field away")
 	}
 
@@ -124,18 +124,18 @@ func TestUpgradeUpdatesCRDs(t *testing.T) {
 	if !apierrors.IsNotFound(err) {
 		t.Errorf("the Deployment is still there: %v", err)
 	}
-	if got := c.assignee(t); got != "somebody" {
+	if got := c.getAssignee(t); got != "somebody" {
 		t.Errorf("after the release was uninstalled the item's assignee is %q", got)
 	}
 	// What was kept is taken over by the next release of that name.
 	c.helm(t, "install", release, chartDir)
-	if got := c.assignee(t); got != "somebody" {
+	if got := c.getAssignee(t); got != "somebody" {
 		t.Errorf("after the release was installed again the item's assignee is %q", got)
 	}
 }
 
 // olderChart is a copy of the chart whose WorkItems have no assignee.
-func olderChart(t *testing.T) string {
+func createOlderChart(t *testing.T) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "chart")
 	if err := os.CopyFS(dir, os.DirFS(chartDir)); err != nil {
@@ -147,7 +147,7 @@ func olderChart(t *testing.T) string {
 		t.Fatal(err)
 	}
 	var older []byte
-	for _, obj := range objects(t, string(content)) {
+	for _, obj := range parseObjects(t, string(content)) {
 		if obj.GetName() == "workitems.workitem.dev" {
 			versions, _, err := unstructured.NestedSlice(obj.Object, "spec", "versions")
 			if err != nil {
@@ -173,7 +173,7 @@ func olderChart(t *testing.T) string {
 	return dir
 }
 
-func (c *cluster) assignee(t *testing.T) string {
+func (c *cluster) getAssignee(t *testing.T) string {
 	t.Helper()
 	var item v1alpha1.WorkItem
 	if err := c.client.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "item"}, &item); err != nil {
@@ -183,7 +183,7 @@ func (c *cluster) assignee(t *testing.T) string {
 }
 
 // keepsAssignee writes the field and tells whether the API server kept it.
-func (c *cluster) keepsAssignee(t *testing.T) func(ctx context.Context) bool {
+func (c *cluster) isAssigneeStored(t *testing.T) func(ctx context.Context) bool {
 	t.Helper()
 	return func(ctx context.Context) bool {
 		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: "item", Namespace: namespace}}
@@ -197,7 +197,7 @@ func (c *cluster) keepsAssignee(t *testing.T) func(ctx context.Context) bool {
 
 func (c *cluster) eventually(t *testing.T, what string, done func(ctx context.Context) bool) {
 	t.Helper()
-	err := wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, seenWithin, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, pollTimeout, true, func(ctx context.Context) (bool, error) {
 		return done(ctx), nil
 	})
 	if err != nil {

@@ -16,11 +16,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-const keep = "helm.sh/resource-policy"
+const resourcePolicyAnnotation = "helm.sh/resource-policy"
 
 func newReader(text string) *bufio.Reader { return bufio.NewReader(strings.NewReader(text)) }
 
-func TestLint(t *testing.T) {
+func TestChartPassesLint(t *testing.T) {
 	if _, err := helm(t, "lint", "--strict", chartDir); err != nil {
 		t.Error(err)
 	}
@@ -29,7 +29,7 @@ func TestLint(t *testing.T) {
 // TestSameAsKustomize compares every object, for each way of installing that config/
 // has. There are two differences: Helm makes the namespace, and the definitions say
 // that Helm shall keep them.
-func TestSameAsKustomize(t *testing.T) {
+func TestChartMatchesKustomize(t *testing.T) {
 	for dirs, values := range map[string][]string{
 		"default":                    nil,
 		"default prometheus grafana": {"--set", "monitoring.enabled=true"},
@@ -42,22 +42,22 @@ func TestSameAsKustomize(t *testing.T) {
 			for dir := range strings.FieldsSeq(dirs) {
 				from := root + "/config/" + dir
 				if dir == "answers" {
-					from = withAnswers(t)
+					from = createActionPageOverlay(t)
 				}
-				built, err := run(t, tool(t, "KUSTOMIZE"), "build", from)
+				built, err := run(t, findTool(t, "KUSTOMIZE"), "build", from)
 				if err != nil {
 					t.Fatal(err)
 				}
-				maps.Copy(want, objects(t, strings.ReplaceAll(built, "$(ANSWER_URL)", "https://workitems.example.com")))
+				maps.Copy(want, parseObjects(t, strings.ReplaceAll(built, "$(ANSWER_URL)", "https://workitems.example.com")))
 			}
 			delete(want, "Namespace /"+namespace)
-			got := objects(t, render(t, values...))
+			got := parseObjects(t, render(t, values...))
 			for key, obj := range got {
 				annotations := obj.GetAnnotations()
-				if kept := annotations[keep] == "keep"; kept != (obj.GetKind() == "CustomResourceDefinition") {
+				if kept := annotations[resourcePolicyAnnotation] == "keep"; kept != (obj.GetKind() == "CustomResourceDefinition") {
 					t.Errorf("%s: kept when the release is uninstalled: %v", key, kept)
 				}
-				delete(annotations, keep)
+				delete(annotations, resourcePolicyAnnotation)
 				if len(annotations) > 0 {
 					obj.SetAnnotations(annotations)
 				}
@@ -82,7 +82,7 @@ func TestSameAsKustomize(t *testing.T) {
 // TestPrometheusCanSelectByLabels sets the label by which a Prometheus selects what it reads.
 func TestPrometheusCanSelectByLabels(t *testing.T) {
 	found := 0
-	for key, obj := range objects(t, render(t, "--set", "monitoring.enabled=true", "--set", "monitoring.labels.release=prometheus")) {
+	for key, obj := range parseObjects(t, render(t, "--set", "monitoring.enabled=true", "--set", "monitoring.labels.release=prometheus")) {
 		if obj.GetKind() == "ConfigMap" || strings.HasPrefix(obj.GetAPIVersion(), "monitoring.coreos.com/") {
 			found++
 			if labels := obj.GetLabels(); labels["release"] != "prometheus" || labels["app.kubernetes.io/name"] != "workitem-operator" {
@@ -97,7 +97,7 @@ func TestPrometheusCanSelectByLabels(t *testing.T) {
 
 // withAnswers is an overlay with the page for answers. The component has the address of the page from a ConfigMap, and the chart
 // from a value, so the environment variable is left out.
-func withAnswers(t *testing.T) string {
+func createActionPageOverlay(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	config, err := filepath.Abs(root + "/config")
@@ -125,7 +125,7 @@ patches:
 
 // TestEveryValue compares what the chart renders with other values than its own with a
 // golden file.
-func TestEveryValue(t *testing.T) {
+func TestNonDefaultValuesMatchGoldenFile(t *testing.T) {
 	const golden = "testdata/every-value.golden.yaml"
 	got := render(t, "--values", "testdata/every-value.yaml")
 	if *write {
@@ -145,7 +145,7 @@ func TestEveryValue(t *testing.T) {
 
 // TestNames renders a release of another name in another namespace: nothing of the
 // usual names may be left, or two releases would share it.
-func TestNames(t *testing.T) {
+func TestNamesFollowReleaseAndNamespace(t *testing.T) {
 	out, err := helm(t, "template", "night-shift", chartDir, "--namespace", "night")
 	if err != nil {
 		t.Fatal(err)
@@ -153,7 +153,7 @@ func TestNames(t *testing.T) {
 	if strings.Contains(out, namespace) {
 		t.Errorf("%s is still named", namespace)
 	}
-	for key := range objects(t, out) {
+	for key := range parseObjects(t, out) {
 		if strings.Contains(key, "/workitem-operator") {
 			t.Errorf("%s has the name of another release", key)
 		}

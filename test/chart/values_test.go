@@ -20,9 +20,9 @@ import (
 
 // deployment is the Deployment of a name, decoded as the API server does: text that became a
 // number on its way fails the test.
-func deployment(t *testing.T, manifests, name string) *appsv1.Deployment {
+func decodeDeployment(t *testing.T, manifests, name string) *appsv1.Deployment {
 	t.Helper()
-	obj := objects(t, manifests)["Deployment "+namespace+"/"+name]
+	obj := parseObjects(t, manifests)["Deployment "+namespace+"/"+name]
 	if obj == nil {
 		t.Fatalf("there is no Deployment %s", name)
 	}
@@ -37,11 +37,11 @@ func deployment(t *testing.T, manifests, name string) *appsv1.Deployment {
 // from the command line and from a file.
 func TestNumbersAreAcceptedAsStrings(t *testing.T) {
 	const image = "ghcr.io/workitem-operator/manager:20261201"
-	set := deployment(t, render(t, "--set", "image.tag=20261201", "--set", `podAnnotations.prometheus\.io/scrape=true`), "workitem-operator")
+	set := decodeDeployment(t, render(t, "--set", "image.tag=20261201", "--set", `podAnnotations.prometheus\.io/scrape=true`), "workitem-operator")
 	if got := set.Spec.Template.Spec.Containers[0].Image; got != image {
 		t.Errorf("with --set the image is %s, want %s", got, image)
 	}
-	pod := deployment(t, render(t, "--values", "testdata/numbers.yaml"), "workitem-7").Spec.Template
+	pod := decodeDeployment(t, render(t, "--values", "testdata/numbers.yaml"), "workitem-7").Spec.Template
 	if got := pod.Spec.Containers[0].Image; got != image {
 		t.Errorf("with a file the image is %s, want %s", got, image)
 	}
@@ -70,7 +70,7 @@ func TestEmptyValuesUseTheDefaults(t *testing.T) {
 	if err := yaml.Unmarshal(content, &values); err != nil {
 		t.Fatal(err)
 	}
-	want := objects(t, render(t, "--set", "replicas=null", "--set", "resources=null"))
+	want := parseObjects(t, render(t, "--set", "replicas=null", "--set", "resources=null"))
 	for name, text := range map[string]string{"null": "null", "an empty text": `""`} {
 		t.Run(name, func(t *testing.T) {
 			var empty strings.Builder
@@ -86,14 +86,14 @@ func TestEmptyValuesUseTheDefaults(t *testing.T) {
 			if err := os.WriteFile(file, []byte(empty.String()), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(want, objects(t, render(t, "--values", file))); diff != "" {
+			if diff := cmp.Diff(want, parseObjects(t, render(t, "--values", file))); diff != "" {
 				t.Errorf("what is rendered differs (-default +empty):\n%s", diff)
 			}
 		})
 	}
 }
 
-const parent = `apiVersion: v2
+const parentChart = `apiVersion: v2
 name: platform
 version: 1.0.0
 dependencies:
@@ -121,7 +121,7 @@ func TestRendersTheSameAsASubchart(t *testing.T) {
 	if err := os.CopyFS(filepath.Join(dir, "charts", "workitem-operator"), os.DirFS(chartDir)); err != nil {
 		t.Fatal(err)
 	}
-	for name, content := range map[string]string{"Chart.yaml": parent, "values.yaml": parentValues} {
+	for name, content := range map[string]string{"Chart.yaml": parentChart, "values.yaml": parentValues} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -130,8 +130,8 @@ func TestRendersTheSameAsASubchart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := objects(t, render(t, "--set", "image.tag=20261201"))
-	if diff := cmp.Diff(want, objects(t, out)); diff != "" {
+	want := parseObjects(t, render(t, "--set", "image.tag=20261201"))
+	if diff := cmp.Diff(want, parseObjects(t, out)); diff != "" {
 		t.Errorf("what is rendered differs (-alone +dependency):\n%s", diff)
 	}
 }
@@ -146,7 +146,7 @@ func TestNamesFollowTheOverrides(t *testing.T) {
 		"fullnameOverride=" + strings.Repeat("a", 63): strings.Repeat("a", 40),
 	} {
 		var deployments []string
-		for _, obj := range objects(t, render(t, "--set", values)) {
+		for _, obj := range parseObjects(t, render(t, "--set", values)) {
 			if isDeployment(obj) {
 				deployments = append(deployments, obj.GetName())
 			}

@@ -29,13 +29,13 @@ import (
 )
 
 // stored is a kind whose objects are recorded, and where etcd has them.
-type stored struct {
+type storedKind struct {
 	kind schema.GroupVersionKind
 	file string
 	key  string
 }
 
-var kinds = []stored{
+var kinds = []storedKind{
 	{schema.GroupVersionKind{Group: "workitem.dev", Version: "v1alpha1", Kind: "NotificationProvider"}, "notificationproviders.yaml", "/registry/workitem.dev/notificationproviders/"},
 	{schema.GroupVersionKind{Group: "workitem.dev", Version: "v1alpha1", Kind: "WorkItem"}, "workitems.yaml", "/registry/workitem.dev/workitems/"},
 	{schema.GroupVersionKind{Group: "workitem.dev", Version: "v1alpha1", Kind: "NotificationOutbox"}, "notificationoutboxes.yaml", "/registry/workitem.dev/notificationoutboxes/"},
@@ -80,13 +80,13 @@ func readYAML(t *testing.T, path string, into any) {
 }
 
 // dump writes what the API server has of every kind in the namespace.
-func dump(env *framework.Env, commit string, made recording) {
+func writeFixture(env *framework.Env, commit string, info recording) {
 	env.T.Helper()
 	dir := fixtureDir(commit)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		env.T.Fatal("making the fixture's directory:", err)
 	}
-	writeYAML(env.T, filepath.Join(dir, recordingFile), made)
+	writeYAML(env.T, filepath.Join(dir, recordingFile), info)
 	for _, kind := range kinds {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind.kind.GroupVersion().WithKind(kind.kind.Kind + "List"))
@@ -107,7 +107,7 @@ func dump(env *framework.Env, commit string, made recording) {
 
 // restore stores the recorded objects of a commit, and returns a clock that starts at the time
 // of the recording.
-func restore(env *framework.Env, commit string, services *services) clock.WithTicker {
+func restoreFixture(env *framework.Env, commit string, services *services) clock.WithTicker {
 	env.T.Helper()
 	for _, kind := range kinds {
 		file := filepath.Join(fixtureDir(commit), kind.file)
@@ -119,12 +119,12 @@ func restore(env *framework.Env, commit string, services *services) clock.WithTi
 		for _, content := range objects {
 			obj := &unstructured.Unstructured{Object: content}
 			services.redirect(env.T, obj)
-			put(env, path.Join(kind.key, obj.GetNamespace(), obj.GetName()), obj)
+			putInEtcd(env, path.Join(kind.key, obj.GetNamespace(), obj.GetName()), obj)
 		}
 	}
-	var made recording
-	readYAML(env.T, filepath.Join(fixtureDir(commit), recordingFile), &made)
-	return offsetClock{offset: time.Until(made.Time.Time)}
+	var info recording
+	readYAML(env.T, filepath.Join(fixtureDir(commit), recordingFile), &info)
+	return offsetClock{offset: time.Until(info.Time.Time)}
 }
 
 // offsetClock runs at the speed of the real clock from another starting point.
@@ -140,7 +140,7 @@ func (c offsetClock) Now() time.Time { return time.Now().Add(c.offset) }
 func (c offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
 // put writes an object to etcd, and waits until the API server shows it.
-func put(env *framework.Env, key string, obj *unstructured.Unstructured) {
+func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) {
 	env.T.Helper()
 	value, err := json.Marshal(obj)
 	if err != nil {
@@ -155,8 +155,8 @@ func put(env *framework.Env, key string, obj *unstructured.Unstructured) {
 		env.T.Fatal("writing to etcd:", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
-	if answer, err := io.ReadAll(resp.Body); err != nil || resp.StatusCode != http.StatusOK {
-		env.T.Fatalf("writing to etcd: %s %s %v", resp.Status, answer, err)
+	if body, err := io.ReadAll(resp.Body); err != nil || resp.StatusCode != http.StatusOK {
+		env.T.Fatalf("writing to etcd: %s %s %v", resp.Status, body, err)
 	}
 	// A watch begins with what the API server has in its own cache.
 	cached := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}

@@ -16,13 +16,13 @@ import (
 
 // looks are how often each controller of this process has looked at an object, and how many
 // objects each has still to look at.
-func looks(env *framework.Env) (done, left map[string]float64) {
+func gatherReconcileMetrics(env *framework.Env) (done, pending map[string]float64) {
 	env.T.Helper()
 	families, err := crmetrics.Registry.Gather()
 	if err != nil {
 		env.T.Fatal("gathering metrics:", err)
 	}
-	done, left = map[string]float64{}, map[string]float64{}
+	done, pending = map[string]float64{}, map[string]float64{}
 	for _, family := range families {
 		for _, m := range family.GetMetric() {
 			labels := map[string]string{}
@@ -33,26 +33,26 @@ func looks(env *framework.Env) (done, left map[string]float64) {
 			case "controller_runtime_reconcile_total":
 				done[labels["controller"]] += m.GetCounter().GetValue()
 			case "controller_runtime_active_workers", "workqueue_depth":
-				left[labels["controller"]] += m.GetGauge().GetValue()
+				pending[labels["controller"]] += m.GetGauge().GetValue()
 			}
 		}
 	}
-	return done, left
+	return done, pending
 }
 
 // idle waits until the controllers have looked at every object since the looks in before, and
 // have nothing left to do. abandoned is what stopped managers have left in the shared gauges.
-func idle(env *framework.Env, before, abandoned map[string]float64) {
+func awaitIdle(env *framework.Env, before, abandoned map[string]float64) {
 	env.T.Helper()
 	objects := map[string]int{
 		"workitem": len(env.Items()), "dispatcher": len(env.Outboxes()),
 		"workitemschedule": countObjects(env, &v1alpha1.WorkItemScheduleList{}), "workitemsource": countObjects(env, &v1alpha1.WorkItemSourceList{}),
 	}
 	env.Eventually("the controllers have looked at everything", framework.Later, func() error {
-		done, left := looks(env)
+		done, pending := gatherReconcileMetrics(env)
 		for name, n := range objects {
-			if done[name]-before[name] < float64(n) || left[name] > abandoned[name] {
-				return fmt.Errorf("%s has made %v passes over %d objects, and %v wait", name, done[name]-before[name], n, left[name])
+			if done[name]-before[name] < float64(n) || pending[name] > abandoned[name] {
+				return fmt.Errorf("%s has made %v passes over %d objects, and %v wait", name, done[name]-before[name], n, pending[name])
 			}
 		}
 		return nil

@@ -60,8 +60,8 @@ func checkSideBySide(t *testing.T, binary string) {
 	for _, provider := range []string{"forbidden", "busy", "suspended"} {
 		env.Item("waits-for-"+provider, wrappers.Notify(provider))
 	}
-	present := env.Proxy("present")
-	env.StartProcessWith(launch.Options{Name: "present", Proxy: present})
+	current := env.Proxy("present")
+	env.StartProcessWith(launch.Options{Name: "present", Proxy: current})
 	create(items/2, items)
 	for i := range items {
 		env.AwaitReported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 2)
@@ -76,15 +76,15 @@ func checkSideBySide(t *testing.T, binary string) {
 		}
 	}
 
-	checkCalm(t, env, old, present)
+	checkNoSpuriousWrites(t, env, old, current)
 }
 
 // checkCalm looks for writes that nobody asked for. Whoever corrects the other has done so by now, and
 // would go on. One more item takes its time from the first write to the last; next to nothing else is written
 // meanwhile.
-func checkCalm(t *testing.T, env *framework.Env, old, present *launch.Proxy) {
+func checkNoSpuriousWrites(t *testing.T, env *framework.Env, old, current *launch.Proxy) {
 	t.Helper()
-	marks := map[*launch.Proxy]int{old: old.Wire.Mark(), present: present.Wire.Mark()}
+	marks := map[*launch.Proxy]int{old: old.Wire.Mark(), current: current.Wire.Mark()}
 	env.Item("one-more", wrappers.Notify("accepting"), wrappers.DueIn(2*time.Second))
 	env.AwaitReported("one-more", v1alpha1.NotificationSent, 1)
 	var writes []string
@@ -96,8 +96,8 @@ func checkCalm(t *testing.T, env *framework.Env, old, present *launch.Proxy) {
 			}
 		}
 	}
-	const late = 4 // What was still to be said of the provider that answers 403.
-	if len(writes) > late {
+	const maxLateWrites = 4 // What was still to be said of the provider that answers 403.
+	if len(writes) > maxLateWrites {
 		t.Errorf("the two managers made %d writes that nobody asked for:\n%s", len(writes), strings.Join(writes, "\n"))
 	}
 }
@@ -116,9 +116,9 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key, URL: pager.URL()}
 	}))
 	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-	old, present := env.Proxy("released"), env.Proxy("present")
+	old, current := env.Proxy("released"), env.Proxy("present")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
-	env.StartProcessWith(launch.Options{Name: "present", Proxy: present})
+	env.StartProcessWith(launch.Options{Name: "present", Proxy: current})
 	const items = 6
 	for i := range items {
 		env.Item(fmt.Sprintf("item-%02d", i), wrappers.Notify("pager"), wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) {
@@ -131,7 +131,7 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	}
 	env.Eventually("each incident is resolved", framework.Later, func() error {
-		opened, resolved := incidents(t, pager)
+		opened, resolved := countIncidents(t, pager)
 		if len(resolved) != items || len(opened) != items {
 			return fmt.Errorf("%d were opened and %d resolved", len(opened), len(resolved))
 		}
@@ -156,8 +156,8 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 			})
 		})
 	}
-	checkCalm(t, env, old, present)
-	opened, _ := incidents(t, pager)
+	checkNoSpuriousWrites(t, env, old, current)
+	opened, _ := countIncidents(t, pager)
 	for key, times := range opened {
 		if times != 1 {
 			t.Errorf("%s was sent %d times", key, times)
@@ -167,7 +167,7 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 
 // incidents counts how often each incident was opened and resolved. The released manager may supersede the
 // word of its end, so that there is a second one.
-func incidents(t *testing.T, pager *deliverytest.Endpoint) (opened, resolved map[string]int) {
+func countIncidents(t *testing.T, pager *deliverytest.Endpoint) (opened, resolved map[string]int) {
 	t.Helper()
 	opened, resolved = map[string]int{}, map[string]int{}
 	for _, call := range pager.Calls() {

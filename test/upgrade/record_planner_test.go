@@ -142,7 +142,7 @@ func (r *recorder) recordSourceItems() {
 	})
 	r.suspendProvider("tracker")
 	r.deleteObject(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "cm-deleted"}})
-	r.EventuallyItem(deleted, "Cancelled", framework.Soon, in(v1alpha1.PhaseCancelled))
+	r.EventuallyItem(deleted, "Cancelled", framework.Soon, isInPhase(v1alpha1.PhaseCancelled))
 	r.awaitCondition(v1alpha1.KindWorkItemSource, mainSource, v1alpha1.ConditionObjectsFailed)
 }
 

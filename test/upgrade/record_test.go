@@ -64,7 +64,7 @@ func TestRecord(t *testing.T) {
 		t.Skip("left out: -record COMMIT writes the fixture of a commit")
 	}
 	source := framework.CheckOut(t, *record)
-	env, plane := planeOf(t, source)
+	env, plane := startPlane(t, source)
 	services := startServices(env)
 	for name, r := range receivers() {
 		p := env.NewProvider(name, r.options...)
@@ -75,26 +75,26 @@ func TestRecord(t *testing.T) {
 	r := &recorder{Env: env, services: services, kubeconfig: plane.Kubeconfig(), plugin: filepath.Join(t.TempDir(), "kubectl-workitem")}
 	run(t, source, "go", "build", "-o", r.plugin, "./cmd/kubectl-workitem")
 	r.missDueTimes()
-	manager := begin(t, launch.Options{
+	manager := startManager(t, launch.Options{
 		Name: "the manager", Binary: buildManager(t, *record), Kubeconfig: plane.Kubeconfig(),
 		Flags: []string{"--controllers=" + strings.Join(allControllers, ",")},
 	})
-	live(env)
+	recordItemPhases(env)
 	r.recordUserActions()
 	r.recordChannels()
 	r.recordSchedules()
 	r.recordSourceItems()
 	r.recordSourceConditions()
-	fail(env, services.endpoints)
-	decide(env)
+	recordFailures(env, services.endpoints)
+	recordDecisions(env)
 	manager.Kill()
-	made := recording{Time: metav1.Time{Time: time.Now().UTC().Truncate(time.Second)}}
+	info := recording{Time: metav1.Time{Time: time.Now().UTC().Truncate(time.Second)}}
 	commit, err := exec.Command("git", "rev-parse", *record+"^{commit}").Output()
 	if err != nil {
 		t.Fatal("asking for the commit's name:", err)
 	}
-	made.Commit = strings.TrimSpace(string(commit))
-	dump(env, made.Commit[:7], made)
+	info.Commit = strings.TrimSpace(string(commit))
+	writeFixture(env, info.Commit[:7], info)
 }
 
 // recorder drives the binaries of a release.
@@ -137,7 +137,7 @@ func (r *recorder) suspendProvider(name string) {
 
 // planeOf starts an API server with the definitions of a checkout, in which the namespace of
 // the recording exists.
-func planeOf(t *testing.T, source string) (*framework.Env, *launch.Plane) {
+func startPlane(t *testing.T, source string) (*framework.Env, *launch.Plane) {
 	t.Helper()
 	ctx, stop := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer stop()
@@ -157,7 +157,7 @@ func planeOf(t *testing.T, source string) (*framework.Env, *launch.Plane) {
 }
 
 // begin starts a manager that is killed when the test has ended, if it still runs.
-func begin(t *testing.T, o launch.Options) *launch.Manager {
+func startManager(t *testing.T, o launch.Options) *launch.Manager {
 	t.Helper()
 	manager, err := launch.Start(o)
 	if err != nil {
@@ -173,17 +173,17 @@ func begin(t *testing.T, o launch.Options) *launch.Manager {
 }
 
 // live has items in every phase that work as they should.
-func live(env *framework.Env) {
+func recordItemPhases(env *framework.Env) {
 	env.T.Helper()
-	told := wrappers.Notify("accepting", "plain")
-	env.Item("open", told, wrappers.DueIn(time.Hour))
-	env.Item("undated", told, func(item *v1alpha1.WorkItem) { item.Spec.DueTime = nil })
-	env.Item("overdue", told)
+	notify := wrappers.Notify("accepting", "plain")
+	env.Item("open", notify, wrappers.DueIn(time.Hour))
+	env.Item("undated", notify, func(item *v1alpha1.WorkItem) { item.Spec.DueTime = nil })
+	env.Item("overdue", notify)
 	env.Item("unheard")
-	env.Item("escalated", told, wrappers.Escalate(0, "plain"), wrappers.Escalate(time.Hour, "accepting"))
-	env.Item("completed-early", told, wrappers.DueIn(time.Hour))
+	env.Item("escalated", notify, wrappers.Escalate(0, "plain"), wrappers.Escalate(time.Hour, "accepting"))
+	env.Item("completed-early", notify, wrappers.DueIn(time.Hour))
 	for _, name := range []string{"snoozed", "snoozed-twice", "completed", "cancelled", "reopened"} {
-		env.Item(name, told)
+		env.Item(name, notify)
 	}
 	env.AwaitReported("overdue", v1alpha1.NotificationSent, 2)
 	env.AwaitReported("escalated", v1alpha1.NotificationSent, 3)
@@ -203,7 +203,7 @@ func live(env *framework.Env) {
 	env.ChangeItem("completed", state(v1alpha1.StateCompleted))
 	env.ChangeItem("reopened", state(v1alpha1.StateCompleted))
 	env.ChangeItem("cancelled", state(v1alpha1.StateCancelled))
-	env.EventuallyItem("reopened", "Completed", framework.Soon, in(v1alpha1.PhaseCompleted))
+	env.EventuallyItem("reopened", "Completed", framework.Soon, isInPhase(v1alpha1.PhaseCompleted))
 	env.ChangeItem("reopened", func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateActive
 		later(time.Hour)(item)
@@ -213,20 +213,20 @@ func live(env *framework.Env) {
 		"completed-early": v1alpha1.PhaseCompleted, "completed": v1alpha1.PhaseCompleted, "cancelled": v1alpha1.PhaseCancelled,
 		"reopened": v1alpha1.PhaseOpen,
 	} {
-		env.EventuallyItem(name, string(phase), framework.Soon, in(phase))
+		env.EventuallyItem(name, string(phase), framework.Soon, isInPhase(phase))
 	}
 	env.EventuallyItem("snoozed-twice", "told a second time", framework.Soon, func(item *v1alpha1.WorkItem) bool {
 		return item.Status.Occurrence == 2 && meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionNotified)
 	})
 }
 
-func in(phase v1alpha1.WorkItemPhase) func(*v1alpha1.WorkItem) bool {
+func isInPhase(phase v1alpha1.WorkItemPhase) func(*v1alpha1.WorkItem) bool {
 	return func(item *v1alpha1.WorkItem) bool { return item.Status.Phase == phase }
 }
 
 // fail has notifications that wait for each provider that does not accept them: two each, so
 // that one has been tried and the other may not have been.
-func fail(env *framework.Env, endpoints map[string]*deliverytest.Endpoint) {
+func recordFailures(env *framework.Env, endpoints map[string]*deliverytest.Endpoint) {
 	env.T.Helper()
 	outboxes := map[string]string{}
 	for _, provider := range []string{"failing", "limited", "silent", "refusing", "holding", "unauthorized", "not-found", "gone", "suspended"} {
@@ -234,7 +234,7 @@ func fail(env *framework.Env, endpoints map[string]*deliverytest.Endpoint) {
 		outboxes[provider] = env.OutboxOf("waits-for-"+provider, provider).Name
 	}
 	env.Item("waits-for-missing", wrappers.Notify("missing"))
-	env.EventuallyItem("waits-for-missing", "Overdue", framework.Soon, in(v1alpha1.PhaseOverdue))
+	env.EventuallyItem("waits-for-missing", "Overdue", framework.Soon, isInPhase(v1alpha1.PhaseOverdue))
 	env.AwaitCalls(endpoints["silent"], 1)
 	for provider, reason := range map[string]string{
 		"unauthorized": "Forbidden", "not-found": "EndpointNotFound", "gone": "EndpointGone", "suspended": v1alpha1.ReasonSuspended,
@@ -266,7 +266,7 @@ func fail(env *framework.Env, endpoints map[string]*deliverytest.Endpoint) {
 }
 
 // decide has people decide on notifications that were refused.
-func decide(env *framework.Env) {
+func recordDecisions(env *framework.Env) {
 	env.T.Helper()
 	for name, c := range map[string]struct {
 		action v1alpha1.DecisionAction

@@ -32,26 +32,26 @@ func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	platform.Provider("suspended", nil, shared, wrappers.Suspended)
 	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	both := "--watch-namespaces=" + env.Namespace + "," + platform.Namespace
-	old, present := env.Proxy("released"), env.Proxy("present")
+	old, current := env.Proxy("released"), env.Proxy("present")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old, Controllers: 2, Flags: []string{both, "--controllers=dispatcher"}})
-	env.StartProcessWith(launch.Options{Name: "present", Proxy: present, Flags: []string{both}})
+	env.StartProcessWith(launch.Options{Name: "present", Proxy: current, Flags: []string{both}})
 	const items = 8
 	for i := range items {
 		env.Item(fmt.Sprintf("item-%02d", i), wrappers.Notify(platform.Namespace+"/pager"))
 	}
-	waits := platform.Namespace + "/suspended"
-	env.Item("waits", wrappers.Notify(waits))
+	suspended := platform.Namespace + "/suspended"
+	env.Item("waits", wrappers.Notify(suspended))
 	for i := range items {
 		env.AwaitReported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 1)
 	}
 	if calls, keys := len(pager.Calls()), len(pager.EffectsByKey()); calls != items || keys != items {
 		t.Errorf("the provider was called %d times with %d keys, want %d and %d", calls, keys, items, items)
 	}
-	env.EventuallyOutbox(env.OutboxOf("waits", waits).Name, "held up", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+	env.EventuallyOutbox(env.OutboxOf("waits", suspended).Name, "held up", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return apiutil.DeliveredCondition(&ob.Status).Reason != ""
 	})
-	checkCalm(t, env, old, present)
-	if ob := env.OutboxOf("waits", waits); apiutil.IsFinished(&ob.Status) {
+	checkNoSpuriousWrites(t, env, old, current)
+	if ob := env.OutboxOf("waits", suspended); apiutil.IsFinished(&ob.Status) {
 		t.Errorf("what waits has ended as %s", ob.Status.Phase)
 	}
 	platform.ChangeProvider("suspended", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })

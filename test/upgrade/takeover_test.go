@@ -39,8 +39,8 @@ func checkTakeover(t *testing.T, commit string) {
 	env.Namespace = namespace
 	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 	services := startServices(env)
-	clk := restore(env, commit, services)
-	before, waiting, suspended := itemsByName(env), untold(env), listSuspendedProviders(env)
+	clk := restoreFixture(env, commit, services)
+	before, waiting, suspended := itemsByName(env), listUnsentKeys(env), listSuspendedProviders(env)
 	hasSources := commit != firstRelease
 	start := func() *framework.Manager {
 		m := env.StartManager(framework.Run(allControllers...), framework.WatchAllNamespaces, framework.WithClock(clk))
@@ -55,23 +55,23 @@ func checkTakeover(t *testing.T, commit string) {
 	for _, blocked := range append([]string{"gone", "missing"}, suspended...) {
 		delete(deliverable, blocked)
 	}
-	told(env, deliverable)
+	awaitSent(env, deliverable)
 	services.checkReceived(t, deliverable)
 	for _, name := range suspended {
 		env.ChangeProvider(name, func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	}
 	env.ChangeProvider("gone", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL += "?moved" })
 	env.Create(env.NewProvider("missing", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = services.endpoints["missing"].URL() }))
-	told(env, waiting)
+	awaitSent(env, waiting)
 	checkNoErrors(t, manager)
 	manager.Stop()
 
 	// Everything is done. Another process finds nothing to do.
-	looked, abandoned := looks(env)
+	reconciled, abandoned := gatherReconcileMetrics(env)
 	second := start()
-	idle(env, looked, abandoned)
+	awaitIdle(env, reconciled, abandoned)
 	services.checkReceived(t, waiting)
-	same(t, before, itemsByName(env))
+	checkItemsUnchanged(t, before, itemsByName(env))
 	if hasSources {
 		checkItemFollowsItsObject(env)
 	}
@@ -83,7 +83,7 @@ func checkNoErrors(t *testing.T, m *framework.Manager) {
 	if errors := m.ErrorLog(); len(errors) > 0 {
 		t.Errorf("%s logs errors:\n%s", m.Name, strings.Join(errors, "\n"))
 	}
-	for _, r := range m.Wire.Requests(refused) {
+	for _, r := range m.Wire.Requests(isRejectedWrite) {
 		t.Errorf("the API server refuses what %s writes: %s\n%s", m.Name, &r, r.Body)
 	}
 }
@@ -103,12 +103,12 @@ func listSuspendedProviders(env *framework.Env) (names []string) {
 }
 
 // refused matches writes that the API server does not let through. Losing a race is none.
-func refused(r *wire.Request) bool {
+func isRejectedWrite(r *wire.Request) bool {
 	return r.IsWrite() && r.Code >= http.StatusBadRequest && r.Code != http.StatusConflict && r.Code != http.StatusNotFound
 }
 
 // told waits until every notification that was waiting is Sent, and its item says so.
-func told(env *framework.Env, waiting map[string][]string) {
+func awaitSent(env *framework.Env, waiting map[string][]string) {
 	env.T.Helper()
 	env.Eventually("everybody who waited is told", framework.Later, func() error {
 		for _, item := range env.Items() {
@@ -133,16 +133,16 @@ func itemsByName(env *framework.Env) map[string]v1alpha1.WorkItem {
 
 // untold are the keys of the notifications that were neither sent nor given up, in order, by
 // provider.
-func untold(env *framework.Env) map[string][]string {
+func listUnsentKeys(env *framework.Env) map[string][]string {
 	env.T.Helper()
-	ended := map[string]bool{}
+	finished := map[string]bool{}
 	for _, ob := range env.Outboxes() {
-		ended[ob.Name] = ob.Status.Phase != "" && ob.Status.Phase != v1alpha1.OutboxPending
+		finished[ob.Name] = ob.Status.Phase != "" && ob.Status.Phase != v1alpha1.OutboxPending
 	}
 	out := map[string][]string{}
 	for _, item := range env.Items() {
 		for _, in := range item.Status.Notifications {
-			if (in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending) && !ended[in.OutboxName] {
+			if (in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending) && !finished[in.OutboxName] {
 				out[in.ProviderName] = append(out[in.ProviderName], in.IdempotencyKey)
 			}
 		}
@@ -155,7 +155,7 @@ func untold(env *framework.Env) map[string][]string {
 
 // same fails the test unless every item is in the phase and the occurrence in which it was,
 // with the notifications that it had, and each of these as it was if it had ended.
-func same(t *testing.T, before, after map[string]v1alpha1.WorkItem) {
+func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkItem) {
 	t.Helper()
 	for name := range after {
 		if _, existed := before[name]; !existed {
@@ -177,7 +177,7 @@ func same(t *testing.T, before, after map[string]v1alpha1.WorkItem) {
 			!is.OverdueTime.Equal(was.Status.OverdueTime) || !is.TransitionTime.Equal(was.Status.TransitionTime) {
 			t.Errorf("WorkItem %s was taken over as\n%+v, it was\n%+v", name, is, was.Status)
 		}
-		ends := func(notifications []v1alpha1.Intent) map[string]v1alpha1.NotificationPhase {
+		finalPhases := func(notifications []v1alpha1.Intent) map[string]v1alpha1.NotificationPhase {
 			out := map[string]v1alpha1.NotificationPhase{}
 			for _, in := range notifications {
 				out[in.IdempotencyKey] = in.Phase
@@ -187,7 +187,7 @@ func same(t *testing.T, before, after map[string]v1alpha1.WorkItem) {
 			}
 			return out
 		}
-		if got, want := ends(is.Notifications), ends(was.Status.Notifications); !maps.Equal(got, want) {
+		if got, want := finalPhases(is.Notifications), finalPhases(was.Status.Notifications); !maps.Equal(got, want) {
 			t.Errorf("the notifications of WorkItem %s are %v, want %v", name, got, want)
 		}
 	}

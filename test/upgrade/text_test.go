@@ -17,7 +17,7 @@ import (
 
 // An item may have been stored with texts that were saved in another encoding. Everything but
 // these texts can still be changed, also by the operator.
-func TestStoredTextsInAnotherEncodingStay(t *testing.T) {
+func TestStoredInvalidUTF8DoesNotBlockUpdates(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Item("renew", wrappers.DueIn(time.Hour))
@@ -30,7 +30,7 @@ func TestStoredTextsInAnotherEncodingStay(t *testing.T) {
 	}
 	obj := &unstructured.Unstructured{Object: content}
 	obj.SetGroupVersionKind(kinds[1].kind)
-	put(env, kinds[1].key+env.Namespace+"/renew", obj)
+	putInEtcd(env, kinds[1].key+env.Namespace+"/renew", obj)
 
 	item = env.EventuallyItem("renew", "it is the stored one", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Spec.Title == damaged })
 	item.Spec.Priority = v1alpha1.PriorityHigh

@@ -41,16 +41,16 @@ func readCRDs(t *testing.T) map[string]*apiextensionsv1.CustomResourceDefinition
 }
 
 // walk visits a schema and everything below it.
-func walk(path string, schema *apiextensionsv1.JSONSchemaProps, visit func(path string, schema *apiextensionsv1.JSONSchemaProps)) {
+func walkSchema(path string, schema *apiextensionsv1.JSONSchemaProps, visit func(path string, schema *apiextensionsv1.JSONSchemaProps)) {
 	visit(path, schema)
 	for name, property := range schema.Properties {
-		walk(path+"."+name, &property, visit)
+		walkSchema(path+"."+name, &property, visit)
 	}
 	if schema.Items != nil && schema.Items.Schema != nil {
-		walk(path+"[]", schema.Items.Schema, visit)
+		walkSchema(path+"[]", schema.Items.Schema, visit)
 	}
 	if schema.AdditionalProperties != nil && schema.AdditionalProperties.Schema != nil {
-		walk(path+"{}", schema.AdditionalProperties.Schema, visit)
+		walkSchema(path+"{}", schema.AdditionalProperties.Schema, visit)
 	}
 }
 
@@ -190,7 +190,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 	keys["notificationproviders.spec.sharedWith.namespaceSelector.matchExpressions[].values"] = "atomic"
 	got := map[string]string{}
 	for plural, crd := range readCRDs(t) {
-		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			if schema.Type != "array" {
 				return
 			}
@@ -211,7 +211,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 func TestEveryValidationRuleHasAnActionableMessage(t *testing.T) {
 	rules := 0
 	for plural, crd := range readCRDs(t) {
-		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			for _, rule := range schema.XValidations {
 				rules++
 				field := strings.TrimSuffix(path[strings.LastIndex(path, ".")+1:], "[]")
@@ -229,9 +229,9 @@ func TestEveryValidationRuleHasAnActionableMessage(t *testing.T) {
 	}
 }
 
-func TestEveryTextIsBounded(t *testing.T) {
+func TestEveryStringIsBounded(t *testing.T) {
 	for plural, crd := range readCRDs(t) {
-		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			top := path == plural+".apiVersion" || path == plural+".kind"
 			if schema.Type == "string" && schema.MaxLength == nil && len(schema.Enum) == 0 && schema.Format == "" && !top {
 				t.Errorf("%s: a text without a bound", path)
@@ -243,7 +243,7 @@ func TestEveryTextIsBounded(t *testing.T) {
 // Older API servers do not enforce the format int32. They would store a number that breaks every watch of its kind.
 func TestEveryInt32IsBounded(t *testing.T) {
 	for plural, crd := range readCRDs(t) {
-		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			isBounded := schema.Minimum != nil && schema.Maximum != nil
 			if schema.Format == "int32" && !isBounded {
 				t.Errorf("%s needs a minimum and a maximum", path)
@@ -252,18 +252,18 @@ func TestEveryInt32IsBounded(t *testing.T) {
 	}
 }
 
-func TestExplainTextOnEveryField(t *testing.T) {
+func TestEveryFieldHasADescription(t *testing.T) {
 	fields := 0
 	for plural, crd := range readCRDs(t) {
-		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			fields++
 			// The API server explains metadata itself.
 			if path != plural+".metadata" && strings.TrimSpace(schema.Description) == "" {
 				t.Errorf("%s: kubectl explain has nothing to say", path)
 			}
 			name := path[strings.LastIndex(path, ".")+1:]
-			mine := !strings.Contains(path, ".conditions[]") && strings.Count(path, ".") > 1 && !strings.HasSuffix(path, "[]") && !strings.HasSuffix(path, "{}")
-			if mine && !strings.HasPrefix(schema.Description, name+" ") {
+			isOwnField := !strings.Contains(path, ".conditions[]") && strings.Count(path, ".") > 1 && !strings.HasSuffix(path, "[]") && !strings.HasSuffix(path, "{}")
+			if isOwnField && !strings.HasPrefix(schema.Description, name+" ") {
 				t.Errorf("%s: got description %q, want it to begin with the field's name", path, schema.Description)
 			}
 		})
@@ -286,13 +286,13 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		{workSource, "NAME RESOURCE OBJECTS UNDATED OPEN READY AGE FAILED"},
 	} {
 		t.Run(tt.kind.plural, func(t *testing.T) {
-			answer, err := apiServer.Get().AbsPath(tt.kind.url()).
+			response, err := apiServer.Get().AbsPath(tt.kind.url()).
 				SetHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io").Do(t.Context()).Raw()
 			if err != nil {
 				t.Fatal(err)
 			}
 			var table metav1.Table
-			if err := yaml.Unmarshal(answer, &table); err != nil {
+			if err := yaml.Unmarshal(response, &table); err != nil {
 				t.Fatal(err)
 			}
 			var got []string
@@ -313,13 +313,13 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 func TestAPIServerAcceptsTheSchemas(t *testing.T) {
 	for plural, want := range readCRDs(t) {
 		t.Run(plural, func(t *testing.T) {
-			answer, err := apiServer.Get().AbsPath("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", want.Name).
+			response, err := apiServer.Get().AbsPath("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", want.Name).
 				SetHeader("Accept", "application/json").Do(t.Context()).Raw()
 			if err != nil {
 				t.Fatal(err)
 			}
 			got := &apiextensionsv1.CustomResourceDefinition{}
-			if err := yaml.Unmarshal(answer, got); err != nil {
+			if err := yaml.Unmarshal(response, got); err != nil {
 				t.Fatal(err)
 			}
 			if diff := cmp.Diff(want.Spec.Versions[0].Schema, got.Spec.Versions[0].Schema); diff != "" {

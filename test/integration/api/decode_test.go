@@ -33,27 +33,27 @@ var newObject = map[string]func() runtime.Object{
 // TestEverythingAcceptedDecodes guards the whole cluster against one object: a
 // watch decodes every object of a kind, so one that does not fit the Go type
 // would stop the operator for everybody.
-func TestEverythingAcceptedDecodes(t *testing.T) {
+func TestEveryAcceptedSpecDecodes(t *testing.T) {
 	for _, edge := range []struct {
 		kind   kind
 		format string
 		values []string
 	}{
-		{workItem, `{"spec":{"dueTime":%s}}`, quoted(edgeTimes(60))},
-		{workItem, `{"spec":{"acknowledgement":{"occurrence":1,"until":%s}}}`, quoted(edgeTimes(60))},
+		{workItem, `{"spec":{"dueTime":%s}}`, quoteAsJSON(edgeTimes(60))},
+		{workItem, `{"spec":{"acknowledgement":{"occurrence":1,"until":%s}}}`, quoteAsJSON(edgeTimes(60))},
 		{workItem, `{"spec":{"acknowledgement":{"occurrence":%s}}}`, edgeNumbers},
 		{workItem, `{"spec":{"title":%s}}`, edgeTexts},
-		{workItem, `{"spec":{"escalations":[{"after":%s,"notify":[{"providerName":"a"}]}]}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"timeout":%s}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"leaseDuration":%s}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"ttlAfterFinished":%s}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"idempotency":{"window":%s}}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"retry":{"deadline":"87600h","maxBackoff":"87600h","initialBackoff":%s}}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"retry":{"deadline":"87600h","initialBackoff":"100ms","maxBackoff":%s}}}`, quoted(edgeDurations())},
-		{provider, `{"spec":{"retry":{"initialBackoff":"100ms","maxBackoff":"100ms","deadline":%s}}}`, quoted(edgeDurations())},
+		{workItem, `{"spec":{"escalations":[{"after":%s,"notify":[{"providerName":"a"}]}]}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"timeout":%s}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"leaseDuration":%s}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"ttlAfterFinished":%s}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"idempotency":{"window":%s}}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"retry":{"deadline":"87600h","maxBackoff":"87600h","initialBackoff":%s}}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"retry":{"deadline":"87600h","initialBackoff":"100ms","maxBackoff":%s}}}`, quoteAsJSON(edgeDurations())},
+		{provider, `{"spec":{"retry":{"initialBackoff":"100ms","maxBackoff":"100ms","deadline":%s}}}`, quoteAsJSON(edgeDurations())},
 		{provider, `{"spec":{"maxInFlight":%s}}`, edgeNumbers},
 		{provider, `{"spec":{"suspend":%s}}`, []string{"true", "false", "null", `"true"`, "0", "1"}},
-		{provider, `{"spec":{"webhook":{"url":%s}}}`, quoted(edgeURLs)},
+		{provider, `{"spec":{"webhook":{"url":%s}}}`, quoteAsJSON(edgeURLs)},
 		{provider, `{"spec":{"webhook":{"headers":[{"name":"X-Team","value":%s}]}}}`, edgeTexts},
 		{outbox, `{"spec":{"payload":{"format":"Webhook","body":%s}}}`, edgeTexts},
 		{workSchedule, `{"spec":{"suspend":%s}}`, []string{"true", "false", "null", `"true"`, "0", "1"}},
@@ -68,13 +68,13 @@ func TestEverythingAcceptedDecodes(t *testing.T) {
 					accepted++
 				}
 			}
-			checkSome(t, accepted, len(edge.values))
+			checkPartlyAccepted(t, accepted, len(edge.values))
 		})
 	}
 }
 
 // checkSome wants values on both sides of the edge, or the test tests little.
-func checkSome(t *testing.T, accepted, all int) {
+func checkPartlyAccepted(t *testing.T, accepted, all int) {
 	t.Helper()
 	t.Logf("%d of %d edge values were accepted", accepted, all)
 	if accepted == 0 || accepted == all {
@@ -87,15 +87,15 @@ func checkSome(t *testing.T, accepted, all int) {
 // what they mean. It says whether the API server accepted.
 func checkRoundTrip(t *testing.T, k kind, patch string) bool {
 	t.Helper()
-	body := withRaw(t, k, patch)
+	body := applyRawPatch(t, k, patch)
 	if _, err := k.create(t, body, dryRun); err != nil {
 		if !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
 			t.Errorf("%s: got reason %q, want the manifest itself to be refused: %v", patch, apierrors.ReasonForError(err), err)
 		}
 		return false
 	}
-	answer, name := k.created(t, body)
-	encoded := reencoded(t, k, patch, answer)
+	response, name := k.mustCreate(t, body)
+	encoded := reencode(t, k, patch, response)
 	if _, err := k.update(t, encoded, dryRun, name); err != nil {
 		t.Errorf("%s: accepted, but not when the Go type writes it back as\n%s\n%v", patch, encoded, err)
 	}
@@ -103,18 +103,18 @@ func checkRoundTrip(t *testing.T, k kind, patch string) bool {
 }
 
 // reencoded is answer after a round trip through the Go type.
-func reencoded(t *testing.T, k kind, patch string, answer []byte) []byte {
+func reencode(t *testing.T, k kind, patch string, response []byte) []byte {
 	t.Helper()
 	typed := newObject[k.plural]()
-	if _, _, err := scheme.Codecs.UniversalDeserializer().Decode(answer, nil, typed); err != nil {
+	if _, _, err := scheme.Codecs.UniversalDeserializer().Decode(response, nil, typed); err != nil {
 		t.Fatalf("%s: accepted, but a watch could not decode it: %v", patch, err)
 	}
-	if err := json.Unmarshal(answer, newObject[k.plural]()); err != nil {
+	if err := json.Unmarshal(response, newObject[k.plural]()); err != nil {
 		t.Errorf("%s: accepted, but encoding/json could not decode it: %v", patch, err)
 	}
 	encoded := encode(t, typed)
 	// The status is the operator's own: it writes whole seconds and reads no more.
-	checkMeaning(t, patch+": spec", decode(t, answer)["spec"], decode(t, encoded)["spec"])
+	checkEquivalent(t, patch+": spec", decode(t, response)["spec"], decode(t, encoded)["spec"])
 	if item, ok := typed.(*v1alpha1.NotificationProvider); ok && item.Spec.Webhook.URL != "" {
 		if _, err := http.NewRequestWithContext(t.Context(), http.MethodPost, item.Spec.Webhook.URL, nil); err != nil {
 			t.Errorf("%s: accepted, but no request can be made to it: %v", patch, err)
@@ -125,7 +125,7 @@ func reencoded(t *testing.T, k kind, patch string, answer []byte) []byte {
 
 // withRaw patches the good manifest without reading the values of the patch as
 // Go values: 1.0 stays 1.0.
-func withRaw(t *testing.T, k kind, patch string) []byte {
+func applyRawPatch(t *testing.T, k kind, patch string) []byte {
 	t.Helper()
 	decoder := json.NewDecoder(strings.NewReader(patch))
 	decoder.UseNumber()
@@ -133,16 +133,16 @@ func withRaw(t *testing.T, k kind, patch string) []byte {
 	if err := decoder.Decode(&raw); err != nil {
 		t.Fatalf("decode %s: %v", patch, err)
 	}
-	return encode(t, overlaid(parse(t, k.good), raw))
+	return encode(t, mergeKeepingNulls(parse(t, k.valid), raw))
 }
 
 // overlaid is merged, but keeps null.
-func overlaid(base, patch object) object {
+func mergeKeepingNulls(base, patch object) object {
 	out := maps.Clone(base)
 	for key, value := range patch {
-		below, isObject := value.(object)
+		child, isObject := value.(object)
 		if inBase, ok := out[key].(object); ok && isObject {
-			out[key] = overlaid(inBase, below)
+			out[key] = mergeKeepingNulls(inBase, child)
 		} else {
 			out[key] = value
 		}
@@ -152,13 +152,13 @@ func overlaid(base, patch object) object {
 
 // checkMeaning wants everything that before says to be said by after too, in
 // these or in other words.
-func checkMeaning(t *testing.T, path string, before, after any) {
+func checkEquivalent(t *testing.T, path string, before, after any) {
 	t.Helper()
 	switch before := before.(type) {
 	case object:
 		after, _ := after.(object)
 		for key, value := range before {
-			checkMeaning(t, path+"."+key, value, after[key])
+			checkEquivalent(t, path+"."+key, value, after[key])
 		}
 	case []any:
 		after, _ := after.([]any)
@@ -167,10 +167,10 @@ func checkMeaning(t *testing.T, path string, before, after any) {
 			return
 		}
 		for i := range before {
-			checkMeaning(t, fmt.Sprintf("%s[%d]", path, i), before[i], after[i])
+			checkEquivalent(t, fmt.Sprintf("%s[%d]", path, i), before[i], after[i])
 		}
 	default:
-		if got, want := meaning(after), meaning(before); got != want {
+		if got, want := normalizeValue(after), normalizeValue(before); got != want {
 			t.Errorf("%s: got %v after a round trip, want %v", path, got, want)
 		}
 	}
@@ -178,7 +178,7 @@ func checkMeaning(t *testing.T, path string, before, after any) {
 
 // meaning is the same for two spellings of one value. What is left out means the
 // zero value.
-func meaning(value any) any {
+func normalizeValue(value any) any {
 	switch value := value.(type) {
 	case nil, bool, float64:
 		if value == nil || value == false || value == 0.0 {
@@ -195,9 +195,9 @@ func meaning(value any) any {
 	return value
 }
 
-func TestEveryStatusAcceptedDecodes(t *testing.T) {
+func TestEveryAcceptedStatusDecodes(t *testing.T) {
 	const condition = `{"conditions":[{"type":"Ready","status":"True","reason":"A","message":"","lastTransitionTime":%s,"observedGeneration":%s}]}`
-	times, numbers := quoted(edgeTimes(0)), edgeNumbers
+	times, numbers := quoteAsJSON(edgeTimes(0)), edgeNumbers
 	if framework.IsKubernetesBefore(t, plane.Config(), "1.31") {
 		// These API servers accept the offset. The admission policies let only the operator write a status.
 		times = slices.DeleteFunc(times, func(value string) bool { return strings.Contains(value, "+99:99") })
@@ -246,22 +246,22 @@ func TestEveryStatusAcceptedDecodes(t *testing.T) {
 		{workSource, `{"openItems":%s}`, numbers},
 	} {
 		t.Run(edge.kind.plural+fmt.Sprintf(edge.format, "_"), func(t *testing.T) {
-			answer, name := edge.kind.created(t, encode(t, edge.kind.with(t, "")))
+			response, name := edge.kind.mustCreate(t, encode(t, edge.kind.withPatch(t, "")))
 			accepted := 0
 			for _, value := range edge.values {
 				status := fmt.Sprintf(edge.format, value)
-				body := overlaid(decode(t, answer), object{"status": json.RawMessage(status)})
+				body := mergeKeepingNulls(decode(t, response), object{"status": json.RawMessage(status)})
 				got, err := edge.kind.update(t, encode(t, body), dryRun, name, "status")
 				if err != nil {
 					continue
 				}
 				accepted++
-				encoded := reencoded(t, edge.kind, status, got)
+				encoded := reencode(t, edge.kind, status, got)
 				if _, err := edge.kind.update(t, encoded, dryRun, name, "status"); err != nil {
 					t.Errorf("%s: accepted, but not when the Go type writes it back: %v", status, err)
 				}
 			}
-			checkSome(t, accepted, len(edge.values))
+			checkPartlyAccepted(t, accepted, len(edge.values))
 		})
 	}
 }

@@ -11,13 +11,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestGoodManifestsGetDefaults(t *testing.T) {
+func TestValidManifestsGetDefaults(t *testing.T) {
 	for name, tt := range map[string]struct {
 		kind kind
 		spec string
 		want string
 		// but changes want, as a merge patch.
-		but string
+		wantPatch string
 	}{
 		"a title makes a work item": {
 			kind: workItem,
@@ -45,33 +45,33 @@ func TestGoodManifestsGetDefaults(t *testing.T) {
 			want: providerDefaults,
 		},
 		"a mode alone keeps the other defaults": {
-			kind: provider,
-			spec: `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, idempotency: {mode: Keyed}}`,
-			want: providerDefaults,
-			but:  `{idempotency: {mode: Keyed}}`,
+			kind:      provider,
+			spec:      `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, idempotency: {mode: Keyed}}`,
+			want:      providerDefaults,
+			wantPatch: `{idempotency: {mode: Keyed}}`,
 		},
 		"a deadline of the default maxBackoff is just long enough": {
-			kind: provider,
-			spec: `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, retry: {deadline: 10m}}`,
-			want: providerDefaults,
-			but:  `{retry: {deadline: 10m}}`,
+			kind:      provider,
+			spec:      `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, retry: {deadline: 10m}}`,
+			want:      providerDefaults,
+			wantPatch: `{retry: {deadline: 10m}}`,
 		},
 		"a short deadline goes with a short maxBackoff": {
-			kind: provider,
-			spec: `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, retry: {deadline: 5m, maxBackoff: 1m}}`,
-			want: providerDefaults,
-			but:  `{retry: {deadline: 5m, maxBackoff: 1m}}`,
+			kind:      provider,
+			spec:      `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, retry: {deadline: 5m, maxBackoff: 1m}}`,
+			want:      providerDefaults,
+			wantPatch: `{retry: {deadline: 5m, maxBackoff: 1m}}`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			manifest := parse(t, tt.kind.good)
+			manifest := parse(t, tt.kind.valid)
 			manifest["spec"] = parse(t, tt.spec)
-			answer, err := tt.kind.create(t, encode(t, manifest), dryRun)
+			response, err := tt.kind.create(t, encode(t, manifest), dryRun)
 			if err != nil {
 				t.Fatalf("refused: %v", err)
 			}
-			got := decode(t, answer)
-			if diff := cmp.Diff(any(merged(parse(t, tt.want), parse(t, tt.but))), got["spec"]); diff != "" {
+			got := decode(t, response)
+			if diff := cmp.Diff(any(mergePatch(parse(t, tt.want), parse(t, tt.wantPatch))), got["spec"]); diff != "" {
 				t.Errorf("spec (-want +got):\n%s", diff)
 			}
 			if diff := cmp.Diff(any(parse(t, `{observedGeneration: -1}`)), got["status"]); diff != "" {
@@ -94,7 +94,7 @@ maxInFlight: 16
 ttlAfterFinished: 168h
 `
 
-func TestLimitsThemselvesAreAccepted(t *testing.T) {
+func TestBoundaryValuesAreAccepted(t *testing.T) {
 	fire, long := strings.Repeat("🔥", 256), strings.Repeat("x", 63)
 	shared := long + "/" + long
 	for name, tt := range map[string]struct {
@@ -109,7 +109,7 @@ spec:
   assignee: ` + strings.Repeat("x", 253) + `
   priority: Critical
   state: Completed
-  notify: ` + list(16, `{providerName: p%d}`) + `
+  notify: ` + flowList(16, `{providerName: p%d}`) + `
   escalations: [` + strings.Join([]string{
 			escalation("0s"), escalation("1ms"), escalation("1.5s"), escalation("1m"), escalation("61s"),
 			escalation("1h1m1s1ms"), escalation("87599h"), escalation("87600h"),
@@ -129,7 +129,7 @@ spec:
     format: JSON
     proxy: None
     tls: {caSecretRef: {name: ca, key: ca.crt}, clientCertSecretRef: {name: client, key: tls.crt}}
-    headers: ` + list(32, `{name: "X-Team-!#$%%&'*+.^_|~%d", value: "a: b\t~"}`) + `
+    headers: ` + flowList(32, `{name: "X-Team-!#$%%&'*+.^_|~%d", value: "a: b\t~"}`) + `
   idempotency: {mode: Keyed, dialect: Raw, window: 87600h}
   onAmbiguous: Hold
   timeout: 1h
@@ -142,7 +142,7 @@ spec:
 		"a provider with the longest headers": {provider, `
 spec:
   webhook:
-    headers: ` + list(32, `{name: `+strings.Repeat("X", 126)+`%02d, value: "`+strings.Repeat("~", 4096)+`"}`) + `
+    headers: ` + flowList(32, `{name: `+strings.Repeat("X", 126)+`%02d, value: "`+strings.Repeat("~", 4096)+`"}`) + `
 `},
 		"a provider with the least of everything": {provider, `
 spec:
@@ -181,7 +181,7 @@ spec:
 `, strings.Repeat("x", 253), strings.Repeat("u", 64), shared, strings.Repeat("🔥", 5120))},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if _, err := tt.kind.create(t, encode(t, tt.kind.with(t, tt.patch)), dryRun); err != nil {
+			if _, err := tt.kind.create(t, encode(t, tt.kind.withPatch(t, tt.patch)), dryRun); err != nil {
 				t.Errorf("refused: %v", err)
 			}
 		})
@@ -189,13 +189,13 @@ spec:
 }
 
 func escalation(after string) string {
-	return fmt.Sprintf(`{after: %s, notify: %s}`, after, list(16, `{providerName: p%d}`))
+	return fmt.Sprintf(`{after: %s, notify: %s}`, after, flowList(16, `{providerName: p%d}`))
 }
 
 // TestTheLongestStatusIsAccepted guards the operator's own write: the rules on
 // 2,048 intents together must stay within what one request may cost.
-func TestTheLongestStatusIsAccepted(t *testing.T) {
-	answer, name := workItem.created(t, encode(t, workItem.with(t, "")))
+func TestLargestWorkItemStatusIsAccepted(t *testing.T) {
+	response, name := workItem.mustCreate(t, encode(t, workItem.withPatch(t, "")))
 	const text = `
 status:
   phase: Overdue
@@ -203,7 +203,7 @@ status:
 	intent := fmt.Sprintf(`{outboxName: %s%%04d, idempotencyKey: %s, transition: Escalated, escalationLevel: 8, occurrence: 2147483647, `+
 		`providerName: %s, transitionTime: "2026-12-01T09:00:00Z", phase: Superseded, reason: %s}`,
 		strings.Repeat("x", 249), strings.Repeat("k", 168), strings.Repeat("p", 63), strings.Repeat("R", 40))
-	body := encode(t, merged(decode(t, answer), parse(t, text+list(2048, intent))))
+	body := encode(t, mergePatch(decode(t, response), parse(t, text+flowList(2048, intent))))
 	if _, err := workItem.update(t, body, nil, name, "status"); err != nil {
 		t.Errorf("%d bytes were refused: %v", len(body), err)
 	}

@@ -50,7 +50,7 @@ func edgeTimes(randoms int) []string {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range randoms {
 		at := time.Unix(random.Int64N(4e9), 0).In(time.FixedZone("", 60*(random.IntN(2*1439)-1439)))
-		edges = append(edges, at.Format(time.RFC3339), mutated(random, at.Format(time.RFC3339Nano), "0123456789TtZz:+-. "))
+		edges = append(edges, at.Format(time.RFC3339), mutateOneRune(random, at.Format(time.RFC3339Nano), "0123456789TtZz:+-. "))
 	}
 	return edges
 }
@@ -69,20 +69,20 @@ func edgeDurations() []string {
 	random := rand.New(rand.NewPCG(3, 4))
 	for range 60 {
 		d := time.Duration(random.Int64N(int64(2 * time.Hour)))
-		edges = append(edges, d.String(), mutated(random, d.Round(time.Millisecond).String(), "0123456789.hmsnuµ-+ "))
+		edges = append(edges, d.String(), mutateOneRune(random, d.Round(time.Millisecond).String(), "0123456789.hmsnuµ-+ "))
 	}
 	return edges
 }
 
 // mutated changes one letter of text.
-func mutated(random *rand.Rand, text, alphabet string) string {
+func mutateOneRune(random *rand.Rand, text, alphabet string) string {
 	letters, others := []rune(text), []rune(alphabet)
 	letters[random.IntN(len(letters))] = others[random.IntN(len(others))]
 	return string(letters)
 }
 
 // quoted makes JSON strings, and adds some values that are none.
-func quoted(texts []string) []string {
+func quoteAsJSON(texts []string) []string {
 	out := []string{"null", "0", "1", "true", "{}", "[]"}
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(texts))) {
 		var buffer bytes.Buffer

@@ -12,11 +12,11 @@ import (
 )
 
 // immutable is what the rule says, and what a person can do instead.
-const immutable = "spec is immutable: every attempt sends the same key and the same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay"
+const immutableMessage = "spec is immutable: every attempt sends the same key and the same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay"
 
 // otherSpecs are changes that only immutability forbids: each leaves the spec
 // consistent in itself.
-var otherSpecs = map[string]string{
+var validSpecChanges = map[string]string{
 	"workItemRef.name":    `{workItemRef: {name: other}}`,
 	"workItemRef.uid":     `{workItemRef: {uid: other}, idempotencyKey: "work-item:other:status:Overdue:1:ops-webhook"}`,
 	"transition":          `{transition: Escalated, escalationLevel: 1, idempotencyKey: "` + keyStart + `Escalated-1:1:ops-webhook"}`,
@@ -34,7 +34,7 @@ var otherSpecs = map[string]string{
 }
 
 // brokenSpecs are changes that other rules forbid as well.
-var brokenSpecs = map[string]string{
+var invalidSpecChanges = map[string]string{
 	"idempotencyKey":         `{idempotencyKey: "work-item:other:status:Overdue:1:ops-webhook"}`,
 	"escalationLevel":        `{escalationLevel: 1}`,
 	"payload.format":         `{payload: {format: Other}}`,
@@ -51,8 +51,8 @@ var brokenSpecs = map[string]string{
 // admission: before and after the notification is sent, and in every way of
 // writing.
 func TestI4_OutboxSpecIsImmutable(t *testing.T) {
-	answer, name := outbox.created(t, encode(t, outbox.with(t, "")))
-	first := decode(t, answer)
+	response, name := outbox.mustCreate(t, encode(t, outbox.withPatch(t, "")))
+	first := decode(t, response)
 
 	for _, phase := range []string{"", "Pending", "Sent", "DeadLettered"} {
 		t.Run("phase "+phase, func(t *testing.T) {
@@ -60,18 +60,18 @@ func TestI4_OutboxSpecIsImmutable(t *testing.T) {
 				setPhase(t, name, phase)
 			}
 			before := outbox.get(t, name)
-			for field, change := range otherSpecs {
+			for field, change := range validSpecChanges {
 				t.Run(field, func(t *testing.T) {
-					checkFrozen(t, before, change, immutable)
+					checkChangeRejected(t, before, change, immutableMessage)
 				})
 			}
-			for field, change := range brokenSpecs {
+			for field, change := range invalidSpecChanges {
 				t.Run(field, func(t *testing.T) {
-					checkFrozen(t, before, change, "spec")
+					checkChangeRejected(t, before, change, "spec")
 				})
 			}
 			t.Run("without spec", func(t *testing.T) {
-				checkSpecStays(t, before)
+				checkSpecRemovalRejected(t, before)
 			})
 			after := outbox.get(t, name)
 			if diff := cmp.Diff(before, after); diff != "" {
@@ -93,13 +93,13 @@ func setPhase(t *testing.T, name, phase string) {
 }
 
 // checkFrozen tries one change in every way of writing.
-func checkFrozen(t *testing.T, before object, change, says string) {
+func checkChangeRejected(t *testing.T, before object, change, wantMessage string) {
 	t.Helper()
 	name := before["metadata"].(object)["name"].(string)
 	patch := object{"spec": parse(t, change)}
-	changed := merged(before, patch)
+	changed := mergePatch(before, patch)
 
-	ways := map[string]func() ([]byte, error){
+	methods := map[string]func() ([]byte, error){
 		"update": func() ([]byte, error) {
 			return outbox.update(t, encode(t, changed), nil, name)
 		},
@@ -113,7 +113,7 @@ func checkFrozen(t *testing.T, before object, change, says string) {
 	}
 	if !strings.Contains(change, ": null") {
 		// To leave a field out of an apply means not to care about it.
-		ways["server-side apply"] = func() ([]byte, error) {
+		methods["server-side apply"] = func() ([]byte, error) {
 			apply := object{
 				"apiVersion": before["apiVersion"], "kind": before["kind"],
 				"metadata": object{"name": name}, "spec": changed["spec"],
@@ -121,23 +121,23 @@ func checkFrozen(t *testing.T, before object, change, says string) {
 			return outbox.patch(t, types.ApplyPatchType, encode(t, apply), map[string]string{"fieldManager": "someone", "force": "true"}, name)
 		}
 	}
-	for way, try := range ways {
+	for method, try := range methods {
 		_, err := try()
 		if err == nil {
-			t.Errorf("%s: accepted, want it refused", way)
-		} else if !strings.Contains(err.Error(), says) {
-			t.Errorf("%s: got message\n%v\nwant it to contain %q", way, err, says)
+			t.Errorf("%s: accepted, want it refused", method)
+		} else if !strings.Contains(err.Error(), wantMessage) {
+			t.Errorf("%s: got message\n%v\nwant it to contain %q", method, err, wantMessage)
 		}
 	}
 }
 
 // checkSpecStays tries to remove the whole spec.
-func checkSpecStays(t *testing.T, before object) {
+func checkSpecRemovalRejected(t *testing.T, before object) {
 	t.Helper()
 	name := before["metadata"].(object)["name"].(string)
-	for way, try := range map[string]func() ([]byte, error){
+	for method, try := range map[string]func() ([]byte, error){
 		"update": func() ([]byte, error) {
-			return outbox.update(t, encode(t, merged(before, object{"spec": nil})), nil, name)
+			return outbox.update(t, encode(t, mergePatch(before, object{"spec": nil})), nil, name)
 		},
 		"merge patch": func() ([]byte, error) {
 			return outbox.patch(t, types.MergePatchType, []byte(`{"spec":null}`), nil, name)
@@ -150,35 +150,35 @@ func checkSpecStays(t *testing.T, before object) {
 		},
 	} {
 		if _, err := try(); err == nil {
-			t.Errorf("%s: accepted, want it refused", way)
+			t.Errorf("%s: accepted, want it refused", method)
 		} else if !strings.Contains(err.Error(), "spec") {
-			t.Errorf("%s: got message %v, want it to name spec", way, err)
+			t.Errorf("%s: got message %v, want it to name spec", method, err)
 		}
 	}
 }
 
 func TestI4_EveryFieldOfTheOutboxSpecIsCovered(t *testing.T) {
-	tried := map[string]bool{}
-	for _, table := range []map[string]string{otherSpecs, brokenSpecs} {
+	covered := map[string]bool{}
+	for _, table := range []map[string]string{validSpecChanges, invalidSpecChanges} {
 		for field := range table {
-			tried[field] = true
+			covered[field] = true
 		}
 	}
 	spec := readCRDs(t)["notificationoutboxes"].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	for name, property := range spec.Properties {
-		if len(property.Properties) == 0 && !tried[name] {
+		if len(property.Properties) == 0 && !covered[name] {
 			t.Errorf("no test tries to change spec.%s", name)
 		}
-		for below := range property.Properties {
-			if !tried[name+"."+below] {
-				t.Errorf("no test tries to change spec.%s.%s", name, below)
+		for child := range property.Properties {
+			if !covered[name+"."+child] {
+				t.Errorf("no test tries to change spec.%s.%s", name, child)
 			}
 		}
 	}
 }
 
 func TestOutboxMetadataAndStatusMayChange(t *testing.T) {
-	_, name := outbox.created(t, encode(t, outbox.with(t, "")))
+	_, name := outbox.mustCreate(t, encode(t, outbox.withPatch(t, "")))
 
 	for what, patch := range map[string]string{
 		"a label":       `{"metadata":{"labels":{"team":"sre"}}}`,
@@ -199,7 +199,7 @@ func TestOutboxMetadataAndStatusMayChange(t *testing.T) {
 }
 
 func TestStatusAndSpecAreWrittenSeparately(t *testing.T) {
-	_, name := outbox.created(t, encode(t, outbox.with(t, "")))
+	_, name := outbox.mustCreate(t, encode(t, outbox.withPatch(t, "")))
 	setPhase(t, name, "Pending")
 	before := outbox.get(t, name)
 
@@ -208,7 +208,7 @@ func TestStatusAndSpecAreWrittenSeparately(t *testing.T) {
 		t.Errorf("merge patch of the main resource: %v", err)
 	}
 	current := outbox.get(t, name)
-	if _, err := outbox.update(t, encode(t, merged(current, status)), nil, name); err != nil {
+	if _, err := outbox.update(t, encode(t, mergePatch(current, status)), nil, name); err != nil {
 		t.Errorf("update of the main resource: %v", err)
 	}
 	spec := object{"spec": object{"occurrence": 2}}

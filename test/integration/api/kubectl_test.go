@@ -31,7 +31,7 @@ func newShell(t *testing.T, namespace string) shell {
 	}
 	s.run(t, "", "create", "namespace", namespace)
 	for _, k := range []kind{workItem, provider, outbox} {
-		manifest := k.with(t, fmt.Sprintf("metadata: {generateName: null, name: %s}", k.plural))
+		manifest := k.withPatch(t, fmt.Sprintf("metadata: {generateName: null, name: %s}", k.plural))
 		s.run(t, string(encode(t, manifest)), "create", "-f", "-")
 	}
 	s.run(t, "", "patch", "nob", outbox.plural, "--subresource=status", "--type=merge", `--patch={"status":{"phase":"DeadLettered"}}`)
@@ -56,7 +56,7 @@ func (s shell) run(t *testing.T, stdin string, args ...string) string {
 }
 
 // names runs kubectl get and returns what it found, as resource/name.
-func (s shell) names(t *testing.T, args ...string) string {
+func (s shell) getNames(t *testing.T, args ...string) string {
 	t.Helper()
 	out := s.run(t, "", append([]string{"get", "-o", "name"}, args...)...)
 	return strings.ReplaceAll(strings.Join(strings.Fields(out), " "), ".workitem.dev/", "/")
@@ -70,28 +70,28 @@ const (
 
 // TestThePluralMeansItemsOnly uses the plural as people do with every kind. A category
 // of that name made kubectl refuse it, or take providers and outboxes as well.
-func TestThePluralMeansItemsOnly(t *testing.T) {
+func TestPluralNameSelectsOnlyWorkItems(t *testing.T) {
 	t.Parallel()
 	s := newShell(t, "plural")
-	if got := s.names(t, "workitems", "workitems"); got != oneItem {
+	if got := s.getNames(t, "workitems", "workitems"); got != oneItem {
 		t.Errorf("by name there is %q, want %q", got, oneItem)
 	}
-	if got := s.firstWatched(t); !strings.HasPrefix(got, "workitems ") {
+	if got := s.readFirstWatchLine(t); !strings.HasPrefix(got, "workitems ") {
 		t.Errorf("a watch begins with %q", got)
 	}
 	want := strings.Join([]string{oneOutbox, oneProvider, oneItem}, " ")
-	if got := s.names(t, "workitem-objects"); got != want {
+	if got := s.getNames(t, "workitem-objects"); got != want {
 		t.Errorf("the category has %q, want %q", got, want)
 	}
 	s.run(t, "", "delete", "workitems", "--all")
 	want = strings.Join([]string{oneOutbox, oneProvider}, " ")
-	if got := s.names(t, "workitem-objects"); got != want {
+	if got := s.getNames(t, "workitem-objects"); got != want {
 		t.Errorf("after all items were deleted there is %q, want %q", got, want)
 	}
 }
 
 // firstWatched is the first line below the header that kubectl get -w prints.
-func (s shell) firstWatched(t *testing.T) string {
+func (s shell) readFirstWatchLine(t *testing.T) string {
 	t.Helper()
 	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer stop()
@@ -100,8 +100,8 @@ func (s shell) firstWatched(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var problems strings.Builder
-	cmd.Stderr = &problems
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -111,13 +111,13 @@ func (s shell) firstWatched(t *testing.T) string {
 	stop()
 	_ = cmd.Wait() // It was stopped.
 	if !found {
-		t.Fatalf("kubectl get workitems --watch shows no item: %s", &problems)
+		t.Fatalf("kubectl get workitems --watch shows no item: %s", &stderr)
 	}
 	return lines.Text()
 }
 
 // TestOutboxesAreFoundByPhase asks the API server for dead letters alone.
-func TestOutboxesAreFoundByPhase(t *testing.T) {
+func TestOutboxesSupportFieldSelectors(t *testing.T) {
 	t.Parallel()
 	if framework.IsKubernetesBefore(t, plane.Config(), "1.31") {
 		t.Skip("field selectors for custom resources need Kubernetes 1.31")
@@ -128,7 +128,7 @@ func TestOutboxesAreFoundByPhase(t *testing.T) {
 		"status.phase=Sent":             "",
 		"spec.providerName=ops-webhook": oneOutbox,
 	} {
-		if got := s.names(t, "nob", "--field-selector", selector); got != want {
+		if got := s.getNames(t, "nob", "--field-selector", selector); got != want {
 			t.Errorf("with %s there is %q, want %q", selector, got, want)
 		}
 	}
@@ -138,14 +138,14 @@ func TestOutboxesAreFoundByPhase(t *testing.T) {
 }
 
 // TestTheCategoryStaysInTheNamespace deletes what a namespace has. Sources are for the whole cluster.
-func TestTheCategoryStaysInTheNamespace(t *testing.T) {
-	_, name := workSource.created(t, encode(t, workSource.with(t, "")))
+func TestCategoryExcludesClusterScopedKinds(t *testing.T) {
+	_, name := workSource.mustCreate(t, encode(t, workSource.withPatch(t, "")))
 	s := newShell(t, "category")
 	s.run(t, "", "delete", "workitem-objects", "--all")
-	if got := s.names(t, "workitem-objects"); got != "" {
+	if got := s.getNames(t, "workitem-objects"); got != "" {
 		t.Errorf("there is still %q", got)
 	}
-	if got, want := s.names(t, "wisrc", name), "workitemsource/"+name; got != want {
+	if got, want := s.getNames(t, "wisrc", name), "workitemsource/"+name; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

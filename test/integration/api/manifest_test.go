@@ -19,7 +19,7 @@ import (
 // tests depart.
 type kind struct {
 	plural string
-	good   string
+	valid  string
 	// clusterScoped objects are in no namespace.
 	clusterScoped bool
 }
@@ -27,7 +27,7 @@ type kind struct {
 var (
 	workItem = kind{
 		plural: "workitems",
-		good: `
+		valid: `
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata: {generateName: item-}
@@ -38,7 +38,7 @@ spec:
 	}
 	provider = kind{
 		plural: "notificationproviders",
-		good: `
+		valid: `
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
 metadata: {generateName: provider-}
@@ -49,7 +49,7 @@ spec:
 	}
 	outbox = kind{
 		plural: "notificationoutboxes",
-		good: `
+		valid: `
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationOutbox
 metadata: {generateName: outbox-}
@@ -65,7 +65,7 @@ spec:
 	}
 	workSchedule = kind{
 		plural: "workitemschedules",
-		good: `
+		valid: `
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSchedule
 metadata: {generateName: schedule-}
@@ -77,7 +77,7 @@ spec:
 	workSource = kind{
 		plural:        "workitemsources",
 		clusterScoped: true,
-		good: `
+		valid: `
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata: {generateName: source-}
@@ -94,9 +94,9 @@ type object = map[string]any
 
 // with returns the good manifest of k changed by a patch in YAML, with the
 // meaning of a JSON merge patch: null removes a field.
-func (k kind) with(t *testing.T, patch string) object {
+func (k kind) withPatch(t *testing.T, patch string) object {
 	t.Helper()
-	return merged(parse(t, k.good), parse(t, patch))
+	return mergePatch(parse(t, k.valid), parse(t, patch))
 }
 
 func parse(t *testing.T, text string) object {
@@ -118,7 +118,7 @@ func decode(t *testing.T, text []byte) object {
 	return out
 }
 
-func merged(base, patch object) object {
+func mergePatch(base, patch object) object {
 	out := maps.Clone(base)
 	if out == nil {
 		out = object{}
@@ -128,8 +128,8 @@ func merged(base, patch object) object {
 		case nil:
 			delete(out, key)
 		case object:
-			below, _ := out[key].(object)
-			out[key] = merged(below, value)
+			child, _ := out[key].(object)
+			out[key] = mergePatch(child, value)
 		default:
 			out[key] = value
 		}
@@ -165,15 +165,15 @@ func (k kind) create(t *testing.T, body []byte, params map[string]string) ([]byt
 
 // created posts body for good and returns the object and its name. It is gone
 // when the test ends.
-func (k kind) created(t *testing.T, body []byte) (answer []byte, name string) {
+func (k kind) mustCreate(t *testing.T, body []byte) (response []byte, name string) {
 	t.Helper()
-	answer, err := k.create(t, body, nil)
+	response, err := k.create(t, body, nil)
 	if err != nil {
 		t.Fatalf("create %s: %v", body, err)
 	}
-	name, _ = field(decode(t, answer), "metadata", "name").(string)
+	name, _ = field(decode(t, response), "metadata", "name").(string)
 	if name == "" {
-		t.Fatalf("created without a name: %s", answer)
+		t.Fatalf("created without a name: %s", response)
 	}
 	t.Cleanup(func() {
 		// The test's context is over by now.
@@ -182,7 +182,7 @@ func (k kind) created(t *testing.T, body []byte) (answer []byte, name string) {
 			t.Errorf("delete %s: %v", name, err)
 		}
 	})
-	return answer, name
+	return response, name
 }
 
 func (k kind) update(t *testing.T, body []byte, params map[string]string, at ...string) ([]byte, error) {
@@ -197,11 +197,11 @@ func (k kind) patch(t *testing.T, as types.PatchType, body []byte, params map[st
 
 func (k kind) get(t *testing.T, name string) object {
 	t.Helper()
-	answer, err := send(t, "GET", k.url(name), "application/json", nil, nil)
+	response, err := send(t, "GET", k.url(name), "application/json", nil, nil)
 	if err != nil {
 		t.Fatalf("get %s: %v", name, err)
 	}
-	return decode(t, answer)
+	return decode(t, response)
 }
 
 func send(t *testing.T, verb, url, contentType string, body []byte, params map[string]string) ([]byte, error) {
@@ -214,11 +214,11 @@ func send(t *testing.T, verb, url, contentType string, body []byte, params map[s
 		request = request.Param(name, value)
 	}
 	result := request.Do(t.Context())
-	answer, _ := result.Raw()
+	response, _ := result.Raw()
 	if err := result.Error(); err != nil {
 		return nil, err
 	}
-	return answer, nil
+	return response, nil
 }
 
 // field walks down from o; nil when there is nothing.
@@ -226,14 +226,14 @@ func field(o any, steps ...any) any {
 	for _, step := range steps {
 		switch step := step.(type) {
 		case string:
-			below, _ := o.(object)
-			o = below[step]
+			child, _ := o.(object)
+			o = child[step]
 		case int:
-			below, _ := o.([]any)
-			if step >= len(below) {
+			child, _ := o.([]any)
+			if step >= len(child) {
 				return nil
 			}
-			o = below[step]
+			o = child[step]
 		default:
 			panic(fmt.Sprintf("a step is a name or an index, not %T", step))
 		}

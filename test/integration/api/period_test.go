@@ -16,44 +16,44 @@ import (
 )
 
 const (
-	beforeExample = "before must be a period such as 30d, 2w, 36h or 1d12h"
-	repeatExample = "repeatEvery must be a period such as 1d, 4h or 30m"
-	otherLength   = "each reminder must have another length of time"
+	beforeExample     = "before must be a period such as 30d, 2w, 36h or 1d12h"
+	repeatExample     = "repeatEvery must be a period such as 1d, 4h or 30m"
+	duplicateReminder = "each reminder must have another length of time"
 )
 
-var badReminders = map[string]refusal{
+var badReminders = map[string]invalidCase{
 	"reminders are a list":             {`spec: {reminders: 30d}`, "spec.reminders", "must be of type array"},
 	"a reminder is no text":            {`spec: {reminders: [30d]}`, "spec.reminders[0]", "must be of type object"},
 	"a reminder says when":             {`spec: {reminders: [{notify: [{providerName: a}]}]}`, "spec.reminders[0].before", "Required value"},
-	"there are at most 8 reminders":    {`spec: {reminders: ` + list(9, `{before: %dm}`) + `}`, "spec.reminders", "must have at most 8 items"},
-	"a reminder is not at once":        reminder("0d"),
-	"a reminder has no seconds":        reminder("90s"),
-	"a reminder is no decimal":         reminder("1.5d"),
-	"a reminder's units are in order":  reminder("12h1d"),
-	"a reminder has no sign":           reminder("-1d"),
-	"a reminder is within 520 weeks":   reminder("520w1m"),
+	"there are at most 8 reminders":    {`spec: {reminders: ` + flowList(9, `{before: %dm}`) + `}`, "spec.reminders", "must have at most 8 items"},
+	"a reminder is not at once":        badReminder("0d"),
+	"a reminder has no seconds":        badReminder("90s"),
+	"a reminder is no decimal":         badReminder("1.5d"),
+	"a reminder's units are in order":  badReminder("12h1d"),
+	"a reminder has no sign":           badReminder("-1d"),
+	"a reminder is within 520 weeks":   badReminder("520w1m"),
 	"a reminder is no number":          {`spec: {reminders: [{before: 30}]}`, "spec.reminders[0].before", "must be of type string"},
-	"a reminder is given once":         {`spec: {reminders: [{before: 1d}, {before: 1d}]}`, "spec.reminders", otherLength},
-	"a day and 24 hours are the same":  {`spec: {reminders: [{before: 1w}, {before: 1d}, {before: 24h}]}`, "spec.reminders", otherLength},
+	"a reminder is given once":         {`spec: {reminders: [{before: 1d}, {before: 1d}]}`, "spec.reminders", duplicateReminder},
+	"a day and 24 hours are the same":  {`spec: {reminders: [{before: 1w}, {before: 1d}, {before: 24h}]}`, "spec.reminders", duplicateReminder},
 	"a reminder tells nobody twice":    {`spec: {reminders: [{before: 1d, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.reminders[0].notify", "Duplicate value"},
-	"a reminder tells at most 16":      {`spec: {reminders: [{before: 1d, notify: ` + list(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
+	"a reminder tells at most 16":      {`spec: {reminders: [{before: 1d, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
 	"a reminder's provider has a name": {`spec: {reminders: [{before: 1d, notify: [{providerName: a.b}]}]}`, "spec.reminders[0].notify[0].providerName", dnsLabel},
-	"a repetition has a unit":          repetition("30"),
+	"a repetition has a unit":          badRepeatEvery("30"),
 	"a repetition is not empty":        {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 chars"},
-	"a repetition takes 5 minutes":     repetition("4m"),
-	"a repetition is within 520 weeks": repetition("3641d"),
-	"a repetition is a period":         repetition("daily"),
+	"a repetition takes 5 minutes":     badRepeatEvery("4m"),
+	"a repetition is within 520 weeks": badRepeatEvery("3641d"),
+	"a repetition is a period":         badRepeatEvery("daily"),
 }
 
-func reminder(before string) refusal {
-	return refusal{fmt.Sprintf(`spec: {reminders: [{before: "%s"}]}`, before), "spec.reminders[0].before", beforeExample}
+func badReminder(before string) invalidCase {
+	return invalidCase{fmt.Sprintf(`spec: {reminders: [{before: "%s"}]}`, before), "spec.reminders[0].before", beforeExample}
 }
 
-func repetition(every string) refusal {
-	return refusal{fmt.Sprintf(`spec: {repeatEvery: "%s"}`, every), "spec.repeatEvery", repeatExample}
+func badRepeatEvery(every string) invalidCase {
+	return invalidCase{fmt.Sprintf(`spec: {repeatEvery: "%s"}`, every), "spec.repeatEvery", repeatExample}
 }
 
-var badAcknowledgements = map[string]refusal{
+var badAcknowledgements = map[string]invalidCase{
 	"an acknowledgement names the occurrence":    {`spec: {acknowledgement: {by: ada}}`, "spec.acknowledgement.occurrence", "Required value"},
 	"occurrences count from 1":                   {`spec: {acknowledgement: {occurrence: 0}}`, "spec.acknowledgement.occurrence", "greater than or equal to 1"},
 	"what is done is not acknowledged":           {`spec: {acknowledgement: {occurrence: 1, phase: Completed}}`, "spec.acknowledgement.phase", "phase must be Open or Overdue"},
@@ -76,7 +76,7 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 6)) // The same values in every run.
 	for range 40 {
 		text := fmt.Sprintf("%dw%dd%dh%dm", random.IntN(600), random.IntN(30), random.IntN(48), random.IntN(90))
-		periods = append(periods, text, mutated(random, text, "0123456789wdhms "))
+		periods = append(periods, text, mutateOneRune(random, text, "0123456789wdhms "))
 	}
 	accepted := 0
 	for _, text := range periods {
@@ -85,29 +85,29 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 			`spec: {reminders: [{before: %q}]}`: err == nil,
 			`spec: {repeatEvery: %q}`:           err == nil && length >= 5*time.Minute,
 		} {
-			_, refused := workItem.create(t, encode(t, workItem.with(t, fmt.Sprintf(patch, text))), dryRun)
-			if refused != nil && (!apierrors.IsInvalid(refused) || strings.Contains(refused.Error(), "evaluating rule")) {
-				t.Errorf("%q: %v", text, refused)
+			_, createErr := workItem.create(t, encode(t, workItem.withPatch(t, fmt.Sprintf(patch, text))), dryRun)
+			if createErr != nil && (!apierrors.IsInvalid(createErr) || strings.Contains(createErr.Error(), "evaluating rule")) {
+				t.Errorf("%q: %v", text, createErr)
 			}
-			if (refused == nil) != readable {
-				t.Errorf(patch+": the API server says %v, the operator %v", text, refused, err)
+			if (createErr == nil) != readable {
+				t.Errorf(patch+": the API server says %v, the operator %v", text, createErr, err)
 			}
-			if refused == nil {
+			if createErr == nil {
 				accepted++
 			}
 		}
 	}
-	checkSome(t, accepted, 2*len(periods))
+	checkPartlyAccepted(t, accepted, 2*len(periods))
 }
 
 func TestRemindersAndActionsAreAccepted(t *testing.T) {
 	for _, patch := range []string{
 		`spec: {reminders: [], repeatEvery: 5m}`,
-		`spec: {reminders: ` + list(8, `{before: 1%dd, notify: [{providerName: a}]}`) + `}`,
+		`spec: {reminders: ` + flowList(8, `{before: 1%dd, notify: [{providerName: a}]}`) + `}`,
 		`spec: {acknowledgement: {occurrence: 1}}`,
 		`spec: {acknowledgement: {occurrence: 2, phase: Overdue, by: ada@example.com, time: "2026-12-01T09:00:00Z", until: "2026-12-01T10:00:00+01:00", note: "a\nb", uid: 5d0c, dueTime: "2026-12-01T09:00:00Z"}}`,
 	} {
-		if _, err := workItem.create(t, encode(t, workItem.with(t, patch)), dryRun); err != nil {
+		if _, err := workItem.create(t, encode(t, workItem.withPatch(t, patch)), dryRun); err != nil {
 			t.Errorf("%s: %v", patch, err)
 		}
 	}

@@ -25,14 +25,14 @@ func TestSamplesAreAccepted(t *testing.T) {
 	if err != nil || len(services) == 0 {
 		t.Fatalf("no samples of services: %v", err)
 	}
-	files := sampleFiles(t)
+	files := listSampleFiles(t)
 	for _, path := range services {
 		files = append(files, filepath.Join("providers", filepath.Base(path)))
 	}
 	for _, file := range files {
 		t.Run(file, func(t *testing.T) {
-			for _, document := range documents(t, file) {
-				accepted(t, document)
+			for _, document := range readSampleDocuments(t, file) {
+				checkAccepted(t, document)
 			}
 		})
 	}
@@ -53,8 +53,8 @@ func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
 		}
 		blocks++
 		t.Run(heading, func(t *testing.T) {
-			for _, document := range split(t, found[2]) {
-				accepted(t, document)
+			for _, document := range splitDocuments(t, found[2]) {
+				checkAccepted(t, document)
 			}
 		})
 	}
@@ -64,7 +64,7 @@ func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
 }
 
 // accepted has the API server check a manifest that people use in a namespace of their choice.
-func accepted(t *testing.T, document []byte) {
+func checkAccepted(t *testing.T, document []byte) {
 	t.Helper()
 	collections := map[any]string{
 		"WorkItem":             workItem.url(),
@@ -98,7 +98,7 @@ func TestKustomizationListsEverySample(t *testing.T) {
 		got = append(got, name)
 	}
 	slices.Sort(got)
-	if diff := cmp.Diff(sampleFiles(t), got); diff != "" {
+	if diff := cmp.Diff(listSampleFiles(t), got); diff != "" {
 		t.Errorf("resources (-files +listed):\n%s", diff)
 	}
 }
@@ -106,35 +106,35 @@ func TestKustomizationListsEverySample(t *testing.T) {
 // TestSampleReferencesResolve wants every name that a sample uses to be given by
 // another one, so that a demo needs nothing else.
 func TestSampleReferencesResolve(t *testing.T) {
-	there := map[string]bool{}
+	defined := map[string]bool{}
 	var used []string
-	for _, file := range sampleFiles(t) {
-		for _, document := range documents(t, file) {
+	for _, file := range listSampleFiles(t) {
+		for _, document := range readSampleDocuments(t, file) {
 			manifest := parse(t, string(document))
 			kind, _ := manifest["kind"].(string)
 			name, _ := field(manifest, "metadata", "name").(string)
-			there[kind+"/"+name] = true
+			defined[kind+"/"+name] = true
 			if kind == "Secret" {
 				values, _ := manifest["stringData"].(object)
 				for key := range values {
-					there[kind+"/"+name+"/"+key] = true
+					defined[kind+"/"+name+"/"+key] = true
 				}
 			}
-			used = append(used, references(manifest["spec"])...)
+			used = append(used, findReferences(manifest["spec"])...)
 		}
 	}
 	if len(used) == 0 {
 		t.Error("got no references, want some: the search is broken")
 	}
 	for _, name := range used {
-		if !there[name] {
+		if !defined[name] {
 			t.Errorf("a sample uses %s, which no sample gives", name)
 		}
 	}
 }
 
 // references finds the providers and the Secret keys that are named below value.
-func references(value any) []string {
+func findReferences(value any) []string {
 	var out []string
 	switch value := value.(type) {
 	case object:
@@ -146,19 +146,19 @@ func references(value any) []string {
 		if hasName && hasKey {
 			out = append(out, "Secret/"+name+"/"+key)
 		}
-		for _, below := range value {
-			out = append(out, references(below)...)
+		for _, child := range value {
+			out = append(out, findReferences(child)...)
 		}
 	case []any:
-		for _, below := range value {
-			out = append(out, references(below)...)
+		for _, child := range value {
+			out = append(out, findReferences(child)...)
 		}
 	}
 	return out
 }
 
 // sampleFiles are the names of all samples, sorted.
-func sampleFiles(t *testing.T) []string {
+func listSampleFiles(t *testing.T) []string {
 	t.Helper()
 	paths, err := filepath.Glob(filepath.Join(samplesDir, "*.yaml"))
 	if err != nil {
@@ -178,13 +178,13 @@ func sampleFiles(t *testing.T) []string {
 }
 
 // documents are the manifests of a sample.
-func documents(t *testing.T, file string) [][]byte {
+func readSampleDocuments(t *testing.T, file string) [][]byte {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(samplesDir, file))
 	if err != nil {
 		t.Fatal(err)
 	}
-	out := split(t, text)
+	out := splitDocuments(t, text)
 	if len(out) == 0 {
 		t.Fatalf("%s: no manifest", file)
 	}
@@ -192,7 +192,7 @@ func documents(t *testing.T, file string) [][]byte {
 }
 
 // split splits manifests at their --- lines.
-func split(t *testing.T, text []byte) [][]byte {
+func splitDocuments(t *testing.T, text []byte) [][]byte {
 	t.Helper()
 	reader := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
 	var out [][]byte

@@ -13,13 +13,13 @@ import (
 )
 
 // A text that comes from a form or from Windows has carriage returns, and keeps them.
-func TestCarriageReturnsAreText(t *testing.T) {
-	answer, err := workItem.create(t, encode(t, workItem.with(t, `spec: {title: "a\r\nb", description: "c\r\nd", completion: {note: "e\r\n"}}`)), dryRun)
+func TestCarriageReturnsArePreserved(t *testing.T) {
+	response, err := workItem.create(t, encode(t, workItem.withPatch(t, `spec: {title: "a\r\nb", description: "c\r\nd", completion: {note: "e\r\n"}}`)), dryRun)
 	if err != nil {
 		t.Fatal("refused:", err)
 	}
 	var item v1alpha1.WorkItem
-	if err := yaml.Unmarshal(answer, &item); err != nil {
+	if err := yaml.Unmarshal(response, &item); err != nil {
 		t.Fatal(err)
 	}
 	if item.Spec.Title != "a\r\nb" || item.Spec.Description != "c\r\nd" || item.Spec.Completion.Note != "e\r\n" {
@@ -29,7 +29,7 @@ func TestCarriageReturnsAreText(t *testing.T) {
 
 // Each mistake in a time or a duration gets its own advice.
 func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
-	for patch, says := range map[string]string{
+	for patch, wantMessage := range map[string]string{
 		`spec: {dueTime: 2027-03-01}`:                                               "dueTime lacks a time of day: write 2027-03-01T09:00:00Z",
 		`spec: {dueTime: "2027-01-04 09:00"}`:                                       "dueTime has a space between the date and the time",
 		`spec: {dueTime: "2027-01-04T09:00:00+0100"}`:                               "dueTime has a time zone without a colon: write 2027-01-04T09:00:00+01:00",
@@ -38,9 +38,9 @@ func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 		`spec: {escalations: [{after: 1d, notify: [{providerName: a}]}]}`:           "write 24h for 1d",
 		`spec: {escalations: [{after: 2w, notify: [{providerName: a}]}], title: t}`: "168h for 1w",
 	} {
-		_, err := workItem.create(t, encode(t, workItem.with(t, patch)), dryRun)
-		if err == nil || !strings.Contains(err.Error(), says) || strings.Contains(err.Error(), "evaluating rule") {
-			t.Errorf("%s: got %v, want %q", patch, err, says)
+		_, err := workItem.create(t, encode(t, workItem.withPatch(t, patch)), dryRun)
+		if err == nil || !strings.Contains(err.Error(), wantMessage) || strings.Contains(err.Error(), "evaluating rule") {
+			t.Errorf("%s: got %v, want %q", patch, err, wantMessage)
 		}
 	}
 }
@@ -48,7 +48,7 @@ func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 // A leap year's day exists.
 func TestLeapDayIsAccepted(t *testing.T) {
 	for _, at := range []string{"2028-02-29T09:00:00Z", "2000-02-29T09:00:00Z", "2027-12-31T23:59:59+14:00", "2027-04-30T00:00:00.000Z"} {
-		if _, err := workItem.create(t, encode(t, workItem.with(t, `spec: {dueTime: "`+at+`"}`)), dryRun); err != nil {
+		if _, err := workItem.create(t, encode(t, workItem.withPatch(t, `spec: {dueTime: "`+at+`"}`)), dryRun); err != nil {
 			t.Errorf("%s: %v", at, err)
 		}
 	}
@@ -56,5 +56,5 @@ func TestLeapDayIsAccepted(t *testing.T) {
 
 // What was saved in another encoding arrives with replacement characters.
 func TestTitleInAnotherEncodingIsRejected(t *testing.T) {
-	checkRefused(t, workItem, refusal{`spec: {title: "Zertifikat verl\ufffdngern"}`, "spec.title", "save the file as UTF-8"})
+	checkRejected(t, workItem, invalidCase{`spec: {title: "Zertifikat verl\ufffdngern"}`, "spec.title", "save the file as UTF-8"})
 }

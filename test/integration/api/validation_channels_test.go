@@ -6,50 +6,50 @@ package api
 import "strings"
 
 // aSecret is a value in a Secret, in a flow of YAML.
-const aSecret = `{secretKeyRef: {name: s, key: k}}`
+const secretRef = `{secretKeyRef: {name: s, key: k}}`
 
 // other makes a provider of another type from the good webhook.
-func other(member string) string { return `{spec: {webhook: null, ` + member + `}}` }
+func nonWebhookSpec(member string) string { return `{spec: {webhook: null, ` + member + `}}` }
 
-func badSlack(fields, field, says string) refusal {
-	return refusal{other(`type: Slack, slack: {` + fields + `}`), field, says}
+func badSlack(fields, field, wantMessage string) invalidCase {
+	return invalidCase{nonWebhookSpec(`type: Slack, slack: {` + fields + `}`), field, wantMessage}
 }
 
-func badPagerDuty(fields, says string) refusal {
-	return refusal{other(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + aSecret + `, ` + fields + `}`), "pagerDuty", says}
+func badPagerDuty(fields, wantMessage string) invalidCase {
+	return invalidCase{nonWebhookSpec(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + secretRef + `, ` + fields + `}`), "pagerDuty", wantMessage}
 }
 
-func badEmail(fields, field, says string) refusal {
-	return refusal{other(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com], ` + fields + `}`), field, says}
+func badEmail(fields, field, wantMessage string) invalidCase {
+	return invalidCase{nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com], ` + fields + `}`), field, wantMessage}
 }
 
-func badRecipients(fields, says string) refusal {
-	return refusal{other(`type: Slack, slack: {tokenFrom: ` + aSecret + `, channel: C1}, recipients: {` + fields + `}`), "spec.recipients", says}
+func badRecipients(fields, wantMessage string) invalidCase {
+	return invalidCase{nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}, recipients: {` + fields + `}`), "spec.recipients", wantMessage}
 }
 
-func badMailRecipient(address string) refusal {
-	return refusal{
-		other(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com]}, recipients: {ada: ` + address + `}`),
+func badMailRecipient(address string) invalidCase {
+	return invalidCase{
+		nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com]}, recipients: {ada: ` + address + `}`),
 		"spec.recipients", "recipients must be e-mail addresses without a name, such as ada@example.com",
 	}
 }
 
-var badChannels = map[string]refusal{
+var badChannels = map[string]invalidCase{
 	"Slack without its member":          {`spec: {type: Slack}`, "slack", "slack must be set when type is Slack: give slack.webhookURLFrom"},
 	"Teams without its member":          {`spec: {type: MicrosoftTeams}`, "microsoftTeams", "must be set when type is MicrosoftTeams: give microsoftTeams.urlFrom"},
 	"PagerDuty without its member":      {`spec: {type: PagerDuty}`, "pagerDuty", "must be set when type is PagerDuty: give pagerDuty.routingKeyFrom"},
 	"Email without its member":          {`spec: {type: Email}`, "email", "must be set when type is Email: give email.host, email.from and email.to"},
 	"a Slack without a credential":      badSlack(``, "slack", "exactly one of webhookURLFrom and tokenFrom must be set"),
-	"a Slack with two credentials":      badSlack(`webhookURLFrom: `+aSecret+`, tokenFrom: `+aSecret+`, channel: C0123456789`, "slack", "exactly one of webhookURLFrom and tokenFrom must be set"),
-	"a token without a channel":         badSlack(`tokenFrom: `+aSecret, "slack", "channel must be set together with tokenFrom"),
-	"a webhook with a channel":          badSlack(`webhookURLFrom: `+aSecret+`, channel: "#ops"`, "slack", "an incoming webhook has a channel of its own"),
-	"a webhook with an API":             badSlack(`webhookURLFrom: `+aSecret+`, apiURL: "https://slack-gov.com/api/"`, "slack", "apiURL must only be set together with tokenFrom"),
+	"a Slack with two credentials":      badSlack(`webhookURLFrom: `+secretRef+`, tokenFrom: `+secretRef+`, channel: C0123456789`, "slack", "exactly one of webhookURLFrom and tokenFrom must be set"),
+	"a token without a channel":         badSlack(`tokenFrom: `+secretRef, "slack", "channel must be set together with tokenFrom"),
+	"a webhook with a channel":          badSlack(`webhookURLFrom: `+secretRef+`, channel: "#ops"`, "slack", "an incoming webhook has a channel of its own"),
+	"a webhook with an API":             badSlack(`webhookURLFrom: `+secretRef+`, apiURL: "https://slack-gov.com/api/"`, "slack", "apiURL must only be set together with tokenFrom"),
 	"a URL of a webhook in the clear":   badSlack(`webhookURL: "https://hooks.slack.com/services/x"`, "webhookURL", "unknown field"),
-	"a channel that is a person":        badSlack(`tokenFrom: `+aSecret+`, channel: "@ada"`, "slack.channel", "channel must be the ID of a channel, such as C0123456789, or its name"),
-	"a channel with a space":            badSlack(`tokenFrom: `+aSecret+`, channel: "ops team"`, "slack.channel", "or its name, such as #ops"),
-	"an API with a user":                badSlack(`tokenFrom: `+aSecret+`, channel: C1, apiURL: "https://u@slack.com/api/"`, "slack.apiURL", "without user, query and fragment"),
-	"a workflow's URL in the clear":     {other(`type: MicrosoftTeams, microsoftTeams: {url: "https://example.com/"}`), "microsoftTeams.url", "unknown field"},
-	"Teams without a URL":               {other(`type: MicrosoftTeams, microsoftTeams: {}`), "microsoftTeams.urlFrom", "Required value"},
+	"a channel that is a person":        badSlack(`tokenFrom: `+secretRef+`, channel: "@ada"`, "slack.channel", "channel must be the ID of a channel, such as C0123456789, or its name"),
+	"a channel with a space":            badSlack(`tokenFrom: `+secretRef+`, channel: "ops team"`, "slack.channel", "or its name, such as #ops"),
+	"an API with a user":                badSlack(`tokenFrom: `+secretRef+`, channel: C1, apiURL: "https://u@slack.com/api/"`, "slack.apiURL", "without user, query and fragment"),
+	"a workflow's URL in the clear":     {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {url: "https://example.com/"}`), "microsoftTeams.url", "unknown field"},
+	"Teams without a URL":               {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {}`), "microsoftTeams.urlFrom", "Required value"},
 	"PagerDuty with a region and a URL": badPagerDuty(`region: EU, url: "https://events.example.com/"`, "only one of region and url must be set"),
 	"PagerDuty in another region":       badPagerDuty(`region: Mars`, `supported values: "US", "EU"`),
 	"PagerDuty at no URL":               badPagerDuty(`url: events.pagerduty.com`, "must be an http or https URL without user and fragment"),
@@ -58,8 +58,8 @@ var badChannels = map[string]refusal{
 	"a port that is none":               badEmail(`port: 70000`, "email.port", "less than or equal to 65535"),
 	"TLS in another way":                badEmail(`tls: {mode: STARTTLS}`, "email.tls.mode", `"StartTLS"`),
 	"TLS that is a word":                badEmail(`tls: StartTLS`, "email.tls", "must be of type object"),
-	"a password in the clear":           badEmail(`tls: {mode: None}, auth: {username: ops, passwordFrom: `+aSecret+`}`, "email", "auth must not be set if tls.mode is None"),
-	"a user with a new line":            badEmail(`auth: {username: "a\nb", passwordFrom: `+aSecret+`}`, "email.auth.username", "username must not contain control characters"),
+	"a password in the clear":           badEmail(`tls: {mode: None}, auth: {username: ops, passwordFrom: `+secretRef+`}`, "email", "auth must not be set if tls.mode is None"),
+	"a user with a new line":            badEmail(`auth: {username: "a\nb", passwordFrom: `+secretRef+`}`, "email.auth.username", "username must not contain control characters"),
 	"a sender that is a name":           badEmail(`from: ops`, "email.from", "from must be an e-mail address, such as work@example.com"),
 	"a sender with a header":            badEmail(`from: "a@example.com\nBcc: b@example.com"`, "email.from", "from must be an e-mail address"),
 	"a receiver that is a name":         badEmail(`to: [ops]`, "email.to", "each entry of to must be one e-mail address"),
@@ -68,7 +68,7 @@ var badChannels = map[string]refusal{
 	"two receivers in one":              badEmail(`to: ["a@example.com, b@example.com"]`, "email.to", "each entry of to must be one e-mail address"),
 	"receivers that are one text":       badEmail(`to: ops@example.com`, "email.to", "must be of type array"),
 	"nobody who receives":               badEmail(`to: []`, "email.to", "should have at least 1 items"),
-	"too many who receive":              badEmail(`to: `+list(51, "a%d@example.com"), "email.to", "must have at most 50 items"),
+	"too many who receive":              badEmail(`to: `+flowList(51, "a%d@example.com"), "email.to", "must have at most 50 items"),
 
 	"an account without a credential": badEmail(`auth: {username: ops}`, "email.auth", "exactly one of passwordFrom and oauth2 must be set"),
 	"a burst above the rate limit":    {`spec: {rateLimit: {requests: 1, burst: 2}}`, "spec.rateLimit", "burst must not be greater than requests"},
@@ -78,16 +78,16 @@ var badChannels = map[string]refusal{
 	"a method without a body":         {`spec: {webhook: {method: GET}}`, "webhook.method", `"PUT"`},
 	"a content type without a body":   {`spec: {webhook: {contentType: text/xml}}`, "webhook", "contentType must only be set together with"},
 	"a malformed content type":        {`spec: {webhook: {format: Expression, body: "'a'", contentType: form}}`, "webhook.contentType", "contentType must be a media type"},
-	"a token URL without a scheme":    {`spec: {webhook: {oauth2: {clientID: a, clientSecretFrom: ` + aSecret + `, tokenURL: x.test}}}`, "oauth2.tokenURL", "tokenURL must be an http or https URL"},
+	"a token URL without a scheme":    {`spec: {webhook: {oauth2: {clientID: a, clientSecretFrom: ` + secretRef + `, tokenURL: x.test}}}`, "oauth2.tokenURL", "tokenURL must be an http or https URL"},
 	"OAuth2 with an Authorization header": {
-		`spec: {webhook: {headers: [{name: Authorization, value: a}], oauth2: {clientID: a, clientSecretFrom: ` + aSecret + `, tokenURL: "https://x.test"}}}`,
+		`spec: {webhook: {headers: [{name: Authorization, value: a}], oauth2: {clientID: a, clientSecretFrom: ` + secretRef + `, tokenURL: "https://x.test"}}}`,
 		"webhook", "oauth2 must not be set together with an Authorization header",
 	},
 
 	"recipients of a webhook":             {`{spec: {recipients: {ada: ada@example.com}}}`, "spec.recipients", "finds the assignee in the event"},
-	"recipients of PagerDuty":             {other(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + aSecret + `}, recipients: {ada: U0614TZR7}`), "spec.recipients", "must only be set when type is Slack or Email"},
-	"recipients of Teams":                 {other(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + aSecret + `}, recipients: {ada: U0614TZR7}`), "spec.recipients", "need a provider for each team"},
-	"a channel that a webhook cannot use": {other(`type: Slack, slack: {webhookURLFrom: ` + aSecret + `}, recipients: {payments: "#payments"}`), "spec.recipients", "an incoming webhook cannot choose its channel; to name channels, use slack.tokenFrom"},
+	"recipients of PagerDuty":             {nonWebhookSpec(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`), "spec.recipients", "must only be set when type is Slack or Email"},
+	"recipients of Teams":                 {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`), "spec.recipients", "need a provider for each team"},
+	"a channel that a webhook cannot use": {nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}, recipients: {payments: "#payments"}`), "spec.recipients", "an incoming webhook cannot choose its channel; to name channels, use slack.tokenFrom"},
 	"a person by name in Slack":           badRecipients(`ada: "@ada"`, "people by their member ID, such as U0614TZR7"),
 	"a channel without its sign":          badRecipients(`payments: payments`, "channels, such as #payments or C0123456789"),
 	"a mention of everybody":              badRecipients(`ops: "<!channel>"`, "recipients must be channels"),
@@ -95,7 +95,7 @@ var badChannels = map[string]refusal{
 	"a recipient that is empty":           badRecipients(`ada: ""`, "should be at least 1 chars"),
 	"a recipient for no assignee":         badRecipients(`"": "#ops"`, "items without an assignee go to the usual recipient"),
 	"an assignee that is too long":        badRecipients(strings.Repeat("x", 254)+`: "#ops"`, "of 1 to 253 characters"),
-	"201 recipients":                      badRecipients(strings.Trim(list(201, `a%d: "#ops"`), "[]"), "must have at most 200 items"),
+	"201 recipients":                      badRecipients(strings.Trim(flowList(201, `a%d: "#ops"`), "[]"), "must have at most 200 items"),
 	"a recipient with a name":             badMailRecipient(`"Ada <ada@example.com>"`),
 	"a recipient with a header": badMailRecipient(`"ada@example.com
 Bcc: b@example.com"`),
@@ -106,7 +106,7 @@ Bcc: b@example.com"`),
 	"a wait of some time": badEmail(`replyTimeout: long`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
 }
 
-var badLinks = map[string]refusal{
+var badLinks = map[string]invalidCase{
 	"a link without a URL":         {`spec: {links: [{title: Runbook}]}`, "links[0].url", "Required value"},
 	"a link that is a text":        {`spec: {links: ["https://wiki.example.com/"]}`, "links[0]", "must be of type object"},
 	"a link to a script":           {`spec: {links: [{url: "javascript:alert(1)"}]}`, "links[0].url", "url must be an http or https URL without spaces"},
@@ -114,24 +114,24 @@ var badLinks = map[string]refusal{
 	"a link's title with a break":  {`spec: {links: [{title: "a\nb", url: "https://wiki.example.com/"}]}`, "links[0].title", "title must not contain control characters; remove them"},
 	"a link's title in no UTF-8":   {`spec: {links: [{title: "M\ufffdller", url: "https://wiki.example.com/"}]}`, "links[0].title", "title must not have damaged characters (U+FFFD)"},
 	"a link's title that is long":  {`spec: {links: [{title: ` + strings.Repeat("x", 129) + `, url: "https://wiki.example.com/"}]}`, "links[0].title", "may not be more than 128"},
-	"nine links":                   {`spec: {links: ` + list(9, `{url: "https://wiki.example.com/%d"}`) + `}`, "spec.links", "must have at most 8 items"},
+	"nine links":                   {`spec: {links: ` + flowList(9, `{url: "https://wiki.example.com/%d"}`) + `}`, "spec.links", "must have at most 8 items"},
 	"a link of another field name": {`spec: {links: [{href: "https://wiki.example.com/", url: "https://wiki.example.com/"}]}`, "links[0].href", "unknown field"},
 }
 
 // goodChannels are providers as people write them.
-var goodChannels = map[string]string{
+var validChannels = map[string]string{
 	"quiet hours": `spec: {quiet: {timeZone: America/Argentina/Buenos_Aires, weekly: [{from: "20:00", to: "07:00"},
 		{from: "00:00", to: "24:00", weekdays: [Saturday, Sunday]}], dates: ["2026-12-24/2027-01-01", "2027-05-01"]}}`,
-	"an incoming webhook of Slack": other(`type: Slack, slack: {webhookURLFrom: ` + aSecret + `}`),
-	"a bot by a channel's ID":      other(`type: Slack, slack: {tokenFrom: ` + aSecret + `, channel: C0123456789}`),
-	"a bot by a channel's name":    other(`type: Slack, slack: {tokenFrom: ` + aSecret + `, channel: "#größe-1_x", apiURL: "https://slack-gov.com/api/"}`),
-	"a bot with recipients":        other(`type: Slack, slack: {tokenFrom: ` + aSecret + `, channel: C1}, recipients: {payments: "#zahlungen-größe", ops: C0123456789, old: G0123456789, dm: D0123456789, ada: U0614TZR7, "Grace H.": W0614TZR7}`),
-	"a webhook with people":        other(`type: Slack, slack: {webhookURLFrom: ` + aSecret + `}, recipients: {ada: U0614TZR7}`),
-	"e-mail by assignee":           other(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com]}, recipients: {"ada@example.com": "o'neil+x@müller.example"}`),
-	"a workflow in Teams":          other(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + aSecret + `}`),
-	"PagerDuty in Europe":          other(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + aSecret + `, region: EU}`),
-	"e-mail with a name":           other(`type: Email, email: {host: smtp.example.com, from: "Work items <work@example.com>", to: [ops@example.com, "Ada <ada@example.com>", "\"Ops, team\" <o'neil+x@mail.example.com>", "Zoë B. <zoe@müller.example>"]}`),
-	"e-mail with everything": other(`type: Email, email: {host: "fd00::25", port: 465, tls: {mode: Implicit, caSecretRef: {name: s, key: k}}, ` +
-		`auth: {username: ops, passwordFrom: ` + aSecret + `}, from: work@example.com, to: [ops@example.com], replyTimeout: 5m}`),
-	"a member that is kept for later": `{spec: {slack: {webhookURLFrom: ` + aSecret + `}}}`,
+	"an incoming webhook of Slack": nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}`),
+	"a bot by a channel's ID":      nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C0123456789}`),
+	"a bot by a channel's name":    nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: "#größe-1_x", apiURL: "https://slack-gov.com/api/"}`),
+	"a bot with recipients":        nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}, recipients: {payments: "#zahlungen-größe", ops: C0123456789, old: G0123456789, dm: D0123456789, ada: U0614TZR7, "Grace H.": W0614TZR7}`),
+	"a webhook with people":        nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`),
+	"e-mail by assignee":           nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com]}, recipients: {"ada@example.com": "o'neil+x@müller.example"}`),
+	"a workflow in Teams":          nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + secretRef + `}`),
+	"PagerDuty in Europe":          nonWebhookSpec(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + secretRef + `, region: EU}`),
+	"e-mail with a name":           nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: "Work items <work@example.com>", to: [ops@example.com, "Ada <ada@example.com>", "\"Ops, team\" <o'neil+x@mail.example.com>", "Zoë B. <zoe@müller.example>"]}`),
+	"e-mail with everything": nonWebhookSpec(`type: Email, email: {host: "fd00::25", port: 465, tls: {mode: Implicit, caSecretRef: {name: s, key: k}}, ` +
+		`auth: {username: ops, passwordFrom: ` + secretRef + `}, from: work@example.com, to: [ops@example.com], replyTimeout: 5m}`),
+	"a member that is kept for later": `{spec: {slack: {webhookURLFrom: ` + secretRef + `}}}`,
 }

@@ -13,7 +13,7 @@ const (
 	keyStart = "work-item:5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10:status:"
 )
 
-var badOutboxes = map[string]refusal{
+var badOutboxes = map[string]invalidCase{
 	"a spec must be there":                  {`spec: null`, "spec", "Required value"},
 	"an unknown field":                      {`spec: {url: "https://hooks.example.com"}`, "spec.url", "unknown field"},
 	"a work item must be named":             {`spec: {workItemRef: null}`, "spec.workItemRef", "Required value"},
@@ -72,10 +72,10 @@ var badOutboxes = map[string]refusal{
 	"a digest is not longer":                {`spec: {payloadDigest: "sha256:` + strings.Repeat("0", 65) + `"}`, "spec.payloadDigest", "may not be more than 71"},
 }
 
-func badKey(key string) refusal {
-	return refusal{`spec: {idempotencyKey: "` + key + `"}`, "idempotencyKey", keyForm}
+func badKey(key string) invalidCase {
+	return invalidCase{`spec: {idempotencyKey: "` + key + `"}`, "idempotencyKey", keyForm}
 }
 
-func badDigest(digest string) refusal {
-	return refusal{`spec: {payloadDigest: "` + digest + `"}`, "spec.payloadDigest", "sha256: and 64 lower-case hexadecimal digits"}
+func badDigest(digest string) invalidCase {
+	return invalidCase{`spec: {payloadDigest: "` + digest + `"}`, "spec.payloadDigest", "sha256: and 64 lower-case hexadecimal digits"}
 }

@@ -20,7 +20,7 @@ const (
 	labelText  = "labels must have values of letters, digits, '-', '_' and '.'"
 )
 
-var badSchedules = map[string]refusal{
+var badSchedules = map[string]invalidCase{
 	"no schedule":                      {`spec: {schedule: null}`, "spec.schedule", "Required value"},
 	"an empty schedule":                {`spec: {schedule: ""}`, "spec.schedule", "at least 1 char"},
 	"a schedule of four fields":        {`spec: {schedule: "0 9 * *"}`, "spec.schedule", fiveFields},
@@ -39,7 +39,7 @@ var badSchedules = map[string]refusal{
 	"an entry with a person's name":    {`spec: {each: [{name: Ada L.}]}`, "spec.each[0].name", entryName},
 	"an entry with a long name":        {`spec: {each: [{name: ` + strings.Repeat("x", 41) + `}]}`, "spec.each[0].name", "may not be more than 40"},
 	"an entry twice":                   {`spec: {each: [{name: a}, {name: a}]}`, "spec.each[1]", "Duplicate value"},
-	"201 entries":                      {`spec: {each: ` + list(201, `{name: a%d}`) + `}`, "spec.each", "must have at most 200 items"},
+	"201 entries":                      {`spec: {each: ` + flowList(201, `{name: a%d}`) + `}`, "spec.each", "must have at most 200 items"},
 	"an entry's assignee in two lines": {`spec: {each: [{name: a, assignee: "ada\nbob"}]}`, "spec.each[0].assignee", "assignee " + noControls},
 	"an entry's assignee in no UTF-8":  {`spec: {each: [{name: a, assignee: "J\ufffdrgen"}]}`, "spec.each[0].assignee", "assignee " + utf8},
 	"no template":                      {`spec: {template: null}`, "spec", needsTitle},
@@ -48,7 +48,7 @@ var badSchedules = map[string]refusal{
 	"a template with an empty title":   {`spec: {template: {spec: {title: ""}}}`, "spec", needsTitle},
 }
 
-var badSources = map[string]refusal{
+var badSources = map[string]invalidCase{
 	"a name that is no label":               {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "metadata.name must have at most 63 characters"},
 	"no resource":                           {`spec: {resource: null}`, "spec.resource", "Required value"},
 	"an empty version":                      {`spec: {resource: {version: ""}}`, "spec.resource.version", "at least 1"},
@@ -67,12 +67,12 @@ var badSources = map[string]refusal{
 	"more items than a namespace can bear":  {`spec: {limitPerNamespace: 10001}`, "spec.limitPerNamespace", "less than or equal to 10000"},
 	"labels without matchLabels":            {`spec: {selector: {app: web}}`, "spec.selector.app", "unknown field"},
 	"a selector with an operator in code":   {`spec: {selector: {matchExpressions: [{key: app, operator: "=="}]}}`, "spec.selector.matchExpressions[0].operator", `supported values: "In", "NotIn", "Exists", "DoesNotExist"`},
-	"a selector of more labels than useful": {`spec: {namespaceSelector: {matchExpressions: ` + list(33, `{key: a%d, operator: Exists}`) + `}}`, "spec.namespaceSelector.matchExpressions", "must have at most 32 items"},
-	"a selector of more values than useful": {`spec: {namespaceSelector: {matchExpressions: [{key: a, operator: NotIn, values: ` + list(257, `a%d`) + `}]}}`, "spec.namespaceSelector.matchExpressions[0].values", "must have at most 256 items"},
+	"a selector of more labels than useful": {`spec: {namespaceSelector: {matchExpressions: ` + flowList(33, `{key: a%d, operator: Exists}`) + `}}`, "spec.namespaceSelector.matchExpressions", "must have at most 32 items"},
+	"a selector of more values than useful": {`spec: {namespaceSelector: {matchExpressions: [{key: a, operator: NotIn, values: ` + flowList(257, `a%d`) + `}]}}`, "spec.namespaceSelector.matchExpressions[0].values", "must have at most 256 items"},
 }
 
 // badTemplates are refused in schedules and in sources.
-var badTemplates = map[string]refusal{
+var badTemplates = map[string]invalidCase{
 	"a label with a space":                 {`spec: {template: {metadata: {labels: {audit: all backups}}}}`, "spec.template.metadata.labels", labelText},
 	"a label that ends with a dot":         {`spec: {template: {metadata: {labels: {audit: "backups."}}}}`, "spec.template.metadata.labels", labelText},
 	"a label that is too long":             {`spec: {template: {metadata: {labels: {audit: ` + strings.Repeat("x", 64) + `}}}}`, "spec.template.metadata.labels", "may not be more than 63"},
@@ -97,12 +97,12 @@ var badTemplates = map[string]refusal{
 	"an escalation to a provider in words": badTemplate(`escalations: [{after: 2h, notify: [{providerName: the boss}]}]`, "escalations[0].notify[0].providerName", dnsLabel),
 }
 
-func badTemplate(fields, field, says string) refusal {
-	return refusal{`spec: {template: {spec: {` + fields + `}}}`, "spec.template.spec." + field, says}
+func badTemplate(fields, field, wantMessage string) invalidCase {
+	return invalidCase{`spec: {template: {spec: {` + fields + `}}}`, "spec.template.spec." + field, wantMessage}
 }
 
 // everyField is a template that says all that it can.
-const everyField = `template: {metadata: {labels: {audit: backups, empty: ""}, annotations: {example.com/why: "all of it: a\nb"}}, spec: {
+const fullTemplate = `template: {metadata: {labels: {audit: backups, empty: ""}, annotations: {example.com/why: "all of it: a\nb"}}, spec: {
 	title: Restore a backup, description: "a\nb", assignee: ada, priority: High, links: [{title: How, url: "https://wiki.example.com/"}],
 	notify: [{providerName: ops}], reminders: [{before: 2w}, {before: 1d}], repeatEvery: 1d,
 	escalations: [{after: 2h, notify: [{providerName: pager}]}]}}`
@@ -115,24 +115,24 @@ func TestSchedulesAndSourcesAreAccepted(t *testing.T) {
 		{workSchedule, `spec: {schedule: "@monthly"}`},
 		{workSchedule, `spec: {schedule: " 30 16  28 JAN-MAR,12 MON "}`},
 		{workSchedule, `spec: {schedule: "0 9 1 */3 *", timeZone: America/Argentina/Buenos_Aires, suspend: true, keepFinished: 520w, ` +
-			`each: ` + list(200, `{name: a-%d, assignee: Jürgen}`) + `, ` + everyField + `}`},
+			`each: ` + flowList(200, `{name: a-%d, assignee: Jürgen}`) + `, ` + fullTemplate + `}`},
 		{workSource, `spec: {resource: {group: null, resource: namespaces}, itemNamespace: platform, template: null}`},
 		{workSource, `spec: {dueAt: "23:59", timeZone: Etc/GMT+5, titleExpression: "'a'", descriptionExpression: "'b'", assigneeExpression: "'c'", ` +
 			`limitPerNamespace: 10000, suspend: true, selector: {matchLabels: {app: web}}, ` +
-			`namespaceSelector: {matchExpressions: [{key: tier, operator: NotIn, values: [test]}, {key: example.com/a, operator: Exists}]}, ` + everyField + `}`},
+			`namespaceSelector: {matchExpressions: [{key: tier, operator: NotIn, values: [test]}, {key: example.com/a, operator: Exists}]}, ` + fullTemplate + `}`},
 	} {
-		if _, err := tt.kind.create(t, encode(t, tt.kind.with(t, tt.patch)), dryRun); err != nil {
+		if _, err := tt.kind.create(t, encode(t, tt.kind.withPatch(t, tt.patch)), dryRun); err != nil {
 			t.Errorf("%s: %s: %v", tt.kind.plural, tt.patch, err)
 		}
 	}
 }
 
 // A schedule whose items are refused for almost everybody must still get its status.
-func TestTheLongestStatusOfAScheduleIsAccepted(t *testing.T) {
-	answer, name := workSchedule.created(t, encode(t, workSchedule.with(t, "")))
-	missing := list(200, strings.Repeat("x", 37)+"%03d")
+func TestLargestScheduleStatusIsAccepted(t *testing.T) {
+	response, name := workSchedule.mustCreate(t, encode(t, workSchedule.withPatch(t, "")))
+	missing := flowList(200, strings.Repeat("x", 37)+"%03d")
 	status := strings.Repeat(`{dueTime: "2026-12-01T09:00:00Z", missing: `+missing+`}, `, 100)
-	body := encode(t, merged(decode(t, answer), parse(t, "status: {startedDueTimes: ["+status+"]}")))
+	body := encode(t, mergePatch(decode(t, response), parse(t, "status: {startedDueTimes: ["+status+"]}")))
 	if _, err := workSchedule.update(t, body, nil, name, "status"); err != nil {
 		t.Errorf("%d bytes were refused: %v", len(body), err)
 	}

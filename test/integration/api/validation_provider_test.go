@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-var badProviders = map[string]refusal{
+var badProviders = map[string]invalidCase{
 	"a spec must be there":                 {`spec: null`, "spec", "Required value"},
 	"a name has no dots":                   {`metadata: {name: ops.webhook}`, "metadata.name", "must be a DNS label of at most 63 characters, without dots"},
 	"a name has at most 63 letters":        {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "must be a DNS label of at most 63 characters, without dots"},
@@ -41,20 +41,20 @@ var badProviders = map[string]refusal{
 	"every backoff wrong at once":          {`spec: {retry: {deadline: 1s, initialBackoff: 3s, maxBackoff: 2s}}`, "spec.retry", "initialBackoff must not be longer than maxBackoff"},
 }
 
-var badSharing = map[string]refusal{
+var badSharing = map[string]invalidCase{
 	"shared with whom":              {`spec: {sharedWith: {}}`, "spec.sharedWith.namespaceSelector", "Required value"},
-	"shared by an empty selector":   {`spec: {sharedWith: {namespaceSelector: {}}}`, "spec.sharedWith.namespaceSelector", everyNamespace},
-	"shared by no labels":           {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}}}}`, "spec.sharedWith.namespaceSelector", everyNamespace},
-	"shared by no expressions":      {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}, matchExpressions: []}}}`, "spec.sharedWith.namespaceSelector", everyNamespace},
+	"shared by an empty selector":   {`spec: {sharedWith: {namespaceSelector: {}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
+	"shared by no labels":           {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
+	"shared by no expressions":      {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}, matchExpressions: []}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
 	"shared by In without values":   {`spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: tier, operator: In}]}}}`, "spec.sharedWith.namespaceSelector.matchExpressions", "must have values for the operators In and NotIn, and for no others"},
 	"shared by Exists with a value": {`spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: tier, operator: Exists, values: [a]}]}}}`, "spec.sharedWith.namespaceSelector.matchExpressions", "must have values for the operators In and NotIn, and for no others"},
 	"shared with a list of names":   {`spec: {sharedWith: {namespaces: [team-a]}}`, "spec.sharedWith.namespaces", "unknown field"},
 }
 
 // everyNamespace is what an empty selector is answered with.
-const everyNamespace = "write matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]"
+const emptySelectorMessage = "write matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]"
 
-var badDurations = map[string]refusal{
+var badDurations = map[string]invalidCase{
 	"a timeout of nothing":             {`spec: {timeout: 0s}`, "spec.timeout", "must be a duration such as 10s, between 100ms and 1h"},
 	"a negative timeout":               {`spec: {timeout: -1s}`, "spec.timeout", "must be a duration such as 10s, between 100ms and 1h"},
 	"a timeout just too short":         {`spec: {timeout: 99.999999ms}`, "spec.timeout", "between 100ms and 1h"},
@@ -101,7 +101,7 @@ const (
 	secretKey  = "key must be a key of a Secret"
 )
 
-var badWebhooks = map[string]refusal{
+var badWebhooks = map[string]invalidCase{
 	"a webhook is an object":             {`spec: {webhook: "https://hooks.example.com/ops"}`, "spec.webhook", "must be of type object"},
 	"an unknown field of webhook":        {`spec: {webhook: {verb: PUT}}`, "spec.webhook.verb", "unknown field"},
 	"url and urlFrom":                    {`spec: {webhook: {urlFrom: {secretKeyRef: {name: s, key: k}}}}`, "urlFrom", "exactly one of url and urlFrom must be set"},
@@ -164,18 +164,18 @@ var badWebhooks = map[string]refusal{
 	"a signing secret written out plain": {`spec: {webhook: {signingSecret: whsec_x}}`, "spec.webhook.signingSecret", "unknown field"},
 }
 
-func badURL(url, says string) refusal {
-	return refusal{fmt.Sprintf(`spec: {webhook: {url: "%s"}}`, url), "spec.webhook.url", says}
+func badURL(url, wantMessage string) invalidCase {
+	return invalidCase{fmt.Sprintf(`spec: {webhook: {url: "%s"}}`, url), "spec.webhook.url", wantMessage}
 }
 
 const (
-	headerName  = "name must be the name of an HTTP header, for example X-Team"
-	headerTaken = "name must not be one of the headers that the operator or the transport sets"
-	headerValue = "value must consist of printable ASCII characters, without line breaks"
-	headerUnion = "exactly one of value and valueFrom must be set"
+	headerName     = "name must be the name of an HTTP header, for example X-Team"
+	headerReserved = "name must not be one of the headers that the operator or the transport sets"
+	headerValue    = "value must consist of printable ASCII characters, without line breaks"
+	headerUnion    = "exactly one of value and valueFrom must be set"
 )
 
-var badHeaders = map[string]refusal{
+var badHeaders = map[string]invalidCase{
 	"a header without a name":         badHeader(`{value: x}`, "headers[0].name", "Required value"),
 	"a header with an empty name":     badHeader(`{name: "", value: x}`, "headers[0].name", headerName),
 	"a header's name with a space":    badHeader(`{name: "X Team", value: x}`, "headers[0].name", headerName),
@@ -183,15 +183,15 @@ var badHeaders = map[string]refusal{
 	"a header's name with a new line": badHeader(`{name: "X-Team\n", value: x}`, "headers[0].name", headerName),
 	"a header's name with an umlaut":  badHeader(`{name: Täm, value: x}`, "headers[0].name", headerName),
 	"a header's name of 129 letters":  badHeader(`{name: `+strings.Repeat("x", 129)+`, value: x}`, "headers[0].name", "may not be more than 128"),
-	"Idempotency-Key":                 badHeader(`{name: Idempotency-Key, value: x}`, "headers[0].name", headerTaken),
-	"idempotency-key in small":        badHeader(`{name: idempotency-key, value: x}`, "headers[0].name", headerTaken),
-	"webhook-id":                      badHeader(`{name: webhook-id, value: x}`, "headers[0].name", headerTaken),
-	"Webhook-Signature":               badHeader(`{name: Webhook-Signature, value: x}`, "headers[0].name", headerTaken),
-	"CONTENT-TYPE":                    badHeader(`{name: CONTENT-TYPE, value: x}`, "headers[0].name", headerTaken),
-	"Content-Length":                  badHeader(`{name: Content-Length, value: "1"}`, "headers[0].name", headerTaken),
-	"Host":                            badHeader(`{name: Host, value: x}`, "headers[0].name", headerTaken),
-	"Transfer-Encoding":               badHeader(`{name: Transfer-Encoding, value: chunked}`, "headers[0].name", headerTaken),
-	"Connection":                      badHeader(`{name: Connection, value: close}`, "headers[0].name", headerTaken),
+	"Idempotency-Key":                 badHeader(`{name: Idempotency-Key, value: x}`, "headers[0].name", headerReserved),
+	"idempotency-key in small":        badHeader(`{name: idempotency-key, value: x}`, "headers[0].name", headerReserved),
+	"webhook-id":                      badHeader(`{name: webhook-id, value: x}`, "headers[0].name", headerReserved),
+	"Webhook-Signature":               badHeader(`{name: Webhook-Signature, value: x}`, "headers[0].name", headerReserved),
+	"CONTENT-TYPE":                    badHeader(`{name: CONTENT-TYPE, value: x}`, "headers[0].name", headerReserved),
+	"Content-Length":                  badHeader(`{name: Content-Length, value: "1"}`, "headers[0].name", headerReserved),
+	"Host":                            badHeader(`{name: Host, value: x}`, "headers[0].name", headerReserved),
+	"Transfer-Encoding":               badHeader(`{name: Transfer-Encoding, value: chunked}`, "headers[0].name", headerReserved),
+	"Connection":                      badHeader(`{name: Connection, value: close}`, "headers[0].name", headerReserved),
 	"a header without a value":        badHeader(`{name: X-Team}`, "headers[0]", headerUnion),
 	"a header with two values":        badHeader(`{name: X-Team, value: x, valueFrom: {secretKeyRef: {name: s, key: k}}}`, "headers[0]", headerUnion),
 	"a header with an empty value":    badHeader(`{name: X-Team, value: ""}`, "headers[0].value", "at least 1 char"),
@@ -206,10 +206,10 @@ var badHeaders = map[string]refusal{
 	"valueFrom a ConfigMap":           badHeader(`{name: X-Team, valueFrom: {configMapKeyRef: {name: s, key: k}}}`, "headers[0].valueFrom.configMapKeyRef", "unknown field"),
 	"the same header twice":           badHeader(`{name: X-Team, value: a}, {name: X-Team, value: b}`, "headers[1]", "Duplicate value"),
 	"the same header in another case": badHeader(`{name: X-Team, value: a}, {name: x-team, value: b}`, "spec.webhook.headers", "headers must not repeat a name, whatever its case"),
-	"33 headers":                      {`spec: {webhook: {headers: ` + list(33, `{name: X-%d, value: x}`) + `}}`, "spec.webhook.headers", "must have at most 32 items"},
+	"33 headers":                      {`spec: {webhook: {headers: ` + flowList(33, `{name: X-%d, value: x}`) + `}}`, "spec.webhook.headers", "must have at most 32 items"},
 	"headers as a line":               {`spec: {webhook: {headers: "X-Team: sre"}}`, "spec.webhook.headers", "must be of type array"},
 }
 
-func badHeader(header, field, says string) refusal {
-	return refusal{`spec: {webhook: {headers: [` + header + `]}}`, field, says}
+func badHeader(header, field, wantMessage string) invalidCase {
+	return invalidCase{`spec: {webhook: {headers: [` + header + `]}}`, field, wantMessage}
 }

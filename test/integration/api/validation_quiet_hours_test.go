@@ -3,8 +3,8 @@
 
 package api
 
-func badQuiet(fields, field, says string) refusal {
-	return refusal{`spec: {quiet: {timeZone: Europe/Berlin, ` + fields + `}}`, "spec.quiet" + field, says}
+func badQuiet(fields, field, wantMessage string) invalidCase {
+	return invalidCase{`spec: {quiet: {timeZone: Europe/Berlin, ` + fields + `}}`, "spec.quiet" + field, wantMessage}
 }
 
 const (
@@ -15,7 +15,7 @@ const (
 	quietTo    = "to must be a time of day between 00:00 and 24:00"
 )
 
-var badQuietHours = map[string]refusal{
+var badQuietHours = map[string]invalidCase{
 	"quiet hours without a time zone":   {`spec: {quiet: {` + quietNight + `}}`, "spec.quiet.timeZone", "Required value"},
 	"quiet hours of the machine":        {`spec: {quiet: {timeZone: Local, ` + quietNight + `}}`, "spec.quiet.timeZone", quietZone},
 	"quiet hours by an offset":          {`spec: {quiet: {timeZone: "+02:00", ` + quietNight + `}}`, "spec.quiet.timeZone", quietZone},
@@ -35,6 +35,6 @@ var badQuietHours = map[string]refusal{
 	"a date with a time":                badQuiet(`dates: ["2026-12-24T20:00Z"]`, ".dates[0]", quietDates),
 	"a range of dates backwards":        badQuiet(`dates: ["2027-01-01/2026-12-24"]`, ".dates[0]", quietDates),
 	"a range of dates without an end":   badQuiet(`dates: ["2026-12-24/"]`, ".dates[0]", quietDates),
-	"more quiet times than are useful":  badQuiet(`weekly: `+list(17, `{from: "20:00", to: "07:%02d"}`), ".weekly", "must have at most 16 items"),
-	"more dates than a year needs":      badQuiet(`dates: `+list(101, `"2%03d-12-24"`), ".dates", "must have at most 100 items"),
+	"more quiet times than are useful":  badQuiet(`weekly: `+flowList(17, `{from: "20:00", to: "07:%02d"}`), ".weekly", "must have at most 16 items"),
+	"more dates than a year needs":      badQuiet(`dates: `+flowList(101, `"2%03d-12-24"`), ".dates", "must have at most 100 items"),
 }

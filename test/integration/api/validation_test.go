@@ -13,18 +13,18 @@ import (
 )
 
 // refusal is a manifest that must be refused, with words that help.
-type refusal struct {
+type invalidCase struct {
 	// patch departs from the good manifest of the kind.
 	patch string
 	// field must be in the message.
 	field string
 	// says must be in the message too: what to write instead.
-	says string
+	wantMessage string
 }
 
 var badManifests = []struct {
-	kind     kind
-	refusals map[string]refusal
+	kind  kind
+	cases map[string]invalidCase
 }{
 	{workItem, badWorkItems},
 	{workItem, badDueTimes},
@@ -49,14 +49,14 @@ var badManifests = []struct {
 func TestInvalidManifestsAreRejected(t *testing.T) {
 	total := 0
 	for _, group := range badManifests {
-		total += len(group.refusals)
+		total += len(group.cases)
 		t.Run(group.kind.plural, func(t *testing.T) {
-			if _, err := group.kind.create(t, encode(t, group.kind.with(t, "")), dryRun); err != nil {
+			if _, err := group.kind.create(t, encode(t, group.kind.withPatch(t, "")), dryRun); err != nil {
 				t.Fatalf("the manifest from which the bad ones depart was refused: %v", err)
 			}
-			for name, tt := range group.refusals {
+			for name, tt := range group.cases {
 				t.Run(name, func(t *testing.T) {
-					checkRefused(t, group.kind, tt)
+					checkRejected(t, group.kind, tt)
 				})
 			}
 		})
@@ -65,8 +65,8 @@ func TestInvalidManifestsAreRejected(t *testing.T) {
 }
 
 func TestChannelsAreAccepted(t *testing.T) {
-	for name, patch := range goodChannels {
-		if _, err := provider.create(t, encode(t, provider.with(t, patch)), dryRun); err != nil {
+	for name, patch := range validChannels {
+		if _, err := provider.create(t, encode(t, provider.withPatch(t, patch)), dryRun); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -76,11 +76,11 @@ func TestChannelsAreAccepted(t *testing.T) {
 // that goes missing is missed.
 func TestEveryValidationRuleHasAnInvalidManifest(t *testing.T) {
 	for plural, crd := range readCRDs(t) {
-		walk(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
+		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			for _, rule := range schema.XValidations {
 				// A create cannot break a rule about a change.
-				ofChange := strings.Contains(rule.Rule, "oldSelf") && rule.OptionalOldSelf == nil
-				if !strings.HasPrefix(path, plural+".status") && !ofChange && !isBroken(plural, rule.Message) {
+				isTransitionRule := strings.Contains(rule.Rule, "oldSelf") && rule.OptionalOldSelf == nil
+				if !strings.HasPrefix(path, plural+".status") && !isTransitionRule && !hasInvalidCase(plural, rule.Message) {
 					t.Errorf("%s: no bad manifest breaks the rule that says %q", path, rule.Message)
 				}
 			}
@@ -88,10 +88,10 @@ func TestEveryValidationRuleHasAnInvalidManifest(t *testing.T) {
 	}
 }
 
-func isBroken(plural, message string) bool {
+func hasInvalidCase(plural, message string) bool {
 	for _, group := range badManifests {
-		for _, refusal := range group.refusals {
-			if group.kind.plural == plural && strings.Contains(message, refusal.says) {
+		for _, tt := range group.cases {
+			if group.kind.plural == plural && strings.Contains(message, tt.wantMessage) {
 				return true
 			}
 		}
@@ -99,18 +99,18 @@ func isBroken(plural, message string) bool {
 	return false
 }
 
-func checkRefused(t *testing.T, k kind, want refusal) {
+func checkRejected(t *testing.T, k kind, want invalidCase) {
 	t.Helper()
-	answer, err := k.create(t, encode(t, k.with(t, want.patch)), dryRun)
+	response, err := k.create(t, encode(t, k.withPatch(t, want.patch)), dryRun)
 	if err == nil {
-		t.Fatalf("accepted, want it refused: %s", answer)
+		t.Fatalf("accepted, want it refused: %s", response)
 	}
 	if !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
 		t.Errorf("got reason %q, want Invalid or BadRequest: %v", apierrors.ReasonForError(err), err)
 	}
 	// Older API servers word the length limit differently.
 	message := strings.ReplaceAll(err.Error(), "may not be longer than", "may not be more than")
-	for _, part := range []string{want.field, want.says} {
+	for _, part := range []string{want.field, want.wantMessage} {
 		if part == "" || !strings.Contains(message, part) {
 			t.Errorf("got message\n%s\nwant it to contain %q", err, part)
 		}
@@ -118,7 +118,7 @@ func checkRefused(t *testing.T, k kind, want refusal) {
 }
 
 // list renders n items of a YAML flow list; each is a format for its index.
-func list(n int, item string) string {
+func flowList(n int, item string) string {
 	items := make([]string, n)
 	for i := range items {
 		items[i] = fmt.Sprintf(item, i)

@@ -14,7 +14,7 @@ const (
 	dnsLabel   = "must be a DNS label: lower-case letters, digits and '-'"
 )
 
-var badWorkItems = map[string]refusal{
+var badWorkItems = map[string]invalidCase{
 	"a spec must be there":                     {`spec: null`, "spec", "Required value"},
 	"a spec must be an object":                 {`spec: []`, "spec", "must be of type object"},
 	"an unknown field of spec is an error":     {`spec: {tittle: x}`, "spec.tittle", "unknown field"},
@@ -50,7 +50,7 @@ var badWorkItems = map[string]refusal{
 	"a state is one of three":                  {`spec: {state: Done}`, "spec.state", `supported values: "Active", "Completed", "Cancelled"`},
 	"a phase is not a state":                   {`spec: {state: Overdue}`, "spec.state", `supported values: "Active", "Completed", "Cancelled"`},
 	"escalations are a list":                   {`spec: {escalations: 1h}`, "spec.escalations", "must be of type array"},
-	"there are at most 8 escalations":          {`spec: {escalations: ` + list(9, `{after: %dm, notify: [{providerName: a}]}`) + `}`, "spec.escalations", "must have at most 8 items"},
+	"there are at most 8 escalations":          {`spec: {escalations: ` + flowList(9, `{after: %dm, notify: [{providerName: a}]}`) + `}`, "spec.escalations", "must have at most 8 items"},
 	"escalations increase":                     {`spec: {escalations: [{after: 2h, notify: [{providerName: a}]}, {after: 1h, notify: [{providerName: a}]}]}`, "spec.escalations", "must be in increasing order of after"},
 	"escalations are not equal":                {`spec: {escalations: [{after: 1h, notify: [{providerName: a}]}, {after: 60m, notify: [{providerName: a}]}]}`, "spec.escalations", "each longer than the one before"},
 	"escalations do not jump back at the end":  {`spec: {escalations: [{after: 1h, notify: [{providerName: a}]}, {after: 2h, notify: [{providerName: a}]}, {after: 90m, notify: [{providerName: a}]}]}`, "spec.escalations", "must be in increasing order of after"},
@@ -64,81 +64,81 @@ var badWorkItems = map[string]refusal{
 	"an escalation does not overflow":          {`spec: {escalations: [{after: 99999999999h, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "0s, or between 1ms and 87600h"},
 	"an escalation tells someone":              {`spec: {escalations: [{after: 1h, notify: []}]}`, "spec.escalations[0].notify", "at least 1 item"},
 	"an escalation says whom it tells":         {`spec: {escalations: [{after: 1h}]}`, "spec.escalations[0].notify", "Required value"},
-	"an escalation tells at most 16":           {`spec: {escalations: [{after: 1h, notify: ` + list(17, `{providerName: p%d}`) + `}]}`, "spec.escalations[0].notify", "must have at most 16 items"},
+	"an escalation tells at most 16":           {`spec: {escalations: [{after: 1h, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.escalations[0].notify", "must have at most 16 items"},
 	"an escalation tells nobody twice":         {`spec: {escalations: [{after: 1h, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.escalations[0].notify", "Duplicate value"},
 }
 
-var badDueTimes = map[string]refusal{
-	"tomorrow":                   dueTime("tomorrow"),
-	"nothing":                    dueTime(""),
-	"a date alone":               mistaken("2026-12-01", "lacks a time of day: write 2026-12-01T09:00:00Z"),
-	"no zone":                    mistaken("2026-12-01T09:00:00", "lacks a time zone"),
-	"no seconds":                 dueTime("2026-12-01T09:00Z"),
-	"a space instead of the T":   mistaken("2026-12-01 09:00:00Z", "write a T there"),
-	"a lower-case t":             dueTime("2026-12-01t09:00:00Z"),
-	"a lower-case z":             dueTime("2026-12-01T09:00:00z"),
-	"a leap second":              dueTime("2026-12-31T23:59:60Z"),
-	"30 February":                mistaken("2026-02-30T09:00:00Z", "a day that does not exist: 2026-02-30"),
-	"29 February of no leapyear": mistaken("2026-02-29T09:00:00Z", "a day that does not exist"),
-	"month 13":                   mistaken("2026-13-01T09:00:00Z", "a day that does not exist"),
-	"day 0":                      mistaken("2026-12-00T09:00:00Z", "a day that does not exist"),
-	"24:00":                      dueTime("2026-12-01T24:00:00Z"),
-	"minute 60":                  dueTime("2026-12-01T09:60:00Z"),
-	"year 10000":                 dueTime("10000-01-01T00:00:00Z"),
-	"year 10000 by its zone":     dueTime("9999-12-31T23:59:59-01:00"),
-	"year 0":                     dueTime("0000-01-01T00:00:00Z"),
-	"a moment before 1970":       dueTime("1969-12-31T23:59:59Z"),
-	"before 1970 by its zone":    dueTime("1970-01-01T00:00:00+00:01"),
-	"a zone of 24 hours":         dueTime("2026-12-01T09:00:00+24:00"),
-	"a zone without a colon":     mistaken("2026-12-01T09:00:00+0100", "write 2026-12-01T09:00:00+01:00"),
-	"a zone with 60 minutes":     dueTime("2026-12-01T09:00:00+01:60"),
-	"a zone by name":             dueTime("2026-12-01T09:00:00CET"),
-	"half a second":              dueTime("2026-12-01T09:00:00.5Z"),
-	"a nanosecond":               dueTime("2026-12-01T09:00:00.000000001Z"),
-	"ten digits of a second":     dueTime("2026-12-01T09:00:00.0000000000Z"),
-	"a comma in the second":      dueTime("2026-12-01T09:00:00,0Z"),
-	"a space at the end":         dueTime("2026-12-01T09:00:00Z "),
-	"a new line at the end":      dueTime(`2026-12-01T09:00:00Z\n`),
-	"a duration":                 dueTime("2h"),
+var badDueTimes = map[string]invalidCase{
+	"tomorrow":                   badDueTime("tomorrow"),
+	"nothing":                    badDueTime(""),
+	"a date alone":               badDueTimeWithMessage("2026-12-01", "lacks a time of day: write 2026-12-01T09:00:00Z"),
+	"no zone":                    badDueTimeWithMessage("2026-12-01T09:00:00", "lacks a time zone"),
+	"no seconds":                 badDueTime("2026-12-01T09:00Z"),
+	"a space instead of the T":   badDueTimeWithMessage("2026-12-01 09:00:00Z", "write a T there"),
+	"a lower-case t":             badDueTime("2026-12-01t09:00:00Z"),
+	"a lower-case z":             badDueTime("2026-12-01T09:00:00z"),
+	"a leap second":              badDueTime("2026-12-31T23:59:60Z"),
+	"30 February":                badDueTimeWithMessage("2026-02-30T09:00:00Z", "a day that does not exist: 2026-02-30"),
+	"29 February of no leapyear": badDueTimeWithMessage("2026-02-29T09:00:00Z", "a day that does not exist"),
+	"month 13":                   badDueTimeWithMessage("2026-13-01T09:00:00Z", "a day that does not exist"),
+	"day 0":                      badDueTimeWithMessage("2026-12-00T09:00:00Z", "a day that does not exist"),
+	"24:00":                      badDueTime("2026-12-01T24:00:00Z"),
+	"minute 60":                  badDueTime("2026-12-01T09:60:00Z"),
+	"year 10000":                 badDueTime("10000-01-01T00:00:00Z"),
+	"year 10000 by its zone":     badDueTime("9999-12-31T23:59:59-01:00"),
+	"year 0":                     badDueTime("0000-01-01T00:00:00Z"),
+	"a moment before 1970":       badDueTime("1969-12-31T23:59:59Z"),
+	"before 1970 by its zone":    badDueTime("1970-01-01T00:00:00+00:01"),
+	"a zone of 24 hours":         badDueTime("2026-12-01T09:00:00+24:00"),
+	"a zone without a colon":     badDueTimeWithMessage("2026-12-01T09:00:00+0100", "write 2026-12-01T09:00:00+01:00"),
+	"a zone with 60 minutes":     badDueTime("2026-12-01T09:00:00+01:60"),
+	"a zone by name":             badDueTime("2026-12-01T09:00:00CET"),
+	"half a second":              badDueTime("2026-12-01T09:00:00.5Z"),
+	"a nanosecond":               badDueTime("2026-12-01T09:00:00.000000001Z"),
+	"ten digits of a second":     badDueTime("2026-12-01T09:00:00.0000000000Z"),
+	"a comma in the second":      badDueTime("2026-12-01T09:00:00,0Z"),
+	"a space at the end":         badDueTime("2026-12-01T09:00:00Z "),
+	"a new line at the end":      badDueTime(`2026-12-01T09:00:00Z\n`),
+	"a duration":                 badDueTime("2h"),
 	"far too much text":          {`spec: {dueTime: ` + strings.Repeat("2", 65) + `x}`, "spec.dueTime", "may not be more than 64"},
 	"a number of seconds":        {`spec: {dueTime: 1796115600}`, "spec.dueTime", "must be of type string"},
 }
 
-func dueTime(value string) refusal { return mistaken(value, dueExample) }
+func badDueTime(value string) invalidCase { return badDueTimeWithMessage(value, dueExample) }
 
 // mistaken is a due time with a mistake that people make, and what they are told.
-func mistaken(value, says string) refusal {
-	return refusal{fmt.Sprintf(`spec: {dueTime: "%s"}`, value), "spec.dueTime", says}
+func badDueTimeWithMessage(value, wantMessage string) invalidCase {
+	return invalidCase{fmt.Sprintf(`spec: {dueTime: "%s"}`, value), "spec.dueTime", wantMessage}
 }
 
-var badTargets = map[string]refusal{
-	"at most 16 are notified":             {`spec: {notify: ` + list(17, `{providerName: p%d}`) + `}`, "spec.notify", "must have at most 16 items"},
+var badTargets = map[string]invalidCase{
+	"at most 16 are notified":             {`spec: {notify: ` + flowList(17, `{providerName: p%d}`) + `}`, "spec.notify", "must have at most 16 items"},
 	"nobody is notified twice":            {`spec: {notify: [{providerName: a}, {providerName: b}, {providerName: a}]}`, "spec.notify", "Duplicate value"},
 	"notify lists objects":                {`spec: {notify: [a]}`, "spec.notify[0]", "must be of type object"},
 	"a provider has a name":               {`spec: {notify: [{}]}`, "providerName", "Required value"},
 	"a provider's name is not null":       {`spec: {notify: [{providerName: }]}`, "providerName", "Required value"},
-	"a provider's name is not empty":      providerName(""),
-	"a provider's name has no dots":       providerName("ops.webhook"),
-	"a provider's name is lower-case":     providerName("Ops"),
-	"a provider's name has no underscore": providerName("ops_webhook"),
-	"a provider's name has no colon":      providerName("ops:1"),
-	"a provider's name has one slash":     providerName("a/b/c"),
-	"a shared provider has a name":        providerName("platform/"),
-	"a provider is in a namespace":        providerName("/pager"),
-	"a shared provider's name is a label": providerName("platform/Pager"),
-	"a namespace has no dots":             providerName("plat.form/pager"),
-	"a provider's name has no umlaut":     providerName("öps"),
-	"a provider's name begins well":       providerName("-ops"),
-	"a provider's name ends well":         providerName("ops-"),
-	"a provider's name is one line":       providerName(`ops\n`),
-	"a provider's name is at most 63":     providerName(strings.Repeat("x", 64)),
-	"a shared provider's is at most 63":   providerName("a/" + strings.Repeat("x", 64)),
-	"a namespace's name is at most 63":    providerName(strings.Repeat("x", 64) + "/a"),
+	"a provider's name is not empty":      badProviderName(""),
+	"a provider's name has no dots":       badProviderName("ops.webhook"),
+	"a provider's name is lower-case":     badProviderName("Ops"),
+	"a provider's name has no underscore": badProviderName("ops_webhook"),
+	"a provider's name has no colon":      badProviderName("ops:1"),
+	"a provider's name has one slash":     badProviderName("a/b/c"),
+	"a shared provider has a name":        badProviderName("platform/"),
+	"a provider is in a namespace":        badProviderName("/pager"),
+	"a shared provider's name is a label": badProviderName("platform/Pager"),
+	"a namespace has no dots":             badProviderName("plat.form/pager"),
+	"a provider's name has no umlaut":     badProviderName("öps"),
+	"a provider's name begins well":       badProviderName("-ops"),
+	"a provider's name ends well":         badProviderName("ops-"),
+	"a provider's name is one line":       badProviderName(`ops\n`),
+	"a provider's name is at most 63":     badProviderName(strings.Repeat("x", 64)),
+	"a shared provider's is at most 63":   badProviderName("a/" + strings.Repeat("x", 64)),
+	"a namespace's name is at most 63":    badProviderName(strings.Repeat("x", 64) + "/a"),
 	"a provider has at most 127 letters":  {`spec: {notify: [{providerName: ` + strings.Repeat("x", 128) + `}]}`, "spec.notify[0].providerName", "may not be more than 127"},
 	"an escalation's provider has a name": {`spec: {escalations: [{after: 1h, notify: [{providerName: a.b}]}]}`, "spec.escalations[0].notify[0].providerName", dnsLabel},
 	"an unknown field beside the name":    {`spec: {notify: [{providerName: a, channel: b}]}`, "spec.notify[0].channel", "unknown field"},
 }
 
-func providerName(value string) refusal {
-	return refusal{fmt.Sprintf(`spec: {notify: [{providerName: "%s"}]}`, value), "spec.notify[0].providerName", dnsLabel}
+func badProviderName(value string) invalidCase {
+	return invalidCase{fmt.Sprintf(`spec: {notify: [{providerName: "%s"}]}`, value), "spec.notify[0].providerName", dnsLabel}
 }

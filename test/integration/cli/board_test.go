@@ -20,40 +20,40 @@ import (
 )
 
 // board starts the board, keeps what it prints, and returns its address. An interrupt ends it with the test.
-func (term *terminal) board() string {
+func (term *terminal) startBoard() string {
 	term.T.Helper()
 	const line = "kubectl workitem board"
-	shown, printed, err := os.Pipe()
+	output, writer, err := os.Pipe()
 	if err != nil {
 		term.T.Fatal(err)
 	}
 	cmd := term.command("exec " + line)
-	cmd.Stdout, cmd.Stderr = printed, printed
+	cmd.Stdout, cmd.Stderr = writer, writer
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // As Ctrl-C does.
 	if err := cmd.Start(); err != nil {
 		term.T.Fatal(err)
 	}
-	_ = printed.Close() // The command has it.
+	_ = writer.Close() // The command has it.
 	term.T.Cleanup(func() {
-		_ = shown.Close()
+		_ = output.Close()
 		if _ = cmd.Wait(); cmd.ProcessState.ExitCode() != 130 {
 			term.T.Errorf("an interrupt ends the board with %s, want the exit code 130", cmd.ProcessState)
 		}
 	})
-	term.text.WriteString("$ " + line + "\n")
-	for lines := bufio.NewScanner(shown); lines.Scan(); {
-		term.text.WriteString(lines.Text() + "\n")
+	term.transcript.WriteString("$ " + line + "\n")
+	for lines := bufio.NewScanner(output); lines.Scan(); {
+		term.transcript.WriteString(lines.Text() + "\n")
 		if address := lines.Text(); strings.HasPrefix(address, "http://") {
-			term.calls["TOKEN"] = strings.Split(address, "/")[3]
+			term.placeholders["TOKEN"] = strings.Split(address, "/")[3]
 			return address
 		}
 	}
-	term.T.Fatalf("the board has no address:\n%s", term.text.String())
+	term.T.Fatalf("the board has no address:\n%s", term.transcript.String())
 	return ""
 }
 
 // seen waits until a page has all of these texts.
-func (term *terminal) seen(address string, texts ...string) {
+func (term *terminal) awaitPage(address string, texts ...string) {
 	term.T.Helper()
 	term.Eventually("the page "+address, framework.Soon, func() error {
 		resp, err := http.Get(address)
@@ -80,20 +80,20 @@ func TestBoard(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	term.Provider("ops-webhook", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-	address := term.board()
+	address := term.startBoard()
 	term.keep("board")
-	term.seen(address, "Nothing is overdue")
+	term.awaitPage(address, "Nothing is overdue")
 
 	term.StartManager(framework.Run(options.WorkItem))
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	ob := term.OutboxOf("renew-ingress-certificate", "ops-webhook")
 	term.Create(wrappers.MakeLease(ob.Name, ob.Namespace).Owner(ob.Name, ob.UID).Holder("dead").
 		Seconds(int32(framework.MinLease / time.Second)).Renewed(time.Now()).Obj())
-	term.seen(address, "1 is overdue, and nobody has it", "items/"+term.Namespace+"/renew-ingress-certificate")
+	term.awaitPage(address, "1 is overdue, and nobody has it", "items/"+term.Namespace+"/renew-ingress-certificate")
 	item := address + "items/" + term.Namespace + "/renew-ingress-certificate"
-	term.seen(item, "A has it, and no call is recorded yet")
+	term.awaitPage(item, "A has it, and no call is recorded yet")
 
 	m := term.StartManager(framework.Run(options.Dispatcher))
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
-	term.seen(item, "Called again", "Taken over", "2 calls, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
+	term.awaitPage(item, "Called again", "Taken over", "2 calls, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
 }

@@ -37,7 +37,7 @@ func TestDocsCoverEveryCommandAndItsOutput(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, err := renew(page)
+	want, err := regenerateReference(page)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,35 +61,35 @@ func writePage() error {
 	if err != nil {
 		return err
 	}
-	if page, err = renew(page); err != nil {
+	if page, err = regenerateReference(page); err != nil {
 		return err
 	}
 	return os.WriteFile(path, []byte(page), 0o644)
 }
 
 // renew writes the reference of all commands between the marks of the page.
-func renew(page string) (string, error) {
-	before, rest, begun := strings.Cut(page, beginMark)
-	_, after, ended := strings.Cut(rest, endMark)
-	if !begun || !ended {
+func regenerateReference(page string) (string, error) {
+	before, rest, hasBegin := strings.Cut(page, beginMark)
+	_, after, hasEnd := strings.Cut(rest, endMark)
+	if !hasBegin || !hasEnd {
 		return "", fmt.Errorf("the page has no lines %s and %s", beginMark, endMark)
 	}
 	var out bytes.Buffer
-	nowhere := genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard}
-	if err := reference(&out, cli.New(nowhere)); err != nil {
+	streams := genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard}
+	if err := writeReference(&out, cli.New(streams)); err != nil {
 		return "", err
 	}
 	return before + beginMark + out.String() + endMark + after, nil
 }
 
 // reference writes a section for each command that does something.
-func reference(out *bytes.Buffer, cmd *cobra.Command) error {
+func writeReference(out *bytes.Buffer, cmd *cobra.Command) error {
 	for _, child := range cmd.Commands() {
 		if !child.IsAvailableCommand() || child.Name() == "help" || child.Name() == "completion" {
 			continue
 		}
 		if child.HasSubCommands() {
-			if err := reference(out, child); err != nil {
+			if err := writeReference(out, child); err != nil {
 				return err
 			}
 			continue
@@ -103,25 +103,25 @@ func reference(out *bytes.Buffer, cmd *cobra.Command) error {
 		if usages := ownFlags(child).FlagUsagesWrapped(118); usages != "" {
 			out.WriteString("\n" + usages)
 		}
-		fmt.Fprintf(out, "```\n\n```console\n%s```\n", successes(string(session)))
+		fmt.Fprintf(out, "```\n\n```console\n%s```\n", dropFailedCommands(string(session)))
 	}
 	out.WriteString("\n")
 	return nil
 }
 
 // shared are the flags of several commands, which the page explains before them.
-var shared = []string{
+var sharedFlags = []string{
 	"all-namespaces", "cause", "for", "no-headers", "output", "phase", "provider", "selector", "timeout", "until", "watch", "yes",
 }
 
 func ownFlags(cmd *cobra.Command) *pflag.FlagSet {
-	its := pflag.NewFlagSet(cmd.Name(), pflag.ContinueOnError)
+	flags := pflag.NewFlagSet(cmd.Name(), pflag.ContinueOnError)
 	cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
-		if !slices.Contains(shared, flag.Name) {
-			its.AddFlag(flag)
+		if !slices.Contains(sharedFlags, flag.Name) {
+			flags.AddFlag(flag)
 		}
 	})
-	return its
+	return flags
 }
 
 func TestDocsExplainTheSharedFlags(t *testing.T) {
@@ -131,7 +131,7 @@ func TestDocsExplainTheSharedFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	before, _, _ := strings.Cut(page, beginMark)
-	for _, name := range shared {
+	for _, name := range sharedFlags {
 		if !strings.Contains(before, "`--"+name) {
 			t.Errorf("the page does not explain --%s", name)
 		}
@@ -142,7 +142,7 @@ func TestDocsExplainTheSharedFlags(t *testing.T) {
 var prompt = regexp.MustCompile(`(?m)^\$ `)
 
 // successes leaves out of a session what failed.
-func successes(session string) string {
+func dropFailedCommands(session string) string {
 	var kept []string
 	for _, part := range prompt.Split(session, -1)[1:] {
 		if part = strings.TrimSpace(part); !strings.HasSuffix(part, ")") || !strings.Contains(part, "\n(exit code ") {

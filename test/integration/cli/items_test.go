@@ -17,18 +17,18 @@ import (
 )
 
 // example finds a manifest in a page.
-var example = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
 // patch finds a command that changes an item without the plugin.
-var patch = regexp.MustCompile(`(?m)^kubectl patch .*$`)
+var patchCommand = regexp.MustCompile(`(?m)^kubectl patch .*$`)
 
-func itemsPage(t *testing.T) string {
+func readItemsPage(t *testing.T) string {
 	t.Helper()
-	return manual(t, "items.md")
+	return readDocsPage(t, "items.md")
 }
 
 // manual is a page of the manual.
-func manual(t *testing.T, name string) string {
+func readDocsPage(t *testing.T, name string) string {
 	t.Helper()
 	root, err := controlplane.ModuleRoot()
 	if err != nil {
@@ -44,21 +44,21 @@ func manual(t *testing.T, name string) string {
 func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	page := itemsPage(t) + manual(t, "providers.md") + manual(t, "jobs.md") + manual(t, "schedules.md")
-	manifests := example.FindAllStringSubmatch(page, -1)
+	page := readItemsPage(t) + readDocsPage(t, "providers.md") + readDocsPage(t, "jobs.md") + readDocsPage(t, "schedules.md")
+	manifests := yamlBlock.FindAllStringSubmatch(page, -1)
 	for i, m := range manifests {
 		file := strconv.Itoa(i) + ".yaml"
 		if err := os.WriteFile(filepath.Join(term.dir, file), []byte(m[1]), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if shown, code := term.types("kubectl apply --validate=strict -f " + file); code != 0 || strings.Contains(shown, "Warning") {
-			t.Errorf("kubectl refuses\n%s\n%s", m[1], shown)
+		if output, code := term.run("kubectl apply --validate=strict -f " + file); code != 0 || strings.Contains(output, "Warning") {
+			t.Errorf("kubectl refuses\n%s\n%s", m[1], output)
 		}
 	}
-	patches := patch.FindAllString(page, -1)
+	patches := patchCommand.FindAllString(page, -1)
 	for _, command := range patches {
-		if shown, code := term.types(command); code != 0 || !strings.Contains(shown, "patched") {
-			t.Errorf("%s\n%s", command, shown)
+		if output, code := term.run(command); code != 0 || !strings.Contains(output, "patched") {
+			t.Errorf("%s\n%s", command, output)
 		}
 	}
 	if len(manifests) < 9 || len(patches) < 3 {
@@ -68,7 +68,7 @@ func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 
 func TestDocsExplainEveryNoticeValue(t *testing.T) {
 	t.Parallel()
-	page := itemsPage(t)
+	page := readItemsPage(t)
 	for _, n := range diagnosis.Notices {
 		if !strings.Contains(page, "| `"+string(n.Notice)+"` |") {
 			t.Errorf("the page does not explain %s", n.Notice)

@@ -38,7 +38,7 @@ func TestList(t *testing.T) {
 	term.shows("kubectl workitem list -l team=nobody")
 	term.keep("list")
 
-	term.text.Reset()
+	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.items[*].spec.title}"} {
 		term.shows("kubectl workitem list -l team=sre -o " + format)
 	}

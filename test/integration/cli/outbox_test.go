@@ -16,13 +16,13 @@ import (
 )
 
 // refusing refuses the first call of each notification for good, and accepts a replay.
-var refusing = deliverytest.Sequence(deliverytest.Response{Status: 400, Body: "channel is archived"}, deliverytest.Response{})
+var rejectOnce = deliverytest.Sequence(deliverytest.Response{Status: 400, Body: "channel is archived"}, deliverytest.Response{})
 
 // stuck puts an item into the namespace whose only notification was refused, and returns
 // the name of that.
-func stuck(term *terminal) string {
+func createDeadLetter(term *terminal) string {
 	term.T.Helper()
-	term.Provider("ops-webhook", refusing, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
+	term.Provider("ops-webhook", rejectOnce, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	return term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName
@@ -31,7 +31,7 @@ func stuck(term *terminal) string {
 func TestOutboxList(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	stuck(term)
+	createDeadLetter(term)
 	term.Provider("pager", deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous)
 	term.Provider("chat", nil)
 	term.Provider("archive", nil, wrappers.Suspended)
@@ -46,7 +46,7 @@ func TestOutboxList(t *testing.T) {
 	term.shows("kubectl workitem outbox list renew-ingress-certificate -o wide")
 	term.keep("outbox-list")
 
-	term.text.Reset()
+	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml"} {
 		term.shows("kubectl workitem outbox list renew-ingress-certificate -o " + format)
 	}
@@ -56,7 +56,7 @@ func TestOutboxList(t *testing.T) {
 func TestOutboxReplay(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	name := stuck(term)
+	name := createDeadLetter(term)
 	term.shows("kubectl workitem outbox replay " + name + ` --reason "the channel is open again"`)
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.shows("kubectl workitem outbox list")
@@ -70,7 +70,7 @@ func TestOutboxReplay(t *testing.T) {
 func TestOutboxResolve(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	name := stuck(term)
+	name := createDeadLetter(term)
 	term.shows("kubectl workitem outbox resolve " + name + " --mark sent")
 	term.shows("kubectl workitem outbox resolve " + name + ` --mark sent --reason "told by telephone" --yes`)
 	term.shows("kubectl workitem outbox resolve " + name + ` --mark abandoned --reason "not needed" --yes`)
@@ -81,7 +81,7 @@ func TestProviderTest(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	provider := term.Provider("ops-webhook", deliverytest.Sequence(deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-	term.calls["hooks.example.com"] = strings.TrimPrefix(term.Gateway.URL(""), "http://")
+	term.placeholders["hooks.example.com"] = strings.TrimPrefix(term.Gateway.URL(""), "http://")
 	term.shows("kubectl workitem provider test ops-webhook --dry-run")
 	term.shows("kubectl workitem provider test ops-webhook")
 	term.shows("kubectl workitem provider test ops-webhook --allow-provider-cidr 127.0.0.1/32")
@@ -110,8 +110,8 @@ func TestProviderCreate(t *testing.T) {
 			term.shows("kubectl workitem provider create " + service + " my-" + service + flags + " < credential")
 			term.keep("provider-create-" + service)
 			again := "kubectl workitem provider create " + service + " other" + flags + " --dry-run=server < credential && kubectl get np other"
-			if shown, code := term.types(again); code != 1 || !strings.Contains(shown, "other created (server dry run)") {
-				t.Errorf("a dry run shows (exit code %d):\n%s", code, shown)
+			if output, code := term.run(again); code != 1 || !strings.Contains(output, "other created (server dry run)") {
+				t.Errorf("a dry run shows (exit code %d):\n%s", code, output)
 			}
 		})
 	}

@@ -35,7 +35,7 @@ func TestProcess(t *testing.T) {
 	term.Provider("ops-webhook", nil)
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	m.AwaitCached(&v1alpha1.WorkItem{}, "renew-ingress-certificate")
-	term.calls["https://workitem-operator.example:9443"] = strings.TrimSuffix(m.TriggerURL(), trigger.Path)
+	term.placeholders["https://workitem-operator.example:9443"] = strings.TrimSuffix(m.TriggerURL(), trigger.Path)
 	term.Token("importer")
 
 	// An administrator has a certificate, and asks as a ServiceAccount.
@@ -46,7 +46,7 @@ func TestProcess(t *testing.T) {
 	term.shows(command + " --service-account importer --wait 30s")
 	term.keep("process")
 
-	term.text.Reset()
+	term.transcript.Reset()
 	term.login(term.Account(term.Namespace, "importer"))
 	for _, format := range []string{"json", "yaml", "name"} {
 		term.shows(command + " -o " + format)

@@ -14,7 +14,7 @@ import (
 )
 
 // review is a schedule as an operator has seen it; its items are due on the first day of a year.
-func review(term *terminal, name string, change func(*v1alpha1.WorkItemSchedule)) {
+func createReconciledSchedule(term *terminal, name string, change func(*v1alpha1.WorkItemSchedule)) {
 	term.T.Helper()
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: term.Namespace}}
 	s.Spec.Schedule, s.Spec.TimeZone = "0 9 1 1 *", "Europe/Berlin"
@@ -39,14 +39,14 @@ func review(term *terminal, name string, change func(*v1alpha1.WorkItemSchedule)
 func TestSchedule(t *testing.T) {
 	t.Parallel()
 	term := open(t)
-	review(term, "access-review", func(*v1alpha1.WorkItemSchedule) {})
-	review(term, "fire-drill", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
-	review(term, "inventory", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" })
+	createReconciledSchedule(term, "access-review", func(*v1alpha1.WorkItemSchedule) {})
+	createReconciledSchedule(term, "fire-drill", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
+	createReconciledSchedule(term, "inventory", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" })
 	term.shows("kubectl workitem schedule list")
 	term.shows("kubectl workitem schedule list -l team=nobody")
 	term.keep("schedule-list")
 
-	term.text.Reset()
+	term.transcript.Reset()
 	term.shows("kubectl workitem schedule run-now access-review")
 	term.shows("kubectl workitem schedule run-now access-review")
 	term.shows("kubectl workitem schedule run-now inventory")
@@ -55,12 +55,12 @@ func TestSchedule(t *testing.T) {
 		t.Errorf("there are %d items", len(items))
 	}
 
-	term.text.Reset()
+	term.transcript.Reset()
 	term.shows("kubectl workitem schedule suspend access-review fire-drill")
 	term.shows("kubectl workitem schedule suspend")
 	term.keep("schedule-suspend")
 
-	term.text.Reset()
+	term.transcript.Reset()
 	term.shows("kubectl workitem schedule resume access-review")
 	term.shows("kubectl workitem schedule resume misspelt")
 	term.keep("schedule-resume")

@@ -25,7 +25,7 @@ import (
 func TestFailingDeliveriesAreShownWithoutFieldSelectors(t *testing.T) {
 	t.Parallel()
 	plane := framework.NewPlane(t)
-	term := openIn(t, plane.New(t), plane.Plane.Config())
+	term := openWithConfig(t, plane.New(t), plane.Plane.Config())
 	term.EditCRD("notificationoutboxes", func(version map[string]any) { delete(version, "selectableFields") })
 	term.Eventually("the field selector is rejected", framework.Soon, func() error {
 		err := term.Client.List(t.Context(), &v1alpha1.NotificationOutboxList{}, client.MatchingFields{"status.phase": "Sent"})
@@ -34,7 +34,7 @@ func TestFailingDeliveriesAreShownWithoutFieldSelectors(t *testing.T) {
 		}
 		return errors.Join(errors.New("it is accepted"), err)
 	})
-	address := term.board()
+	address := term.startBoard()
 	term.StartManager()
 	for _, name := range []string{"first", "second"} { // For a single item, list selects by label.
 		term.Provider(name, deliverytest.AlwaysStatus(http.StatusTooManyRequests), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
@@ -43,16 +43,16 @@ func TestFailingDeliveriesAreShownWithoutFieldSelectors(t *testing.T) {
 			return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeRejected
 		})
 	}
-	if shown, code := term.types("kubectl workitem list"); code != 0 || strings.Count(shown, "Retrying") != 2 || strings.Contains(shown, "Warning") {
-		t.Errorf("list exits with %d, want two items that are Retrying:\n%s", code, shown)
+	if output, code := term.run("kubectl workitem list"); code != 0 || strings.Count(output, "Retrying") != 2 || strings.Contains(output, "Warning") {
+		t.Errorf("list exits with %d, want two items that are Retrying:\n%s", code, output)
 	}
-	term.seen(address, "An attempt failed")
+	term.awaitPage(address, "An attempt failed")
 }
 
 func TestWritesFailAndNameAnOutdatedCRD(t *testing.T) {
 	t.Parallel()
 	plane := framework.NewPlane(t)
-	term := openIn(t, plane.New(t), plane.Plane.Config())
+	term := openWithConfig(t, plane.New(t), plane.Plane.Config())
 	term.RemoveSpecFields(v1alpha1.KindWorkItem, "snoozedUntil", "acknowledgement", "completion", "reminders")
 	term.RemoveSpecFields(v1alpha1.KindNotificationProvider, "pagerDuty")
 	term.RemoveSpecFields(v1alpha1.KindWorkItemSchedule, "suspend")
@@ -76,10 +76,10 @@ func TestWritesFailAndNameAnOutdatedCRD(t *testing.T) {
 		{"provider create pagerduty pager", "notificationproviders", "pagerDuty"},
 		{"provider create pagerduty hook --replace", "notificationproviders", "pagerDuty"},
 	} {
-		shown, code := term.types("echo " + strings.Repeat("a", 32) + " | kubectl workitem " + c.command)
+		output, code := term.run("echo " + strings.Repeat("a", 32) + " | kubectl workitem " + c.command)
 		want := "CRD " + c.crd + ".workitem.dev is outdated: it does not define spec." + c.field + ";"
-		if code != 1 || !strings.Contains(shown, want) {
-			t.Errorf("%s exits with %d, want 1 and %q:\n%s", c.command, code, want, shown)
+		if code != 1 || !strings.Contains(output, want) {
+			t.Errorf("%s exits with %d, want 1 and %q:\n%s", c.command, code, want, output)
 		}
 	}
 	if items := term.Items(); len(items) != 1 || items[0].Generation != item.Generation {
@@ -88,7 +88,7 @@ func TestWritesFailAndNameAnOutdatedCRD(t *testing.T) {
 	if err := term.Client.Get(t.Context(), client.ObjectKey{Namespace: term.Namespace, Name: "pager"}, &corev1.Secret{}); !apierrors.IsNotFound(err) {
 		t.Error("the Secret of the rejected provider was not removed:", err)
 	}
-	if shown, code := term.types("kubectl workitem cancel renew --yes"); code != 0 {
-		t.Errorf("a write that the CRD supports exits with %d:\n%s", code, shown)
+	if output, code := term.run("kubectl workitem cancel renew --yes"); code != 0 {
+		t.Errorf("a write that the CRD supports exits with %d:\n%s", code, output)
 	}
 }

@@ -26,24 +26,24 @@ type terminal struct {
 
 	dir, kubeconfig string
 	// calls has what a kept text calls something, and what it is: an address, for example.
-	calls map[string]string
-	text  strings.Builder
+	placeholders map[string]string
+	transcript   strings.Builder
 }
 
 // open opens a terminal of an administrator.
 func open(t *testing.T) *terminal {
 	t.Helper()
-	return openIn(t, framework.New(t), framework.Config())
+	return openWithConfig(t, framework.New(t), framework.Config())
 }
 
 // openIn opens a terminal for any API server.
-func openIn(t *testing.T, env *framework.Env, cfg *rest.Config) *terminal {
+func openWithConfig(t *testing.T, env *framework.Env, cfg *rest.Config) *terminal {
 	t.Helper()
 	if err := install(); err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	term := &terminal{Env: env, dir: dir, kubeconfig: filepath.Join(dir, "kubeconfig"), calls: map[string]string{}}
+	term := &terminal{Env: env, dir: dir, kubeconfig: filepath.Join(dir, "kubeconfig"), placeholders: map[string]string{}}
 	term.login(cfg)
 	return term
 }
@@ -55,10 +55,10 @@ func (term *terminal) login(cfg *rest.Config) {
 }
 
 // types runs a line of shell and returns what it shows and its exit code. Nothing of it is kept.
-func (term *terminal) types(line string) (shown string, code int) {
+func (term *terminal) run(line string) (output string, code int) {
 	term.T.Helper()
-	for name, thing := range term.calls {
-		line = strings.ReplaceAll(line, name, thing)
+	for name, value := range term.placeholders {
+		line = strings.ReplaceAll(line, name, value)
 	}
 	out, err := term.command(line).CombinedOutput()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
@@ -81,23 +81,23 @@ func (term *terminal) command(line string) *exec.Cmd {
 // shows runs a line of shell, and keeps it with what it shows.
 func (term *terminal) shows(line string) {
 	term.T.Helper()
-	shown, code := term.types(line)
-	if term.text.Len() > 0 {
-		term.text.WriteString("\n")
+	output, code := term.run(line)
+	if term.transcript.Len() > 0 {
+		term.transcript.WriteString("\n")
 	}
-	if shown != "" && !strings.HasSuffix(shown, "\n") {
-		shown += "\n"
+	if output != "" && !strings.HasSuffix(output, "\n") {
+		output += "\n"
 	}
-	term.text.WriteString("$ " + line + "\n" + shown)
+	term.transcript.WriteString("$ " + line + "\n" + output)
 	if code != 0 {
-		fmt.Fprintf(&term.text, "(exit code %d)\n", code)
+		fmt.Fprintf(&term.transcript, "(exit code %d)\n", code)
 	}
 }
 
 // changing is what differs from run to run: the comparison sees only what stands for it.
-var changing = []struct {
-	is     *regexp.Regexp
-	stands string
+var volatilePatterns = []struct {
+	pattern     *regexp.Regexp
+	placeholder string
 }{
 	{regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?Z?`), "TIME"},
 	{regexp.MustCompile(`\d{8}t\d{4}\b`), "DUE"}, // In the name of an item that comes back.
@@ -116,36 +116,38 @@ var changing = []struct {
 }
 
 // masked is a text without what differs from run to run.
-func masked(text string) string {
-	for _, c := range changing {
-		text = c.is.ReplaceAllString(text, c.stands)
+func maskVolatile(transcript string) string {
+	for _, c := range volatilePatterns {
+		transcript = c.pattern.ReplaceAllString(transcript, c.placeholder)
 	}
-	return text
+	return transcript
 }
 
 // widths are those of columns, which follow from what is masked.
-var widths = regexp.MustCompile(`  +`)
+var columnPadding = regexp.MustCompile(`  +`)
 
 // kind is what a text says, whenever it was recorded.
-func kind(text string) string { return widths.ReplaceAllString(masked(text), "  ") }
+func normalizeOutput(transcript string) string {
+	return columnPadding.ReplaceAllString(maskVolatile(transcript), "  ")
+}
 
 // keep compares everything that was shown with testdata/<name>.txt, or writes it there. A text of the
 // same kind stays as it is, so that only what has changed is changed. What no page shows is kept masked.
 func (term *terminal) keep(name string) {
 	term.T.Helper()
 	path := filepath.Join("testdata", name+".txt")
-	got := strings.ReplaceAll(term.text.String(), term.Namespace, "ops")
-	for name, thing := range term.calls {
-		got = strings.ReplaceAll(got, thing, name)
+	got := strings.ReplaceAll(term.transcript.String(), term.Namespace, "ops")
+	for name, value := range term.placeholders {
+		got = strings.ReplaceAll(got, value, name)
 	}
 	if strings.HasPrefix(name, "formats/") {
-		got = masked(got)
+		got = maskVolatile(got)
 	}
-	known, err := os.ReadFile(path)
+	golden, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		term.T.Fatal(err)
 	}
-	diff := cmp.Diff(kind(string(known)), kind(got))
+	diff := cmp.Diff(normalizeOutput(string(golden)), normalizeOutput(got))
 	switch {
 	case diff == "":
 	case *write:

@@ -16,15 +16,15 @@ import (
 
 // keepElsewhere keeps what was shown as if kubectl had created the items, and the managers had
 // run on a node of a cluster.
-func (term *terminal) keepElsewhere(name string) {
+func (term *terminal) keepWithStableNames(name string) {
 	term.T.Helper()
 	host, err := os.Hostname()
 	if err != nil {
 		term.T.Fatal(err)
 	}
-	text := strings.NewReplacer(" on "+host, " on worker-1", "cli.test", "kubectl-create").Replace(term.text.String())
-	term.text.Reset()
-	term.text.WriteString(text)
+	transcript := strings.NewReplacer(" on "+host, " on worker-1", "cli.test", "kubectl-create").Replace(term.transcript.String())
+	term.transcript.Reset()
+	term.transcript.WriteString(transcript)
 	term.keep(name)
 }
 
@@ -38,12 +38,12 @@ func TestTimeline(t *testing.T) {
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.EventuallyEvent(v1alpha1.KindWorkItem, "renew-ingress-certificate", "Overdue")
 	term.shows("kubectl workitem timeline renew-ingress-certificate")
-	term.keepElsewhere("timeline")
-	term.text.Reset()
+	term.keepWithStableNames("timeline")
+	term.transcript.Reset()
 	for _, format := range []string{"json", "yaml", "wide"} {
 		term.shows("kubectl workitem timeline renew-ingress-certificate -o " + format)
 	}
-	term.keepElsewhere("formats/timeline")
+	term.keepWithStableNames("formats/timeline")
 }
 
 func TestExplain(t *testing.T) {
@@ -56,10 +56,10 @@ func TestExplain(t *testing.T) {
 	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "ops-webhook").Name, "dead-lettered", framework.Soon, framework.InPhase(v1alpha1.OutboxDeadLettered))
 	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "pager").Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	term.shows("kubectl workitem explain renew-ingress-certificate")
-	term.keepElsewhere("explain")
-	term.text.Reset()
+	term.keepWithStableNames("explain")
+	term.transcript.Reset()
 	for _, format := range []string{"json", "yaml", "wide"} {
 		term.shows("kubectl workitem explain renew-ingress-certificate -o " + format)
 	}
-	term.keepElsewhere("formats/explain")
+	term.keepWithStableNames("formats/explain")
 }

@@ -20,9 +20,9 @@ import (
 )
 
 // formats has a verb print the item in every format.
-func formats(term *terminal, verb, name string) {
+func checkOutputFormats(term *terminal, verb, name string) {
 	term.T.Helper()
-	term.text.Reset()
+	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.spec.state}", "xml"} {
 		term.shows("kubectl workitem " + verb + " -o " + format)
 	}
@@ -37,7 +37,7 @@ func TestComplete(t *testing.T) {
 	term.shows("kubectl workitem complete renew-ingress-certificate")
 	term.shows("kubectl workitem complete $(kubectl workitem list -o name) misspelt")
 	term.keep("complete")
-	formats(term, "complete renew-ingress-certificate", "complete")
+	checkOutputFormats(term, "complete renew-ingress-certificate", "complete")
 }
 
 func TestCreate(t *testing.T) {
@@ -51,20 +51,20 @@ func TestCreate(t *testing.T) {
 	term.shows("kubectl workitem create rotate-database-password --due 1.3.2030")
 	term.shows("kubectl workitem create rotate-database-password --due tomorrow --repeat 1m --notify team-chat")
 	term.keep("create")
-	if shown, code := term.types("kubectl workitem create upgrade-cluster --due 30d --dry-run=server && kubectl workitem list upgrade-cluster"); code != 4 {
-		t.Errorf("a dry run made an item (exit code %d):\n%s", code, shown)
+	if output, code := term.run("kubectl workitem create upgrade-cluster --due 30d --dry-run=server && kubectl workitem list upgrade-cluster"); code != 4 {
+		t.Errorf("a dry run made an item (exit code %d):\n%s", code, output)
 	}
-	if shown, code := term.types(`kubectl workitem create upgrade-cluster --due 30d --notify team-chat --remind 1d=boss --dry-run=client -o yaml | kubectl apply --validate=strict -f -`); code != 0 {
-		t.Errorf("the manifest is refused:\n%s", shown)
+	if output, code := term.run(`kubectl workitem create upgrade-cluster --due 30d --notify team-chat --remind 1d=boss --dry-run=client -o yaml | kubectl apply --validate=strict -f -`); code != 0 {
+		t.Errorf("the manifest is refused:\n%s", output)
 	}
-	term.text.Reset()
+	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.spec.title}", "xml"} {
 		term.shows("kubectl workitem create rotate-database-password --due 2030-03-01 --dry-run=client -o " + format)
 	}
 	term.keep("formats/create")
 	const template = `'go-template={{.kind}} {{exists . "spec" "dueTime"}} {{base64decode "b2s="}}'`
-	if shown, _ := term.types("kubectl workitem create audit --due 30d --dry-run=client -o " + template); !strings.Contains(shown, "WorkItem true ok") {
-		t.Errorf("the template with kubectl's functions printed:\n%s", shown)
+	if output, _ := term.run("kubectl workitem create audit --due 30d --dry-run=client -o " + template); !strings.Contains(output, "WorkItem true ok") {
+		t.Errorf("the template with kubectl's functions printed:\n%s", output)
 	}
 }
 
@@ -83,7 +83,7 @@ func TestAck(t *testing.T) {
 	term.EventuallyItem("renew-ingress-certificate", "acknowledged", framework.Soon, func(item *v1alpha1.WorkItem) bool {
 		return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)
 	})
-	formats(term, "ack renew-ingress-certificate", "ack")
+	checkOutputFormats(term, "ack renew-ingress-certificate", "ack")
 }
 
 func TestCancel(t *testing.T) {
@@ -93,7 +93,7 @@ func TestCancel(t *testing.T) {
 	term.shows("kubectl workitem cancel renew-ingress-certificate </dev/null")
 	term.shows("kubectl workitem cancel renew-ingress-certificate --yes")
 	term.keep("cancel")
-	formats(term, "cancel renew-ingress-certificate --yes", "cancel")
+	checkOutputFormats(term, "cancel renew-ingress-certificate --yes", "cancel")
 }
 
 func TestReopen(t *testing.T) {
@@ -105,7 +105,7 @@ func TestReopen(t *testing.T) {
 	term.shows("kubectl workitem reopen renew-ingress-certificate --for 2d")
 	term.shows("kubectl workitem reopen rotate-database-password")
 	term.keep("reopen")
-	formats(term, "reopen renew-ingress-certificate", "reopen")
+	checkOutputFormats(term, "reopen renew-ingress-certificate", "reopen")
 }
 
 func TestSnooze(t *testing.T) {
@@ -119,7 +119,7 @@ func TestSnooze(t *testing.T) {
 	term.shows("kubectl workitem snooze upgrade-cluster --for 1w")
 	term.shows("kubectl workitem snooze --overdue --until tomorrow")
 	term.keep("snooze")
-	formats(term, "snooze renew-ingress-certificate --until 2030-12-02T09:00:00Z", "snooze")
+	checkOutputFormats(term, "snooze renew-ingress-certificate --until 2030-12-02T09:00:00Z", "snooze")
 }
 
 func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
@@ -127,8 +127,8 @@ func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 	term := open(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Minute))
 	for _, line := range []string{"snooze renew-ingress-certificate --for 1h", "ack renew-ingress-certificate", "complete renew-ingress-certificate --note 4711"} {
-		if shown, code := term.types("kubectl workitem " + line); code != 0 {
-			t.Fatalf("%s\n%s", line, shown)
+		if output, code := term.run("kubectl workitem " + line); code != 0 {
+			t.Fatalf("%s\n%s", line, output)
 		}
 	}
 	written := regexp.MustCompile(`"f:(\w+)"`)
@@ -161,21 +161,21 @@ func TestForbiddenErrorNamesTheMissingPermission(t *testing.T) {
 	term.keep("refusals")
 }
 
-func TestTheWatchShowsChanges(t *testing.T) {
+func TestListWatchShowsChanges(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Hour))
-	shown, _ := term.types(`mkfifo lines; kubectl workitem list -w >lines & watch=$!
+	output, _ := term.run(`mkfifo lines; kubectl workitem list -w >lines & watch=$!
 { read head; read first; kubectl workitem complete renew-ingress-certificate -o name; read second; echo "$head/$first/$second"; } <lines
 kill $watch`)
-	lines := strings.Split(strings.TrimSpace(shown), "\n")
+	lines := strings.Split(strings.TrimSpace(output), "\n")
 	want := regexp.MustCompile(`^NAME .*/renew-ingress-certificate .*/renew-ingress-certificate `)
 	if len(lines) != 2 || !want.MatchString(lines[1]) {
-		t.Errorf("the terminal shows\n%s", shown)
+		t.Errorf("the terminal shows\n%s", output)
 	}
 }
 
-func TestTheShellCompletesNames(t *testing.T) {
+func TestShellCompletesNames(t *testing.T) {
 	t.Parallel()
 	term := open(t)
 	term.Item("renew-ingress-certificate")
@@ -186,10 +186,10 @@ func TestTheShellCompletesNames(t *testing.T) {
 		"workitem complete renew-ingress-certificate ''": "rotate-database-password",
 	} {
 		// What stands before the last line, which begins with a colon, is offered.
-		shown, _ := term.types("kubectl __complete " + typed + " 2>/dev/null")
-		offered, _, found := strings.Cut(shown, "\n:")
+		output, _ := term.run("kubectl __complete " + typed + " 2>/dev/null")
+		offered, _, found := strings.Cut(output, "\n:")
 		if name, _, _ := strings.Cut(offered, "\t"); !found || name != want {
-			t.Errorf("%s: the shell offers\n%s", typed, shown)
+			t.Errorf("%s: the shell offers\n%s", typed, output)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func decode(env *framework.Env, manifest string) *unstructured.Unstructured {
 }
 
 // certificate makes a certificate that lives until a time, which is left out if it is zero.
-func certificate(env *framework.Env, group, name string, until time.Time, dnsNames ...string) *unstructured.Unstructured {
+func createCertificate(env *framework.Env, group, name string, until time.Time, dnsNames ...string) *unstructured.Unstructured {
 	env.T.Helper()
 	object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{
 		"secretName": name, "issuerRef": map[string]any{"name": "private-authority"},
@@ -42,13 +42,13 @@ func certificate(env *framework.Env, group, name string, until time.Time, dnsNam
 		env.T.Fatal("making a certificate:", err)
 	}
 	if !until.IsZero() {
-		renew(env, object, until)
+		renewCertificate(env, object, until)
 	}
 	return object
 }
 
 // renew has a certificate live until another time.
-func renew(env *framework.Env, object *unstructured.Unstructured, until time.Time) {
+func renewCertificate(env *framework.Env, object *unstructured.Unstructured, until time.Time) {
 	env.T.Helper()
 	status := map[string]any{
 		"notBefore": until.AddDate(0, 0, -90).UTC().Format(time.RFC3339), "notAfter": until.UTC().Format(time.RFC3339),
@@ -60,11 +60,11 @@ func renew(env *framework.Env, object *unstructured.Unstructured, until time.Tim
 }
 
 // only selects the namespace of a test.
-func only(env *framework.Env) *v1alpha1.Selector {
+func selectTestNamespace(env *framework.Env) *v1alpha1.Selector {
 	return &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{corev1.LabelMetadataName: v1alpha1.LabelValue(env.Namespace)}}
 }
 
 // nameIn is a name for an object without a namespace that no other test uses.
-func nameIn(env *framework.Env, name string) string {
+func uniqueName(env *framework.Env, name string) string {
 	return strings.TrimPrefix(env.Namespace, "test") + "-" + name
 }

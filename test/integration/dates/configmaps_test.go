@@ -48,7 +48,7 @@ func editSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemS
 // awaitReason waits until the Ready condition has a reason for the current generation, and returns it.
 func awaitReason(env *framework.Env, name, reason string) metav1.Condition {
 	env.T.Helper()
-	return condition(awaitSource(env, name, name+" reports "+reason, func(s *v1alpha1.WorkItemSource) bool {
-		return s.Status.ObservedGeneration == s.Generation && condition(s, v1alpha1.ConditionReady).Reason == reason
+	return findCondition(awaitSource(env, name, name+" reports "+reason, func(s *v1alpha1.WorkItemSource) bool {
+		return s.Status.ObservedGeneration == s.Generation && findCondition(s, v1alpha1.ConditionReady).Reason == reason
 	}), v1alpha1.ConditionReady)
 }

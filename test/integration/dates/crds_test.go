@@ -17,7 +17,7 @@ import (
 )
 
 // published is a custom resource definition as its project published it: a file of a Go module.
-type published struct {
+type upstreamCRD struct {
 	// module is the module's path and version, such as example.com/project@v1.2.3.
 	module string
 	// file is the definition's path in the module.
@@ -25,17 +25,17 @@ type published struct {
 }
 
 var (
-	certificates  = published{"github.com/cert-manager/cert-manager@v1.21.3", "deploy/crds/cert-manager.io_certificates.yaml"}
-	exceptions    = published{"github.com/kyverno/kyverno@v1.19.1", "config/crds/kyverno/kyverno.io_policyexceptions.yaml"}
-	celExceptions = published{exceptions.module, "config/crds/policies.kyverno.io/policies.kyverno.io_policyexceptions.yaml"}
-	rollouts      = published{"github.com/argoproj/argo-rollouts@v1.10.2", "manifests/crds/rollout-crd.yaml"}
-	customRuns    = published{"github.com/tektoncd/pipeline@v1.19.0", "config/300-crds/300-customrun.yaml"}
-	machines      = published{"sigs.k8s.io/cluster-api@v1.14.2", "core/config/crd/bases/cluster.x-k8s.io_machines.yaml"}
+	certificates  = upstreamCRD{"github.com/cert-manager/cert-manager@v1.21.3", "deploy/crds/cert-manager.io_certificates.yaml"}
+	exceptions    = upstreamCRD{"github.com/kyverno/kyverno@v1.19.1", "config/crds/kyverno/kyverno.io_policyexceptions.yaml"}
+	celExceptions = upstreamCRD{exceptions.module, "config/crds/policies.kyverno.io/policies.kyverno.io_policyexceptions.yaml"}
+	rollouts      = upstreamCRD{"github.com/argoproj/argo-rollouts@v1.10.2", "manifests/crds/rollout-crd.yaml"}
+	customRuns    = upstreamCRD{"github.com/tektoncd/pipeline@v1.19.0", "config/300-crds/300-customrun.yaml"}
+	machines      = upstreamCRD{"sigs.k8s.io/cluster-api@v1.14.2", "core/config/crd/bases/cluster.x-k8s.io_machines.yaml"}
 )
 
 // read returns the definition. The go command gets the module as it does the project's own ones, and checks
 // its sum.
-func (p published) read(env *framework.Env) *unstructured.Unstructured {
+func (p upstreamCRD) fetch(env *framework.Env) *unstructured.Unstructured {
 	env.T.Helper()
 	download := exec.CommandContext(env.T.Context(), "go", "mod", "download", "-json", p.module)
 	download.Dir = env.T.TempDir() // Outside of the project, whose go.mod would take part.
@@ -63,7 +63,7 @@ func (p published) read(env *framework.Env) *unstructured.Unstructured {
 }
 
 // serve installs a definition, unless it is there, and waits until its first version is served.
-func serve(env *framework.Env, crd *unstructured.Unstructured) {
+func installCRD(env *framework.Env, crd *unstructured.Unstructured) {
 	env.T.Helper()
 	if err := env.Client.Create(env.T.Context(), crd.DeepCopy()); err != nil && !apierrors.IsAlreadyExists(err) {
 		env.T.Fatal("installing a kind:", err)
@@ -81,13 +81,13 @@ func serve(env *framework.Env, crd *unstructured.Unstructured) {
 }
 
 // install installs cert-manager's Certificate, in any group, unless it is there.
-func install(env *framework.Env, group string) *unstructured.Unstructured {
+func installCertificateCRD(env *framework.Env, group string) *unstructured.Unstructured {
 	env.T.Helper()
-	crd := certificates.read(env)
+	crd := certificates.fetch(env)
 	crd.SetName("certificates." + group)
 	if err := unstructured.SetNestedField(crd.Object, group, "spec", "group"); err != nil {
 		env.T.Fatal("naming a group:", err)
 	}
-	serve(env, crd)
+	installCRD(env, crd)
 	return crd
 }

@@ -26,7 +26,7 @@ func TestInvalidDateIsReported(t *testing.T) {
 	env := framework.New(t)
 	createConfigMap(env, "license", "soon")
 	startSources(env)
-	src := newSource(env, "cm", configMapSpec)
+	src := createSource(env, "cm", configMapSpec)
 	if c := awaitReason(env, src.Name, v1alpha1.ReasonObjectsFailed); c.Status != metav1.ConditionFalse {
 		t.Errorf("Ready is %+v", c)
 	}
@@ -35,8 +35,8 @@ func TestInvalidDateIsReported(t *testing.T) {
 	}
 
 	createConfigMap(env, "valid", "15 Mar 2099")
-	src = awaitSource(env, src.Name, "is ready, with one failure", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.Failed == 1 })
-	if c := condition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, "1 of 2 objects failed") {
+	src = awaitSource(env, src.Name, "is ready, with one failure", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.Failed == 1 })
+	if c := findCondition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, "1 of 2 objects failed") {
 		t.Errorf("Ready is %+v", c)
 	}
 	annotateLicense(env, "expires", formatDay(10))
@@ -48,8 +48,8 @@ func TestFailedItemCreationIsReported(t *testing.T) {
 	m := startSources(env)
 	broken := m.Wire.Inject(createItem.And(wire.BodyHas("license")), 0, wire.FailWith(http.StatusInternalServerError))
 	createConfigMap(env, "license", formatDay(10))
-	src := newSource(env, "cm", configMapSpec)
-	typo := newSource(env, "typo", func(s *v1alpha1.WorkItemSourceSpec) {
+	src := createSource(env, "cm", configMapSpec)
+	typo := createSource(env, "typo", func(s *v1alpha1.WorkItemSourceSpec) {
 		s.Resource, s.DueTimeExpression, s.ItemNamespace = v1alpha1.SourceResource{Version: "v1", Resource: "namespaces"}, "'2099-01-01'", "absent"
 	})
 	if c := awaitReason(env, typo.Name, v1alpha1.ReasonObjectsFailed); !strings.Contains(c.Message, `namespaces "absent" not found`) {
@@ -57,7 +57,7 @@ func TestFailedItemCreationIsReported(t *testing.T) {
 	}
 	awaitReason(env, src.Name, v1alpha1.ReasonObjectsFailed)
 	broken.Remove()
-	awaitItems(env, "the item is created", 1, due(day(10)))
+	awaitItems(env, "the item is created", 1, isDueAt(day(10)))
 }
 
 // installLicenses installs a CRD of the test's own that stores v1 and also serves v2.
@@ -67,7 +67,7 @@ func installLicenses(env *framework.Env) client.Object {
 	crd := decode(env, fmt.Sprintf(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: licenses.%[1]s.test},
   spec: {group: %[1]s.test, scope: Namespaced, names: {kind: License, plural: licenses}, versions: [
     {name: v1, served: true, storage: true, %[2]s}, {name: v2, served: true, storage: false, %[2]s}]}}`, env.Namespace, schema))
-	serve(env, crd)
+	installCRD(env, crd)
 	return crd
 }
 
@@ -83,9 +83,9 @@ func createLicense(env *framework.Env, name string) {
 	env.Create(decode(env, fmt.Sprintf("{apiVersion: %[1]s.test/v1, kind: License, metadata: {namespace: %[1]s, name: %[2]s}, expires: '2099-01-01'}", env.Namespace, name)))
 }
 
-func newLicenseSource(env *framework.Env, version string) *v1alpha1.WorkItemSource {
+func createLicenseSource(env *framework.Env, version string) *v1alpha1.WorkItemSource {
 	env.T.Helper()
-	return newSource(env, "licenses", func(s *v1alpha1.WorkItemSourceSpec) {
+	return createSource(env, "licenses", func(s *v1alpha1.WorkItemSourceSpec) {
 		s.Resource, s.DueTimeExpression = v1alpha1.SourceResource{Group: env.Namespace + ".test", Version: version, Resource: "licenses"}, "object.expires"
 	})
 }
@@ -107,8 +107,8 @@ func TestFailingConversionWebhookIsReported(t *testing.T) {
 	crd := installLicenses(env)
 	createLicense(env, "first")
 	m := startSources(env)
-	src := newLicenseSource(env, "v2")
-	awaitSource(env, src.Name, "is ready", ready)
+	src := createLicenseSource(env, "v2")
+	awaitSource(env, src.Name, "is ready", isReady)
 
 	// The gateway does not speak TLS, so every conversion fails.
 	url := strings.Replace(env.Gateway.URL("/convert"), "http:", "https:", 1)
@@ -122,16 +122,16 @@ func TestFailingConversionWebhookIsReported(t *testing.T) {
 	}
 	createLicense(env, "second")
 	awaitSource(env, src.Name, "reports the error", func(s *v1alpha1.WorkItemSource) bool {
-		c := condition(s, v1alpha1.ConditionReady)
+		c := findCondition(s, v1alpha1.ConditionReady)
 		return c.Status == metav1.ConditionFalse && c.Reason == v1alpha1.ReasonWatchFailed && strings.Contains(c.Message, "conversion webhook")
 	})
 	patchCRD(env, crd, setConversion+`{"strategy":"None"}}`)
-	awaitSource(env, src.Name, "recovers", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.OpenItems == 2 })
+	awaitSource(env, src.Name, "recovers", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.OpenItems == 2 })
 }
 
 func TestWrongResourceReportsWhatIsServed(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	// RBAC grants the plural name, so a real planner gets 403 for the singular one.
 	startSources(env).Wire.Inject(wire.Is("list", "certificate"), 0, wire.FailWith(http.StatusForbidden))
 	const served = "{group: cert-manager.io, version: v1, resource: certificates}"
@@ -143,11 +143,11 @@ func TestWrongResourceReportsWhatIsServed(t *testing.T) {
 		"wrong-group": {"certmanager.io", "v1", "certificates", v1alpha1.ReasonKindNotInstalled, served},
 		"typo":        {certManager, "v1", "certs-typo", v1alpha1.ReasonKindNotInstalled, served},
 	} {
-		src := newSource(env, name, func(s *v1alpha1.WorkItemSourceSpec) {
+		src := createSource(env, name, func(s *v1alpha1.WorkItemSourceSpec) {
 			s.Resource = v1alpha1.SourceResource{Group: tc.group, Version: tc.version, Resource: tc.resource}
 		})
 		awaitSource(env, src.Name, "reports "+tc.message, func(s *v1alpha1.WorkItemSource) bool {
-			c := condition(s, v1alpha1.ConditionReady)
+			c := findCondition(s, v1alpha1.ConditionReady)
 			return c.Reason == tc.reason && strings.Contains(c.Message, tc.message)
 		})
 	}
@@ -157,7 +157,7 @@ func TestWrongResourceReportsWhatIsServed(t *testing.T) {
 func TestStaleSourceStatusIsCorrected(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
-	src := newSource(env, "absent", func(s *v1alpha1.WorkItemSourceSpec) { s.Resource.Group = "absent.example.com" })
+	src := createSource(env, "absent", func(s *v1alpha1.WorkItemSourceSpec) { s.Resource.Group = "absent.example.com" })
 	awaitReason(env, src.Name, v1alpha1.ReasonKindNotInstalled)
 	framework.ChangeStatus(env, &v1alpha1.WorkItemSource{}, src.Name, func(s *v1alpha1.WorkItemSource) {
 		for i := range s.Status.Conditions {
@@ -172,10 +172,10 @@ func TestSourceWithoutVersionFollowsTheServedOne(t *testing.T) {
 	crd := installLicenses(env)
 	createLicense(env, "first")
 	m := startSources(env)
-	src := newLicenseSource(env, "")
-	awaitSource(env, src.Name, "is ready", ready)
+	src := createLicenseSource(env, "")
+	awaitSource(env, src.Name, "is ready", isReady)
 	patchCRD(env, crd, `{"op":"replace","path":"/spec/versions/1/served","value":false}`)
 	env.Await("the source lists again", m.Wire.WaitFor(env.Within(framework.Soon), 2, wire.Is("list", "licenses")))
 	createLicense(env, "second")
-	awaitSource(env, src.Name, "reads v1", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.OpenItems == 2 })
+	awaitSource(env, src.Name, "reads v1", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.OpenItems == 2 })
 }

@@ -50,9 +50,9 @@ func apply(env *framework.Env, manifest string) []string {
 // project's own definition takes.
 func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
-	for _, definition := range []published{exceptions, celExceptions, rollouts, customRuns, machines} {
-		serve(env, definition.read(env))
+	installCertificateCRD(env, certManager)
+	for _, crd := range []upstreamCRD{exceptions, celExceptions, rollouts, customRuns, machines} {
+		installCRD(env, crd.fetch(env))
 	}
 	at := func(days int) string { return day(days).Format(time.RFC3339) }
 	const (
@@ -85,9 +85,9 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 		}
 		approval = object
 	}
-	certificate(env, certManager, "quarterly", day(50), "a.example.com", "b.example.com")
+	createCertificate(env, certManager, "quarterly", day(50), "a.example.com", "b.example.com")
 	for name, life := range map[string]int{"yearly": 365, "weekly": 7} {
-		web := certificate(env, certManager, name, day(60), name+".example.com")
+		web := createCertificate(env, certManager, name, day(60), name+".example.com")
 		web.Object["status"] = map[string]any{"notBefore": day(60 - life).Format(time.RFC3339), "notAfter": at(60), "renewalTime": at(58)}
 		if err := env.Client.Status().Update(t.Context(), web); err != nil {
 			t.Fatal(err)
@@ -114,7 +114,7 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 		}
 		for _, name := range apply(env, string(text)) {
 			awaitSource(env, name, name+" is ready", func(s *v1alpha1.WorkItemSource) bool {
-				return ready(s) && condition(s, v1alpha1.ConditionObjectsFailed).Type == ""
+				return isReady(s) && findCondition(s, v1alpha1.ConditionObjectsFailed).Type == ""
 			})
 		}
 	}
@@ -145,7 +145,7 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	}
 }
 
-var example = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
 // What docs/sources.md says works as it is there.
 func TestExamplesInTheSourceDocsWork(t *testing.T) {
@@ -155,7 +155,7 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	examples := example.FindAllStringSubmatch(string(text), -1)
+	examples := yamlBlock.FindAllStringSubmatch(string(text), -1)
 	if len(examples) != 2 {
 		t.Fatalf("there are %d examples", len(examples))
 	}
@@ -169,5 +169,5 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	awaitItems(env, "the date has an item", 1, due(time.Date(2027, 3, 1, 9, 0, 0, 0, berlin)))
+	awaitItems(env, "the date has an item", 1, isDueAt(time.Date(2027, 3, 1, 9, 0, 0, 0, berlin)))
 }

@@ -34,29 +34,29 @@ var (
 )
 
 // shifted is a clock that runs as the machine's does, at another time.
-type shifted struct {
+type offsetClock struct {
 	clock.RealClock
-	by atomic.Int64
+	offset atomic.Int64
 }
 
 // Now implements clock.Clock.
-func (c *shifted) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.by.Load())) }
+func (c *offsetClock) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.offset.Load())) }
 
 // Since implements clock.Clock.
-func (c *shifted) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
+func (c *offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
 // set moves the clock to a time.
-func (c *shifted) set(to time.Time) { c.by.Add(int64(to.Sub(c.Now()))) }
+func (c *offsetClock) set(to time.Time) { c.offset.Add(int64(to.Sub(c.Now()))) }
 
 // beforeTheMinute is a clock that shows a full minute in a few seconds.
-func beforeTheMinute() *shifted {
-	c := &shifted{}
+func newClockBeforeFullMinute() *offsetClock {
+	c := &offsetClock{}
 	c.set(time.Now().Truncate(time.Minute).Add(2*time.Minute - 4*time.Second))
 	return c
 }
 
 // planner starts a manager that makes the items of schedules.
-func planner(env *framework.Env, clk clock.WithTicker, opts ...framework.ManagerOption) *framework.Manager {
+func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.ManagerOption) *framework.Manager {
 	env.T.Helper()
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-planner"))
@@ -75,7 +75,7 @@ func newSchedule(env *framework.Env, name, when string, change ...func(*v1alpha1
 	return s
 }
 
-func each(names ...string) func(*v1alpha1.WorkItemScheduleSpec) {
+func withEntries(names ...string) func(*v1alpha1.WorkItemScheduleSpec) {
 	return func(spec *v1alpha1.WorkItemScheduleSpec) {
 		for _, name := range names {
 			spec.Each = append(spec.Each, v1alpha1.ScheduledFor{Name: name, Assignee: name + "@example.com"})
@@ -84,19 +84,19 @@ func each(names ...string) func(*v1alpha1.WorkItemScheduleSpec) {
 }
 
 // aDayAhead has the items made a day before they are due; so those of a daily schedule are made at once.
-func aDayAhead(spec *v1alpha1.WorkItemScheduleSpec) {
+func withOneDayReminder(spec *v1alpha1.WorkItemScheduleSpec) {
 	spec.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}}
 }
 
 // eventually waits until a schedule's status is as wanted.
-func eventually(env *framework.Env, name, what string, wanted func(*v1alpha1.WorkItemScheduleStatus) bool) *v1alpha1.WorkItemSchedule {
+func awaitSchedule(env *framework.Env, name, what string, isDone func(*v1alpha1.WorkItemScheduleStatus) bool) *v1alpha1.WorkItemSchedule {
 	env.T.Helper()
 	s := &v1alpha1.WorkItemSchedule{}
 	env.Eventually(what, framework.Soon, func() error {
 		if err := env.Client.Get(env.T.Context(), client.ObjectKey{Namespace: env.Namespace, Name: name}, s); err != nil {
 			return err
 		}
-		if !wanted(&s.Status) {
+		if !isDone(&s.Status) {
 			return fmt.Errorf("the status is %+v", s.Status)
 		}
 		return nil
@@ -105,9 +105,9 @@ func eventually(env *framework.Env, name, what string, wanted func(*v1alpha1.Wor
 }
 
 // reached tells that items were made.
-func reached(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil }
+func hasCreatedItems(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil }
 
-func reason(kind, reason string) func(*v1alpha1.WorkItemScheduleStatus) bool {
+func hasReason(kind, reason string) func(*v1alpha1.WorkItemScheduleStatus) bool {
 	return func(st *v1alpha1.WorkItemScheduleStatus) bool {
 		c := meta.FindStatusCondition(st.Conditions, kind)
 		return c != nil && c.Reason == reason
@@ -115,7 +115,7 @@ func reason(kind, reason string) func(*v1alpha1.WorkItemScheduleStatus) bool {
 }
 
 // changeReview changes the schedule review as a person does.
-func changeReview(env *framework.Env, change func(*v1alpha1.WorkItemScheduleSpec)) {
+func editReviewSchedule(env *framework.Env, change func(*v1alpha1.WorkItemScheduleSpec)) {
 	env.T.Helper()
 	framework.Change(env, &v1alpha1.WorkItemSchedule{}, "review", func(s *v1alpha1.WorkItemSchedule) { change(&s.Spec) })
 }
@@ -133,11 +133,11 @@ func itemNames(env *framework.Env) []string {
 func TestSchedule_TimerCreatesTheItemOnTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	clk := beforeTheMinute()
+	clk := newClockBeforeFullMinute()
 	env.Create(newSchedule(env, "review", "* * * * *"))
-	m := planner(env, clk)
-	eventually(env, "review", "the schedule is followed", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
-	s := eventually(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil && st.OpenItems > 0 })
+	m := startPlanner(env, clk)
+	awaitSchedule(env, "review", "the schedule is followed", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
+	s := awaitSchedule(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil && st.OpenItems > 0 })
 	item := env.GetItem("review-" + s.Status.LastDueTime.UTC().Format("20060102t1504"))
 	if !item.Spec.DueTime.Time.Equal(s.Status.LastDueTime.Time) || item.Labels[v1alpha1.LabelSchedule] != "review" || len(item.OwnerReferences) > 0 {
 		t.Errorf("the item is %+v %+v", item.ObjectMeta, item.Spec)
@@ -153,10 +153,10 @@ func TestSchedule_TwoReplicasCreateEachItemOnce(t *testing.T) {
 	env := framework.New(t)
 	barrier := wire.NewBarrier(2)
 	both := framework.OnWire(func(w *wire.Wire) { w.Inject(createItem, 1, wire.HoldAtBarrier(barrier)) })
-	clk := &shifted{}
-	a, b := planner(env, clk, both), planner(env, clk, both)
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead, each("billing", "shop", "web")))
-	eventually(env, "review", "the items are made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return reached(st) && st.OpenItems == 3 })
+	clk := &offsetClock{}
+	a, b := startPlanner(env, clk, both), startPlanner(env, clk, both)
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop", "web")))
+	awaitSchedule(env, "review", "the items are made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return hasCreatedItems(st) && st.OpenItems == 3 })
 	if names := itemNames(env); len(names) != 3 || !barrier.Passed() {
 		t.Errorf("there are %v", names)
 	}
@@ -167,20 +167,20 @@ func TestSchedule_TwoReplicasCreateEachItemOnce(t *testing.T) {
 	}
 }
 
-func TestSchedule_ACrashBeforeTheStatusIsWritten(t *testing.T) {
+func TestSchedule_CrashBeforeStatusWriteLosesNoItem(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	clk := &shifted{}
-	first := planner(env, clk)
+	clk := &offsetClock{}
+	first := startPlanner(env, clk)
 	crash := first.CrashBefore(commitSchedule)
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead, each("billing", "shop")))
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop")))
 	env.Await("the crash", crash.WaitHits(env.Within(framework.Soon), 1))
-	made := itemNames(env)
+	created := itemNames(env)
 	clk.set(time.Now().Add(24 * time.Hour)) // The next due time has come near, and the first one has passed.
-	planner(env, clk)
-	s := eventually(env, "review", "the items are made", reached)
-	if names := itemNames(env); len(made) != 2 || len(names) != 4 || !slices.Contains(names, made[0]) {
-		t.Errorf("before the crash there were %v, now %v", made, names)
+	startPlanner(env, clk)
+	s := awaitSchedule(env, "review", "the items are made", hasCreatedItems)
+	if names := itemNames(env); len(created) != 2 || len(names) != 4 || !slices.Contains(names, created[0]) {
+		t.Errorf("before the crash there were %v, now %v", created, names)
 	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes); c != nil {
 		t.Errorf("nothing was missed: %+v", c)
@@ -190,10 +190,10 @@ func TestSchedule_ACrashBeforeTheStatusIsWritten(t *testing.T) {
 func TestSchedule_LostCreateResponseCausesNoDuplicate(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	m := planner(env, &shifted{})
+	m := startPlanner(env, &offsetClock{})
 	lost := m.Wire.Inject(createItem, 1, wire.DropResponse())
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead))
-	eventually(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return reached(st) && st.OpenItems == 1 })
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
+	awaitSchedule(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return hasCreatedItems(st) && st.OpenItems == 1 })
 	if names := itemNames(env); len(names) != 1 || lost.Hits() != 1 {
 		t.Errorf("there are %v", names)
 	}
@@ -202,37 +202,37 @@ func TestSchedule_LostCreateResponseCausesNoDuplicate(t *testing.T) {
 func TestSchedule_DeletedItemIsNotRecreated(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	first := planner(env, &shifted{})
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead))
-	eventually(env, "review", "the item is made", reached)
+	first := startPlanner(env, &offsetClock{})
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
+	awaitSchedule(env, "review", "the item is made", hasCreatedItems)
 	item := env.Items()[0]
 	if err := env.Client.Delete(t.Context(), &item); err != nil {
 		t.Fatal(err)
 	}
-	eventually(env, "review", "the schedule sees that", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 0 })
+	awaitSchedule(env, "review", "the schedule sees that", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 0 })
 	first.Stop()
-	second := planner(env, &shifted{})
-	changeReview(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "The list is in the wiki." })
-	eventually(env, "review", "the change is seen", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.ObservedGeneration == 2 })
-	if tried := second.Wire.Requests(createItem); len(tried) > 0 || len(env.Items()) > 0 {
-		t.Errorf("it came back: %v", tried)
+	second := startPlanner(env, &offsetClock{})
+	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "The list is in the wiki." })
+	awaitSchedule(env, "review", "the change is seen", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.ObservedGeneration == 2 })
+	if creates := second.Wire.Requests(createItem); len(creates) > 0 || len(env.Items()) > 0 {
+		t.Errorf("it came back: %v", creates)
 	}
 }
 
 func TestSchedule_RejectedItemDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	m := planner(env, &shifted{})
-	refusal := m.Wire.Inject(createItem.And(wire.BodyHas("review-billing")), 0, wire.FailWith(403))
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead, each("billing", "shop")))
-	s := eventually(env, "review", "the refusal is reported", reason(v1alpha1.ConditionStalled, v1alpha1.ReasonItemRefused))
+	m := startPlanner(env, &offsetClock{})
+	rejection := m.Wire.Inject(createItem.And(wire.BodyHas("review-billing")), 0, wire.FailWith(403))
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop")))
+	s := awaitSchedule(env, "review", "the refusal is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonItemRefused))
 	if names := itemNames(env); len(names) != 1 || !strings.HasPrefix(names[0], "review-shop-") || s.Status.LastDueTime != nil {
 		t.Errorf("there are %v, and the status is %+v", names, s.Status)
 	}
 	env.EventuallyEvent(v1alpha1.KindWorkItemSchedule, "review", v1alpha1.ReasonItemRefused)
-	refusal.Remove()
-	changeReview(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Corrected." })
-	s = eventually(env, "review", "the item is made", reached)
+	rejection.Remove()
+	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Corrected." })
+	s = awaitSchedule(env, "review", "the item is made", hasCreatedItems)
 	if names := itemNames(env); len(names) != 2 || meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionStalled) != nil {
 		t.Errorf("there are %v, and the status is %+v", names, s.Status)
 	}
@@ -241,16 +241,16 @@ func TestSchedule_RejectedItemDoesNotBlockOthers(t *testing.T) {
 func TestSchedule_ItemWithTheSameNameIsNotAdopted(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	s := newSchedule(env, "review", "0 9 * * *", aDayAhead)
+	s := newSchedule(env, "review", "0 9 * * *", withOneDayReminder)
 	s.CreationTimestamp = metav1.Time{Time: time.Now()}
 	due, err := recurrence.UpcomingDueTime(s, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
 	env.Item(recurrence.ItemName("review", "", due))
-	planner(env, &shifted{})
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead))
-	s = eventually(env, "review", "the other item is reported", reason(v1alpha1.ConditionReady, v1alpha1.ReasonItemRefused))
+	startPlanner(env, &offsetClock{})
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
+	s = awaitSchedule(env, "review", "the other item is reported", hasReason(v1alpha1.ConditionReady, v1alpha1.ReasonItemRefused))
 	if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); !strings.Contains(c.Message, "without the label workitem.dev/schedule=review") || s.Status.OpenItems != 0 {
 		t.Errorf("%+v", s.Status)
 	}
@@ -259,29 +259,29 @@ func TestSchedule_ItemWithTheSameNameIsNotAdopted(t *testing.T) {
 func TestSchedule_InvalidScheduleIsReported(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	planner(env, &shifted{})
+	startPlanner(env, &offsetClock{})
 	env.Create(newSchedule(env, "never", "0 9 31 2 *"))
 	env.Create(newSchedule(env, "nowhere", "0 9 * * *", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.TimeZone = "Europe/Berln" }))
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead))
-	for name, says := range map[string]string{"never": "never comes", "nowhere": "for example Europe/Berlin"} {
-		s := eventually(env, name, "the mistake is reported", reason(v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid))
-		if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, says) {
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
+	for name, wantMessage := range map[string]string{"never": "never comes", "nowhere": "for example Europe/Berlin"} {
+		s := awaitSchedule(env, name, "the mistake is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid))
+		if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, wantMessage) {
 			t.Errorf("%s: %+v", name, c)
 		}
 	}
-	eventually(env, "review", "another schedule goes on", reached)
+	awaitSchedule(env, "review", "another schedule goes on", hasCreatedItems)
 }
 
 func TestSchedule_SuspendAndResume(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	clk := &shifted{}
-	planner(env, clk)
+	clk := &offsetClock{}
+	startPlanner(env, clk)
 	env.Create(newSchedule(env, "review", "0 9 * * *", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = true }))
-	eventually(env, "review", "it is suspended", reason(v1alpha1.ConditionReady, v1alpha1.ReasonSuspended))
+	awaitSchedule(env, "review", "it is suspended", hasReason(v1alpha1.ConditionReady, v1alpha1.ReasonSuspended))
 	clk.set(time.Now().Add(72 * time.Hour))
-	changeReview(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = false })
-	s := eventually(env, "review", "it goes on", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
+	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = false })
+	s := awaitSchedule(env, "review", "it goes on", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
 	if !s.Status.NextDueTime.After(clk.Now()) || len(env.Items()) > 0 {
 		t.Errorf("the next due time is %s, and there are %v", s.Status.NextDueTime, itemNames(env))
 	}
@@ -290,20 +290,20 @@ func TestSchedule_SuspendAndResume(t *testing.T) {
 func TestSchedule_FinishedItemsAreDeletedAfterRetention(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	clk := &shifted{}
+	clk := &offsetClock{}
 	env.StartManager(framework.Run(options.WorkItem))
-	planner(env, clk)
-	env.Create(newSchedule(env, "review", "0 9 * * *", aDayAhead, each("billing", "shop"), func(spec *v1alpha1.WorkItemScheduleSpec) { spec.KeepFinished = "2w" }))
-	eventually(env, "review", "the items are made", reached)
+	startPlanner(env, clk)
+	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop"), func(spec *v1alpha1.WorkItemScheduleSpec) { spec.KeepFinished = "2w" }))
+	awaitSchedule(env, "review", "the items are made", hasCreatedItems)
 	names := itemNames(env)
 	env.ChangeItem(names[0], func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	env.EventuallyItem(names[0], "it is completed", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase == v1alpha1.PhaseCompleted })
-	eventually(env, "review", "one is open", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 1 })
+	awaitSchedule(env, "review", "one is open", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 1 })
 	if got := itemNames(env); len(got) != 2 {
 		t.Fatalf("there are %v", got)
 	}
 	clk.set(time.Now().Add(15 * 24 * time.Hour))
-	changeReview(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Look again." })
+	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Look again." })
 	env.Eventually("the completed item is deleted", framework.Soon, func() error {
 		if slices.Contains(itemNames(env), names[0]) {
 			return fmt.Errorf("%s is still there", names[0])
@@ -317,7 +317,7 @@ func TestSchedule_FinishedItemsAreDeletedAfterRetention(t *testing.T) {
 
 // TestSchedule_TwoYears follows a schedule whose due times lie in the hours in which the clocks change, with
 // an operator that is away for a month.
-func TestSchedule_TwoYears(t *testing.T) {
+func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	berlin, err := time.LoadLocation("Europe/Berlin")
@@ -325,12 +325,12 @@ func TestSchedule_TwoYears(t *testing.T) {
 		t.Fatal(err)
 	}
 	env.Create(newSchedule(env, "review", "30 2 * * 0", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.TimeZone = "Europe/Berlin" }))
-	clk := &shifted{}
+	clk := &offsetClock{}
 	recorder := kube.Recorder{Events: events.NewFakeRecorder(1000)}
 	r := schedule.New(env.Client, env.Client, clk, recorder)
 	key := client.ObjectKey{Namespace: env.Namespace, Name: "review"}
 	start := time.Now()
-	missed, passes := "", 0
+	missed, reconciles := "", 0
 	s := &v1alpha1.WorkItemSchedule{}
 	for clk.Now().Before(start.AddDate(2, 0, 0)) {
 		if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key}); err != nil {
@@ -343,7 +343,7 @@ func TestSchedule_TwoYears(t *testing.T) {
 			missed = c.Message
 		}
 		next := s.Status.NextDueTime.Time
-		if passes++; passes == 20 {
+		if reconciles++; reconciles == 20 {
 			next = next.AddDate(0, 0, 29) // Five Sundays, the first and the last of them included.
 		}
 		clk.set(next)
@@ -370,5 +370,5 @@ func TestSchedule_TwoYears(t *testing.T) {
 	if len(days) != at["Sunday 02:30"]+at["Sunday 03:00"] || at["Sunday 03:00"] != 2 || max(len(days)+4-sundays, sundays-len(days)-4) > 1 {
 		t.Errorf("%d Sundays have items, of %d: %v", len(days), sundays, at)
 	}
-	t.Logf("%d passes made %d items; %s", passes, len(days), missed)
+	t.Logf("%d passes made %d items; %s", reconciles, len(days), missed)
 }

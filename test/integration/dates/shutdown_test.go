@@ -13,7 +13,7 @@ import (
 func TestSchedule_ShutdownDuringAWriteLogsNoError(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	planner(env, &shifted{}).ExpectCleanShutdownDuring(commitSchedule, func() {
+	startPlanner(env, &offsetClock{}).ExpectCleanShutdownDuring(commitSchedule, func() {
 		env.Create(newSchedule(env, "review", "0 9 * * *"))
 	})
 }
@@ -21,6 +21,6 @@ func TestSchedule_ShutdownDuringAWriteLogsNoError(t *testing.T) {
 func TestSource_ShutdownDuringAWriteLogsNoError(t *testing.T) {
 	env := framework.New(t)
 	startSources(env).ExpectCleanShutdownDuring(wire.Is("update", "workitemsources/status"), func() {
-		newSource(env, "licenses", configMapSpec)
+		createSource(env, "licenses", configMapSpec)
 	})
 }

@@ -63,12 +63,12 @@ func deleteSourceItems(env *framework.Env) {
 }
 
 // newSource makes a source of the certificates in the test's namespace, until the end of the test.
-func newSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
+func createSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
 	env.T.Helper()
-	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: nameIn(env, name)}}
+	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, name)}}
 	src.Spec = v1alpha1.WorkItemSourceSpec{
 		Resource:          v1alpha1.SourceResource{Group: certManager, Version: "v1", Resource: "certificates"},
-		NamespaceSelector: only(env), DueTimeExpression: "object.status.notAfter",
+		NamespaceSelector: selectTestNamespace(env), DueTimeExpression: "object.status.notAfter",
 		TitleExpression: "'Certificate ' + object.metadata.name + ' expires'",
 		Template:        v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Assignee: "sre", Priority: v1alpha1.PriorityHigh}},
 	}
@@ -89,14 +89,14 @@ func newSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemSo
 }
 
 // awaitSource waits until the status of a source is as wanted.
-func awaitSource(env *framework.Env, name, what string, wanted func(*v1alpha1.WorkItemSource) bool) *v1alpha1.WorkItemSource {
+func awaitSource(env *framework.Env, name, what string, isDone func(*v1alpha1.WorkItemSource) bool) *v1alpha1.WorkItemSource {
 	env.T.Helper()
 	src := &v1alpha1.WorkItemSource{}
 	env.Eventually("the source "+what, framework.Soon, func() error {
 		if err := env.Client.Get(env.T.Context(), client.ObjectKey{Name: name}, src); err != nil {
 			return err
 		}
-		if !wanted(src) {
+		if !isDone(src) {
 			return fmt.Errorf("its status is %+v", src.Status)
 		}
 		return nil
@@ -104,19 +104,19 @@ func awaitSource(env *framework.Env, name, what string, wanted func(*v1alpha1.Wo
 	return src
 }
 
-func condition(src *v1alpha1.WorkItemSource, kind string) metav1.Condition {
+func findCondition(src *v1alpha1.WorkItemSource, kind string) metav1.Condition {
 	if c := meta.FindStatusCondition(src.Status.Conditions, kind); c != nil {
 		return *c
 	}
 	return metav1.Condition{}
 }
 
-func ready(src *v1alpha1.WorkItemSource) bool {
-	return condition(src, v1alpha1.ConditionReady).Status == metav1.ConditionTrue
+func isReady(src *v1alpha1.WorkItemSource) bool {
+	return findCondition(src, v1alpha1.ConditionReady).Status == metav1.ConditionTrue
 }
 
 // awaitItems waits until there are so many items, and all of them are as wanted.
-func awaitItems(env *framework.Env, what string, n int, wanted func(*v1alpha1.WorkItem) bool) []v1alpha1.WorkItem {
+func awaitItems(env *framework.Env, what string, n int, isDone func(*v1alpha1.WorkItem) bool) []v1alpha1.WorkItem {
 	env.T.Helper()
 	var items []v1alpha1.WorkItem
 	env.Eventually(what, framework.Soon, func() error {
@@ -125,7 +125,7 @@ func awaitItems(env *framework.Env, what string, n int, wanted func(*v1alpha1.Wo
 			return fmt.Errorf("there are %d items", len(items))
 		}
 		for i := range items {
-			if wanted != nil && !wanted(&items[i]) {
+			if isDone != nil && !isDone(&items[i]) {
 				return fmt.Errorf("%s has the spec %+v", items[i].Name, items[i].Spec)
 			}
 		}
@@ -134,7 +134,7 @@ func awaitItems(env *framework.Env, what string, n int, wanted func(*v1alpha1.Wo
 	return items
 }
 
-func due(at time.Time) func(*v1alpha1.WorkItem) bool {
+func isDueAt(at time.Time) func(*v1alpha1.WorkItem) bool {
 	return func(item *v1alpha1.WorkItem) bool {
 		return item.Spec.DueTime != nil && item.Spec.DueTime.Time.Equal(at)
 	}
@@ -149,12 +149,12 @@ func day(n int) time.Time {
 
 // A renewal moves the open item, and what people answered stays. A done item stays, and the next date has
 // an item of its own.
-func TestARenewalMovesTheItem(t *testing.T) {
+func TestRenewalReschedulesTheItem(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
-	web := certificate(env, certManager, "web", day(10))
+	installCertificateCRD(env, certManager)
+	web := createCertificate(env, certManager, "web", day(10))
 	startSources(env)
-	src := newSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) { s.DueAt, s.TimeZone = "09:00", "Europe/Berlin" })
+	src := createSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) { s.DueAt, s.TimeZone = "09:00", "Europe/Berlin" })
 	berlin, err := time.LoadLocation("Europe/Berlin")
 	if err != nil {
 		t.Fatal(err)
@@ -163,18 +163,18 @@ func TestARenewalMovesTheItem(t *testing.T) {
 		d := day(n)
 		return time.Date(d.Year(), d.Month(), d.Day(), 9, 0, 0, 0, berlin)
 	}
-	first := awaitItems(env, "the date has an item", 1, due(nine(10)))[0]
+	first := awaitItems(env, "the date has an item", 1, isDueAt(nine(10)))[0]
 	if first.Spec.Title != "Certificate web expires" || first.Spec.Assignee != "sre" || first.Spec.Priority != v1alpha1.PriorityHigh ||
 		len(first.OwnerReferences) > 0 || first.Labels[v1alpha1.LabelObjectUID] != string(web.GetUID()) || first.Labels[v1alpha1.LabelSource] != src.Name {
 		t.Errorf("the item is %+v", first)
 	}
 	awaitSource(env, src.Name, "is ready", func(s *v1alpha1.WorkItemSource) bool {
-		return ready(s) && s.Status.Objects == 1 && s.Status.OpenItems == 1 && s.Status.Undated == 0
+		return isReady(s) && s.Status.Objects == 1 && s.Status.OpenItems == 1 && s.Status.Undated == 0
 	})
 
 	env.ChangeItem(first.Name, func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "ada" })
-	renew(env, web, day(100))
-	moved := awaitItems(env, "the item moves", 1, due(nine(100)))[0]
+	renewCertificate(env, web, day(100))
+	moved := awaitItems(env, "the item moves", 1, isDueAt(nine(100)))[0]
 	if moved.UID != first.UID || moved.Spec.Assignee != "ada" {
 		t.Errorf("the item is %+v", moved)
 	}
@@ -186,15 +186,15 @@ func TestARenewalMovesTheItem(t *testing.T) {
 			strings.HasPrefix(item.Annotations[v1alpha1.AnnotationObjectDate], day(10).Format(time.DateOnly))
 	}
 	awaitItems(env, "the evidence stays, and the next date has an item", 2, func(item *v1alpha1.WorkItem) bool {
-		return done(item) || due(nine(100))(item) && item.Spec.State == v1alpha1.StateActive
+		return done(item) || isDueAt(nine(100))(item) && item.Spec.State == v1alpha1.StateActive
 	})
-	renew(env, web, day(190))
+	renewCertificate(env, web, day(190))
 	awaitItems(env, "the open item moves alone", 2, func(item *v1alpha1.WorkItem) bool {
-		return done(item) || due(nine(190))(item) && item.Spec.State == v1alpha1.StateActive
+		return done(item) || isDueAt(nine(190))(item) && item.Spec.State == v1alpha1.StateActive
 	})
 
 	// A date that is done comes back.
-	renew(env, web, day(10))
+	renewCertificate(env, web, day(10))
 	awaitItems(env, "nothing is left to do", 2, func(item *v1alpha1.WorkItem) bool {
 		return done(item) || item.Spec.State == v1alpha1.StateCancelled
 	})
@@ -203,13 +203,13 @@ func TestARenewalMovesTheItem(t *testing.T) {
 // When an object goes, its item is cancelled, everybody who was told hears that, and only then it goes.
 func TestDeletingAnObjectCancelsAndDeletesItsItem(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	pager := env.Provider("pager", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
-	web := certificate(env, certManager, "web", day(-1))
-	kept := certificate(env, certManager, "kept", day(-1))
+	web := createCertificate(env, certManager, "web", day(-1))
+	kept := createCertificate(env, certManager, "kept", day(-1))
 	env.StartManager()
 	startSources(env)
-	newSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
+	createSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
 		s.Template.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "pager"}}
 	})
 	env.AwaitCalls(pager, 2)
@@ -230,7 +230,7 @@ func TestDeletingAnObjectCancelsAndDeletesItsItem(t *testing.T) {
 // would go with it.
 func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	var repaired atomic.Bool
 	pager := env.Provider("pager", func(call deliverytest.Call) deliverytest.Response {
 		if !repaired.Load() && strings.Contains(string(call.Body), "dev.workitem.cleared.v1") {
@@ -238,10 +238,10 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 		}
 		return deliverytest.Response{Status: http.StatusOK}
 	}, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
-	web, mail := certificate(env, certManager, "web", day(-1)), certificate(env, certManager, "mail", day(-1))
+	web, mail := createCertificate(env, certManager, "web", day(-1)), createCertificate(env, certManager, "mail", day(-1))
 	env.StartManager()
 	m := startSources(env)
-	src := newSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
+	src := createSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
 		s.Template.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "pager"}}
 	})
 	env.AwaitCalls(pager, 2)
@@ -261,7 +261,7 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 		m.AwaitCached(&v1alpha1.WorkItem{}, name)
 	}
 	framework.Change(env, &v1alpha1.WorkItemSource{}, src.Name, func(s *v1alpha1.WorkItemSource) { s.Spec.LimitPerNamespace = 7 })
-	awaitSource(env, src.Name, "has looked at all items", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.ObservedGeneration == 2 })
+	awaitSource(env, src.Name, "has looked at all items", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.ObservedGeneration == 2 })
 
 	env.Decide(env.OutboxOf(items[0], "pager").Name, v1alpha1.DecisionAbandon, "closed by hand", "ada")
 	awaitItems(env, "a person lets go of one", 1, func(item *v1alpha1.WorkItem) bool { return item.Name == items[1] })
@@ -274,48 +274,48 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 // One object of 200 has a field with which the expression cannot do anything. All others have their items.
 func TestFailingObjectDoesNotBlockOthers(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	const n = 200
 	for i := range n {
 		dnsNames := []string{"a.example.com", "b.example.com"}
 		if i == 77 {
 			dnsNames = dnsNames[:1]
 		}
-		certificate(env, certManager, fmt.Sprintf("web-%d", i), day(i), dnsNames...)
+		createCertificate(env, certManager, fmt.Sprintf("web-%d", i), day(i), dnsNames...)
 	}
-	certificate(env, certManager, "new", time.Time{}, "a", "b")
+	createCertificate(env, certManager, "new", time.Time{}, "a", "b")
 	startSources(env)
-	src := newSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
+	src := createSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
 		s.DueTimeExpression = "object.spec.dnsNames[1] == '' ? null : object.status.notAfter"
 	})
 	awaitItems(env, "all others have an item", n-1, nil)
 	src = awaitSource(env, src.Name, "names the object that failed", func(s *v1alpha1.WorkItemSource) bool {
-		return ready(s) && s.Status.Objects == n+1 && s.Status.Undated == 1 && s.Status.OpenItems == n-1
+		return isReady(s) && s.Status.Objects == n+1 && s.Status.Undated == 1 && s.Status.OpenItems == n-1
 	})
-	if c := condition(src, v1alpha1.ConditionObjectsFailed); !strings.Contains(c.Message, "1 of 201 objects: "+env.Namespace+"/web-77: dueTimeExpression: line 1, column ") {
+	if c := findCondition(src, v1alpha1.ConditionObjectsFailed); !strings.Contains(c.Message, "1 of 201 objects: "+env.Namespace+"/web-77: dueTimeExpression: line 1, column ") {
 		t.Errorf("the condition is %+v", c)
 	}
 }
 
 // A source may come before the kind that it names. The kind may go, too.
-func TestAKindThatIsInstalledLater(t *testing.T) {
+func TestSourceWaitsForItsCRD(t *testing.T) {
 	env := framework.New(t)
 	const group = "late.example.com"
 	startSources(env)
-	src := newSource(env, "late", func(s *v1alpha1.WorkItemSourceSpec) { s.Resource.Group = group })
-	waits := func(s *v1alpha1.WorkItemSource) bool {
-		return strings.HasPrefix(condition(s, v1alpha1.ConditionReconciling).Message, "waiting for v1 certificates of "+group+" to be installed")
+	src := createSource(env, "late", func(s *v1alpha1.WorkItemSourceSpec) { s.Resource.Group = group })
+	isWaiting := func(s *v1alpha1.WorkItemSource) bool {
+		return strings.HasPrefix(findCondition(s, v1alpha1.ConditionReconciling).Message, "waiting for v1 certificates of "+group+" to be installed")
 	}
-	awaitSource(env, src.Name, "waits", waits)
+	awaitSource(env, src.Name, "waits", isWaiting)
 	for _, n := range []int{10, 20} {
-		crd := install(env, group)
-		certificate(env, group, "web", day(n))
-		awaitItems(env, "the date has an item", 1, due(day(n)))
-		awaitSource(env, src.Name, "is ready", ready)
+		crd := installCertificateCRD(env, group)
+		createCertificate(env, group, "web", day(n))
+		awaitItems(env, "the date has an item", 1, isDueAt(day(n)))
+		awaitSource(env, src.Name, "is ready", isReady)
 		if err := env.Client.Delete(t.Context(), crd); err != nil {
 			t.Fatal(err)
 		}
-		awaitSource(env, src.Name, "waits again", waits)
+		awaitSource(env, src.Name, "waits again", isWaiting)
 		awaitItems(env, "the item is cancelled", 1, func(item *v1alpha1.WorkItem) bool { return item.Spec.State == v1alpha1.StateCancelled })
 	}
 }
@@ -323,58 +323,58 @@ func TestAKindThatIsInstalledLater(t *testing.T) {
 // Without the right to read a kind, the source says which one is missing. It goes on as soon as it is there.
 func TestMissingPermissionForAKindIsReported(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
-	certificate(env, certManager, "web", day(10))
+	installCertificateCRD(env, certManager)
+	createCertificate(env, certManager, "web", day(10))
 	m := startSources(env)
 	forbidden := m.Wire.Inject(wire.Is("list", "certificates"), math.MaxInt, wire.FailWith(http.StatusForbidden))
-	src := newSource(env, "forbidden", nil)
+	src := createSource(env, "forbidden", nil)
 	src = awaitSource(env, src.Name, "waits for the right", func(s *v1alpha1.WorkItemSource) bool {
-		return condition(s, v1alpha1.ConditionReconciling).Reason == v1alpha1.ReasonKindForbidden
+		return findCondition(s, v1alpha1.ConditionReconciling).Reason == v1alpha1.ReasonKindForbidden
 	})
 	want := `create a ClusterRole with the label workitem.dev/aggregate-to-source: "true" and the rule {apiGroups: ["cert-manager.io"], resources: [certificates], verbs: [list, watch]}`
-	if c := condition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, want) {
+	if c := findCondition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, want) {
 		t.Errorf("the condition is %+v", c)
 	}
 	forbidden.Remove()
-	awaitItems(env, "the date has an item", 1, due(day(10)))
-	awaitSource(env, src.Name, "is ready", ready)
+	awaitItems(env, "the date has an item", 1, isDueAt(day(10)))
+	awaitSource(env, src.Name, "is ready", isReady)
 }
 
 // A namespace has so many items of a source, and no more. As soon as one is done, there is room.
 func TestItemLimitPerNamespace(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	for i := range 5 {
-		certificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
+		createCertificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
 	}
 	startSources(env)
-	src := newSource(env, "crowded", func(s *v1alpha1.WorkItemSourceSpec) { s.LimitPerNamespace = 3 })
+	src := createSource(env, "crowded", func(s *v1alpha1.WorkItemSourceSpec) { s.LimitPerNamespace = 3 })
 	src = awaitSource(env, src.Name, "has reached its limit", func(s *v1alpha1.WorkItemSource) bool {
-		return condition(s, v1alpha1.ConditionLimitReached).Status == metav1.ConditionTrue && s.Status.OpenItems == 3
+		return findCondition(s, v1alpha1.ConditionLimitReached).Status == metav1.ConditionTrue && s.Status.OpenItems == 3
 	})
-	if c := condition(src, v1alpha1.ConditionLimitReached); !strings.Contains(c.Message, env.Namespace+" (2 dates without an item)") {
+	if c := findCondition(src, v1alpha1.ConditionLimitReached); !strings.Contains(c.Message, env.Namespace+" (2 dates without an item)") {
 		t.Errorf("the condition is %+v", c)
 	}
 	done := env.Items()[0].Name
 	env.ChangeItem(done, func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	awaitItems(env, "another date has an item", 4, nil)
 	awaitSource(env, src.Name, "has one date without an item", func(s *v1alpha1.WorkItemSource) bool {
-		return strings.Contains(condition(s, v1alpha1.ConditionLimitReached).Message, "(1 dates without an item)")
+		return strings.Contains(findCondition(s, v1alpha1.ConditionLimitReached).Message, "(1 dates without an item)")
 	})
 }
 
 // Two sources for one object make an item each, and two managers make no more.
-func TestTwoSourcesAndTwoManagers(t *testing.T) {
+func TestTwoManagersCreateOneItemPerSourceAndObject(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	startSources(env)
 	startSources(env)
-	a, b := newSource(env, "a", nil), newSource(env, "b", nil)
+	a, b := createSource(env, "a", nil), createSource(env, "b", nil)
 	for i := range 20 {
-		certificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
+		createCertificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
 	}
 	for _, src := range []*v1alpha1.WorkItemSource{a, b} {
-		awaitSource(env, src.Name, "has its items", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.OpenItems == 20 })
+		awaitSource(env, src.Name, "has its items", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.OpenItems == 20 })
 	}
 	seen := map[string]bool{}
 	for _, item := range env.Items() {
@@ -397,7 +397,7 @@ func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 		"must not be workitem.dev": func(s *v1alpha1.WorkItemSource) { s.Spec.Resource.Group = v1alpha1.GroupName },
 		"at most 63 characters":    func(s *v1alpha1.WorkItemSource) { s.Name = strings.Repeat("x", 64) },
 	} {
-		src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: nameIn(env, "refused")}}
+		src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, "refused")}}
 		src.Spec.Resource = v1alpha1.SourceResource{Group: certManager, Version: "v1", Resource: "certificates"}
 		src.Spec.DueTimeExpression, src.Spec.Template.Spec.Title = "object.status.notAfter", "x"
 		change(src)
@@ -405,40 +405,40 @@ func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}
-	src := newSource(env, "wrong", func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "Certificate expires" })
+	src := createSource(env, "wrong", func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "Certificate expires" })
 	src = awaitSource(env, src.Name, "is stalled", func(s *v1alpha1.WorkItemSource) bool {
-		return condition(s, v1alpha1.ConditionStalled).Status == metav1.ConditionTrue
+		return findCondition(s, v1alpha1.ConditionStalled).Status == metav1.ConditionTrue
 	})
-	if c := condition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, "spec.titleExpression: line 1, column 13: ") || !strings.Contains(c.Message, "quotes") {
+	if c := findCondition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, "spec.titleExpression: line 1, column 13: ") || !strings.Contains(c.Message, "quotes") {
 		t.Errorf("the condition is %+v", c)
 	}
 }
 
 // The number of list requests does not depend on the number of objects, even if every object is reconciled again
 // before its new item is in the cache.
-func TestFillingASourceListsItsItemsOnce(t *testing.T) {
+func TestInitialSyncListsItemsOnce(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	const n = 30
 	certificates := make([]*unstructured.Unstructured, n)
 	for i := range n {
-		certificates[i] = certificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
+		certificates[i] = createCertificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
 	}
 	m := startSources(env)
 	thaw := m.Wire.Freeze("workitems")
-	src := newSource(env, "full", nil)
+	src := createSource(env, "full", nil)
 	awaitItems(env, "every certificate has an item", n, nil)
 
 	for _, object := range certificates {
-		renew(env, object, day(100))
+		renewCertificate(env, object, day(100))
 	}
 	isLiveRead := wire.Match(func(r *wire.Request) bool {
 		return wire.AnyRead(r) && r.Resource == "workitems" && r.Namespace == env.Namespace
 	})
 	env.Await("the controller reads the uncached items", m.Wire.WaitFor(env.Within(framework.Soon), n, isLiveRead))
 	thaw()
-	awaitItems(env, "every item has the new date", n, due(day(100)))
-	awaitSource(env, src.Name, "is ready", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.OpenItems == n })
+	awaitItems(env, "every item has the new date", n, isDueAt(day(100)))
+	awaitSource(env, src.Name, "is ready", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.OpenItems == n })
 	if lists := m.Wire.Requests(isLiveRead.And(wire.Is("list", "workitems"))); len(lists) != 1 {
 		t.Errorf("the controller listed the items %d times, want once", len(lists))
 	}
@@ -447,24 +447,24 @@ func TestFillingASourceListsItsItemsOnce(t *testing.T) {
 // While nothing changes, nothing is asked and nothing is written, by a manager that has just started either.
 func TestIdleSourceCausesNoAPIRequests(t *testing.T) {
 	env := framework.New(t)
-	install(env, certManager)
+	installCertificateCRD(env, certManager)
 	for i := range 10 {
-		certificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
+		createCertificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
 	}
 	m := startSources(env)
-	src := newSource(env, "idle", nil)
-	awaitSource(env, src.Name, "is ready", func(s *v1alpha1.WorkItemSource) bool { return ready(s) && s.Status.OpenItems == 10 })
+	src := createSource(env, "idle", nil)
+	awaitSource(env, src.Name, "is ready", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.OpenItems == 10 })
 	mark, next := m.Wire.Mark(), startSources(env)
-	env.Consistently("the managers are idle", 2*reportEvery, func() error {
+	env.Consistently("the managers are idle", 2*statusInterval, func() error {
 		if written := next.Wire.Since(0, wire.AnyWrite); len(written) > 0 {
 			return fmt.Errorf("the one that started wrote %s", &written[0])
 		}
-		if asked := m.Wire.Since(mark, func(r *wire.Request) bool { return !r.Streams }); len(asked) > 0 {
-			return fmt.Errorf("it made the request %s", &asked[0])
+		if requests := m.Wire.Since(mark, func(r *wire.Request) bool { return !r.Streams }); len(requests) > 0 {
+			return fmt.Errorf("it made the request %s", &requests[0])
 		}
 		return nil
 	})
 }
 
 // reportEvery is the pause after which a status could be written again.
-const reportEvery = 5 * time.Second
+const statusInterval = 5 * time.Second

@@ -22,14 +22,14 @@ func notifyChat(s *v1alpha1.WorkItemSourceSpec) {
 }
 
 func hasOutdatedItem(s *v1alpha1.WorkItemSource) bool {
-	return s.Status.OutdatedItems == 1 && condition(s, v1alpha1.ConditionItemsOutdated).Status == metav1.ConditionTrue
+	return s.Status.OutdatedItems == 1 && findCondition(s, v1alpha1.ConditionItemsOutdated).Status == metav1.ConditionTrue
 }
 
 func TestItemsFollowObjectAndTemplate(t *testing.T) {
 	env := framework.New(t)
 	createConfigMap(env, "license", formatDay(10))
 	startSources(env)
-	src := newSource(env, "cm", configMapSpec)
+	src := createSource(env, "cm", configMapSpec)
 	name := awaitItems(env, "the item is created", 1, nil)[0].Name
 	env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.Priority = v1alpha1.PriorityCritical })
 	annotateLicense(env, "owner", "ada")
@@ -38,7 +38,7 @@ func TestItemsFollowObjectAndTemplate(t *testing.T) {
 	editSource(env, src.Name, notifyChat)
 	awaitSource(env, src.Name, "reports the outdated item", hasOutdatedItem)
 	annotateLicense(env, "expires", formatDay(100))
-	if spec := awaitItems(env, "the item moves", 1, due(day(100)))[0].Spec; spec.Notify[0].ProviderName != "chat" || spec.Priority != v1alpha1.PriorityCritical {
+	if spec := awaitItems(env, "the item moves", 1, isDueAt(day(100)))[0].Spec; spec.Notify[0].ProviderName != "chat" || spec.Priority != v1alpha1.PriorityCritical {
 		t.Errorf("the spec is %+v", spec)
 	}
 
@@ -53,7 +53,7 @@ func TestItemsFollowObjectAndTemplate(t *testing.T) {
 func TestItemsOfEarlierReleasesAreAdopted(t *testing.T) {
 	env := framework.New(t)
 	createConfigMap(env, "license", formatDay(10))
-	src := newSource(env, "cm", configMapSpec)
+	src := createSource(env, "cm", configMapSpec)
 	item := &v1alpha1.WorkItem{
 		ObjectMeta: metav1.ObjectMeta{
 			Name: "old", Namespace: env.Namespace, Labels: map[string]string{v1alpha1.LabelSource: src.Name},
@@ -75,7 +75,7 @@ func TestItemsOfEarlierReleasesAreAdopted(t *testing.T) {
 		t.Errorf("adoption changed the spec to %+v", adopted.Spec)
 	}
 	annotateLicense(env, "expires", formatDay(100))
-	if spec := awaitItems(env, "the item moves", 1, due(day(100)))[0].Spec; spec.Notify[0].ProviderName != "pager" || len(spec.Reminders) > 0 || spec.Assignee != "bob" {
+	if spec := awaitItems(env, "the item moves", 1, isDueAt(day(100)))[0].Spec; spec.Notify[0].ProviderName != "pager" || len(spec.Reminders) > 0 || spec.Assignee != "bob" {
 		t.Errorf("the spec is %+v", spec)
 	}
 }
@@ -84,7 +84,7 @@ func TestTypoInExpressionChangesNoItem(t *testing.T) {
 	env := framework.New(t)
 	createConfigMap(env, "license", formatDay(10))
 	m := startSources(env)
-	src := newSource(env, "cm", configMapSpec)
+	src := createSource(env, "cm", configMapSpec)
 	awaitSource(env, src.Name, "has its item", func(s *v1alpha1.WorkItemSource) bool { return s.Status.OpenItems == 1 })
 	before := env.Items()[0]
 
@@ -107,13 +107,13 @@ func TestTypoInExpressionChangesNoItem(t *testing.T) {
 	awaitItems(env, "an explicit null withdraws the item", 1, func(item *v1alpha1.WorkItem) bool { return item.Spec.State == v1alpha1.StateCancelled })
 }
 
-func TestAcknowledgementReturnsWithTheDate(t *testing.T) {
+func TestAcknowledgementIsRestoredWithTheDate(t *testing.T) {
 	env := framework.New(t)
 	pager := env.Provider("pager", nil)
 	createConfigMap(env, "license", formatDay(-2))
 	env.StartManager()
 	startSources(env)
-	newSource(env, "cm", configMapSpec)
+	createSource(env, "cm", configMapSpec)
 	name := awaitItems(env, "the item is created", 1, nil)[0].Name
 	env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	env.ChangeItem(name, func(item *v1alpha1.WorkItem) {
@@ -138,11 +138,11 @@ func TestAcknowledgementReturnsWithTheDate(t *testing.T) {
 	env.AwaitCalls(pager, 2)
 }
 
-func TestRenamingASource(t *testing.T) {
+func TestRenamedSourceAdoptsRelabelledItems(t *testing.T) {
 	env := framework.New(t)
 	createConfigMap(env, "license", formatDay(10))
 	startSources(env)
-	old := newSource(env, "old", configMapSpec)
+	old := createSource(env, "old", configMapSpec)
 	name := awaitItems(env, "the item is created", 1, nil)[0].Name
 	if err := env.Client.Delete(t.Context(), old); err != nil {
 		t.Fatal(err)
@@ -150,8 +150,8 @@ func TestRenamingASource(t *testing.T) {
 	if e := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "SourceNotFound"); e.Type != corev1.EventTypeWarning || !strings.Contains(e.Note, "no longer updated") {
 		t.Errorf("the Event is %+v", e)
 	}
-	env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Labels[v1alpha1.LabelSource] = nameIn(env, "new") })
-	newSource(env, "new", configMapSpec)
+	env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Labels[v1alpha1.LabelSource] = uniqueName(env, "new") })
+	createSource(env, "new", configMapSpec)
 	annotateLicense(env, "expires", formatDay(100))
-	awaitItems(env, "the new source moves the item", 1, due(day(100)))
+	awaitItems(env, "the new source moves the item", 1, isDueAt(day(100)))
 }

@@ -18,14 +18,14 @@ import (
 // TestActionPageExportsMetrics runs the page with its installed rights and flags, and reads how it does as Prometheus would.
 func TestActionPageExportsMetrics(t *testing.T) {
 	t.Parallel()
-	i := newInstallation(t, withAnswers(t))
-	i.wantGranted("workitem-operator-answers", []string{"answers"}, true, everybodys(i.Env))
+	i := newInstallation(t, buildActionPageOverlay(t))
+	i.checkGranted("workitem-operator-answers", []string{"answers"}, true, listDefaultPermissions(i.Env))
 	site := i.NewActionPage()
 	page := i.start(options.Answers, "--answer-key-dir="+site.Keys, "--answer-bind-address="+strings.TrimPrefix(site.URL, "http://"))
 	scraper := i.Token("scraper")
 	metrics := "https://" + page.metrics + "/metrics"
 	i.Eventually("metrics, for whoever may read them", framework.Soon, func() error {
-		status, _, err := ask(t.Context(), http.MethodGet, metrics, scraper)
+		status, _, err := sendRequest(t.Context(), http.MethodGet, metrics, scraper)
 		if err == nil && status != http.StatusForbidden {
 			t.Fatalf("who may not read them is answered %d", status)
 		}
@@ -38,11 +38,11 @@ func TestActionPageExportsMetrics(t *testing.T) {
 		t.Fatal(err)
 	}
 	item := i.Item("approve")
-	opened := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "ops", Since: time.Now()}.Token(keys)
-	i.wantAnswer(http.MethodGet, site.URL+"/a/"+opened, "", http.StatusOK)
-	i.wantAnswer(http.MethodGet, site.URL+"/a/"+opened[1:], "", http.StatusNotFound)
-	i.wantAnswer(http.MethodPost, site.URL+"/a/"+opened, "", http.StatusForbidden)
-	status, body, err := ask(i.Within(framework.Soon), http.MethodGet, metrics, scraper)
+	token := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "ops", Since: time.Now()}.Token(keys)
+	i.checkStatusCode(http.MethodGet, site.URL+"/a/"+token, "", http.StatusOK)
+	i.checkStatusCode(http.MethodGet, site.URL+"/a/"+token[1:], "", http.StatusNotFound)
+	i.checkStatusCode(http.MethodPost, site.URL+"/a/"+token, "", http.StatusForbidden)
+	status, body, err := sendRequest(i.Within(framework.Soon), http.MethodGet, metrics, scraper)
 	if err != nil || status != http.StatusOK {
 		t.Fatalf("the metrics are answered %d: %v", status, err)
 	}

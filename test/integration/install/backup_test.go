@@ -18,7 +18,7 @@ import (
 func TestBackupExcludesObjectsCreatedByTheOperator(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	operate(env)
+	startInstalledManager(env)
 	env.Provider("ops", deliverytest.Sequence())
 	env.Item("report", wrappers.Notify("ops"))
 	name := env.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName

@@ -27,8 +27,8 @@ type installation struct {
 
 	manifests string
 	// home is the namespace of the Deployments.
-	home        string
-	deployments []appsv1.Deployment
+	managerNamespace string
+	deployments      []appsv1.Deployment
 	// proxies are what the processes of a ServiceAccount went through.
 	proxies map[string][]*launch.Proxy
 }
@@ -47,8 +47,8 @@ func newInstallation(t *testing.T, manifests string) *installation {
 	i := &installation{Env: framework.NewPlane(t).New(t), proxies: map[string][]*launch.Proxy{}}
 	i.manifests = strings.ReplaceAll(manifests, "team-a", i.Namespace)
 	apply(i.Env, i.manifests)
-	i.deployments = each[appsv1.Deployment](t, i.manifests, "Deployment")
-	i.home = i.deployments[0].Namespace
+	i.deployments = decodeAll[appsv1.Deployment](t, i.manifests, "Deployment")
+	i.managerNamespace = i.deployments[0].Namespace
 	return i
 }
 
@@ -57,7 +57,7 @@ func (i *installation) start(controller string, more ...string) *instance {
 	i.T.Helper()
 	for _, d := range i.deployments {
 		args := d.Spec.Template.Spec.Containers[0].Args
-		if o := flags(i.T, args); o.Runs(controller) {
+		if o := parseFlags(i.T, args); o.Runs(controller) {
 			return i.run(d.Spec.Template.Spec.ServiceAccountName, o, append(args, more...))
 		}
 	}
@@ -69,12 +69,12 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 	i.T.Helper()
 	name := fmt.Sprintf("%s-%d", account, len(i.proxies[account])+1)
 	in := &instance{proxy: i.Proxy(name), metrics: i.FreeAddress(), health: i.FreeAddress()}
-	if err := in.proxy.SetTarget(i.Account(i.home, account)); err != nil {
+	if err := in.proxy.SetTarget(i.Account(i.managerNamespace, account)); err != nil {
 		i.T.Fatal(err)
 	}
 	i.proxies[account] = append(i.proxies[account], in.proxy)
 	local := []string{
-		"--metrics-bind-address=" + in.metrics, "--health-probe-bind-address=" + in.health, "--leader-election-namespace=" + i.home,
+		"--metrics-bind-address=" + in.metrics, "--health-probe-bind-address=" + in.health, "--leader-election-namespace=" + i.managerNamespace,
 	}
 	if o.Triggers() {
 		local = append(local, framework.TriggerFlag)
@@ -82,14 +82,14 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 	process, err := i.LaunchProcess(launch.Options{
 		// The framework names the test's namespace, and a manifest that names none means all.
 		Name: name, Proxy: in.proxy, Flags: append(append([]string{"--watch-namespaces="}, args...), local...),
-		Env: caches(len(i.proxies[account]) > 1),
+		Env: watchListEnv(len(i.proxies[account]) > 1),
 	})
 	if err != nil {
 		i.T.Fatal(err)
 	}
 	in.Process = process
 	i.Eventually(name+" is ready", framework.Soon, func() error {
-		status, body, err := ask(i.T.Context(), http.MethodGet, "http://"+in.health+"/readyz", "")
+		status, body, err := sendRequest(i.T.Context(), http.MethodGet, "http://"+in.health+"/readyz", "")
 		if err != nil || status != http.StatusOK {
 			return fmt.Errorf("it answers %d, %s: %w", status, body, err)
 		}
@@ -100,14 +100,14 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 
 // caches has the first process of a ServiceAccount fill its caches with lists, as with an
 // API server that does not stream them, and every other one with watches alone.
-func caches(streams bool) []string {
+func watchListEnv(streams bool) []string {
 	return []string{fmt.Sprintf("KUBE_FEATURE_WatchListClient=%t", streams)}
 }
 
-var caller = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
 // ask makes a request, with a bearer token if there is one.
-func ask(ctx context.Context, method, url, token string) (status int, body string, err error) {
+func sendRequest(ctx context.Context, method, url, token string) (status int, body string, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
 	if err != nil {
 		return 0, "", fmt.Errorf("making a request: %w", err)
@@ -115,7 +115,7 @@ func ask(ctx context.Context, method, url, token string) (status int, body strin
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
-	resp, err := caller.Do(req)
+	resp, err := insecureClient.Do(req)
 	if err != nil {
 		return 0, "", fmt.Errorf("asking %s: %w", url, err)
 	}
@@ -125,9 +125,9 @@ func ask(ctx context.Context, method, url, token string) (status int, body strin
 }
 
 // wantAnswer fails the test unless a request is answered so.
-func (i *installation) wantAnswer(method, url, token string, want int) {
+func (i *installation) checkStatusCode(method, url, token string, want int) {
 	i.T.Helper()
-	status, body, err := ask(i.Within(framework.Soon), method, url, token)
+	status, body, err := sendRequest(i.Within(framework.Soon), method, url, token)
 	if err != nil || status != want {
 		i.T.Errorf("%s %s is answered %d, want %d: %s %v", method, url, status, want, body, err)
 	}
@@ -141,10 +141,10 @@ func (i *installation) uninstall() {
 		i.T.Fatalf("uninstalling: %v\n%s", err, out)
 	}
 	out, err := i.Kubectl(i.manifests, "get", "--ignore-not-found", "-f", "-", "-o", "name")
-	const definition = "customresourcedefinition.apiextensions.k8s.io/"
+	const crdPrefix = "customresourcedefinition.apiextensions.k8s.io/"
 	want := []string{
-		definition + "notificationoutboxes.workitem.dev", definition + "notificationproviders.workitem.dev",
-		definition + "workitems.workitem.dev", definition + "workitemschedules.workitem.dev", definition + "workitemsources.workitem.dev",
+		crdPrefix + "notificationoutboxes.workitem.dev", crdPrefix + "notificationproviders.workitem.dev",
+		crdPrefix + "workitems.workitem.dev", crdPrefix + "workitemschedules.workitem.dev", crdPrefix + "workitemsources.workitem.dev",
 		"namespace/" + system,
 	}
 	if left := slices.Sorted(strings.FieldsSeq(out)); err != nil || !slices.Equal(left, want) {

@@ -42,7 +42,7 @@ func buildOverlay(t *testing.T, kustomization string, files map[string]string) s
 
 // TestANamespaceGivenByKustomizeWorks installs the manager where an overlay says, and
 // has it notify somebody there. The policies still keep everybody else away.
-func TestANamespaceGivenByKustomizeWorks(t *testing.T) {
+func TestKustomizeNamespaceOverrideWorks(t *testing.T) {
 	t.Parallel()
 	for name, kustomization := range map[string]string{
 		"one Deployment":                 "namespace: platform\nresources: [../workitem-operator/config/default]\n",
@@ -51,15 +51,15 @@ func TestANamespaceGivenByKustomizeWorks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			i := newInstallation(t, buildOverlay(t, kustomization, nil))
-			if i.home != "platform" {
-				t.Fatalf("the Deployment is in %s", i.home)
+			if i.managerNamespace != "platform" {
+				t.Fatalf("the Deployment is in %s", i.managerNamespace)
 			}
 			i.awaitPolicies()
-			i.replicas()
+			i.startControllers()
 			i.Provider("ops", deliverytest.Sequence())
 			i.Item("due", wrappers.Notify("ops"))
 			i.AwaitReported("due", v1alpha1.NotificationSent, 1)
-			i.keepsOthersAway()
+			i.checkPoliciesDenyOthers()
 		})
 	}
 }
@@ -79,20 +79,20 @@ func (i *installation) awaitPolicies() {
 
 // keepsOthersAway tries what the policies are for. A ServiceAccount with the manager's name
 // and all rights in a namespace is what somebody can make who rules over that namespace.
-func (i *installation) keepsOthersAway() {
+func (i *installation) checkPoliciesDenyOthers() {
 	i.T.Helper()
 	const name = "workitem-operator"
 	i.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}})
 	i.Allow(name, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}})
 	account := i.deployments[0].Spec.Template.Spec.ServiceAccountName
-	operator := i.As("system:serviceaccount:"+i.home+":"+account, masters) // RBAC shall not be what refuses.
+	operator := i.As("system:serviceaccount:"+i.managerNamespace+":"+account, masters) // RBAC shall not be what refuses.
 	item := i.GetItem("due")
-	try(i.T, []attempt{
+	runAttempts(i.T, []attempt{
 		{"a status by an administrator", i.As("root", masters), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
 		{"a status by a namesake", i.As("system:serviceaccount:" + i.Namespace + ":" + name), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
-		{"the election", operator, create(lease(i.home, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
-		{"the election elsewhere", operator, create(lease(i.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
-		{"a Lease of nobody", operator, create(lease(i.Namespace, "stray")), "writes only its election's Lease"},
+		{"the election", operator, create(newLease(i.managerNamespace, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
+		{"the election elsewhere", operator, create(newLease(i.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
+		{"a Lease of nobody", operator, create(newLease(i.Namespace, "stray")), "writes only its election's Lease"},
 	})
 }
 
@@ -105,7 +105,7 @@ namespace: platform
 resources: [../workitem-operator/config/default]
 components: [../workitem-operator/config/existing-namespace]
 `, nil)
-	if namespaces := each[corev1.Namespace](t, manifests, "Namespace"); len(namespaces) > 0 {
+	if namespaces := decodeAll[corev1.Namespace](t, manifests, "Namespace"); len(namespaces) > 0 {
 		t.Errorf("the overlay has the namespace %s", namespaces[0].Name)
 	}
 }

@@ -34,12 +34,12 @@ func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 	t.Parallel()
 	const everyNamespace, itsNamespace = true, false
 	for name, c := range map[string]struct {
-		manifests func(*testing.T) string
-		wide      bool
+		manifests   func(*testing.T) string
+		clusterWide bool
 		// parts are the roles of each ServiceAccount, besides callers, which all have.
 		parts map[string][]string
 	}{
-		"all namespaces": {released, everyNamespace, map[string][]string{
+		"all namespaces": {readInstallManifest, everyNamespace, map[string][]string{
 			"workitem-operator": {"workitem", "dispatcher", "sharing", "election"},
 		}},
 		"one namespace": {func(t *testing.T) string { t.Helper(); return build(t, "config/namespaced") }, itsNamespace, map[string][]string{
@@ -53,24 +53,24 @@ func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			i := newInstallation(t, c.manifests(t))
-			all := everybodys(i.Env)
+			all := listDefaultPermissions(i.Env)
 			for account, parts := range c.parts {
-				i.wantGranted(account, parts, c.wide, all)
+				i.checkGranted(account, parts, c.clusterWide, all)
 			}
-			if c.wide {
-				i.share()
+			if c.clusterWide {
+				i.notifySharedProvider()
 			}
-			i.live()
-			if c.wide {
+			i.exercisePermissions()
+			if c.clusterWide {
 				i.AwaitReported("lent", v1alpha1.NotificationSent, 1)
 			}
 			for account, parts := range c.parts {
-				wantSame(t, account+" uses", documented(t, outside(parts)...), used(t, i.proxies[account], false).without(all))
-				inside := rights{}
+				checkSamePermissions(t, account+" uses", readDocumentedPermissions(t, partsOutsideOwnNamespace(parts)...), listUsedPermissions(t, i.proxies[account], false).without(all))
+				inside := permissionSet{}
 				if slices.Contains(parts, "election") {
-					inside = documented(t, "election")
+					inside = readDocumentedPermissions(t, "election")
 				}
-				wantSame(t, account+" uses in its own namespace", inside, used(t, i.proxies[account], true))
+				checkSamePermissions(t, account+" uses in its own namespace", inside, listUsedPermissions(t, i.proxies[account], true))
 			}
 			i.uninstall()
 			i.GetItem("retried")
@@ -79,31 +79,31 @@ func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 }
 
 // outside is the parts of a ServiceAccount that hold outside of its own namespace.
-func outside(parts []string) []string {
+func partsOutsideOwnNamespace(parts []string) []string {
 	return append(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "election" }), "callers")
 }
 
 // wantGranted compares what a ServiceAccount may do with what is documented: in a namespace
 // that the manager looks after, in its own, and in any other.
-func (i *installation) wantGranted(account string, parts []string, wide bool, all rights) {
+func (i *installation) checkGranted(account string, parts []string, clusterWide bool, all permissionSet) {
 	i.T.Helper()
 	cfg := i.Account(system, account)
-	watched := documented(i.T, outside(parts)...)
+	watched := readDocumentedPermissions(i.T, partsOutsideOwnNamespace(parts)...)
 	elsewhere := watched
-	if !wide {
-		elsewhere = documented(i.T, "callers")
+	if !clusterWide {
+		elsewhere = readDocumentedPermissions(i.T, "callers")
 	}
 	own := maps.Clone(elsewhere)
 	if slices.Contains(parts, "election") {
-		maps.Copy(own, documented(i.T, "election"))
+		maps.Copy(own, readDocumentedPermissions(i.T, "election"))
 	}
-	for namespace, want := range map[string]rights{i.Namespace: watched, system: own, metav1.NamespaceDefault: elsewhere} {
-		wantSame(i.T, account+" may in "+namespace, want, granted(i.Env, cfg, namespace).without(all))
+	for namespace, want := range map[string]permissionSet{i.Namespace: watched, system: own, metav1.NamespaceDefault: elsewhere} {
+		checkSamePermissions(i.T, account+" may in "+namespace, want, listGrantedPermissions(i.Env, cfg, namespace).without(all))
 	}
 }
 
 // share notifies through a provider of another namespace.
-func (i *installation) share() {
+func (i *installation) notifySharedProvider() {
 	i.T.Helper()
 	platform := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: i.Namespace + "-platform"}}
 	i.Create(platform)
@@ -119,15 +119,15 @@ func (i *installation) share() {
 
 // live has items go through everything that the manager needs a right for. Where it runs
 // as one Deployment, both controllers are the same process.
-func (i *installation) live() {
+func (i *installation) exercisePermissions() {
 	i.T.Helper()
-	worker, sender := i.replicas()
-	worker, sender = i.takeOver(worker, sender)
-	old := i.retry()
-	i.repeatEvents(sender)
-	i.respectLeases()
-	i.forget(worker)
-	i.callers(worker, sender)
+	worker, sender := i.startControllers()
+	worker, sender = i.exerciseTakeover(worker, sender)
+	old := i.exerciseRetry()
+	i.exerciseEventSeries(sender)
+	i.exerciseForeignLease()
+	i.exerciseDroppedIntent(worker)
+	i.exerciseEndpoints(worker, sender)
 	i.Eventually("the outbox "+old+" is collected", framework.Later, func() error {
 		err := i.Client.Get(i.T.Context(), client.ObjectKey{Namespace: i.Namespace, Name: old}, &v1alpha1.NotificationOutbox{})
 		if apierrors.IsNotFound(err) {
@@ -138,21 +138,21 @@ func (i *installation) live() {
 }
 
 // replicas starts a process with each controller.
-func (i *installation) replicas() (worker, sender *instance) {
+func (i *installation) startControllers() (worker, sender *instance) {
 	i.T.Helper()
 	worker = i.start(options.WorkItem)
-	if i.account(options.WorkItem) == i.account(options.Dispatcher) {
+	if i.serviceAccountFor(options.WorkItem) == i.serviceAccountFor(options.Dispatcher) {
 		return worker, worker
 	}
 	return worker, i.start(options.Dispatcher)
 }
 
 // takeOver kills a process in the middle of a call, and has another one finish it.
-func (i *installation) takeOver(worker, sender *instance) (newWorker, newSender *instance) {
+func (i *installation) exerciseTakeover(worker, sender *instance) (newWorker, newSender *instance) {
 	i.T.Helper()
-	ends := make(chan struct{})
-	i.T.Cleanup(func() { close(ends) })
-	slow := i.Provider("slow", deliverytest.Sequence(deliverytest.Response{Hold: ends}, deliverytest.Response{}))
+	release := make(chan struct{})
+	i.T.Cleanup(func() { close(release) })
+	slow := i.Provider("slow", deliverytest.Sequence(deliverytest.Response{Hold: release}, deliverytest.Response{}))
 	i.Item("taken-over", wrappers.Notify("slow"))
 	i.AwaitCalls(slow, 1)
 	sender.Kill()
@@ -166,7 +166,7 @@ func (i *installation) takeOver(worker, sender *instance) (newWorker, newSender 
 
 // retry has a signed notification refused once. The outbox that it returns ended so long
 // ago that it is to be collected.
-func (i *installation) retry() (outbox string) {
+func (i *installation) exerciseRetry() (outbox string) {
 	i.T.Helper()
 	i.Create(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: "hook"},
@@ -177,7 +177,7 @@ func (i *installation) retry() (outbox string) {
 		func(p *v1alpha1.NotificationProvider) { p.Spec.TTLAfterFinished.Duration = 10 * time.Minute })
 	i.Item("retried", wrappers.Notify("ops"))
 	outbox = i.AwaitReported("retried", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
-	operator := i.As("system:serviceaccount:" + system + ":" + i.account(options.Dispatcher))
+	operator := i.As("system:serviceaccount:" + system + ":" + i.serviceAccountFor(options.Dispatcher))
 	i.Eventually("the outbox ended long ago", framework.Soon, func() error {
 		ob := i.GetOutbox(outbox)
 		ob.Status.FinishedTime = &metav1.Time{Time: time.Now().Add(-time.Hour)}
@@ -187,9 +187,9 @@ func (i *installation) retry() (outbox string) {
 }
 
 // account is the ServiceAccount that runs a controller.
-func (i *installation) account(controller string) string {
+func (i *installation) serviceAccountFor(controller string) string {
 	for _, d := range i.deployments {
-		if o := flags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.Runs(controller) {
+		if o := parseFlags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.Runs(controller) {
 			return d.Spec.Template.Spec.ServiceAccountName
 		}
 	}
@@ -198,7 +198,7 @@ func (i *installation) account(controller string) string {
 
 // repeatEvents has the dispatcher tell the same thing twice: a decision that is refused again
 // because its annotation could not be removed.
-func (i *installation) repeatEvents(sender *instance) {
+func (i *installation) exerciseEventSeries(sender *instance) {
 	i.T.Helper()
 	counted := wire.Is("patch", "events")
 	before := len(sender.proxy.Wire.Requests(counted))
@@ -219,24 +219,24 @@ func (i *installation) repeatEvents(sender *instance) {
 
 // respectLeases has somebody else's Lease under the name of an outbox: the manager looks at
 // it, and the policy keeps it from taking the Lease over.
-func (i *installation) respectLeases() {
+func (i *installation) exerciseForeignLease() {
 	i.T.Helper()
-	name := i.waiting("blocked", "late")
-	theirs := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}}
-	i.Create(theirs)
+	name := i.createItemWithoutProvider("blocked", "late")
+	existing := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}}
+	i.Create(existing)
 	i.Provider("late", deliverytest.Sequence())
 	i.EventuallyOutbox(name, "the claim is refused", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
 		return c != nil && c.Reason == v1alpha1.ReasonClaimRefused && strings.Contains(c.Message, "does not take over a Lease")
 	})
-	if now := i.GetLease(name); now.ResourceVersion != theirs.ResourceVersion {
+	if now := i.GetLease(name); now.ResourceVersion != existing.ResourceVersion {
 		i.T.Errorf("the Lease of somebody else was changed: %v", now)
 	}
 }
 
 // waiting makes an item whose provider does not exist, and returns the name that its
 // outbox will have.
-func (i *installation) waiting(item, provider string) string {
+func (i *installation) createItemWithoutProvider(item, provider string) string {
 	i.T.Helper()
 	i.Item(item, wrappers.Notify(provider))
 	return i.EventuallyItem(item, "it waits for its provider", framework.Soon, func(it *v1alpha1.WorkItem) bool {
@@ -245,25 +245,25 @@ func (i *installation) waiting(item, provider string) string {
 }
 
 // forget completes an item whose notification never had an outbox.
-func (i *installation) forget(worker *instance) {
+func (i *installation) exerciseDroppedIntent(worker *instance) {
 	i.T.Helper()
-	name := i.waiting("dropped", "never")
+	name := i.createItemWithoutProvider("dropped", "never")
 	i.ChangeItem("dropped", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	i.Await("the manager makes sure that there is no outbox",
 		worker.proxy.Wire.WaitFor(i.Within(framework.Soon), 1, wire.Is("get", "notificationoutboxes").And(wire.Named(name))))
 }
 
 // callers asks for metrics and for a pass, with the installed roles and without.
-func (i *installation) callers(worker, sender *instance) {
+func (i *installation) exerciseEndpoints(worker, sender *instance) {
 	i.T.Helper()
 	scraper, editor := i.Token("scraper"), i.Token("editor")
 	i.BindClusterWide("workitem-metrics-reader", "scraper")
 	i.BindClusterWide("workitem-editor", "editor")
 	for _, in := range []*instance{worker, sender} {
-		i.wantAnswer(http.MethodGet, "https://"+in.metrics+"/metrics", scraper, http.StatusOK)
-		i.wantAnswer(http.MethodGet, "https://"+in.metrics+"/metrics", editor, http.StatusForbidden)
+		i.checkStatusCode(http.MethodGet, "https://"+in.metrics+"/metrics", scraper, http.StatusOK)
+		i.checkStatusCode(http.MethodGet, "https://"+in.metrics+"/metrics", editor, http.StatusForbidden)
 	}
-	pass := worker.TriggerURL() + "?namespace=" + i.Namespace
-	i.wantAnswer(http.MethodPost, pass, editor, http.StatusOK)
-	i.wantAnswer(http.MethodPost, pass, scraper, http.StatusForbidden)
+	triggerURL := worker.TriggerURL() + "?namespace=" + i.Namespace
+	i.checkStatusCode(http.MethodPost, triggerURL, editor, http.StatusOK)
+	i.checkStatusCode(http.MethodPost, triggerURL, scraper, http.StatusForbidden)
 }

@@ -38,7 +38,7 @@ func root(t *testing.T) string {
 }
 
 // released is dist/install.yaml, as users apply it.
-func released(t *testing.T) string {
+func readInstallManifest(t *testing.T) string {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(root(t), "dist", "install.yaml"))
 	if err != nil {
@@ -52,11 +52,11 @@ func build(t *testing.T, dir string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), framework.KubectlPath(), "kustomize", dir)
 	cmd.Dir = root(t)
-	var problems strings.Builder
-	cmd.Stderr = &problems
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		t.Fatalf("building %s: %v\n%s", dir, err, &problems)
+		t.Fatalf("building %s: %v\n%s", dir, err, &stderr)
 	}
 	return string(out)
 }
@@ -77,9 +77,9 @@ func apply(env *framework.Env, manifests string) {
 
 // operate starts a manager as the released installation has it. Its policies hold for the
 // whole API server, so one that runs as anybody else may write no status.
-func operate(env *framework.Env) (*framework.Process, *launch.Proxy) {
+func startInstalledManager(env *framework.Env) (*framework.Process, *launch.Proxy) {
 	env.T.Helper()
-	apply(env, released(env.T))
+	apply(env, readInstallManifest(env.T))
 	proxy := env.Proxy("manager")
 	if err := proxy.SetTarget(env.Account(system, "workitem-operator")); err != nil {
 		env.T.Fatal(err)
@@ -88,7 +88,7 @@ func operate(env *framework.Env) (*framework.Process, *launch.Proxy) {
 }
 
 // each decodes the objects of a kind among manifests.
-func each[T any](t *testing.T, manifests, kind string) []T {
+func decodeAll[T any](t *testing.T, manifests, kind string) []T {
 	t.Helper()
 	var out []T
 	for document := range strings.SplitSeq(manifests, "\n---\n") {

@@ -26,19 +26,19 @@ import (
 )
 
 // everything is every way to install.
-func everything(t *testing.T) map[string]string {
+func buildAllInstallations(t *testing.T) map[string]string {
 	t.Helper()
 	return map[string]string{
-		"dist/install.yaml": released(t),
+		"dist/install.yaml": readInstallManifest(t),
 		"config/namespaced": build(t, "config/namespaced"),
 		"config/split":      build(t, "config/split"),
-		"docs/install.md":   documentedOverlay(t),
-		"docs/answers.md":   withAnswers(t),
+		"docs/install.md":   buildDocumentedOverlay(t),
+		"docs/answers.md":   buildActionPageOverlay(t),
 	}
 }
 
 // withAnswers is an installation with what docs/answers.md adds.
-func withAnswers(t *testing.T) string {
+func buildActionPageOverlay(t *testing.T) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "answers.md"))
 	if err != nil {
@@ -53,7 +53,7 @@ func withAnswers(t *testing.T) string {
 }
 
 // documentedOverlay is the overlay that docs/install.md begins with, with every component.
-func documentedOverlay(t *testing.T) string {
+func buildDocumentedOverlay(t *testing.T) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "install.md"))
 	if err != nil {
@@ -72,11 +72,11 @@ func documentedOverlay(t *testing.T) string {
 // validation, and creates a pod of every Deployment in the namespace of the manifests, which
 // enforces the Pod Security Standard restricted.
 func TestManifestsAreAcceptedAndPodsAdmitted(t *testing.T) {
-	for name, manifests := range everything(t) {
+	for name, manifests := range buildAllInstallations(t) {
 		t.Run(name, func(t *testing.T) {
 			env := framework.New(t)
 			apply(env, strings.ReplaceAll(manifests, "team-a", env.Namespace))
-			deployments := each[appsv1.Deployment](t, manifests, "Deployment")
+			deployments := decodeAll[appsv1.Deployment](t, manifests, "Deployment")
 			if len(deployments) == 0 {
 				t.Fatal("there is no Deployment")
 			}
@@ -91,19 +91,19 @@ func TestManifestsAreAcceptedAndPodsAdmitted(t *testing.T) {
 				if err := env.Client.Create(t.Context(), pod, client.DryRunAll); !apierrors.IsForbidden(err) {
 					t.Errorf("a pod of %s that is not restricted is answered %v: the profile is not enforced", d.Name, err)
 				}
-				wantTimeToStop(t, d)
+				checkGracePeriod(t, d)
 			}
-			wantNoWildcard(t, manifests)
+			checkNoWildcard(t, manifests)
 		})
 	}
 }
 
 // wantTimeToStop fails the test if the kubelet would kill a manager that still records
 // outcomes.
-func wantTimeToStop(t *testing.T, d *appsv1.Deployment) {
+func checkGracePeriod(t *testing.T, d *appsv1.Deployment) {
 	t.Helper()
 	container := &d.Spec.Template.Spec.Containers[0]
-	needed := controllers.StopTimeout(flags(t, container.Args)).Seconds()
+	needed := controllers.StopTimeout(parseFlags(t, container.Args)).Seconds()
 	if container.Lifecycle != nil {
 		needed += float64(container.Lifecycle.PreStop.Sleep.Seconds)
 	}
@@ -114,13 +114,13 @@ func wantTimeToStop(t *testing.T, d *appsv1.Deployment) {
 
 // wantNoWildcard fails the test if a role has a right on everything, or another one on
 // Secrets than to get them.
-func wantNoWildcard(t *testing.T, manifests string) {
+func checkNoWildcard(t *testing.T, manifests string) {
 	t.Helper()
 	var rules []rbacv1.PolicyRule
-	for _, role := range each[rbacv1.ClusterRole](t, manifests, "ClusterRole") {
+	for _, role := range decodeAll[rbacv1.ClusterRole](t, manifests, "ClusterRole") {
 		rules = append(rules, role.Rules...)
 	}
-	for _, role := range each[rbacv1.Role](t, manifests, "Role") {
+	for _, role := range decodeAll[rbacv1.Role](t, manifests, "Role") {
 		rules = append(rules, role.Rules...)
 	}
 	for _, rule := range rules {
@@ -136,7 +136,7 @@ func wantNoWildcard(t *testing.T, manifests string) {
 }
 
 // flags reads the arguments of a manager as it does.
-func flags(t *testing.T, args []string) options.Options {
+func parseFlags(t *testing.T, args []string) options.Options {
 	t.Helper()
 	var o options.Options
 	set := flag.NewFlagSet(t.Name(), flag.ContinueOnError)
@@ -157,7 +157,7 @@ func flags(t *testing.T, args []string) options.Options {
 // the API server's own roles select.
 func TestUserRolesAggregateToTheBuiltInRoles(t *testing.T) {
 	env := framework.New(t)
-	for _, role := range each[rbacv1.ClusterRole](t, released(t), "ClusterRole") {
+	for _, role := range decodeAll[rbacv1.ClusterRole](t, readInstallManifest(t), "ClusterRole") {
 		builtIn, joins := map[string]string{"workitem-viewer": "view", "workitem-editor": "edit", "workitem-admin": "admin"}[role.Name]
 		if !joins {
 			continue

@@ -32,43 +32,43 @@ const (
 
 // attempt is a write that somebody tries.
 type attempt struct {
-	name string
-	who  client.Client
-	do   func(ctx context.Context, c client.Client) error
+	name  string
+	actor client.Client
+	do    func(ctx context.Context, c client.Client) error
 	// refused is what the answer says; empty if the write is allowed.
-	refused string
+	wantError string
 }
 
 // try makes the attempts in their order.
-func try(t *testing.T, attempts []attempt) {
+func runAttempts(t *testing.T, attempts []attempt) {
 	t.Helper()
 	for _, a := range attempts {
 		t.Run(a.name, func(t *testing.T) {
-			switch err := a.do(t.Context(), a.who); {
-			case a.refused == "" && err != nil:
+			switch err := a.do(t.Context(), a.actor); {
+			case a.wantError == "" && err != nil:
 				t.Errorf("refused: %v", err)
-			case a.refused != "" && err == nil:
-				t.Errorf("allowed, want a refusal that says %q", a.refused)
-			case a.refused != "" && !strings.Contains(err.Error(), a.refused):
-				t.Errorf("refused with %v, want %q", err, a.refused)
+			case a.wantError != "" && err == nil:
+				t.Errorf("allowed, want a refusal that says %q", a.wantError)
+			case a.wantError != "" && !strings.Contains(err.Error(), a.wantError):
+				t.Errorf("refused with %v, want %q", err, a.wantError)
 			}
 		})
 	}
 }
 
 // guarded is a world whose API server has the policies in force.
-func guarded(t *testing.T) *framework.Env {
+func newEnvWithPolicies(t *testing.T) *framework.Env {
 	t.Helper()
 	env := framework.New(t)
-	apply(env, released(t))
+	apply(env, readInstallManifest(t))
 	operator := env.As(operatorUser)
 	// Each policy takes effect on its own, an instant after it was created.
-	ob := record(env)
+	ob := createOutbox(env)
 	env.Eventually("the policies are in force", framework.Soon, func() error {
 		decided := ob.DeepCopy()
 		decided.Annotations = map[string]string{v1alpha1.AnnotationDecision: "Replay"}
 		for name, err := range map[string]error{
-			"leases":    operator.Create(t.Context(), lease(env.Namespace, "probe"), client.DryRunAll),
+			"leases":    operator.Create(t.Context(), newLease(env.Namespace, "probe"), client.DryRunAll),
 			"records":   env.Client.Status().Update(t.Context(), ob.DeepCopy(), client.DryRunAll),
 			"decisions": env.Client.Update(t.Context(), decided, client.DryRunAll),
 		} {
@@ -82,9 +82,9 @@ func guarded(t *testing.T) *framework.Env {
 }
 
 // record makes an item and, as the operator does, an outbox of it.
-func record(env *framework.Env) *v1alpha1.NotificationOutbox {
+func createOutbox(env *framework.Env) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
-	ob := desired(env, env.Item("report"))
+	ob := newOutbox(env, env.Item("report"))
 	if err := env.As(operatorUser).Create(env.T.Context(), ob); err != nil {
 		env.T.Fatal("creating an outbox as the operator:", err)
 	}
@@ -92,19 +92,19 @@ func record(env *framework.Env) *v1alpha1.NotificationOutbox {
 }
 
 // desired is the outbox for an item's first transition.
-func desired(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
+func newOutbox(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
 	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
 	return wrappers.Desired(item, &in, env.NewProvider("ops"))
 }
 
-func lease(namespace, name string) *coordinationv1.Lease {
+func newLease(namespace, name string) *coordinationv1.Lease {
 	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 }
 
 // claimed is a Lease as the operator writes it for an outbox of the Lease's name.
-func claimed(namespace, name string) *coordinationv1.Lease {
+func newClaim(namespace, name string) *coordinationv1.Lease {
 	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("b4a1")}}
 	return claim.New(ob, "a replica", time.Minute, time.Now())
 }
@@ -125,74 +125,74 @@ func patchStatus(obj client.Object, change string) func(context.Context, client.
 	}
 }
 
-func TestTheOperatorWritesItsOwnLeasesOnly(t *testing.T) {
-	env := guarded(t)
+func TestOperatorMayWriteOnlyItsOwnLeases(t *testing.T) {
+	env := newEnvWithPolicies(t)
 	operator := env.As(operatorUser, masters) // RBAC shall not be what refuses.
-	scheduler, foreign := lease("kube-system", "kube-scheduler"), lease(env.Namespace, "foreign")
-	for _, theirs := range []*coordinationv1.Lease{scheduler, foreign} {
-		env.Create(theirs)
+	scheduler, foreign := newLease("kube-system", "kube-scheduler"), newLease(env.Namespace, "foreign")
+	for _, existing := range []*coordinationv1.Lease{scheduler, foreign} {
+		env.Create(existing)
 	}
-	taking := func(l *coordinationv1.Lease) func(context.Context, client.Client) error {
-		taken := claimed(l.Namespace, l.Name)
+	takeOver := func(l *coordinationv1.Lease) func(context.Context, client.Client) error {
+		taken := newClaim(l.Namespace, l.Name)
 		taken.ResourceVersion = l.ResourceVersion
 		return func(ctx context.Context, c client.Client) error { return c.Update(ctx, taken) }
 	}
-	misnamed := claimed(env.Namespace, "this")
+	misnamed := newClaim(env.Namespace, "this")
 	misnamed.Name = "that"
-	unlabelled := claimed(env.Namespace, "unlabelled")
+	unlabelled := newClaim(env.Namespace, "unlabelled")
 	unlabelled.Labels = nil
-	mine := claimed(env.Namespace, "mine")
-	try(t, []attempt{
+	mine := newClaim(env.Namespace, "mine")
+	runAttempts(t, []attempt{
 		{"a claim", operator, create(mine), ""},
 		{"a renewal", operator, patch(mine, `{"spec":{"holderIdentity":"another replica"}}`), ""},
 		{"giving a claim away", operator, patch(mine, `{"metadata":{"ownerReferences":null}}`), "writes only its election's Lease"},
-		{"the election", operator, create(lease(system, "workitem-operator.workitem.dev")), ""},
-		{"the election for some namespaces", operator, create(lease(system, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
-		{"the election elsewhere", operator, create(lease(env.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
-		{"a Lease of nobody", operator, create(lease(env.Namespace, "stray")), "writes only its election's Lease"},
+		{"the election", operator, create(newLease(system, "workitem-operator.workitem.dev")), ""},
+		{"the election for some namespaces", operator, create(newLease(system, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
+		{"the election elsewhere", operator, create(newLease(env.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
+		{"a Lease of nobody", operator, create(newLease(env.Namespace, "stray")), "writes only its election's Lease"},
 		{"a claim under another name", operator, create(misnamed), "writes only its election's Lease"},
 		{"a claim without the label", operator, create(unlabelled), "writes only its election's Lease"},
-		{"a Lease of somebody else", operator, taking(foreign), "does not take over a Lease"},
-		{"a claim in kube-system", operator, create(claimed("kube-system", "claim")), "in kube-system and kube-node-lease"},
-		{"the scheduler's Lease", operator, taking(scheduler), "in kube-system and kube-node-lease"},
+		{"a Lease of somebody else", operator, takeOver(foreign), "does not take over a Lease"},
+		{"a claim in kube-system", operator, create(newClaim("kube-system", "claim")), "in kube-system and kube-node-lease"},
+		{"the scheduler's Lease", operator, takeOver(scheduler), "in kube-system and kube-node-lease"},
 		{"the scheduler's Lease by the scheduler", env.As("system:kube-scheduler", masters), patch(scheduler, `{"spec":{"holderIdentity":"me"}}`), ""},
 	})
 }
 
-func TestOnlyTheOperatorWritesItsRecords(t *testing.T) {
-	env := guarded(t)
+func TestOnlyOperatorMayWriteStatusAndCreateOutboxes(t *testing.T) {
+	env := newEnvWithPolicies(t)
 	admin, operator := env.As("root", masters), env.As(operatorUser)
 	provider := env.NewProvider("ops")
 	env.Create(provider)
 	item, other := env.GetItem("report"), env.Item("other")
-	ob := desired(env, item)
+	ob := newOutbox(env, item)
 	recorded := env.GetOutbox(ob.Name)
-	const byHand = "only the WorkItem operator writes a status"
-	try(t, []attempt{
-		{"an item's status", admin, patchStatus(item, `{"status":{"phase":"Completed"}}`), byHand},
-		{"an outbox's status", admin, patchStatus(ob, `{"status":{"phase":"Sent"}}`), byHand},
-		{"a provider's status", admin, patchStatus(provider, `{"status":{"guarantee":"AtLeastOnce"}}`), byHand},
-		{"an outbox", admin, create(desired(env, other)), "only the WorkItem operator creates a NotificationOutbox"},
+	const operatorOnly = "only the WorkItem operator writes a status"
+	runAttempts(t, []attempt{
+		{"an item's status", admin, patchStatus(item, `{"status":{"phase":"Completed"}}`), operatorOnly},
+		{"an outbox's status", admin, patchStatus(ob, `{"status":{"phase":"Sent"}}`), operatorOnly},
+		{"a provider's status", admin, patchStatus(provider, `{"status":{"guarantee":"AtLeastOnce"}}`), operatorOnly},
+		{"an outbox", admin, create(newOutbox(env, other)), "only the WorkItem operator creates a NotificationOutbox"},
 		{"an item's spec", admin, patch(item, `{"spec":{"state":"Completed"}}`), ""},
 		{"a provider's spec", admin, patch(provider, `{"spec":{"suspend":true}}`), ""},
 		{"deleting an outbox", admin, func(ctx context.Context, c client.Client) error { return c.Delete(ctx, ob, client.DryRunAll) }, ""},
-		{"an outbox by the operator", operator, create(desired(env, other)), ""},
+		{"an outbox by the operator", operator, create(newOutbox(env, other)), ""},
 		{"an outbox's status by the operator", operator, func(ctx context.Context, c client.Client) error { return c.Status().Update(ctx, recorded) }, ""},
 		{"deletion by the garbage collector", env.As(collector, masters), func(ctx context.Context, c client.Client) error { return c.Delete(ctx, ob) }, ""},
 	})
 }
 
 func TestDecisionMustNameItsReasonAndAuthor(t *testing.T) {
-	env := guarded(t)
-	ob := desired(env, env.GetItem("report"))
+	env := newEnvWithPolicies(t)
+	ob := newOutbox(env, env.GetItem("report"))
 	env.Bind("workitem-editor", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.GroupKind, Name: "editors"})
 	anna, ben, admin, operator := env.As("anna", "editors"), env.As("ben", "editors"), env.As("root", masters), env.As(operatorUser)
 	decide := func(reason, by string) func(context.Context, client.Client) error {
 		return patch(ob, fmt.Sprintf(`{"metadata":{"annotations":{%q:"Replay",%q:%q,%q:%q}}}`,
 			v1alpha1.AnnotationDecision, v1alpha1.AnnotationDecisionReason, reason, v1alpha1.AnnotationDecisionBy, by))
 	}
-	const fixed = "must not be changed"
-	try(t, []attempt{
+	const immutable = "must not be changed"
+	runAttempts(t, []attempt{
 		{"without a reason", anna, decide(" ", "anna"), "a decision needs a reason"},
 		{"for somebody else", anna, decide("lost", "ben"), "must be your own user name, anna"},
 		{"for nobody", admin, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision":"Replay","workitem.dev/decision-reason":"lost"}}}`), "must be your own user name, root"},
@@ -200,17 +200,17 @@ func TestDecisionMustNameItsReasonAndAuthor(t *testing.T) {
 		{"another reason for anna's decision", ben, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision-reason":"late"}}}`), "must be your own user name, ben"},
 		{"a note beside anna's decision", ben, patch(ob, `{"metadata":{"annotations":{"example.com/note":"seen"}}}`), ""},
 		{"removal by the operator", operator, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision":null,"workitem.dev/decision-reason":null,"workitem.dev/decision-by":null}}}`), ""},
-		{"no owner any more", anna, patch(ob, `{"metadata":{"ownerReferences":null}}`), fixed},
-		{"a finalizer", anna, patch(ob, `{"metadata":{"finalizers":["example.com/mine"]}}`), fixed},
-		{"another item's label", anna, patch(ob, `{"metadata":{"labels":{"workitem.dev/workitem-uid":"other"}}}`), fixed},
+		{"no owner any more", anna, patch(ob, `{"metadata":{"ownerReferences":null}}`), immutable},
+		{"a finalizer", anna, patch(ob, `{"metadata":{"finalizers":["example.com/mine"]}}`), immutable},
+		{"another item's label", anna, patch(ob, `{"metadata":{"labels":{"workitem.dev/workitem-uid":"other"}}}`), immutable},
 		{"no owner any more, by the garbage collector", env.As(collector, masters), patch(ob, `{"metadata":{"ownerReferences":null}}`), ""},
 	})
 }
 
 // TestAnEditorOfItemsReadsNoSecretsAndSendsNowhereElse tries what the roles for people are
 // to keep from them.
-func TestAnEditorOfItemsReadsNoSecretsAndSendsNowhereElse(t *testing.T) {
-	env := guarded(t)
+func TestEditorCannotReadSecretsOrChangeProviders(t *testing.T) {
+	env := newEnvWithPolicies(t)
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}})
 	for _, role := range []string{"viewer", "editor", "admin"} {
 		env.Bind("workitem-"+role, rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: role})
@@ -219,11 +219,11 @@ func TestAnEditorOfItemsReadsNoSecretsAndSendsNowhereElse(t *testing.T) {
 	secret := func(ctx context.Context, c client.Client) error {
 		return c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: "hook"}, &corev1.Secret{})
 	}
-	provider, recorded := env.NewProvider("ops"), desired(env, env.GetItem("report"))
+	provider, recorded := env.NewProvider("ops"), newOutbox(env, env.GetItem("report"))
 	env.Create(provider)
 	moved := patch(provider, `{"spec":{"webhook":{"url":"https://elsewhere.example.com"}}}`)
 	const forbidden = "is forbidden: User"
-	try(t, []attempt{
+	runAttempts(t, []attempt{
 		{"a viewer reads a Secret", viewer, secret, forbidden},
 		{"an editor reads a Secret", editor, secret, forbidden},
 		{"an admin reads a Secret", admin, secret, forbidden},

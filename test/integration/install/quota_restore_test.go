@@ -24,7 +24,7 @@ import (
 )
 
 // documentedBlock is the first block of a kind below a heading of docs/install.md.
-func documentedBlock(t *testing.T, heading, language string) string {
+func readDocumentedBlock(t *testing.T, heading, language string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "install.md"))
 	if err != nil {
@@ -41,7 +41,7 @@ func documentedBlock(t *testing.T, heading, language string) string {
 
 // TestAQuotaAdmitsThePods creates three pods, as an upgrade does, under a quota on
 // everything that a pod can use, with the patch and the numbers of docs/install.md.
-func TestAQuotaAdmitsThePods(t *testing.T) {
+func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	quota := corev1.ResourceList{
@@ -62,7 +62,7 @@ func TestAQuotaAdmitsThePods(t *testing.T) {
 	const base = "resources: [../workitem-operator/config/default]\n"
 	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "workitem-operator"}})
 	pod := func(manifests string, options ...client.CreateOption) error {
-		template := each[appsv1.Deployment](t, manifests, "Deployment")[0].Spec.Template
+		template := decodeAll[appsv1.Deployment](t, manifests, "Deployment")[0].Spec.Template
 		return env.Client.Create(t.Context(), &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, GenerateName: "manager-"}, Spec: template.Spec,
 		}, options...)
@@ -74,7 +74,7 @@ func TestAQuotaAdmitsThePods(t *testing.T) {
 		}
 		return nil
 	})
-	patched := buildOverlay(t, base+documentedBlock(t, "### A namespace with a quota", "yaml"), nil)
+	patched := buildOverlay(t, base+readDocumentedBlock(t, "### A namespace with a quota", "yaml"), nil)
 	for range 3 {
 		if err := pod(patched); err != nil {
 			t.Error("a pod is refused:", err)
@@ -87,7 +87,7 @@ func TestAQuotaAdmitsThePods(t *testing.T) {
 func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	operate(env)
+	startInstalledManager(env)
 	ops := env.Provider("ops", deliverytest.Sequence())
 	old := env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -111,8 +111,8 @@ func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	env.Eventually("the outbox", framework.Soon, func() error {
 		return env.Client.Get(t.Context(), client.ObjectKey{Namespace: env.Namespace, Name: waiting}, &v1alpha1.NotificationOutbox{})
 	})
-	told := `{"metadata":{"annotations":{"workitem.dev/decision":"MarkSent","workitem.dev/decision-reason":"told before","workitem.dev/decision-by":"anna"}}}`
-	if err := patch(env.GetOutbox(waiting), told)(t.Context(), env.As("anna", masters)); err != nil {
+	markSent := `{"metadata":{"annotations":{"workitem.dev/decision":"MarkSent","workitem.dev/decision-reason":"told before","workitem.dev/decision-by":"anna"}}}`
+	if err := patch(env.GetOutbox(waiting), markSent)(t.Context(), env.As("anna", masters)); err != nil {
 		t.Fatal(err)
 	}
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)

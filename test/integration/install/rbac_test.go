@@ -27,10 +27,10 @@ import (
 
 // right is one verb on one resource, which is written as kubectl does:
 // workitems.workitem.dev/status.
-type right struct{ verb, resource string }
+type permission struct{ verb, resource string }
 
 // rights is a set of them.
-type rights map[right]bool
+type permissionSet map[permission]bool
 
 func resource(group, name string) string {
 	if group == "" {
@@ -45,10 +45,10 @@ func resource(group, name string) string {
 }
 
 // named is a resource of which only one object is meant, if there is a name.
-func named(resource, name string) string { return strings.TrimSpace(resource + " " + name) }
+func withResourceName(resource, name string) string { return strings.TrimSpace(resource + " " + name) }
 
-func (r rights) lines() []string {
-	sorted := slices.SortedFunc(maps.Keys(r), func(a, b right) int {
+func (r permissionSet) lines() []string {
+	sorted := slices.SortedFunc(maps.Keys(r), func(a, b permission) int {
 		return cmp.Or(cmp.Compare(a.resource, b.resource), cmp.Compare(a.verb, b.verb))
 	})
 	out := make([]string, 0, len(sorted))
@@ -59,14 +59,14 @@ func (r rights) lines() []string {
 }
 
 // without is what is left when another set is taken away.
-func (r rights) without(other rights) rights {
+func (r permissionSet) without(other permissionSet) permissionSet {
 	out := maps.Clone(r)
-	maps.DeleteFunc(out, func(one right, _ bool) bool { return other[one] })
+	maps.DeleteFunc(out, func(one permission, _ bool) bool { return other[one] })
 	return out
 }
 
 // wantSame fails the test unless two sets are equal.
-func wantSame(t *testing.T, what string, want, got rights) {
+func checkSamePermissions(t *testing.T, what string, want, got permissionSet) {
 	t.Helper()
 	if diff := gocmp.Diff(want.lines(), got.lines()); diff != "" {
 		t.Errorf("%s (-want +got):\n%s", what, diff)
@@ -76,14 +76,14 @@ func wantSame(t *testing.T, what string, want, got rights) {
 var columns = regexp.MustCompile(` {2,}`)
 
 // documented reads testdata/rights.txt: the rights of these parts.
-func documented(t *testing.T, parts ...string) rights {
+func readDocumentedPermissions(t *testing.T, parts ...string) permissionSet {
 	t.Helper()
 	file, err := os.Open(filepath.Join("testdata", "rights.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = file.Close() }()
-	out := rights{}
+	out := permissionSet{}
 	lines := bufio.NewScanner(file)
 	for lines.Scan() {
 		line := lines.Text()
@@ -95,7 +95,7 @@ func documented(t *testing.T, parts ...string) rights {
 			t.Fatalf("this right has no reason: %q", line)
 		}
 		if slices.Contains(parts, fields[0]) {
-			out[right{verb: fields[1], resource: fields[2]}] = true
+			out[permission{verb: fields[1], resource: fields[2]}] = true
 		}
 	}
 	if err := lines.Err(); err != nil {
@@ -106,7 +106,7 @@ func documented(t *testing.T, parts ...string) rights {
 
 // granted is what the API server says that somebody may do in a namespace, as kubectl auth
 // can-i --list does.
-func granted(env *framework.Env, cfg *rest.Config, namespace string) rights {
+func listGrantedPermissions(env *framework.Env, cfg *rest.Config, namespace string) permissionSet {
 	env.T.Helper()
 	review := &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}
 	if err := env.ClientFor(cfg).Create(env.T.Context(), review); err != nil {
@@ -115,12 +115,12 @@ func granted(env *framework.Env, cfg *rest.Config, namespace string) rights {
 	if review.Status.Incomplete {
 		env.T.Fatalf("the list of rights is not complete: %s", review.Status.EvaluationError)
 	}
-	out := rights{}
+	out := permissionSet{}
 	for _, rule := range review.Status.ResourceRules {
 		for _, group := range rule.APIGroups {
 			for _, name := range rule.Resources {
 				for _, verb := range rule.Verbs {
-					out[right{verb: verb, resource: named(resource(group, name), strings.Join(rule.ResourceNames, ","))}] = true
+					out[permission{verb: verb, resource: withResourceName(resource(group, name), strings.Join(rule.ResourceNames, ","))}] = true
 				}
 			}
 		}
@@ -129,28 +129,28 @@ func granted(env *framework.Env, cfg *rest.Config, namespace string) rights {
 }
 
 // everybodys is what a ServiceAccount may do that was given no right.
-func everybodys(env *framework.Env) rights {
+func listDefaultPermissions(env *framework.Env) permissionSet {
 	env.T.Helper()
 	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "nobody"}})
-	return granted(env, env.Account(env.Namespace, "nobody"), env.Namespace)
+	return listGrantedPermissions(env, env.Account(env.Namespace, "nobody"), env.Namespace)
 }
 
 // used is what the requests of processes needed, within the manager's own namespace or
 // outside of it. A request that the API server forbade fails the test.
-func used(t *testing.T, proxies []*launch.Proxy, own bool) rights {
+func listUsedPermissions(t *testing.T, proxies []*launch.Proxy, own bool) permissionSet {
 	t.Helper()
-	out := rights{}
+	out := permissionSet{}
 	for _, proxy := range proxies {
 		for _, r := range proxy.Wire.Requests(func(r *wire.Request) bool { return r.Verb != "discover" && r.Code != 0 }) {
 			if r.Code == 403 {
 				t.Errorf("%s %s/%s in namespace %q is forbidden", r.Verb, r.Group, r.Resource, r.Namespace)
 			}
-			only := "" // Whoever lists or watches one object alone needs no right on the others.
+			objectName := "" // Whoever lists or watches one object alone needs no right on the others.
 			if r.Verb == "list" || r.Verb == "watch" {
-				only = r.Name
+				objectName = r.Name
 			}
 			if (r.Namespace == system) == own {
-				out[right{verb: r.Verb, resource: named(resource(r.Group, r.Resource), only)}] = true
+				out[permission{verb: r.Verb, resource: withResourceName(resource(r.Group, r.Resource), objectName)}] = true
 			}
 		}
 	}

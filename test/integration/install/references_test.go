@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-const itemsOfATeam = `
+const teamManifests = `
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
 metadata: {name: ops}
@@ -46,7 +46,7 @@ spec:
 
 // TestKustomizeRenamesReferencesToo has kustomize rename providers and a Secret: what
 // names them has to follow, and what names others has to stay.
-func TestKustomizeRenamesReferencesToo(t *testing.T) {
+func TestKustomizeRenamesReferences(t *testing.T) {
 	t.Parallel()
 	manifests := buildOverlay(t, `
 namePrefix: eu-
@@ -56,10 +56,10 @@ components: [../workitem-operator/config/kustomize]
 secretGenerator:
 - name: hook
   literals: ["url=https://hooks.example.com", whsec=whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw, token=t]
-`, map[string]string{"team.yaml": itemsOfATeam})
-	provider := each[v1alpha1.NotificationProvider](t, manifests, "NotificationProvider")[0]
-	item := each[v1alpha1.WorkItem](t, manifests, "WorkItem")[0]
-	secret := each[corev1.Secret](t, manifests, "Secret")[0].Name
+`, map[string]string{"team.yaml": teamManifests})
+	provider := decodeAll[v1alpha1.NotificationProvider](t, manifests, "NotificationProvider")[0]
+	item := decodeAll[v1alpha1.WorkItem](t, manifests, "WorkItem")[0]
+	secret := decodeAll[corev1.Secret](t, manifests, "Secret")[0].Name
 	if !strings.HasPrefix(secret, "eu-hook-prod-") {
 		t.Fatalf("the generated Secret is %s", secret)
 	}
@@ -83,7 +83,7 @@ secretGenerator:
 
 // TestKustomizeKnowsEveryReference compares the file that is shipped for kustomize with the
 // definitions: a new field that names a Secret or a provider belongs into both.
-func TestKustomizeKnowsEveryReference(t *testing.T) {
+func TestNameReferenceConfigCoversEveryReference(t *testing.T) {
 	t.Parallel()
 	var shipped struct {
 		NameReference []struct {
@@ -104,9 +104,9 @@ func TestKustomizeKnowsEveryReference(t *testing.T) {
 		}
 	}
 	defined := map[string]bool{}
-	for _, crd := range each[apiextensionsv1.CustomResourceDefinition](t, released(t), "CustomResourceDefinition") {
+	for _, crd := range decodeAll[apiextensionsv1.CustomResourceDefinition](t, readInstallManifest(t), "CustomResourceDefinition") {
 		if kind := crd.Spec.Names.Kind; kind != "NotificationOutbox" { // Nobody writes one.
-			references(kind+" spec", crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"], defined)
+			collectReferences(kind+" spec", crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"], defined)
 		}
 	}
 	if diff := gocmp.Diff(slices.Sorted(maps.Keys(defined)), slices.Sorted(maps.Keys(known))); diff != "" {
@@ -114,22 +114,22 @@ func TestKustomizeKnowsEveryReference(t *testing.T) {
 	}
 }
 
-var ofSecret = regexp.MustCompile(`(?i)secret(key)?ref$`)
+var secretRefField = regexp.MustCompile(`(?i)secret(key)?ref$`)
 
 // references finds the fields below a schema that name a provider or a Secret.
-func references(path string, schema apiextensionsv1.JSONSchemaProps, found map[string]bool) {
+func collectReferences(path string, schema apiextensionsv1.JSONSchemaProps, found map[string]bool) {
 	if schema.Items != nil && schema.Items.Schema != nil {
-		references(path, *schema.Items.Schema, found)
+		collectReferences(path, *schema.Items.Schema, found)
 	}
 	for name, property := range schema.Properties {
 		below := path + "/" + name
 		switch {
 		case name == "providerName":
 			found[below] = true
-		case ofSecret.MatchString(name):
+		case secretRefField.MatchString(name):
 			found[below+"/name"] = true
 		default:
-			references(below, property, found)
+			collectReferences(below, property, found)
 		}
 	}
 }

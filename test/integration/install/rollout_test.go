@@ -14,10 +14,10 @@ import (
 // A Service routes new connections to a terminating pod until every node has seen the change.
 // Other pods must not wait, because that only slows a rollout down.
 func TestPodsThatServeRequestsWaitBeforeStopping(t *testing.T) {
-	for name, manifests := range everything(t) {
-		for _, d := range each[appsv1.Deployment](t, manifests, "Deployment") {
+	for name, manifests := range buildAllInstallations(t) {
+		for _, d := range decodeAll[appsv1.Deployment](t, manifests, "Deployment") {
 			container := d.Spec.Template.Spec.Containers[0]
-			o := flags(t, container.Args)
+			o := parseFlags(t, container.Args)
 			serves := o.Triggers() || o.Runs(options.Answers)
 			waits := container.Lifecycle != nil && container.Lifecycle.PreStop.Sleep.Seconds > 0
 			if waits != serves {

@@ -26,7 +26,7 @@ import (
 func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	manager, proxy := operate(env)
+	manager, proxy := startInstalledManager(env)
 	env.Provider("ops", deliverytest.Sequence())
 	env.Provider("later", deliverytest.Sequence(), func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = true })
 	env.Item("due", wrappers.Notify("ops"), wrappers.DueIn(time.Hour))
@@ -41,8 +41,8 @@ func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 	env.ChangeItem("due", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })
 	env.ChangeProvider("later", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	for _, resource := range []string{"notificationoutboxes", "leases", "events"} {
-		refused := wire.Is("create", resource).And(func(r *wire.Request) bool { return r.Code == 403 })
-		env.Await("the refusal of a new object among "+resource, proxy.Wire.WaitFor(env.Within(framework.Later), 1, refused))
+		denied := wire.Is("create", resource).And(func(r *wire.Request) bool { return r.Code == 403 })
+		env.Await("the refusal of a new object among "+resource, proxy.Wire.WaitFor(env.Within(framework.Later), 1, denied))
 	}
 
 	for _, kind := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{}} {

@@ -19,66 +19,66 @@ import (
 )
 
 // needs is what does not work without each right, by the parts of rights.txt.
-var needs = map[string]map[string]func(*without){
+var checksByPermission = map[string]map[string]func(*scenario){
 	"workitem": {
-		"list workitems.workitem.dev":              (*without).sends,
-		"list notificationoutboxes.workitem.dev":   (*without).sends,
-		"list notificationproviders.workitem.dev":  (*without).sends,
-		"watch workitems.workitem.dev":             (*without).listsOnce,
-		"watch notificationoutboxes.workitem.dev":  (*without).listsOnce,
-		"watch notificationproviders.workitem.dev": (*without).listsOnce,
-		"get workitems.workitem.dev":               (*without).sendsLate,
-		"update workitems.workitem.dev/status":     (*without).sends,
-		"get notificationoutboxes.workitem.dev":    (*without).forgets,
-		"create notificationoutboxes.workitem.dev": (*without).sends,
-		"create events.events.k8s.io":              (*without).tells,
+		"list workitems.workitem.dev":              (*scenario).checkDelivery,
+		"list notificationoutboxes.workitem.dev":   (*scenario).checkDelivery,
+		"list notificationproviders.workitem.dev":  (*scenario).checkDelivery,
+		"watch workitems.workitem.dev":             (*scenario).checkWatch,
+		"watch notificationoutboxes.workitem.dev":  (*scenario).checkWatch,
+		"watch notificationproviders.workitem.dev": (*scenario).checkWatch,
+		"get workitems.workitem.dev":               (*scenario).checkLateProvider,
+		"update workitems.workitem.dev/status":     (*scenario).checkDelivery,
+		"get notificationoutboxes.workitem.dev":    (*scenario).checkDroppedIntent,
+		"create notificationoutboxes.workitem.dev": (*scenario).checkDelivery,
+		"create events.events.k8s.io":              (*scenario).checkEvents,
 	},
 	"dispatcher": {
-		"list notificationoutboxes.workitem.dev":           (*without).sends,
-		"list notificationproviders.workitem.dev":          (*without).sends,
-		"list workitems.workitem.dev":                      (*without).sends,
-		"list leases.coordination.k8s.io":                  (*without).sends,
-		"watch notificationoutboxes.workitem.dev":          (*without).listsOnce,
-		"watch notificationproviders.workitem.dev":         (*without).listsOnce,
-		"watch workitems.workitem.dev":                     (*without).listsOnce,
-		"watch leases.coordination.k8s.io":                 (*without).listsOnce,
-		"get notificationoutboxes.workitem.dev":            (*without).retries,
-		"patch notificationoutboxes.workitem.dev":          (*without).decides,
-		"delete notificationoutboxes.workitem.dev":         (*without).collects,
-		"update notificationoutboxes.workitem.dev/status":  (*without).sends,
-		"update notificationproviders.workitem.dev/status": (*without).judgesProviders,
-		"get workitems.workitem.dev":                       (*without).collects,
-		"get leases.coordination.k8s.io":                   (*without).seesHiddenLeases,
-		"create leases.coordination.k8s.io":                (*without).sends,
-		"update leases.coordination.k8s.io":                (*without).retries,
-		"get secrets":                                      (*without).sends,
-		"create events.events.k8s.io":                      (*without).tells,
-		"patch events.events.k8s.io":                       (*without).countsRefusals,
+		"list notificationoutboxes.workitem.dev":           (*scenario).checkDelivery,
+		"list notificationproviders.workitem.dev":          (*scenario).checkDelivery,
+		"list workitems.workitem.dev":                      (*scenario).checkDelivery,
+		"list leases.coordination.k8s.io":                  (*scenario).checkDelivery,
+		"watch notificationoutboxes.workitem.dev":          (*scenario).checkWatch,
+		"watch notificationproviders.workitem.dev":         (*scenario).checkWatch,
+		"watch workitems.workitem.dev":                     (*scenario).checkWatch,
+		"watch leases.coordination.k8s.io":                 (*scenario).checkWatch,
+		"get notificationoutboxes.workitem.dev":            (*scenario).checkRetry,
+		"patch notificationoutboxes.workitem.dev":          (*scenario).checkDecisionRemoval,
+		"delete notificationoutboxes.workitem.dev":         (*scenario).checkGarbageCollection,
+		"update notificationoutboxes.workitem.dev/status":  (*scenario).checkDelivery,
+		"update notificationproviders.workitem.dev/status": (*scenario).checkProviderStatus,
+		"get workitems.workitem.dev":                       (*scenario).checkGarbageCollection,
+		"get leases.coordination.k8s.io":                   (*scenario).checkUnlabelledLease,
+		"create leases.coordination.k8s.io":                (*scenario).checkDelivery,
+		"update leases.coordination.k8s.io":                (*scenario).checkRetry,
+		"get secrets":                                      (*scenario).checkDelivery,
+		"create events.events.k8s.io":                      (*scenario).checkEvents,
+		"patch events.events.k8s.io":                       (*scenario).checkEventSeries,
 	},
 	"answers": {
-		"get workitems.workitem.dev":   (*without).shows,
-		"patch workitems.workitem.dev": (*without).takes,
+		"get workitems.workitem.dev":   (*scenario).checkActionPage,
+		"patch workitems.workitem.dev": (*scenario).checkAction,
 	},
 	"callers": {
-		"create tokenreviews.authentication.k8s.io":        (*without).answers,
-		"create subjectaccessreviews.authorization.k8s.io": (*without).answers,
-		"list endpointslices.discovery.k8s.io":             (*without).closes,
-		"watch endpointslices.discovery.k8s.io":            (*without).closes,
+		"create tokenreviews.authentication.k8s.io":        (*scenario).checkTrigger,
+		"create subjectaccessreviews.authorization.k8s.io": (*scenario).checkTrigger,
+		"list endpointslices.discovery.k8s.io":             (*scenario).checkAPIServerAddresses,
+		"watch endpointslices.discovery.k8s.io":            (*scenario).checkAPIServerAddresses,
 	},
 	"sharing": {
-		"list namespaces":  (*without).sendsElsewhere,
-		"watch namespaces": (*without).listsLabelsOnce,
+		"list namespaces":  (*scenario).checkSharedDelivery,
+		"watch namespaces": (*scenario).checkNamespaceWatch,
 	},
 	"election": {
-		"get leases.coordination.k8s.io":    (*without).sends,
-		"create leases.coordination.k8s.io": (*without).sends,
-		"update leases.coordination.k8s.io": (*without).leadsOn,
-		"create events":                     (*without).tellsWhoLeads,
+		"get leases.coordination.k8s.io":    (*scenario).checkDelivery,
+		"create leases.coordination.k8s.io": (*scenario).checkDelivery,
+		"update leases.coordination.k8s.io": (*scenario).checkLeaseRenewal,
+		"create events":                     (*scenario).checkLeaderEvent,
 	},
 }
 
 // without is a world in which one right is missing.
-type without struct {
+type scenario struct {
 	*framework.Env
 
 	part string
@@ -98,24 +98,24 @@ type without struct {
 // and works as soon as the right is given back.
 func TestEachPermissionIsRequired(t *testing.T) {
 	t.Parallel()
-	for part, cases := range needs {
-		if want, got := documented(t, part), slices.Sorted(maps.Keys(cases)); !slices.Equal(want, got) {
+	for part, cases := range checksByPermission {
+		if want, got := readDocumentedPermissions(t, part), slices.Sorted(maps.Keys(cases)); !slices.Equal(want, got) {
 			t.Errorf("of the part %s these rights are tried: %q, and these are documented: %q", part, got, want)
 		}
-		for name, breaks := range cases {
+		for name, check := range cases {
 			t.Run(part+": "+name, func(t *testing.T) {
 				t.Parallel()
-				w := &without{Env: framework.New(t), part: part}
-				w.verb, w.resource, _ = strings.Cut(name, " ")
-				w.start()
-				breaks(w)
+				s := &scenario{Env: framework.New(t), part: part}
+				s.verb, s.resource, _ = strings.Cut(name, " ")
+				s.start()
+				check(s)
 			})
 		}
 	}
 }
 
 // documented are the rights of a part, as the installation's test knows them.
-func documented(t *testing.T, part string) []string {
+func readDocumentedPermissions(t *testing.T, part string) []string {
 	t.Helper()
 	content, err := os.ReadFile("../install/testdata/rights.txt")
 	if err != nil {
@@ -133,39 +133,39 @@ func documented(t *testing.T, part string) []string {
 
 // start starts a manager with the controllers of the part, without the right, and another one
 // that does the rest.
-func (w *without) start() {
+func (s *scenario) start() {
 	part, rest := []framework.ManagerOption{framework.Run(options.WorkItem)}, options.Dispatcher
-	switch w.part {
+	switch s.part {
 	case "dispatcher":
 		part[0], rest = framework.Run(options.Dispatcher), options.WorkItem
 	case "answers":
-		w.page = w.NewActionPage()
-		part = []framework.ManagerOption{framework.Run(options.Answers), framework.WithActionPage(w.page)}
+		s.page = s.NewActionPage()
+		part = []framework.ManagerOption{framework.Run(options.Answers), framework.WithActionPage(s.page)}
 	case "callers":
 		part = append(part, framework.WithTrigger())
 	case "election":
-		part = append(part, framework.WithLeaderElection(w.Env))
+		part = append(part, framework.WithLeaderElection(s.Env))
 	case "sharing":
-		w.platform = framework.New(w.T)
-		also := framework.AlsoWatch(w.platform)
-		w.StartManager(framework.Run(rest), also)
+		s.platform = framework.New(s.T)
+		also := framework.AlsoWatch(s.platform)
+		s.StartManager(framework.Run(rest), also)
 		part = append(part, also)
 	}
-	if w.platform == nil {
-		w.StartManager(framework.Run(rest))
+	if s.platform == nil {
+		s.StartManager(framework.Run(rest))
 	}
-	w.manager = w.BeginManager(append(part, framework.OnWire(func(requests *wire.Wire) {
-		if w.verb == "list" {
+	s.manager = s.BeginManager(append(part, framework.OnWire(func(requests *wire.Wire) {
+		if s.verb == "list" {
 			// As with an API server that does not stream lists.
-			requests.Inject(func(r *wire.Request) bool { return r.Streams && w.matches("watch")(r) }, 0, wire.FailWith(http.StatusForbidden))
+			requests.Inject(func(r *wire.Request) bool { return r.Streams && s.matchVerb("watch")(r) }, 0, wire.FailWith(http.StatusForbidden))
 		}
-		w.denied = requests.Inject(w.matches(w.verb), 0, wire.FailWith(http.StatusForbidden))
+		s.denied = requests.Inject(s.matchVerb(s.verb), 0, wire.FailWith(http.StatusForbidden))
 	}))...)
 }
 
 // matches finds the requests with a verb for the right's resource.
-func (w *without) matches(verb string) wire.Match {
-	name, rest, _ := strings.Cut(w.resource, ".")
+func (s *scenario) matchVerb(verb string) wire.Match {
+	name, rest, _ := strings.Cut(s.resource, ".")
 	group, sub, found := strings.Cut(rest, "/")
 	if found {
 		name += "/" + sub
@@ -175,20 +175,20 @@ func (w *without) matches(verb string) wire.Match {
 
 // breaks expects that something does not work, and does once the right is given back. again
 // repeats what is not tried a second time by itself.
-func (w *without) breaks(works func() bool, again ...func()) {
-	w.T.Helper()
-	w.Await("a request that needs the right", w.denied.WaitHits(w.Within(framework.Later), 1))
-	w.Consistently("it does not work without the right", time.Second, func() error {
+func (s *scenario) expectPermissionRequired(works func() bool, retriggers ...func()) {
+	s.T.Helper()
+	s.Await("a request that needs the right", s.denied.WaitHits(s.Within(framework.Later), 1))
+	s.Consistently("it does not work without the right", time.Second, func() error {
 		if works() {
 			return errors.New("it works")
 		}
 		return nil
 	})
-	w.denied.Remove()
-	for _, do := range again {
+	s.denied.Remove()
+	for _, do := range retriggers {
 		do()
 	}
-	w.Eventually("it works with the right", framework.Later, func() error {
+	s.Eventually("it works with the right", framework.Later, func() error {
 		if !works() {
 			return errors.New("it does not")
 		}

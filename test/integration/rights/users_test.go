@@ -21,7 +21,7 @@ import (
 )
 
 // bound is a manager in a process of its own that may do what its ServiceAccount may.
-type bound struct {
+type restrictedManager struct {
 	*framework.Process
 
 	env    *framework.Env
@@ -30,10 +30,10 @@ type bound struct {
 
 // restricted starts a process with these rights in the test's namespace, that looks after that
 // namespace and others.
-func restricted(env *framework.Env, rules []rbacv1.PolicyRule, others ...string) *bound {
+func startRestrictedManager(env *framework.Env, rules []rbacv1.PolicyRule, others ...string) *restrictedManager {
 	env.T.Helper()
 	env.Token("manager")
-	allow(env, env.Namespace, rules)
+	grantRules(env, env.Namespace, rules)
 	proxy := env.Proxy("manager")
 	if err := proxy.SetTarget(env.Account(env.Namespace, "manager")); err != nil {
 		env.T.Fatal(err)
@@ -45,11 +45,11 @@ func restricted(env *framework.Env, rules []rbacv1.PolicyRule, others ...string)
 	if err != nil {
 		env.T.Fatal(err)
 	}
-	return &bound{Process: process, env: env, health: health}
+	return &restrictedManager{Process: process, env: env, health: health}
 }
 
 // allow gives the manager of a test these rights in a namespace.
-func allow(env *framework.Env, namespace string, rules []rbacv1.PolicyRule) {
+func grantRules(env *framework.Env, namespace string, rules []rbacv1.PolicyRule) {
 	env.T.Helper()
 	meta := metav1.ObjectMeta{Namespace: namespace, Name: "manager"}
 	env.Create(&rbacv1.Role{ObjectMeta: meta, Rules: rules})
@@ -60,7 +60,7 @@ func allow(env *framework.Env, namespace string, rules []rbacv1.PolicyRule) {
 }
 
 // ready is nil if the process says that it is ready.
-func (b *bound) ready() error {
+func (b *restrictedManager) checkReady() error {
 	resp, err := http.Get("http://" + b.health + "/readyz")
 	if err != nil {
 		return err
@@ -73,18 +73,18 @@ func (b *bound) ready() error {
 	return err
 }
 
-var everything = []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}}
+var allPermissions = []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}}
 
 // One of two namespaces is gone, and its role with it. The other one is served, the missing
 // one is complained of, and it is served when it is back.
-func TestOneMissingNamespace(t *testing.T) {
+func TestMissingNamespaceDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
 	env, other := framework.New(t), framework.New(t)
-	manager := restricted(env, everything, other.Namespace)
+	manager := startRestrictedManager(env, allPermissions, other.Namespace)
 	env.Provider("ops", nil)
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	env.Eventually("it is ready", framework.Soon, manager.ready)
+	env.Eventually("it is ready", framework.Soon, manager.checkReady)
 	env.Eventually("it complains", framework.Soon, func() error {
 		for _, line := range manager.ErrorLog() {
 			if strings.Contains(line, other.Namespace) && strings.Contains(line, "list workitems.workitem.dev") {
@@ -95,7 +95,7 @@ func TestOneMissingNamespace(t *testing.T) {
 	})
 	other.Provider("ops", nil)
 	other.Item("report", wrappers.Notify("ops"))
-	allow(env, other.Namespace, everything)
+	grantRules(env, other.Namespace, allPermissions)
 	other.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.Eventually("it says that all is well", framework.Soon, manager.HasLogged("has the rights that were missing"))
 }
@@ -108,16 +108,16 @@ func TestNotReadyWithoutStatusWrites(t *testing.T) {
 		{APIGroups: []string{"workitem.dev"}, Resources: []string{"workitems", "notificationoutboxes", "notificationproviders"}, Verbs: []string{"*"}},
 		{APIGroups: []string{"", "events.k8s.io", "coordination.k8s.io"}, Resources: []string{"*"}, Verbs: []string{"*"}},
 	}
-	manager := restricted(env, narrow)
+	manager := startRestrictedManager(env, narrow)
 	manager.AwaitRunning()
 	env.Eventually("it says why", framework.Soon, manager.HasLogged("update workitems.workitem.dev/status"))
-	if err := manager.ready(); err == nil || !strings.Contains(err.Error(), "rights") {
+	if err := manager.checkReady(); err == nil || !strings.Contains(err.Error(), "rights") {
 		t.Errorf("the readiness check says %v", err)
 	}
-	env.Create(&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "more"}, Rules: everything})
+	env.Create(&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "more"}, Rules: allPermissions})
 	env.Create(&rbacv1.RoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "more"}, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "more"},
 		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: env.Namespace, Name: "manager"}},
 	})
-	env.Eventually("it is ready", framework.Soon, manager.ready)
+	env.Eventually("it is ready", framework.Soon, manager.checkReady)
 }

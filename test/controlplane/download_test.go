@@ -73,12 +73,12 @@ func TestDownload(t *testing.T) {
 		content         []byte
 		want            bool
 	}{
-		"a complete archive is unpacked":    {testVersion, digestOf(complete), complete, true},
-		"another digest is refused":         {testVersion, digestOf(incomplete), complete, false},
-		"no digest is refused":              {testVersion, "", complete, false},
-		"an incomplete archive is refused":  {testVersion, digestOf(incomplete), incomplete, false},
-		"something else is refused":         {testVersion, digestOf([]byte("no")), []byte("no"), false},
-		"another version is not a stand-in": {"v1.30.0", digestOf(complete), complete, false},
+		"a complete archive is unpacked":     {testVersion, digestOf(complete), complete, true},
+		"a wrong digest is rejected":         {testVersion, digestOf(incomplete), complete, false},
+		"a missing digest is rejected":       {testVersion, "", complete, false},
+		"an incomplete archive is rejected":  {testVersion, digestOf(incomplete), incomplete, false},
+		"a non-archive is rejected":          {testVersion, digestOf([]byte("no")), []byte("no"), false},
+		"another version is not substituted": {"v1.30.0", digestOf(complete), complete, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			root := t.TempDir()

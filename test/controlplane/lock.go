@@ -19,7 +19,7 @@ const lockPollInterval = 250 * time.Millisecond
 // holder exits, so it is never stale; the empty file remains.
 func lock(ctx context.Context, path string, logf Logf) (unlock func(), err error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
-		return nil, fmt.Errorf("making the cache directory: %w", err)
+		return nil, fmt.Errorf("creating the cache directory: %w", err)
 	}
 	l := flock.New(path)
 	locked, err := l.TryLock()

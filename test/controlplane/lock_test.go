@@ -32,7 +32,7 @@ func TestLockWaitsForTheHolderAndLogsIt(t *testing.T) {
 	t.Log(<-waiting)
 	select {
 	case err := <-locked:
-		t.Fatalf("the second has the lock (%v) while the first holds it", err)
+		t.Fatalf("a second process acquired the lock (%v) while the first holds it", err)
 	case <-time.After(2 * lockPollInterval):
 	}
 	release()

@@ -17,7 +17,7 @@ const (
 	controllerManager = "kube-controller-manager"
 	containerdModule  = "github.com/containerd/containerd/v2"
 	corednsModule     = "github.com/coredns/coredns"
-	// containerdTags leave out the snapshotters that need kernel headers or a device.
+	// containerdTags exclude the snapshotters that need kernel headers or a device.
 	containerdTags = "no_btrfs,no_devmapper,no_zfs,urfave_cli_no_docs"
 )
 

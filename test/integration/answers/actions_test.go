@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// accepting makes providers that take everything.
+// createProviders creates providers that accept every request.
 func accepting(env *framework.Env, names ...string) map[string]*deliverytest.Endpoint {
 	out := map[string]*deliverytest.Endpoint{}
 	for _, name := range names {
@@ -24,7 +24,7 @@ func accepting(env *framework.Env, names ...string) map[string]*deliverytest.End
 	return out
 }
 
-// The pager is suspended, so that its notification waits while people change their minds.
+// The pager is suspended, so that its notification stays pending while spec.notify changes.
 func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -44,14 +44,14 @@ func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 	env.ChangeItem("renew", wrappers.Notify("a", "b", "pager"))
 	calls := env.AwaitCalls(pager, 1)
 	if key := calls[0].Key; key != ob.Spec.IdempotencyKey {
-		t.Errorf("the pager is told under the key %s, want the one of before, %s", key, ob.Spec.IdempotencyKey)
+		t.Errorf("the pager got the key %s, want the original key %s", key, ob.Spec.IdempotencyKey)
 	}
 	item := env.AwaitReported("renew", v1alpha1.NotificationSent, 3)
 	if item.Status.Occurrence != 1 || len(others["a"].Calls()) != 1 || len(others["b"].Calls()) != 1 {
-		t.Errorf("somebody heard twice: occurrence %d, %d and %d calls", item.Status.Occurrence, len(others["a"].Calls()), len(others["b"].Calls()))
+		t.Errorf("a provider was notified twice: occurrence %d, %d and %d requests", item.Status.Occurrence, len(others["a"].Calls()), len(others["b"].Calls()))
 	}
 	if got := env.GetOutbox(ob.Name); got.Status.Attempts != 1 || got.UID != ob.UID {
-		t.Errorf("%d attempts, want the one that was made", got.Status.Attempts)
+		t.Errorf("got %d attempts, want 1 on the original outbox", got.Status.Attempts)
 	}
 }
 
@@ -69,18 +69,18 @@ func TestNothingIsSentDuringASnooze(t *testing.T) {
 
 	call := env.AwaitCalls(pager, 1)[0]
 	if call.Time.Before(until.Time) {
-		t.Errorf("the pager rang at %s, within the snooze until %s", call.Time, until)
+		t.Errorf("the pager was notified at %s, during the snooze until %s", call.Time, until)
 	}
 	item := env.EventuallyItem("renew", "is overdue again", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOverdue && framework.Condition(it, v1alpha1.ConditionNotified).Status == metav1.ConditionTrue
 	})
 	if item.Status.Occurrence != 2 || !item.Status.OverdueTime.Equal(until) || len(pager.Calls()) != 1 {
-		t.Errorf("occurrence %d since %s, %d calls; want the second one since %s, and one", item.Status.Occurrence, item.Status.OverdueTime, len(pager.Calls()), until)
+		t.Errorf("occurrence %d since %s, %d requests; want the second one since %s, and one", item.Status.Occurrence, item.Status.OverdueTime, len(pager.Calls()), until)
 	}
 }
 
-// A later due time than the one that was completed is a new duty; state alone stays, and
-// somebody hears that it does.
+// A completion does not cover a later due time, so the item reopens. An item with only spec.state stays completed, and
+// an Event reports that.
 func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -100,6 +100,6 @@ func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 	env.AwaitReported("evidence", v1alpha1.NotificationSent, 1)
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "state-alone", "DueTimeMoved")
 	if it := env.GetItem("state-alone"); it.Status.Phase != v1alpha1.PhaseCompleted || len(a.Calls()) != 1 {
-		t.Errorf("state alone is %s, %d calls", it.Status.Phase, len(a.Calls()))
+		t.Errorf("the item with only spec.state is %s, %d requests", it.Status.Phase, len(a.Calls()))
 	}
 }

@@ -25,7 +25,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// ask is the status and the text of a page, or of what becomes of its form; the status is 0 if there is none.
+// requestPage gets a page, or posts a form to it, and returns the status and body. The status is 0 if there is no
+// response.
 func ask(t *testing.T, at string, form url.Values) (status int, text string) {
 	t.Helper()
 	method := http.MethodGet
@@ -49,7 +50,7 @@ func ask(t *testing.T, at string, form url.Values) (status int, text string) {
 	return resp.StatusCode, string(body)
 }
 
-// sealIn is what the form on a page sends back.
+// extractSeal returns the value of the form's hidden seal field.
 func sealIn(t *testing.T, page string) string {
 	t.Helper()
 	found := regexp.MustCompile(`name="seal" value="([^"]+)"`).FindStringSubmatch(page)
@@ -59,8 +60,8 @@ func sealIn(t *testing.T, page string) string {
 	return found[1]
 }
 
-// Whatever fails between the click and the written answer, the answer is written once, or the page does not say that it was.
-// Whoever presses the button again on another replica has answered once.
+// Whatever fails between the click and the write, the action is written once or the page does not report success.
+// Resubmitting the form to another replica does not write it twice.
 func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 	t.Parallel()
 	inject := func(fault wire.Fault) func(*framework.Manager, wire.Match) {
@@ -68,11 +69,11 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 	}
 	for name, fail := range map[string]func(*framework.Manager, wire.Match){
 		"the API server cannot be reached": inject(wire.Unreachable()),
-		"its answer is lost":               inject(wire.DropResponse()),
-		"it answers 500":                   inject(wire.FailWith(http.StatusInternalServerError)),
-		"it answers 504 after the work":    inject(wire.ReplaceResponse(http.StatusGatewayTimeout)),
-		"the process ends before":          func(m *framework.Manager, match wire.Match) { m.CrashBefore(match) },
-		"the process ends after":           func(m *framework.Manager, match wire.Match) { m.CrashAfter(match) },
+		"the response is lost":             inject(wire.DropResponse()),
+		"500 response":                     inject(wire.FailWith(http.StatusInternalServerError)),
+		"504 response after processing":    inject(wire.ReplaceResponse(http.StatusGatewayTimeout)),
+		"crash before the request":         func(m *framework.Manager, match wire.Match) { m.CrashBefore(match) },
+		"crash after the request":          func(m *framework.Manager, match wire.Match) { m.CrashAfter(match) },
 	} {
 		for _, verb := range []string{"get", "patch"} {
 			t.Run(verb+": "+name, func(t *testing.T) {
@@ -108,7 +109,7 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 				}
 
 				if status, text := ask(t, second.URL+path, form); status != http.StatusOK || !strings.Contains(text, "Your answer was written") {
-					t.Errorf("another try on another replica has the status %d:\n%s", status, text)
+					t.Errorf("a retry on another replica has the status %d:\n%s", status, text)
 				}
 				if now := env.GetItem("approve"); now.Generation != item.Generation+1 || now.Spec.Completion == nil || now.Spec.Completion.Note != "Ada" {
 					t.Errorf("the generation went from %d to %d, with %+v", item.Generation, now.Generation, now.Spec.Completion)
@@ -118,8 +119,8 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 	}
 }
 
-// A receiver that keeps keys compares the bytes of each attempt. This one also sends back what it got, and the operator keeps that
-// where others can read it.
+// A receiver that deduplicates by key compares the body of each attempt. This one also echoes the request, and the
+// operator stores that response where other users can read it.
 func TestEveryAttemptHasTheSameLink(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -141,7 +142,7 @@ func TestEveryAttemptHasTheSameLink(t *testing.T) {
 	calls := receiver.Calls()
 	for _, call := range calls {
 		if string(call.Body) != string(calls[0].Body) || len(calls) != 3 {
-			t.Errorf("%d calls, and one has the body\n%s\nwant\n%s", len(calls), call.Body, calls[0].Body)
+			t.Errorf("%d requests, and one has the body\n%s\nwant\n%s", len(calls), call.Body, calls[0].Body)
 		}
 	}
 	var event struct{ Data struct{ AnswerURL string } }
@@ -153,6 +154,6 @@ func TestEveryAttemptHasTheSameLink(t *testing.T) {
 	}
 	signature := event.Data.AnswerURL[len(event.Data.AnswerURL)-24:]
 	if state := env.State(); strings.Contains(state, signature) || !strings.Contains(state, "[REDACTED]") {
-		t.Error("the signature of the link is in an object, or no answer was kept")
+		t.Error("the signature of the link is in an object, or no response was stored")
 	}
 }

@@ -19,13 +19,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// manifest is what a team keeps in Git of an item. It has no answer.
+// manifest is an item as a team keeps it in Git. It contains no user action.
 type manifest struct {
 	name, title string
 	due         time.Time
 }
 
-// yaml is the manifest as a file.
+// yaml renders the manifest.
 func (m manifest) yaml(env *framework.Env) string {
 	return fmt.Sprintf(`apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
@@ -37,8 +37,8 @@ spec:
 `, m.name, env.Namespace, m.title, m.due.UTC().Format(time.RFC3339))
 }
 
-// tools are the ways in which a manifest is deployed, each by the requests that the tool
-// makes. All of them deploy for the first time, and then again.
+// tools simulates deployment tools by sending the requests that they send. Each handles both the first deployment and
+// later ones.
 var tools = map[string]func(env *framework.Env, m manifest){
 	"flux":            flux,
 	"argocd-client":   kubectlApply("--field-manager=argocd-controller"),
@@ -49,7 +49,7 @@ var tools = map[string]func(env *framework.Env, m manifest){
 	"helm-serverside": kubectlApply("--server-side", "--force-conflicts", "--field-manager=helm"),
 }
 
-// kubectlApply deploys as kubectl does. Argo CD applies by kubectl's own code.
+// kubectlApply deploys with kubectl apply. Argo CD uses kubectl's code to apply.
 func kubectlApply(flags ...string) func(*framework.Env, manifest) {
 	return func(env *framework.Env, m manifest) {
 		env.T.Helper()
@@ -59,8 +59,8 @@ func kubectlApply(flags ...string) func(*framework.Env, manifest) {
 	}
 }
 
-// flux deploys as Flux's kustomize-controller does: it makes the fields its own that a
-// manager has whose name begins with kubectl, and applies the manifest by force.
+// deployWithFlux deploys like Flux's kustomize-controller: it takes over the fields of every field manager whose name
+// starts with kubectl, and force-applies the manifest.
 func flux(env *framework.Env, m manifest) {
 	env.T.Helper()
 	const manager = "kustomize-controller"
@@ -87,8 +87,8 @@ func flux(env *framework.Env, m manifest) {
 	kubectlApply("--server-side", "--force-conflicts", "--field-manager="+manager)(env, m)
 }
 
-// helm deploys as Helm 3 does a custom resource: by a merge patch of what changed between the
-// manifest of the last release and this one. What is in the cluster does not matter.
+// deployWithHelm deploys a custom resource like Helm 3: with a merge patch of the difference between the last release's
+// manifest and this one, regardless of the live object.
 func helm(env *framework.Env, m manifest) {
 	env.T.Helper()
 	item := &v1alpha1.WorkItem{}
@@ -102,7 +102,7 @@ func helm(env *framework.Env, m manifest) {
 	merge(env, m.name, "helm", map[string]any{"title": m.title})
 }
 
-// merge changes fields of an item's spec, under the name of a manager.
+// patchSpec applies a merge patch to an item's spec as the given field manager.
 func merge(env *framework.Env, name, manager string, spec map[string]any) {
 	env.T.Helper()
 	patch, err := json.Marshal(map[string]any{"spec": spec})
@@ -116,16 +116,16 @@ func merge(env *framework.Env, name, manager string, spec map[string]any) {
 	}
 }
 
-// plugin is the name under which people's answers are written.
+// plugin is the field manager that writes users' actions.
 const plugin = "workitem-cli"
 
-// answered is an item that somebody has answered, and what must hold of it from then on.
+// actionCase is a user's action on an item and the state that must persist afterwards.
 type answered struct {
 	name   string
 	answer func(due time.Time) map[string]any
-	// stands tells whether the answer is still there.
+	// isIntact reports whether the action is still in effect.
 	stands func(*v1alpha1.WorkItem) bool
-	// calls is how often each provider may be called in all.
+	// calls is the expected total number of requests per provider.
 	calls map[string]int
 }
 
@@ -174,24 +174,24 @@ var answers = []answered{
 	},
 }
 
-// callsAbout counts the calls of a provider for an item.
+// countNotifications counts an item's notifications for a provider, and fails the test if one is not Sent.
 func callsAbout(env *framework.Env, provider string, item *v1alpha1.WorkItem) int {
 	n := 0
 	for _, in := range item.Status.Notifications {
 		if in.ProviderName == provider {
 			n++
 			if in.Phase != v1alpha1.NotificationSent {
-				env.T.Errorf("%s hears more of %s: %+v", provider, item.Name, in)
+				env.T.Errorf("%s has an unsent notification for %s: %+v", provider, item.Name, in)
 			}
 		}
 	}
 	return n
 }
 
-// decided waits until the operator has looked at the item as it is.
+// awaitReconciled waits until the operator has observed the item's current generation.
 func decided(env *framework.Env, name string) *v1alpha1.WorkItem {
 	env.T.Helper()
-	return env.EventuallyItem(name, "is looked at", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	return env.EventuallyItem(name, "reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.ObservedGeneration == it.Generation
 	})
 }
@@ -221,17 +221,17 @@ func testTools(t *testing.T, a answered) {
 			t.Errorf("%s did not deploy: %s", tool, item.Spec.Title)
 		}
 		if !a.stands(item) {
-			t.Errorf("%s undid the answer: %s, %+v", tool, item.Status.Phase, item.Spec)
+			t.Errorf("%s undid the action: %s, %+v", tool, item.Status.Phase, item.Spec)
 		}
 		for provider, want := range a.calls {
 			if got := callsAbout(env, provider, item); got != want {
-				t.Errorf("%s: %s was told %d times of the item, want %d", tool, provider, got, want)
+				t.Errorf("%s: %s was notified %d times of the item, want %d", tool, provider, got, want)
 			}
 		}
 	}
 	for provider, want := range a.calls {
 		if got := len(endpoints[provider].Calls()); got != want*len(tools) {
-			t.Errorf("%s was called %d times for %d items", provider, got, len(tools))
+			t.Errorf("%s got %d requests for %d items", provider, got, len(tools))
 		}
 	}
 }
@@ -240,7 +240,7 @@ func TestASnoozeOutlivesEveryDeployment(t *testing.T)     { testTools(t, answers
 func TestACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, answers[0]) }
 func TestAHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, answers[2]) }
 
-// What the docs name as undoing an answer does so: else they would warn of nothing.
+// The deployment methods that the docs warn about must really undo an action.
 func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

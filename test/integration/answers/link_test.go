@@ -31,7 +31,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// mailbox makes a provider that writes e-mails to a server of its own.
+// createMailProvider creates an e-mail provider with its own SMTP server.
 func mailbox(env *framework.Env) *channels.MailServer {
 	env.T.Helper()
 	server, err := channels.StartMailServer(env.T.Context(), channels.StartTLS)
@@ -58,7 +58,7 @@ func mailbox(env *framework.Env) *channels.MailServer {
 	return server
 }
 
-// workspace makes a provider that posts to a channel in Slack.
+// createSlackProvider creates a provider that posts to a Slack channel.
 func workspace(env *framework.Env) *channels.Channel {
 	env.T.Helper()
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
@@ -73,7 +73,7 @@ func workspace(env *framework.Env) *channels.Channel {
 	return ops
 }
 
-// pager makes a provider that opens incidents in PagerDuty.
+// createPagerProvider creates a provider that triggers PagerDuty incidents.
 func pager(env *framework.Env) *deliverytest.Endpoint {
 	env.T.Helper()
 	endpoint := env.Endpoint("enqueue", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: 202, Body: `{"status":"success"}`}))
@@ -87,7 +87,7 @@ func pager(env *framework.Env) *deliverytest.Endpoint {
 	return endpoint
 }
 
-// linkIn is the link in both parts of an e-mail.
+// extractLink returns the link that both parts of an e-mail contain.
 func linkIn(t *testing.T, raw []byte) string {
 	t.Helper()
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
@@ -102,7 +102,7 @@ func linkIn(t *testing.T, raw []byte) string {
 	return found[1]
 }
 
-// Whoever is told has a phone, and no kubectl.
+// The recipient uses a phone and has no kubectl.
 func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	t.Parallel()
 	path, ok := browser.Find()
@@ -139,22 +139,22 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		}
 	}
 
-	// By keyboard alone, and in the time zone of the reader.
+	// Use only the keyboard, and the recipient's time zone.
 	must(window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}))
 	must(window.Open(linkIn(t, inbox.Mails()[0])))
 	says("Overdue", "Approve release <4.2>", "boss will be told that it is still overdue", "slack was told that it is overdue", "CE") // CET or CEST.
 	must(window.Evaluate(`document.querySelector("input[name=name]").focus()`, nil))
 	must(window.Type("Ada"))
 	must(window.Press("Tab"))
-	must(window.Type("I look at it"))
+	must(window.Type("Investigating"))
 	must(window.Press("Tab"))
 	must(window.Submit())
-	says("Your answer was written: you have it", "Somebody with the message to mail has it", "Ada: I look at it")
+	says("Your answer was written: you have it", "Somebody with the message to mail has it", "Ada: Investigating")
 
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
-	env.Consistently("the boss is not told", 3*time.Second, func() error {
+	env.Consistently("the escalation is not sent", 3*time.Second, func() error {
 		if n := len(boss.Calls()); n > 0 {
-			return fmt.Errorf("%d calls", n)
+			return fmt.Errorf("%d requests", n)
 		}
 		return nil
 	})
@@ -187,14 +187,14 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	for _, fact := range timeline.Build(&snapshot.Snapshot{Item: env.GetItem("approve"), Outboxes: env.Outboxes(), Now: time.Now()}).Facts {
 		told = append(told, fmt.Sprintf("%s by %s: %s", fact.What, fact.By, fact.Detail))
 	}
-	if story := strings.Join(told, "\n"); !strings.Contains(story, "Acknowledged by link:mail: Ada: I look at it") || !strings.Contains(story, "Done by link:slack: ") {
+	if story := strings.Join(told, "\n"); !strings.Contains(story, "Acknowledged by link:mail: Ada: Investigating") || !strings.Contains(story, "Done by link:slack: ") {
 		t.Errorf("the timeline is\n%s", story)
 	}
 	if len(boss.Calls()) > 0 {
-		t.Error("the boss was told")
+		t.Error("the escalation was sent")
 	}
 
-	// Whoever can read everything in the cluster, but for Secrets, cannot answer.
+	// Read access to everything except Secrets must not be enough to obtain a valid link.
 	keys, err := page.ReadKeys()
 	must(err)
 	for _, raw := range inbox.Mails() {

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package answers proves, on a real API server, that what a person says about an item
-// stands: that it is done, that it waits, and who hears of it. Tools that deploy the item's
-// manifest again do not undo it, and nobody is told twice.
+// Package answers tests against a real API server that users' actions on an item persist: completion, snooze and
+// reassignment. Redeploying the item's manifest does not undo them, and no notification is sent twice.
 package answers
 
 import (

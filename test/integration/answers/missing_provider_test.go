@@ -21,13 +21,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// missing tells whether an item complains of a provider, for a reason.
+// isProviderMissing reports whether an item's ProviderMissing condition has the reason and names the provider.
 func missing(item *v1alpha1.WorkItem, reason, provider string) bool {
 	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	return c != nil && c.Reason == reason && strings.Contains(c.Message, provider)
 }
 
-// wantUntold waits until the metric counts n items whose provider is missing.
+// awaitMissingProviderCount waits until the metric counts n items whose provider is missing.
 func wantUntold(env *framework.Env, m *framework.Manager, n int) {
 	env.T.Helper()
 	m.EventuallyUnnotified(fmt.Sprintf("%d items lack their provider", n), func(now metrics.UndeliveredStats) bool {
@@ -40,7 +40,7 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	env := framework.New(t)
 	manager := env.StartManager()
 	env.Item("typo", wrappers.DueIn(time.Hour), wrappers.Notify("ops-webhok"))
-	item := env.EventuallyItem("typo", "the hint is there", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	item := env.EventuallyItem("typo", "the hint is reported", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		return missing(it, v1alpha1.ReasonProviderNotFound, "ops-webhok")
 	})
 	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionTrue {
@@ -49,23 +49,23 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "typo", v1alpha1.ReasonProviderNotFound); !strings.Contains(ev.Note, "ops-webhok") {
 		t.Errorf("the hint does not name the provider: %s", ev.Note)
 	}
-	wantUntold(env, manager, 0) // Nobody missed anything yet.
+	wantUntold(env, manager, 0) // No notification has been missed yet.
 
 	env.ChangeItem("typo", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now()) })
 	ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "typo", v1alpha1.ReasonNotTold)
 	if ev.Type != corev1.EventTypeWarning || !strings.Contains(ev.Note, "ops-webhok") {
-		t.Errorf("nobody was told, and the Event says %s: %s", ev.Type, ev.Note)
+		t.Errorf("want a Warning that names the provider, got %s: %s", ev.Type, ev.Note)
 	}
 	wantUntold(env, manager, 1)
 
 	endpoint := env.Provider("ops-webhok", deliverytest.Always(deliverytest.Response{}))
 	item = env.AwaitReported("typo", v1alpha1.NotificationSent, 1)
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing); c != nil {
-		t.Errorf("the provider is there, and the complaint stays: %+v", c)
+		t.Errorf("the provider exists, but the condition remains: %+v", c)
 	}
 	wantUntold(env, manager, 0)
 	if n := len(endpoint.Calls()); n != 1 {
-		t.Errorf("%d calls, want 1", n)
+		t.Errorf("%d requests, want 1", n)
 	}
 }
 
@@ -78,14 +78,14 @@ func TestWarningClearsWhenTheProviderNameIsFixed(t *testing.T) {
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "corrected", v1alpha1.ReasonNotTold)
 
 	env.ChangeItem("corrected", func(it *v1alpha1.WorkItem) { it.Spec.Notify[0].ProviderName = "ops-webhook" })
-	env.EventuallyItem("corrected", "the provider that it names was told", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("corrected", "the new provider is notified", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		return slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
 			return in.ProviderName == "ops-webhook" && in.Phase == v1alpha1.NotificationSent
 		})
 	})
 	for _, ev := range env.Events() {
 		if ev.Reason == v1alpha1.ReasonProviderNotFound {
-			t.Errorf("the name is corrected, and an Event complains: %s", ev.Note)
+			t.Errorf("the name is fixed, but an Event reports a missing provider: %s", ev.Note)
 		}
 	}
 }
@@ -115,6 +115,6 @@ func TestEvents_StepsThatFireTogetherAreAllNamed(t *testing.T) {
 	env.Item("late", wrappers.Escalate(0, "boss"), wrappers.Escalate(time.Second, "boss"), wrappers.Escalate(2*time.Second, "boss"))
 	ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "late", string(v1alpha1.TransitionEscalated))
 	if !strings.Contains(ev.Note, "steps 1, 2 and 3") {
-		t.Errorf("three steps fired, and the Event says: %s", ev.Note)
+		t.Errorf("three steps fired, and the Event reports: %s", ev.Note)
 	}
 }

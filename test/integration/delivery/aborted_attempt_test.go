@@ -14,20 +14,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// A provider refuses one call for a limit while another one is prepared, which is not made then.
-// Whoever takes that notification over knows, and does not hold it for a person.
+// The receiver rate limits one request while another is being prepared, so the second is aborted before it is sent. The
+// replica that takes over that notification must not treat it as ambiguous and hold it for a manual decision.
 func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		// answer is that to the first call for the notification; preparing is the request that
-		// is under way when the other one is refused.
+		// response is the response to the notification's first request. preparing is the API request that is in flight
+		// when the other notification is rejected.
 		answer    deliverytest.Response
 		preparing wire.Match
 		calls     int
 		attempts  int32
 	}{
-		"the first":   {deliverytest.Response{}, createLease, 3, 1},
-		"a later one": {deliverytest.Response{Status: http.StatusTooEarly}, beginning, 4, 3},
+		"first attempt": {deliverytest.Response{}, createLease, 3, 1},
+		"later attempt": {deliverytest.Response{Status: http.StatusTooEarly}, beginning, 4, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -50,12 +50,12 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 			env.AwaitCalls(provider, 1)
 			preparing := first.Wire.Inject(c.preparing, 1, wire.HoldUntil(prepared))
 			env.Item("report", wrappers.Notify("ops"))
-			env.Await("the call that is prepared", preparing.WaitHits(env.Within(framework.Soon), 1))
+			env.Await("the attempt is being prepared", preparing.WaitHits(env.Within(framework.Soon), 1))
 			refusal.Open()
-			env.EventuallyOutbox(env.OutboxOf("other", "ops").Name, "it was refused", framework.Soon, attempts(1))
+			env.EventuallyOutbox(env.OutboxOf("other", "ops").Name, "rejected", framework.Soon, attempts(1))
 			prepared.Open()
 			ob := env.OutboxOf("report", "ops")
-			env.Await("the end of that request", first.Wire.WaitFor(env.Within(framework.Soon), 1, succeeded(c.preparing).And(wire.Named(ob.Name))))
+			env.Await("the API request completes", first.Wire.WaitFor(env.Within(framework.Soon), 1, succeeded(c.preparing).And(wire.Named(ob.Name))))
 			first.Stop()
 			env.StartManager()
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)

@@ -16,8 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// dialects are the four ways in which providers treat keys, and how a
-// NotificationProvider says so.
+// dialects maps the four ways in which receivers handle idempotency keys to the matching provider settings.
 var dialects = map[deliverytest.Dialect][]wrappers.ProviderChange{
 	deliverytest.IETF:         {wrappers.KeyedIdempotency(v1alpha1.DialectIETF)},
 	deliverytest.Raw:          {wrappers.KeyedIdempotency(v1alpha1.DialectRaw)},
@@ -39,7 +38,7 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 
 			effects, guarantee := 1, v1alpha1.GuaranteeEffectivelyOnce
 			if dialect == deliverytest.None {
-				effects, guarantee = 2, v1alpha1.GuaranteeAtLeastOnce // Which is what it says.
+				effects, guarantee = 2, v1alpha1.GuaranteeAtLeastOnce // The status reports the weaker guarantee.
 			}
 			wantCalls(t, provider, 2, effects)
 			calls := provider.Calls()
@@ -74,15 +73,15 @@ func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 			})
 			lease := env.GetLease(ob.Name)
 			if *lease.Spec.HolderIdentity != ob.Status.LastAttempt.Holder {
-				t.Errorf("the claim was given up: %+v", lease.Spec)
+				t.Errorf("the claim was released: %+v", lease.Spec)
 			}
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
 			if pause := calls[1].Time.Sub(lease.Spec.RenewTime.Time); pause < framework.MinLease {
-				t.Errorf("the second call came %s after the last renewal", pause)
+				t.Errorf("the second request came %s after the last renewal", pause)
 			}
 			if env.GetLease(ob.Name).UID != lease.UID {
-				t.Error("the claim was given up, and made anew for the second call")
+				t.Error("the claim was released, and recreated for the second request")
 			}
 			sameRequest(t, calls)
 			wantCalls(t, provider, 2, 1)
@@ -105,11 +104,11 @@ func TestI12_ADefiniteRejectionIsRetriedByItsHolderAtOnce(t *testing.T) {
 	}
 	for _, a := range ob.Status.History {
 		if a.Holder != ob.Status.History[0].Holder {
-			t.Errorf("attempt %d is by %s: the holder may go on, and nobody else", a.Number, a.Holder)
+			t.Errorf("attempt %d is by %s, want only the claim's holder to retry", a.Number, a.Holder)
 		}
 	}
 	if n := *env.GetLease(ob.Name).Spec.LeaseTransitions; n != 0 {
-		t.Errorf("the claim changed hands %d times", n)
+		t.Errorf("the claim changed holders %d times", n)
 	}
 	wantCalls(t, provider, 4, 1)
 }
@@ -140,13 +139,13 @@ func TestOutboxIsNotMarkedSentWithoutAnAcceptance(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	first := env.StartManager()
-	crashed := first.CrashBefore(recordOutbox) // Between the answer and the record of it.
+	crashed := first.CrashBefore(recordOutbox) // After the response and before the outcome is recorded.
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
 	env.Await("the crash", crashed.WaitHits(env.Within(framework.Soon), 1))
 	ob := env.OutboxOf("report", "ops")
 	if diff := cmp.Diff(v1alpha1.NotificationOutboxStatus{ObservedGeneration: -1}, ob.Status); diff != "" {
-		t.Errorf("something was recorded without its write (-want +got):\n%s", diff)
+		t.Errorf("the status changed although the write was blocked (-want +got):\n%s", diff)
 	}
 	env.StartManager()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)

@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// notWatch matches everything but watches and what a client asks about the API.
+// isNotWatch matches all requests except watches and discovery.
 func notWatch(r *wire.Request) bool { return r.Verb != "watch" && r.Verb != "discover" }
 
 func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
@@ -45,7 +45,7 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 			env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 			mark := m.Wire.Mark()
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-			// What comes afterwards would be too much as well.
+			// Later requests would also count against the budget.
 			env.Consistently("the delivery is over", 2*time.Second, func() error { return nil })
 
 			var got []string
@@ -93,11 +93,11 @@ func TestBudget_NearbyOutcomesAreReportedTogether(t *testing.T) {
 	if len(ends) != len(names) {
 		t.Fatalf("%d outcomes were recorded for %d notifications", len(ends), len(names))
 	}
-	// One write for the transition, one for the ends, and one more for each second that
-	// lies between the first end and the last: on a slow machine they are not close.
+	// Allow one write for the transition, one for the outcomes, and one more for each second between the first and the
+	// last outcome, which can be far apart on a slow machine.
 	span := ends[len(ends)-1].Time.Sub(ends[0].Time)
 	if n, most := len(writes), 2+int(span/lifecycle.ReportWithin); n > most {
-		t.Errorf("the item's status was written %d times for %d notifications that ended within %s, want at most %d", n, len(names), span, most)
+		t.Errorf("the item's status was written %d times for %d notifications that finished within %s, want at most %d", n, len(names), span, most)
 	}
 }
 
@@ -118,7 +118,7 @@ func TestIdleItemsCauseNoAPIRequests(t *testing.T) {
 	settled(env)
 	before := versions(env)
 	mark := m.Wire.Mark()
-	env.Consistently("nothing is asked or written", long(20*time.Second, 60*time.Second), func() error {
+	env.Consistently("there are no API requests", long(20*time.Second, 60*time.Second), func() error {
 		if got := m.Wire.Since(mark, notWatch); len(got) != 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}
@@ -131,22 +131,22 @@ func TestIdleItemsCauseNoAPIRequests(t *testing.T) {
 	wantNoComplaint(t, env, m)
 }
 
-// settled waits until nothing has changed, Events included, for a while.
+// awaitIdle waits until no new Event has appeared for a while.
 func settled(env *framework.Env) {
 	env.T.Helper()
 	last, since := -1, time.Now()
-	env.Eventually("everything is settled", framework.Later, func() error {
+	env.Eventually("the operator is idle", framework.Later, func() error {
 		if n := len(env.Events()); n != last {
 			last, since = n, time.Now()
 		}
 		if quiet := time.Since(since); quiet < 3*time.Second {
-			return fmt.Errorf("quiet for %s only", quiet)
+			return fmt.Errorf("idle for only %s", quiet)
 		}
 		return nil
 	})
 }
 
-// versions are the resourceVersions of all objects of the test.
+// listVersions returns the resourceVersions of the test's outboxes, Leases and items.
 func versions(env *framework.Env) []string {
 	env.T.Helper()
 	var out []string

@@ -22,11 +22,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// credentials are those of the services of a test.
+// credentials are the secrets that the mock services use.
 var credentials = map[string]string{"token": "xoxb-s3cret-1", "key": "r0uting-s3cret-2"}
 
-// channels opens a service of each type that people read and that is called by HTTP, and creates its
-// provider. The bot of Slack is called slack.
+// createChannels creates an endpoint and a provider for each HTTP-based chat and paging service. The Slack bot's
+// provider is named "slack".
 func channels(env *framework.Env, slack deliverytest.Script) map[string]*deliverytest.Endpoint {
 	env.T.Helper()
 	paths := map[string]string{"slack": "slack/chat.postMessage", "hook": "hook", "teams": "teams", "pager": "pager"}
@@ -58,7 +58,7 @@ func channels(env *framework.Env, slack deliverytest.Script) map[string]*deliver
 	return endpoints
 }
 
-// posted answers as Slack does to a bot.
+// acceptPost returns Slack's success response to a bot.
 func posted(deliverytest.Call) deliverytest.Response {
 	return deliverytest.Response{Body: `{"ok":true,"channel":"C1","ts":"1796115600.000100"}`}
 }
@@ -75,7 +75,7 @@ func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) 
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 6)
 	for name, want := range map[string]int{"slack": 2, "hook": 1, "teams": 1, "pager": 2} {
 		if got := len(endpoints[name].Calls()); got != want {
-			t.Errorf("%s got %d calls, want %d", name, got, want)
+			t.Errorf("%s got %d requests, want %d", name, got, want)
 		}
 	}
 	var bodies [2]struct {
@@ -105,8 +105,8 @@ func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) 
 	}
 }
 
-// Slack takes one message a second for each channel. A burst is spread from the first call on, so that
-// hardly one is refused, and none is lost. With WORKITEM_TEST_FULL there are 1,000 items.
+// Slack accepts one message per second and channel. A burst is rate limited from the first request, so few are rejected
+// and none is lost. With WORKITEM_TEST_FULL there are 1,000 items.
 func TestChannels_BurstIsRateLimited(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -120,7 +120,7 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Response {
 		mu.Lock()
 		defer mu.Unlock()
-		if now := time.Now(); now.Sub(last) >= 700*time.Millisecond { // Slack lets short bursts through.
+		if now := time.Now(); now.Sub(last) >= 700*time.Millisecond { // Slack tolerates short bursts.
 			last = now
 			return posted(call)
 		}
@@ -149,14 +149,14 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	for _, n := range repeated {
 		doubts += n
 	}
-	t.Logf("%d items in %s, %d refused, in doubt and repeated: %v", all, time.Since(begun).Round(time.Second), refused, repeated)
+	t.Logf("%d items in %s, %d rejected, ambiguous and retried: %v", all, time.Since(begun).Round(time.Second), refused, repeated)
 	if calls < all+refused || calls > all+refused+doubts || refused > all/10 || doubts > all/100 {
-		t.Errorf("%d calls for %d items, of which %d were refused, and %d repeated", calls, all, refused, doubts)
+		t.Errorf("%d requests for %d items, of which %d were rejected, and %d repeated", calls, all, refused, doubts)
 	}
 }
 
-// A fault of the provider is the provider's alone: it says what to do, and what waits goes out after
-// the correction.
+// A misconfiguration is attributed to the provider: its status gives the remedy, and pending notifications are sent
+// after the fix.
 func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -170,7 +170,7 @@ func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 	env.ChangeProvider("slack", wrappers.Retry(time.Hour, 100*time.Millisecond, time.Hour))
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack"))
-	env.Eventually("the provider says what to do", framework.Soon, func() error {
+	env.Eventually("the provider reports the remedy", framework.Soon, func() error {
 		c := readyOf(env, "slack")
 		if c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, "not_in_channel: invite the bot to the channel") {
 			return errUnexpected(c)
@@ -180,6 +180,6 @@ func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Slack.Channel = "C2" })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if calls := endpoints["slack"].Calls(); len(calls) != 2 {
-		t.Errorf("%d calls, want the refused one and another", len(calls))
+		t.Errorf("got %d requests, want the rejected one and its retry", len(calls))
 	}
 }

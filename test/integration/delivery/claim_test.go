@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// long is how long a test waits: the short time, unless the full one is asked for.
+// selectDuration returns full if slow tests are enabled, and short otherwise.
 func long(short, full time.Duration) time.Duration {
 	if framework.IsFullRun() {
 		return full
@@ -24,7 +24,7 @@ func long(short, full time.Duration) time.Duration {
 	return short
 }
 
-// pair is two managers with one item whose call is held.
+// pair is two managers and one item whose request is blocked at the receiver.
 type pair struct {
 	env            *framework.Env
 	provider       *deliverytest.Endpoint
@@ -34,8 +34,8 @@ type pair struct {
 	firstCallBegan time.Time
 }
 
-// holdCall makes a pair, and returns when the call of one of them is under way. Only
-// the holder of the claim commits transitions.
+// startBlockedDelivery starts a pair and returns once the holder's request is in flight. Only the holder of the claim
+// commits transitions.
 func holdCall(t *testing.T, otherOptions ...framework.ManagerOption) *pair {
 	t.Helper()
 	p := &pair{env: framework.New(t), gate: wire.NewGate()}
@@ -49,16 +49,16 @@ func holdCall(t *testing.T, otherOptions ...framework.ManagerOption) *pair {
 	return p
 }
 
-// awaitRenewals waits until the claim was renewed so many times.
+// awaitRenewals waits until the claim has been renewed n times.
 func (p *pair) awaitRenewals(n int) {
 	p.env.T.Helper()
 	p.env.Await("renewals", p.holder.Wire.WaitFor(p.env.Within(time.Duration(n)*framework.MinLease+framework.Soon), n, succeeded(updateLease)))
 }
 
-// renewalsIn is how often a claim is renewed in so many of its durations.
+// renewalsIn returns the number of renewals in the given number of lease durations.
 func renewalsIn(durations int) int { return 3 * durations }
 
-// finish lets the call end, and checks that there was only one.
+// finish unblocks the request and checks that it was the only one.
 func (p *pair) finish() {
 	p.env.T.Helper()
 	p.gate.Open()
@@ -102,7 +102,7 @@ func TestProviderSlowerThanTheClaimGetsOneRequest(t *testing.T) {
 func TestASweepLeavesALiveClaimAlone(t *testing.T) {
 	t.Parallel()
 	p := holdCall(t)
-	// Every change of the outbox makes both managers look at it.
+	// Every change to the outbox triggers a reconcile in both managers.
 	for n := range renewalsIn(2) {
 		p.awaitRenewals(n + 1)
 		framework.Change(p.env, &v1alpha1.NotificationOutbox{}, p.outbox.Name, func(ob *v1alpha1.NotificationOutbox) {
@@ -133,7 +133,7 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			hang := wire.NewGate()
-			defer hang.Open() // What hangs would keep the manager from stopping.
+			defer hang.Open() // A hanging request would block the manager's shutdown.
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
@@ -154,15 +154,15 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 			if ob.Status.Attempts != 1 || ob.Status.LastAttempt.Holder != first.Identity {
 				t.Errorf("the attempt is recorded as %+v", ob.Status.LastAttempt)
 			}
-			gate.Open() // The provider did have the effect, after all.
+			gate.Open() // The receiver processes the request although the client has disconnected.
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
 			sameRequest(t, calls)
 			if calls[1].Header.Get("User-Agent") != second.Identity {
-				t.Errorf("the second call is by %s, want the other manager", calls[1].Header.Get("User-Agent"))
+				t.Errorf("the second request is by %s, want the other manager", calls[1].Header.Get("User-Agent"))
 			}
 			if calls[1].Time.Before(acquired.Add(framework.MinLease)) {
-				t.Errorf("the second call came %s after the claim, want not before it ran out", calls[1].Time.Sub(acquired))
+				t.Errorf("the second request came %s after the claim, want not before it expired", calls[1].Time.Sub(acquired))
 			}
 			wantCalls(t, provider, 2, 1)
 		})

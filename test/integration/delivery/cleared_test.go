@@ -22,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// incident is an event that a service in PagerDuty got.
+// incident is an event received by a PagerDuty service.
 type incident struct {
 	Action string `json:"event_action"`
 	Dedup  string `json:"dedup_key"`
@@ -42,8 +42,8 @@ func incidentsAt(t *testing.T, pager *deliverytest.Endpoint) []incident {
 	return out
 }
 
-// stillOpen are the incidents that were opened and not resolved after that, with the routing key that
-// opened them.
+// listOpenIncidents returns the incidents that were triggered and not resolved, each with the routing key that triggered
+// it.
 func stillOpen(t *testing.T, pager *deliverytest.Endpoint) []string {
 	t.Helper()
 	open := map[string]bool{}
@@ -81,12 +81,12 @@ func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 		t.Errorf("the last of %d messages in Slack is %s", len(calls), last)
 	}
 	if got := len(endpoints["hook"].Calls()); got != 1 {
-		t.Errorf("a provider that does not ask for it got %d calls, want 1", got)
+		t.Errorf("a provider without onEnd: Tell got %d requests, want 1", got)
 	}
 }
 
-// An incident can only be resolved with the key that opened it. While the Secret has both keys, it is;
-// without the old one a person is told which incident stays open.
+// An incident can be resolved only with the routing key that triggered it. That works while the Secret has both keys.
+// Without the old key, an Event names the incident that stays open.
 func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -109,7 +109,7 @@ func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 				return err
 			}
 			if p.Status.ObservedGeneration != p.Generation {
-				return fmt.Errorf("the status is about generation %d", p.Status.ObservedGeneration)
+				return fmt.Errorf("the observed generation is %d", p.Status.ObservedGeneration)
 			}
 			return nil
 		})

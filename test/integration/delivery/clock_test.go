@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// skewed is the clock of a machine that is ahead of the others.
+// skewedClock is a clock with an offset from the real time.
 type skewed struct {
 	clock.RealClock
 	by atomic.Int64
@@ -30,10 +30,10 @@ func newSkewed(by time.Duration) *skewed {
 	return c
 }
 
-// leap has the clock jump.
+// step adds to the clock's offset.
 func (c *skewed) leap(by time.Duration) { c.by.Add(int64(by)) }
 
-// Now implements clock.Clock. The monotonic reading moves along.
+// Now implements clock.Clock. The offset also applies to the monotonic reading.
 func (c *skewed) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.by.Load())) }
 
 // Since implements clock.Clock.
@@ -58,7 +58,7 @@ func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewed, name 
 			clk.leap(10 * time.Second)
 		}
 		if err == nil {
-			return errors.New("it is still there")
+			return errors.New("it still exists")
 		}
 		return client.IgnoreNotFound(err)
 	})

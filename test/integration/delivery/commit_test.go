@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// counter adds up the values of a counter, over its labels that have these values.
+// sumCounter sums the series of a counter that have the given labels.
 func counter(t *testing.T, name string, labels map[string]string) float64 {
 	t.Helper()
 	var gatherer prometheus.Gatherer = crmetrics.Registry
@@ -46,8 +46,7 @@ func counter(t *testing.T, name string, labels map[string]string) float64 {
 	return total
 }
 
-// race starts two managers that commit the transition of one item at the same
-// instant.
+// raceCommits starts two managers that commit the transition of one item at the same time.
 func race(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
 	t.Helper()
 	barrier := wire.NewBarrier(2)
@@ -56,7 +55,7 @@ func race(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
 	env.Item("report", wrappers.DueIn(time.Second), wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if !barrier.Passed() {
-		t.Fatal("the two managers did not meet at the commit: the test proves nothing")
+		t.Fatal("the two commits were not concurrent: the test proves nothing")
 	}
 	return a, b
 }
@@ -84,17 +83,17 @@ func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 		t.Errorf("%d transitions were committed, want 1", won)
 	}
 	if refused := len(a.Wire.Requests(conflicted(transition))) + len(b.Wire.Requests(conflicted(transition))); refused == 0 {
-		t.Error("nobody's commit conflicted")
+		t.Error("no commit conflicted")
 	}
 	if n := counter(t, "controller_runtime_reconcile_errors_total", failures) - failed; n != 0 {
-		t.Errorf("%v reconciles ended with an error, want none", n)
+		t.Errorf("%v reconciles failed, want none", n)
 	}
 	wantCalls(t, provider, 1, 1)
 	if n := len(env.Outboxes()); n != 1 {
 		t.Errorf("there are %d outboxes, want 1", n)
 	}
 	if item := env.GetItem("report"); item.Status.Occurrence != 1 {
-		t.Errorf("the item is overdue for the %d. time, want the first", item.Status.Occurrence)
+		t.Errorf("the occurrence is %d, want 1", item.Status.Occurrence)
 	}
 }
 
@@ -106,7 +105,7 @@ func TestConflictIsNotAFailure(t *testing.T) {
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "report", "Overdue")
 	wantNoComplaint(t, env, a, b)
 	if n := len(eventsOn(env, v1alpha1.KindWorkItem, "report", "Overdue")); n != 1 {
-		t.Errorf("the transition was told by %d Events, want 1", n)
+		t.Errorf("the transition has %d Events, want 1", n)
 	}
 }
 
@@ -138,7 +137,7 @@ func TestI2_TheTransitionCommitsWithItsIntents(t *testing.T) {
 	}
 }
 
-// crashAndRepair has one manager crash and another one take its place.
+// crashAndRestart crashes a manager and starts a replacement.
 func crashAndRepair(env *framework.Env, crash func(m *framework.Manager) *wire.Injection) {
 	env.T.Helper()
 	first := env.StartManager()

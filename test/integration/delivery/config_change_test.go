@@ -20,18 +20,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// slowly is a retry policy under which nothing is sent again during a test, unless
-// something is corrected: whoever waits for a call has seen that at once.
+// slowRetry is a retry policy whose backoff outlasts a test. A retry therefore proves that a configuration change took
+// effect immediately.
 var slowly = wrappers.Retry(24*time.Hour, 8*time.Minute, 10*time.Minute)
 
-// nowhere is a URL at which nothing listens.
+// unreachableURL returns a URL that nothing listens on.
 func nowhere(env *framework.Env) string { return "http://" + env.FreeAddress() + "/ops" }
 
 func calling(url string) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = url }
 }
 
-// tried is whether an attempt has ended.
+// hasOutcome reports whether an outbox's last attempt has an outcome.
 func tried(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome != ""
 }
@@ -48,7 +48,7 @@ func awaitProviderBaseline(env *framework.Env) {
 	})
 }
 
-// sendNow asks for what waits for the provider ops to be sent now.
+// requestRetryNow sets the retry-now annotation on the provider ops.
 func sendNow(env *framework.Env) {
 	env.T.Helper()
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) {
@@ -66,14 +66,14 @@ func TestProviderChangeTakesEffectImmediately(t *testing.T) {
 	env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = env.Gateway.URL("/ops") })
 	env.AwaitCalls(provider, 1)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 }
 
-// The address stands in a Secret, which nobody watches.
+// The URL is in a Secret, and Secrets are not watched.
 func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -85,15 +85,14 @@ func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 	env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
 	framework.Change(env, &corev1.Secret{}, "hook", func(s *corev1.Secret) { s.Data["url"] = []byte(env.Gateway.URL("/ops")) })
 	env.AwaitCalls(provider, 1)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 }
 
-// A correction ends a backoff. It does not end the claim of a call that may have had its
-// effect.
+// A configuration change ends a backoff, but not the claim of a request that may have had an effect.
 func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -101,7 +100,7 @@ func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	first, second := env.StartManager(), env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "unclear", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "ambiguous", framework.Soon, tried)
 	provider.SetScript(ok)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.MaxInFlight++ })
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -109,7 +108,7 @@ func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	wantCalls(t, provider, 2, 1)
 }
 
-// Neither a manager that starts nor a status that an older one wrote is a correction.
+// Neither a manager restart nor a status written by an older version counts as a configuration change.
 func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -117,20 +116,20 @@ func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 	first := env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
 	first.Stop()
 	framework.ChangeStatus(env, &v1alpha1.NotificationProvider{}, "ops", func(p *v1alpha1.NotificationProvider) { p.Status.Correction = nil })
 	framework.ChangeStatus(env, &v1alpha1.NotificationOutbox{}, env.OutboxOf("report", "ops").Name, func(ob *v1alpha1.NotificationOutbox) { ob.Status.ObservedCorrectionTime = nil })
 	env.StartManager()
 	env.Consistently("nothing is sent again", framework.MinLease+2*time.Second, func() error {
 		if n := len(provider.Calls()); n != 1 {
-			return fmt.Errorf("there are %d calls", n)
+			return fmt.Errorf("there are %d requests", n)
 		}
 		return nil
 	})
 }
 
-// The receiver was wrong and is right again, which nobody here can see.
+// The receiver recovers, which the operator cannot detect.
 func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -139,7 +138,7 @@ func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.Item("another", wrappers.Notify("ops"))
-	env.Eventually("the provider says how to say so", framework.Soon, func() error {
+	env.Eventually("the provider's status mentions the annotation", framework.Soon, func() error {
 		if c := providerReady(env); c.Reason != "Forbidden" || !strings.Contains(c.Message, v1alpha1.AnnotationRetryNow) {
 			return errUnexpected(c)
 		}
@@ -162,30 +161,29 @@ func TestAReplayEndsTheBackoff(t *testing.T) {
 	provider := env.Provider("ops", failing(1, 429), slowly)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
+	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "there is room again", "jo")
 	env.AwaitCalls(provider, 2)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantDecision(env, taken(env, ob.Name), v1alpha1.DecisionReplay, "there is room again", "jo")
-	// Asked once more, it was carried out.
+	// Repeating a decision that was already applied is not an error.
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "there is room again", "jo")
 	taken(env, ob.Name)
 	if refused := eventsOn(env, v1alpha1.KindNotificationOutbox, ob.Name, "DecisionRefused"); len(refused) != 0 {
-		t.Errorf("what was carried out is refused: %s", refused[0].Note)
+		t.Errorf("an applied decision was rejected: %s", refused[0].Note)
 	}
 	wantCalls(t, provider, 2, 1)
 }
 
-// A replay tries a provider that is not Ready.
 func TestAReplayTriesAProviderThatIsNotReady(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", failing(1, 403), slowly)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "refused", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
 	env.Item("another", wrappers.Notify("ops"))
-	ob := env.EventuallyOutbox(env.OutboxOf("another", "ops").Name, "held up", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+	ob := env.EventuallyOutbox(env.OutboxOf("another", "ops").Name, "blocked", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return delivered(ob).Reason == v1alpha1.ReasonProviderNotReady
 	})
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the clock is right again", "jo")
@@ -193,7 +191,7 @@ func TestAReplayTriesAProviderThatIsNotReady(t *testing.T) {
 	env.AwaitCalls(provider, 2)
 }
 
-// delivered is the condition Delivered of an outbox.
+// deliveredCondition returns the Delivered condition of an outbox.
 func delivered(ob *v1alpha1.NotificationOutbox) metav1.Condition {
 	return apiutil.DeliveredCondition(&ob.Status)
 }

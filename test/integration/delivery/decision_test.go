@@ -22,10 +22,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// taken waits until the operator has dealt with a decision and removed it.
+// awaitDecisionHandled waits until the operator has handled a decision and removed its annotations.
 func taken(env *framework.Env, outbox string) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
-	return env.EventuallyOutbox(outbox, "the decision is dealt with", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
+	return env.EventuallyOutbox(outbox, "the decision is handled", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		for _, name := range []string{v1alpha1.AnnotationDecision, v1alpha1.AnnotationDecisionReason, v1alpha1.AnnotationDecisionBy} {
 			if _, there := ob.Annotations[name]; there {
 				return false
@@ -35,19 +35,19 @@ func taken(env *framework.Env, outbox string) *v1alpha1.NotificationOutbox {
 	})
 }
 
-// wantDecision checks what is kept of a decision.
+// wantDecision checks that a decision is recorded in the status and in an Event.
 func wantDecision(env *framework.Env, ob *v1alpha1.NotificationOutbox, action v1alpha1.DecisionAction, reason, by string) {
 	env.T.Helper()
 	if d := ob.Status.Decision; d == nil || d.Action != action || d.Reason != reason || d.By != by || d.Time == nil {
-		env.T.Errorf("the decision is kept as %+v", d)
+		env.T.Errorf("the decision is recorded as %+v", d)
 	}
 	ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, string(action))
 	if !strings.Contains(ev.Note, by) || !strings.Contains(ev.Note, reason) {
-		env.T.Errorf("the Event says %q", ev.Note)
+		env.T.Errorf("the Event reports %q", ev.Note)
 	}
 }
 
-// deadLettered is an item whose only notification was refused for good.
+// createDeadLetter creates an item whose only notification is permanently rejected.
 func deadLettered(env *framework.Env) (*deliverytest.Endpoint, *v1alpha1.NotificationOutbox) {
 	env.T.Helper()
 	provider := env.Provider("ops", failing(1, 400), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
@@ -81,14 +81,14 @@ func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 func TestReplayAfterAnEffectIsDeduplicatedByTheReceiver(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	// It had the effect, said 500, and its policy is Hold: a person decides.
+	// The request has an effect but returns 500, and onAmbiguous is Hold, so a manual decision is required.
 	provider := env.Provider("ops", deliverytest.Sequence(deliverytest.Response{Status: 500, Effect: true}, deliverytest.Response{}),
 		wrappers.HoldAmbiguous, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	item := env.AwaitReported("report", v1alpha1.NotificationHeld, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
-	env.Decide(ob.Name, v1alpha1.DecisionReplay, "nobody was told", "jo")
+	env.Decide(ob.Name, v1alpha1.DecisionReplay, "not received", "jo")
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	sameRequest(t, calls)
@@ -111,10 +111,10 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider, ob := deadLettered(env)
-			env.Decide(ob.Name, action, "told by phone", "jo")
+			env.Decide(ob.Name, action, "notified by phone", "jo")
 			item := env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
 			ob = taken(env, ob.Name)
-			wantDecision(env, ob, action, "told by phone", "jo")
+			wantDecision(env, ob, action, "notified by phone", "jo")
 			if framework.DeliveredReason(ob) != want.reason {
 				t.Errorf("the reason is %s", framework.DeliveredReason(ob))
 			}
@@ -123,7 +123,7 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 			}
 			wantCalls(t, provider, 1, 0)
 		})
-		t.Run(string(action)+" of one that waits", func(t *testing.T) {
+		t.Run(string(action)+" of a pending outbox", func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Provider("ops", ok, wrappers.Suspended)
@@ -132,9 +132,9 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 			env.Item("report", wrappers.Notify("ops"))
 			ob := env.OutboxOf("report", "ops")
 			env.EventuallyOutbox(ob.Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
-			env.Decide(ob.Name, action, "told by phone", "jo")
+			env.Decide(ob.Name, action, "notified by phone", "jo")
 			env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
-			wantDecision(env, taken(env, ob.Name), action, "told by phone", "jo")
+			wantDecision(env, taken(env, ob.Name), action, "notified by phone", "jo")
 			env.GetLease(ob.Name) // It was claimed.
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 			env.Item("marker", wrappers.Notify("ops"))
@@ -144,7 +144,7 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 	}
 }
 
-// The annotation decision-by may be left out. The API server knows which program set the decision.
+// The decision-by annotation is optional, because the API server records which client set the decision.
 func TestDecision_AuthorDefaultsToTheFieldManager(t *testing.T) {
 	t.Parallel()
 	for name, by := range map[string]string{"none": "", "blanks": "  "} {
@@ -152,8 +152,8 @@ func TestDecision_AuthorDefaultsToTheFieldManager(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			_, ob := deadLettered(env)
-			env.Decide(ob.Name, v1alpha1.DecisionAbandon, "told by phone", by)
-			wantDecision(env, taken(env, ob.Name), v1alpha1.DecisionAbandon, "told by phone", filepath.Base(os.Args[0]))
+			env.Decide(ob.Name, v1alpha1.DecisionAbandon, "notified by phone", by)
+			wantDecision(env, taken(env, ob.Name), v1alpha1.DecisionAbandon, "notified by phone", filepath.Base(os.Args[0]))
 		})
 	}
 }
@@ -167,12 +167,12 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
-	env.StartManager() // Only now, so that it is m that holds the claim.
+	env.StartManager() // Started after the claim, so that m is the holder.
 	ob := env.OutboxOf("report", "ops")
 	env.Decide(ob.Name, v1alpha1.DecisionAbandon, "too late", "jo")
 	env.Await("renewals", m.Wire.WaitFor(env.Within(framework.Later), renewalsIn(2), succeeded(updateLease)))
 	if now := env.GetOutbox(ob.Name); now.Status.Phase != "" {
-		t.Errorf("a decision took effect during a call: %+v", now.Status)
+		t.Errorf("a decision took effect during a request: %+v", now.Status)
 	}
 	gate.Open()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -192,8 +192,8 @@ func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 		sent   bool
 		says   string
 	}{
-		"replay of what was sent":  {v1alpha1.DecisionReplay, "once more", true, "only an outbox that is Held or DeadLettered"},
-		"abandon of what was sent": {v1alpha1.DecisionAbandon, "no more need", true, "final"},
+		"replay of a sent outbox":  {v1alpha1.DecisionReplay, "once more", true, "only an outbox that is Held or DeadLettered"},
+		"abandon of a sent outbox": {v1alpha1.DecisionAbandon, "no more need", true, "final"},
 		"without a reason":         {v1alpha1.DecisionReplay, "", false, "must say why"},
 		"unknown":                  {"Explode", "because", false, "must be Replay, MarkSent or Abandon"},
 	} {
@@ -216,10 +216,10 @@ func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 			after := taken(env, ob.Name)
 			ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, "DecisionRefused")
 			if ev.Type != "Warning" || !strings.Contains(ev.Note, c.says) || !strings.Contains(ev.Note, "jo") {
-				t.Errorf("the Event says %s: %s", ev.Type, ev.Note)
+				t.Errorf("the Event reports %s: %s", ev.Type, ev.Note)
 			}
 			if after.Status.Phase != ob.Status.Phase || after.Status.Decision != nil {
-				t.Errorf("the refused decision changed the outbox to %+v", after.Status)
+				t.Errorf("the rejected decision changed the outbox to %+v", after.Status)
 			}
 			wantCalls(t, provider, calls, effects)
 		})
@@ -238,11 +238,11 @@ func TestDecision_IsAppliedOnceDespiteALostResponse(t *testing.T) {
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	taken(env, ob.Name)
 	if lost.Hits() != 1 {
-		t.Fatalf("the fault was met %d times: the test proves nothing", lost.Hits())
+		t.Fatalf("the fault was injected %d times: the test proves nothing", lost.Hits())
 	}
 	wantCalls(t, provider, 2, 1)
 	if n := len(eventsOn(env, v1alpha1.KindNotificationOutbox, ob.Name, "DecisionRefused")); n != 0 {
-		t.Error("a decision that was carried out was refused afterwards")
+		t.Error("an applied decision was rejected afterwards")
 	}
 }
 
@@ -257,7 +257,7 @@ func TestI9_EveryNotificationReachesAVisibleOutcome(t *testing.T) {
 	env.StartManager()
 	env.StartManager()
 	env.Item("report", wrappers.Notify("sent", "refused", "late", "unclear", "suspended"))
-	env.EventuallyItem("report", "all but one have ended", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("report", "all but one have finished", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		open := 0
 		for _, in := range it.Status.Notifications {
 			if in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending {
@@ -271,7 +271,7 @@ func TestI9_EveryNotificationReachesAVisibleOutcome(t *testing.T) {
 		"sent": {"Sent", ""}, "refused": {"DeadLettered", "Refused"}, "late": {"DeadLettered", v1alpha1.ReasonDeadlineExceeded},
 		"unclear": {"Held", v1alpha1.ReasonAmbiguousOutcome}, "suspended": {"Superseded", v1alpha1.ReasonWorkItemCompleted},
 	}
-	env.Eventually("every notification has ended, for a reason", framework.Later, func() error {
+	env.Eventually("every notification has a terminal phase and a reason", framework.Later, func() error {
 		for _, in := range env.GetItem("report").Status.Notifications {
 			if got := [2]string{string(in.Phase), in.Reason}; got != want[in.ProviderName] {
 				return errors.New(in.ProviderName + " is " + got[0] + " because of " + got[1])

@@ -18,14 +18,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// refusal is what the API server is made to say.
+// denialMessage is the message of the admission policy.
 const refusal = "exceeded quota: team-quota, requested: count=1, used: count=10, limited: count=10"
 
-// refuse has the API server refuse to create some objects of a resource in the
-// test's namespace, as a quota would, and returns once it does.
+// denyCreation makes the API server deny the creation of some objects in the test's namespace, as a quota would. It
+// returns once the policy is in effect.
 func refuse(env *framework.Env, group, resource, expression string, probe client.Object) {
 	env.T.Helper()
-	name := "refuse-" + env.Namespace
+	name := "deny-" + env.Namespace
 	fail := admissionregistrationv1.Fail
 	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{
 		ObjectMeta: metav1.ObjectMeta{Name: name},
@@ -57,14 +57,14 @@ func refuse(env *framework.Env, group, resource, expression string, probe client
 		defer stop()
 		for _, obj := range []client.Object{binding, policy} {
 			if err := env.Client.Delete(ctx, obj); err != nil {
-				env.T.Error("removing the refusal:", err)
+				env.T.Error("removing the admission policy:", err)
 			}
 		}
 	})
-	env.Eventually("the API server refuses", framework.Later, func() error {
+	env.Eventually("the API server denies the request", framework.Later, func() error {
 		err := env.Client.Create(env.T.Context(), probe.DeepCopyObject().(client.Object), client.DryRunAll)
 		if err == nil {
-			return errors.New("it does not")
+			return errors.New("it is still allowed")
 		}
 		if !strings.Contains(err.Error(), refusal) {
 			return err
@@ -85,7 +85,7 @@ func TestDeniedOutboxCreationIsReportedAsACondition(t *testing.T) {
 		return framework.Condition(it, v1alpha1.ConditionStalled).Reason == v1alpha1.ReasonOutboxRefused
 	})
 	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, refusal) {
-		t.Errorf("the condition Ready is %+v, want the API server's words", c)
+		t.Errorf("the condition Ready is %+v, want the API server's message", c)
 	}
 	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Notifications[0].Phase != v1alpha1.NotificationRecorded {
 		t.Errorf("the item is %+v", item.Status)
@@ -99,12 +99,12 @@ func TestDeniedOutboxCreationIsReportedAsACondition(t *testing.T) {
 		t.Errorf("the create was tried %d times within seconds, want a slow retry", n)
 	}
 	if lines := m.ErrorLog(); len(lines) != 0 {
-		t.Errorf("a refusal was logged as an error: %v", lines)
+		t.Errorf("a denial was logged as an error: %v", lines)
 	}
 	wantCalls(t, provider, 1, 1)
 }
 
-// recordedLater is an outbox that may be created, as far as its schema goes.
+// newProbeOutbox returns an outbox that passes schema validation.
 func recordedLater(env *framework.Env, item string) *v1alpha1.NotificationOutbox {
 	it := env.NewItem(item)
 	it.UID = "11111111-2222-3333-4444-555555555555"
@@ -119,10 +119,10 @@ func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	refused := m.Wire.Inject(createLease, 0, wire.FailWith(403))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
-	env.EventuallyOutbox(ob.Name, "the claim is refused", framework.Soon, framework.HasReason(v1alpha1.ReasonClaimRefused))
+	env.EventuallyOutbox(ob.Name, "the claim is denied", framework.Soon, framework.HasReason(v1alpha1.ReasonClaimRefused))
 	env.Consistently("the retry is slow", framework.MinLease, func() error {
 		if n := refused.Hits(); n > 2 {
-			return errors.New("the claim is tried again and again")
+			return errors.New("the claim is retried too often")
 		}
 		return nil
 	})
@@ -130,7 +130,7 @@ func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	refused.Remove()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
-		t.Errorf("a refused claim was counted: %d attempts", ob.Status.Attempts)
+		t.Errorf("a denied claim was counted: %d attempts", ob.Status.Attempts)
 	}
 	wantCalls(t, provider, 1, 1)
 }

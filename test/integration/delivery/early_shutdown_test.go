@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// W5: a manager that is stopped before it could list everything, because the API server
-// does not answer or a permission is missing, has nothing to finish.
+// W5: a manager has no work to finish if it is stopped before its caches have synced, because the API server is
+// unresponsive or a permission is missing.
 func TestW5_SIGTERMBeforeCacheSyncExitsImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -30,6 +30,6 @@ func TestW5_SIGTERMBeforeCacheSyncExitsImmediately(t *testing.T) {
 	env.Await("the first list", refused.WaitHits(env.Within(framework.Soon), 1))
 	p.Signal(syscall.SIGTERM)
 	if err := p.Wait(10 * time.Second); err != nil {
-		t.Errorf("the process ended with %v, want 0", err)
+		t.Errorf("the process exited with %v, want 0", err)
 	}
 }

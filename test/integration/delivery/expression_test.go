@@ -17,22 +17,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// tells gives a webhook an expression.
+// withExpression sets a webhook's body expression.
 func tells(body string) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, body
 	}
 }
 
-// A provider whose expression does not compile is told nothing. With the correction it is told what
-// it missed, at once. An expression that fails for that event does not keep it from arriving.
+// A provider whose expression does not compile is not notified. After the fix it immediately receives the missed
+// notification, even if the new expression fails for that event.
 func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	hook := env.Provider("ops", ok, tells("{'text': event.data.titel}"))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	env.Eventually("the provider says why", framework.Soon, func() error {
+	env.Eventually("the provider reports the cause", framework.Soon, func() error {
 		if c := providerReady(env); c.Reason != v1alpha1.ReasonExpressionInvalid || !strings.Contains(c.Message, "undefined field 'titel'") {
 			return errUnexpected(c)
 		}
@@ -44,7 +44,7 @@ func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 			return err
 		}
 		if len(item.Status.Notifications) == 0 {
-			return errors.New("it is not")
+			return errors.New("it has no intent")
 		}
 		return nil
 	})
@@ -63,13 +63,13 @@ func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 	}
 	env.Eventually("the provider is Ready, and names the event", framework.Soon, func() error {
 		if c := expressionFailed(env); c == nil || !strings.Contains(c.Message, call.Key) || providerReady(env).Status != metav1.ConditionTrue {
-			return errors.New("it does not")
+			return errors.New("the conditions do not match")
 		}
 		return nil
 	})
 
 	env.ChangeProvider("ops", tells("{'text': event.data.title}"))
-	env.Eventually("the provider forgets the old expression", framework.Soon, func() error {
+	env.Eventually("the old expression's failure is cleared", framework.Soon, func() error {
 		if c := expressionFailed(env); c != nil {
 			return errUnexpected(*c)
 		}

@@ -19,24 +19,24 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// notReady waits until the provider ops is not Ready for a reason and says some words.
+// awaitNotReady waits until the provider ops is not Ready, with the given reason and a message that contains all parts.
 func notReady(env *framework.Env, reason string, words ...string) {
 	env.T.Helper()
-	env.Eventually("the provider says "+reason, framework.Soon, func() error {
+	env.Eventually("the provider reports "+reason, framework.Soon, func() error {
 		c := providerReady(env)
 		if c.Status != metav1.ConditionFalse || c.Reason != reason {
 			return errUnexpected(c)
 		}
 		for _, w := range words {
 			if !strings.Contains(c.Message, w) {
-				return fmt.Errorf("%q does not say %q", c.Message, w)
+				return fmt.Errorf("%q does not contain %q", c.Message, w)
 			}
 		}
 		return nil
 	})
 }
 
-// inPhases counts the outboxes of each phase; one without a phase is Pending.
+// countByPhase counts the outboxes in each phase. An empty phase counts as Pending.
 func inPhases(env *framework.Env) map[v1alpha1.OutboxPhase]int {
 	out := map[v1alpha1.OutboxPhase]int{}
 	for _, ob := range env.Outboxes() {
@@ -49,7 +49,7 @@ func inPhases(env *framework.Env) map[v1alpha1.OutboxPhase]int {
 	return out
 }
 
-// refusing answers with a status if the title of an item has a word in it.
+// rejectContaining responds with status to requests whose body contains word.
 func refusing(word string, status int) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), word) {
@@ -93,14 +93,14 @@ func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 		env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 	}
 	notReady(env, v1alpha1.ReasonRefusesAll, "400", "provider test ops")
-	env.Consistently("nothing is given up", 7*time.Second, func() error {
+	env.Consistently("nothing is dead-lettered", 7*time.Second, func() error {
 		if got := inPhases(env); got[v1alpha1.OutboxDeadLettered] != 0 {
 			return fmt.Errorf("there are %v", got)
 		}
 		return nil
 	})
 	if n := len(provider.Calls()); n > 4 {
-		t.Errorf("%d calls were refused, want three and a probe at the most", n)
+		t.Errorf("%d requests were rejected, want three and a probe at most", n)
 	}
 	provider.SetScript(ok)
 	sendNow(env)
@@ -112,11 +112,11 @@ func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 	}
 }
 
-// Some notifications are refused for what they say. Another one shows that.
+// Some notifications are rejected for their content, which the acceptance of another one proves.
 func TestRejectedNotificationDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
-	const odd = 3 // As many as it takes for the provider not to be Ready.
-	// What is refused for good ends without a deadline. What waits alone has one, which counts.
+	const odd = 3 // Enough rejections to make the provider not Ready.
+	// A permanent rejection is dead-lettered regardless of the deadline. Otherwise the retry deadline keeps running.
 	for status, deadline := range map[int]time.Duration{http.StatusBadRequest: 24 * time.Hour, http.StatusForbidden: 20 * time.Second} {
 		t.Run(http.StatusText(status), func(t *testing.T) {
 			t.Parallel()
@@ -165,15 +165,15 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 			if items > 1 {
 				notReady(env, v1alpha1.ReasonTimesOut, "spec.timeout", "500ms", "answer before")
 			}
-			env.Consistently("it is called seldom", 3*framework.MinLease, func() error {
+			env.Consistently("there are few requests", 3*framework.MinLease, func() error {
 				if n := len(provider.Calls()); n > 3 {
-					return fmt.Errorf("there are %d calls", n)
+					return fmt.Errorf("there are %d requests", n)
 				}
 				return nil
 			})
 			for _, ob := range env.Outboxes() {
 				if c := delivered(&ob); tried(&ob) && !strings.Contains(c.Message, "spec.timeout") && !strings.Contains(c.Message, v1alpha1.ReasonTimesOut) {
-					t.Errorf("the outbox says %+v", c)
+					t.Errorf("the outbox reports %+v", c)
 				}
 			}
 			gate.Open()
@@ -199,7 +199,7 @@ func TestOversizedBodyIsReportedWithARemedy(t *testing.T) {
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	for _, words := range []string{"413", "a replay sends the same", "shorten", "snooze long --for"} {
 		if c := delivered(ob); !strings.Contains(c.Message, words) {
-			t.Errorf("the outbox says %q, and not %q", c.Message, words)
+			t.Errorf("the outbox's message %q does not contain %q", c.Message, words)
 		}
 	}
 	if c := providerReady(env); c.Status != metav1.ConditionTrue {

@@ -21,7 +21,7 @@ func TestI6_LateSuccessOfAFencedHolderChangesNothing(t *testing.T) {
 	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	var heal func()
 	first := env.StartManager()
-	// The answer to the claim gets through, and then nothing.
+	// The claim succeeds, and then the manager is partitioned.
 	provider.SetScript(func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth == 1 {
 			heal = first.Wire.Partition()
@@ -37,7 +37,7 @@ func TestI6_LateSuccessOfAFencedHolderChangesNothing(t *testing.T) {
 
 	late := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, before.Name, "LateResult")
 	if late.Type != "Normal" || !strings.Contains(late.Note, "Attempt 1") {
-		t.Errorf("the late result is told as %s: %s", late.Type, late.Note)
+		t.Errorf("the late result is reported as %s: %s", late.Type, late.Note)
 	}
 	after := env.GetOutbox(before.Name)
 	if after.ResourceVersion != before.ResourceVersion {
@@ -48,7 +48,7 @@ func TestI6_LateSuccessOfAFencedHolderChangesNothing(t *testing.T) {
 		t.Errorf("the history is %+v", after.Status.History)
 	}
 	if n := len(first.Wire.Requests(conflicted(recordOutbox))); n != 1 {
-		t.Errorf("%d writes of the overtaken holder were refused, want 1", n)
+		t.Errorf("%d writes of the fenced holder were rejected, want 1", n)
 	}
 	wantCalls(t, provider, 2, 1)
 }
@@ -69,7 +69,7 @@ func TestALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 	held := first.Wire.Inject(recordOutbox, 0, wire.HoldUntil(gates[0]))
 	first.Wire.Inject(updateLease, 0, wire.Unreachable())
 	env.Item("report", wrappers.Notify("ops"))
-	env.Await("the record", held.WaitHits(env.Within(framework.Soon), 1))
+	env.Await("the status write", held.WaitHits(env.Within(framework.Soon), 1))
 	second := env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitCalls(provider, 2)
 	gates[0].Open()
@@ -96,22 +96,22 @@ func TestTakeoverDoesNotOverwriteATerminalPhase(t *testing.T) {
 	recording := first.Wire.Inject(recordOutbox, 0, wire.HoldUntil(record))
 	first.Wire.Inject(updateLease, 0, wire.Unreachable())
 	env.Item("report", wrappers.Notify("ops"))
-	env.Await("the record", recording.WaitHits(env.Within(framework.Soon), 1))
+	env.Await("the status write", recording.WaitHits(env.Within(framework.Soon), 1))
 	second := env.StartManager(framework.Run(options.Dispatcher), framework.OnWire(func(w *wire.Wire) {
 		w.Inject(recordOutbox, 0, wire.HoldUntil(begin))
 	}))
-	// The second has read the outbox and is about to begin an attempt.
+	// The second manager has read the outbox and is about to start an attempt.
 	env.Await("the read", second.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
 	record.Open()
 	ob := env.OutboxOf("report", "ops")
 	before := env.EventuallyOutbox(ob.Name, "Sent", framework.Soon, sent)
 	begin.Open()
-	env.Await("the refusal", second.Wire.WaitFor(env.Within(framework.Soon), 1, conflicted(recordOutbox)))
+	env.Await("the conflict", second.Wire.WaitFor(env.Within(framework.Soon), 1, conflicted(recordOutbox)))
 
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	after := env.GetOutbox(ob.Name)
 	if after.ResourceVersion != before.ResourceVersion || after.Status.Attempts != 1 || after.Status.LastAttempt.Holder != first.Identity {
-		t.Errorf("the end was overwritten: %+v", after.Status)
+		t.Errorf("the terminal phase was overwritten: %+v", after.Status)
 	}
 	wantCalls(t, provider, 1, 1)
 	wantNoComplaint(t, env, first, second)
@@ -150,10 +150,10 @@ func TestStalledHolderCannotResumeItsFormerClaim(t *testing.T) {
 		t.Errorf("the stalled holder wrote the Lease: %v", writes)
 	}
 	if ob := env.GetOutbox(name); ob.Status.LastAttempt.Holder != last.Identity || ob.Status.Phase != v1alpha1.OutboxSent {
-		t.Errorf("the outbox ended as %+v", ob.Status)
+		t.Errorf("the outbox finished as %+v", ob.Status)
 	}
 	if effects := provider.Effects(); effects != 1 {
-		t.Errorf("the calls had %d effects, want 1", effects)
+		t.Errorf("the requests had %d effects, want 1", effects)
 	}
 }
 

@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// A notification that waits for its next attempt while its holder stops in an orderly way
-// is not kept from the other replicas: no call of it is in flight.
+// If the holder shuts down gracefully while a notification waits for its next attempt, other replicas can take over
+// immediately, because no request is in flight.
 func TestW5_GracefulShutdownLeavesARetryToOtherReplicas(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

@@ -20,21 +20,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// intentOf is the intent that an item is going to have for a provider.
+// intentOf returns the intent that an item will have for a provider.
 func intentOf(item *v1alpha1.WorkItem, occurrence int32, provider string) v1alpha1.Intent {
 	return intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: occurrence, Provider: provider,
 	}, time.Now())
 }
 
-// desired is the outbox of an item's intent for the provider ops, as the operator
-// would make it.
+// desiredOutbox returns the outbox that the operator would create for an item and the provider ops.
 func desired(env *framework.Env, item *v1alpha1.WorkItem, occurrence int32) *v1alpha1.NotificationOutbox {
 	in := intentOf(item, occurrence, "ops")
 	return wrappers.Desired(item, &in, env.NewProvider("ops"))
 }
 
-// squat creates an outbox of another item under the name of an item's outbox.
+// createConflictingOutbox creates another item's outbox with the name that this item's outbox needs.
 func squat(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	in := intentOf(item, 1, "ops")
@@ -85,13 +84,13 @@ func TestI2_AnOutboxWithoutAnIntentIsNeverSent(t *testing.T) {
 	m := env.StartManager()
 	item := env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	// All is as the operator would make it, but for the seventh occurrence.
+	// The outbox is identical to one that the operator would create, except for the occurrence.
 	ob := desired(env, item, 7)
 	env.Create(ob)
 	env.EventuallyOutbox(ob.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
 	env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, v1alpha1.ReasonNotRequested)
 	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "report", v1alpha1.ReasonNotRequested); !strings.Contains(ev.Note, ob.Name) {
-		t.Errorf("the Event on the WorkItem says %s", ev.Note)
+		t.Errorf("the Event on the WorkItem reports %s", ev.Note)
 	}
 	if n := len(m.Wire.Requests(createLease.And(wire.Named(ob.Name)))); n != 0 {
 		t.Errorf("it was claimed %d times", n)
@@ -155,7 +154,7 @@ func TestI4_ARequestIsFrozenAtAdmission(t *testing.T) {
 		changed := env.GetOutbox(ob.Name)
 		change(changed)
 		if err := env.Client.Update(t.Context(), changed); !apierrors.IsInvalid(err) {
-			t.Errorf("changing the %s: got %v, want it to be refused", what, err)
+			t.Errorf("changing the %s: got %v, want it to be rejected", what, err)
 		}
 	}
 }
@@ -170,7 +169,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) {
-		it.Spec.Title, it.Spec.Description, it.Spec.Assignee = "Another title", "Another description", "somebody-else"
+		it.Spec.Title, it.Spec.Description, it.Spec.Assignee = "Another title", "Another description", "another-user"
 	})
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
@@ -178,16 +177,16 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	wantCalls(t, provider, 3, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	if string(calls[0].Body) != ob.Spec.Payload.Body || apiutil.Digest(string(calls[2].Body)) != ob.Spec.PayloadDigest {
-		t.Errorf("what was sent is not what was recorded: %s", calls[0].Body)
+		t.Errorf("the request differs from the recorded payload: %s", calls[0].Body)
 	}
 	for n, call := range calls {
 		if call.Header.Get("Webhook-Id") != ob.Spec.IdempotencyKey || !strings.Contains(string(call.Body), "Do report") {
-			t.Errorf("call %d has webhook-id %s and body %s", n, call.Header.Get("Webhook-Id"), call.Body)
+			t.Errorf("request %d has webhook-id %s and body %s", n, call.Header.Get("Webhook-Id"), call.Body)
 		}
 		verifies(t, keyA, call)
 		if n > 0 && (call.Header.Get("Webhook-Timestamp") == calls[n-1].Header.Get("Webhook-Timestamp") ||
 			call.Header.Get("Webhook-Signature") == calls[n-1].Header.Get("Webhook-Signature")) {
-			t.Errorf("call %d has the timestamp or the signature of the one before", n)
+			t.Errorf("request %d has the timestamp or the signature of the one before", n)
 		}
 	}
 }

@@ -16,8 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// recorded is an item whose outbox exists and is not sent, because no dispatcher
-// runs yet.
+// createPendingOutbox creates an item and returns its outbox, which is not sent because no dispatcher runs yet.
 func recorded(env *framework.Env, providers ...wrappers.ProviderChange) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	env.Create(env.NewProvider("ops", providers...))
@@ -26,7 +25,7 @@ func recorded(env *framework.Env, providers ...wrappers.ProviderChange) *v1alpha
 	return env.OutboxOf("report", "ops")
 }
 
-// stranger calls the provider with somebody else's body under our key.
+// sendForeignRequest sends the receiver a request from another client with the given idempotency key.
 func stranger(env *framework.Env, key, body string) {
 	env.T.Helper()
 	req, err := http.NewRequestWithContext(env.T.Context(), http.MethodPost, env.Gateway.URL("/ops"), strings.NewReader(body))
@@ -37,13 +36,13 @@ func stranger(env *framework.Env, key, body string) {
 	req.Header.Set("Webhook-Id", strings.Trim(key, "\""))
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
-		env.T.Error("calling the provider:", err)
+		env.T.Error("sending the request:", err)
 		return
 	}
 	_ = resp.Body.Close()
 }
 
-// sentAs is the value of the header Idempotency-Key that has a key.
+// formatKeyHeader returns the value of the Idempotency-Key header in a dialect.
 func sentAs(dialect deliverytest.Dialect, key string) string {
 	if dialect == deliverytest.IETF {
 		return "\"" + key + "\""
@@ -73,10 +72,10 @@ func TestIdempotencyKeyReusedWithAnotherBody(t *testing.T) {
 			env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
 			ob = env.GetOutbox(ob.Name)
 			if framework.DeliveredReason(ob) != want.reason || ob.Status.LastAttempt.HTTPStatus != want.status {
-				t.Errorf("it ended because of %s with status %d, want %s and %d", framework.DeliveredReason(ob), ob.Status.LastAttempt.HTTPStatus, want.reason, want.status)
+				t.Errorf("it finished with reason %s with status %d, want %s and %d", framework.DeliveredReason(ob), ob.Status.LastAttempt.HTTPStatus, want.reason, want.status)
 			}
 			if ob.Status.Attempts != 1 || len(provider.Calls()) != 2 {
-				t.Errorf("there were %d attempts, want 1: a conflict about a key is not retried", ob.Status.Attempts)
+				t.Errorf("there were %d attempts, want 1: a key conflict is not retried", ob.Status.Attempts)
 			}
 		})
 	}
@@ -109,7 +108,7 @@ func TestIdempotencyKeyInProgressIsRetried(t *testing.T) {
 			<-done
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			if n := provider.Effects(); n != 1 {
-				t.Errorf("the calls had %d effects, want 1", n)
+				t.Errorf("the requests had %d effects, want 1", n)
 			}
 		})
 	}

@@ -21,20 +21,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// beyondTheLock is longer than an election's lock lasts without a renewal.
+// beyondLeaderLease is longer than the leader election Lease lasts without a renewal.
 const beyondTheLock = 20 * time.Second
 
-// elected are the flags of a process that takes part in the election of its namespace.
+// leaderElectionFlags returns the flags that enable leader election in the test's namespace.
 func elected(env *framework.Env) []string {
 	return []string{"--leader-elect", "--leader-election-namespace=" + env.Namespace}
 }
 
-// runs tells whether a process still runs.
+// checkRunning returns a check that fails once a process has exited.
 func runs(p *framework.Process) func() error {
 	return func() error {
 		select {
 		case <-p.Ended():
-			return errors.New("it has ended")
+			return errors.New("it has exited")
 		default:
 			return nil
 		}
@@ -56,11 +56,11 @@ func TestI9_ALostLeadershipLosesNoOutcome(t *testing.T) {
 	env.AwaitCalls(provider, 1)
 	heal := proxy.Wire.Partition()
 	gate.Open()
-	env.Consistently("the process runs while the API server is away", beyondTheLock, runs(leader))
+	env.Consistently("the process runs while the API server is unavailable", beyondTheLock, runs(leader))
 	heal()
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob := env.GetOutbox(item.Status.Notifications[0].OutboxName); ob.Status.Attempts != 1 {
-		t.Errorf("%d attempts are counted for 1 call", ob.Status.Attempts)
+		t.Errorf("%d attempts are counted for 1 request", ob.Status.Attempts)
 	}
 	env.Item("next", wrappers.Notify("ops"))
 	env.AwaitReported("next", v1alpha1.NotificationSent, 1)
@@ -68,12 +68,11 @@ func TestI9_ALostLeadershipLosesNoOutcome(t *testing.T) {
 	env.Consistently("the process runs", time.Second, runs(leader))
 }
 
-// A replica of an earlier version elects by controller-runtime's own means, and may lead while
-// a deployment is rolled out.
+// Earlier versions use controller-runtime's leader election, and such a replica may be the leader during a rollout.
 func TestLeaderElectionIsCompatibleWithEarlierVersions(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	sum := sha256.Sum256([]byte(env.Namespace)) // Of the namespaces that are watched.
+	sum := sha256.Sum256([]byte(env.Namespace)) // The hash of the watched namespaces.
 	earlier, err := ctrl.NewManager(framework.Config(), ctrl.Options{
 		Metrics:        metricsserver.Options{BindAddress: "0"},
 		LeaderElection: true, LeaderElectionReleaseOnCancel: true, LeaderElectionNamespace: env.Namespace,
@@ -87,12 +86,12 @@ func TestLeaderElectionIsCompatibleWithEarlierVersions(t *testing.T) {
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		_ = earlier.Start(ctx) // It ends with the complaint that it leads no longer.
+		_ = earlier.Start(ctx) // It returns an error about the lost leadership.
 	}()
 	select {
 	case <-earlier.Elected():
 	case <-env.Within(framework.Soon).Done():
-		t.Fatal("the earlier version does not lead")
+		t.Fatal("the earlier version did not become leader")
 	}
 	m := env.StartManager(framework.WithLeaderElection(env))
 	env.Item("report")

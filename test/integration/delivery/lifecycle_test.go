@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// ends are the two ways in which a user ends an item, and what they are called.
+// terminalStates maps the states in which a user can finish an item to the resulting phase and reason.
 var ends = map[v1alpha1.WorkItemState]struct {
 	phase  v1alpha1.WorkItemPhase
 	reason string
@@ -28,7 +28,7 @@ var ends = map[v1alpha1.WorkItemState]struct {
 	v1alpha1.StateCancelled: {v1alpha1.PhaseCancelled, v1alpha1.ReasonWorkItemCancelled},
 }
 
-// ending is one way in which the item of a test ends, in a world of its own.
+// terminalCase is one terminal state with its own test environment.
 type ending struct {
 	env    *framework.Env
 	end    func()
@@ -36,7 +36,7 @@ type ending struct {
 	reason string
 }
 
-// forEachEnd runs a test for both ends.
+// forEachTerminalState runs a test for each terminal state.
 func forEachEnd(t *testing.T, test func(ending)) {
 	t.Helper()
 	for state, c := range ends {
@@ -51,13 +51,12 @@ func forEachEnd(t *testing.T, test func(ending)) {
 	}
 }
 
-// superseded checks that an item has ended and that its one notification will not be
-// sent.
+// wantSuperseded checks that an item is in a terminal phase and that its only notification is superseded.
 func superseded(t *testing.T, env *framework.Env, phase v1alpha1.WorkItemPhase, reason string) {
 	t.Helper()
 	item := env.AwaitReported("report", v1alpha1.NotificationSuperseded, 1)
 	if item.Status.Phase != phase || item.Status.Notifications[0].Reason != reason {
-		t.Errorf("the item is %s and its notification ended because of %s", item.Status.Phase, item.Status.Notifications[0].Reason)
+		t.Errorf("the item is %s and its notification finished with reason %s", item.Status.Phase, item.Status.Notifications[0].Reason)
 	}
 }
 
@@ -75,7 +74,7 @@ func TestTerminalPhase_BeforeTheOutboxExists(t *testing.T) {
 		env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
 		wantCalls(t, provider, 1, 1)
 		if n := len(env.Outboxes()); n != 1 {
-			t.Errorf("there are %d outboxes, want that of the marker alone", n)
+			t.Errorf("there are %d outboxes, want only the marker's", n)
 		}
 	})
 }
@@ -94,7 +93,7 @@ func TestTerminalPhase_SupersedesAPendingNotification(t *testing.T) {
 			t.Errorf("the outbox is %+v", ob.Status)
 		}
 		if lease := env.GetLease(ob.Name); *lease.Spec.HolderIdentity != m.Identity {
-			t.Error("it was ended without a claim")
+			t.Error("it was superseded without a claim")
 		}
 		wantCalls(t, provider, 0, 0)
 	})
@@ -137,7 +136,7 @@ func TestTerminalPhase_DuringAnAttempt(t *testing.T) {
 		end()
 		env.EventuallyItem("report", string(phase), framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == phase })
 		gate.Open()
-		// The truth is that it was sent.
+		// The request was delivered, so the status must report Sent.
 		item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 		if item.Status.Phase != phase {
 			t.Errorf("the item is %s", item.Status.Phase)
@@ -158,7 +157,7 @@ func TestTerminalPhase_AfterDelivery(t *testing.T) {
 		end()
 		item = env.EventuallyItem("report", string(phase), framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == phase })
 		if item.Status.Notifications[0].Phase != v1alpha1.NotificationSent || env.GetOutbox(before.Name).ResourceVersion != before.ResourceVersion {
-			t.Errorf("what was sent became %+v", item.Status.Notifications[0])
+			t.Errorf("the sent notification became %+v", item.Status.Notifications[0])
 		}
 		wantCalls(t, provider, 1, 1)
 	})
@@ -174,12 +173,12 @@ func TestDeletedItemSendsNoNotification(t *testing.T) {
 	if err := env.Client.Delete(t.Context(), item); err != nil {
 		t.Fatal(err)
 	}
-	// Nothing collects garbage here, so that the outbox stays for us to see.
+	// No garbage collector runs here, so the outbox remains.
 	ended := env.EventuallyOutbox(ob.Name, "Superseded", framework.Soon, framework.InPhase(v1alpha1.OutboxSuperseded))
 	if got := framework.DeliveredReason(ended); got != v1alpha1.ReasonWorkItemGone {
 		t.Errorf("the reason is %s", got)
 	}
-	// A new item of the same name is another one.
+	// A recreated item with the same name is a different item.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.Item("report", wrappers.Notify("ops"))
 	again := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -211,9 +210,9 @@ func TestDue_MovedIntoTheFutureOpensTheItemAgain(t *testing.T) {
 		return it.Status.Occurrence == 2 && framework.Condition(it, v1alpha1.ConditionNotified).Status == metav1.ConditionTrue
 	})
 	if early := provider.Calls()[1].Time; early.Before(second.Spec.DueTime.Time) {
-		t.Errorf("it was called at %s, before the due time %s", early, second.Spec.DueTime)
+		t.Errorf("the request arrived at %s, before the due time %s", early, second.Spec.DueTime)
 	}
-	// From past to past: the same occurrence goes on.
+	// Moving the due time within the past keeps the occurrence.
 	move(-time.Minute)
 	env.EventuallyItem("report", "observed", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.ObservedGeneration == it.Generation })
 	wantCalls(t, provider, 2, 2)
@@ -226,7 +225,7 @@ func TestBecomingOverdueAgainIsANewOccurrence(t *testing.T) {
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	for occurrence := int32(1); occurrence <= 3; occurrence++ {
-		env.EventuallyItem("report", fmt.Sprintf("occurrence %d is told of", occurrence), framework.Later, func(it *v1alpha1.WorkItem) bool {
+		env.EventuallyItem("report", fmt.Sprintf("occurrence %d is notified", occurrence), framework.Later, func(it *v1alpha1.WorkItem) bool {
 			return it.Status.Occurrence == occurrence && framework.Condition(it, v1alpha1.ConditionNotified).Status == metav1.ConditionTrue
 		})
 		for _, state := range []v1alpha1.WorkItemState{v1alpha1.StateCompleted, v1alpha1.StateActive} {
@@ -242,14 +241,14 @@ func TestBecomingOverdueAgainIsANewOccurrence(t *testing.T) {
 	for n, call := range provider.Calls() {
 		keys[call.Key] = true
 		if !strings.HasSuffix(call.Key, fmt.Sprintf(":status:Overdue:%d:ops", n+1)) {
-			t.Errorf("call %d has key %s", n+1, call.Key)
+			t.Errorf("request %d has key %s", n+1, call.Key)
 		}
 	}
 	if len(keys) != 3 {
 		t.Errorf("there are %d keys, want 3", len(keys))
 	}
 	if n := len(env.GetItem("report").Status.Notifications); n > 2 {
-		t.Errorf("%d intents are kept: those of former occurrences were to leave", n)
+		t.Errorf("%d intents are kept, want those of earlier occurrences removed", n)
 	}
 }
 
@@ -265,7 +264,7 @@ func TestEscalation_FiresInOrderAndEndsWithTheItem(t *testing.T) {
 	env.AwaitReported("report", v1alpha1.NotificationSent, 2)
 	due := item.Spec.DueTime.Time
 	if at := ops.Calls()[0].Time; at.Before(due) {
-		t.Errorf("the first was told at %s, before %s", at, due)
+		t.Errorf("the first notification was sent at %s, before %s", at, due)
 	}
 	if at := pager.Calls()[0].Time; at.Before(due.Add(2 * time.Second)) {
 		t.Errorf("the step fired at %s, before %s", at, due.Add(2*time.Second))
@@ -298,14 +297,14 @@ func TestOutboxFinishedBeforeARestartIsCollected(t *testing.T) {
 	second := env.StartManager(framework.WithClock(clk))
 	awaitCollected(env, second, clk, old)
 	env.GetOutbox(young)
-	// The item is looked at again, and must not make its outbox once more.
+	// Reconciling the item again must not recreate its outbox.
 	env.ChangeItem("old", func(it *v1alpha1.WorkItem) { it.Spec.Title = "Another title" })
 	env.EventuallyItem("old", "observed", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.ObservedGeneration == it.Generation })
 	if item := env.GetItem("old"); item.Status.Notifications[0].Phase != v1alpha1.NotificationSent {
 		t.Errorf("the notification is %s", item.Status.Notifications[0].Phase)
 	}
 	if n := len(env.Outboxes()); n != 1 {
-		t.Errorf("there are %d outboxes, want that of the young one", n)
+		t.Errorf("there are %d outboxes, want only the newer one", n)
 	}
 	wantCalls(t, provider, 2, 2)
 }

@@ -35,7 +35,7 @@ func TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate(t *testing.T) {
 				env.Item("report", wrappers.Notify("ops"))
 				item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 				if hit.Hits() != 1 {
-					t.Fatalf("the fault was met %d times: the test proves nothing", hit.Hits())
+					t.Fatalf("the fault was injected %d times: the test proves nothing", hit.Hits())
 				}
 				wantCalls(t, provider, 1, 1)
 				ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
@@ -43,7 +43,7 @@ func TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate(t *testing.T) {
 					t.Errorf("there are %d occurrences, %d outboxes and %d attempts, want one of each", item.Status.Occurrence, len(env.Outboxes()), ob.Status.Attempts)
 				}
 				if *env.GetLease(ob.Name).Spec.LeaseTransitions != 0 {
-					t.Error("the process took its own claim for another's")
+					t.Error("the process treated its own claim as another holder's")
 				}
 			})
 		}
@@ -62,7 +62,7 @@ func TestI9_APIServerOutageDelaysButLosesNothing(t *testing.T) {
 		if n == 0 {
 			away.Remove()
 		}
-		env.Await("two refusals", refused.WaitHits(env.Within(framework.Later), 2))
+		env.Await("two failed writes", refused.WaitHits(env.Within(framework.Later), 2))
 	}
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)

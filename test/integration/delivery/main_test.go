@@ -1,11 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package delivery proves the delivery protocol on a real API server: with managers
-// in this process whose requests can be held, failed or lost, with managers as
-// processes that are killed, and with a provider that writes down every call and
-// every effect. Each test is named after the invariant, the window or the fault that
-// it is about.
+// Package delivery tests the delivery protocol against a real API server. It uses in-process managers whose API requests
+// can be delayed, failed or lost, manager processes that can be killed, and a receiver that records every request and
+// effect. Each test is named after the invariant, failure window or fault that it covers.
 package delivery
 
 import (
@@ -26,7 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// The requests of the protocol, in its order.
+// The API requests of the delivery protocol, in order.
 var (
 	commitItem   = wire.Is("update", "workitems/status")
 	createOutbox = wire.Is("create", "notificationoutboxes")
@@ -43,10 +41,10 @@ func TestMain(m *testing.M) {
 	os.Exit(framework.Main(m)) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// ok lets every call have its effect.
+// ok accepts every request.
 var ok deliverytest.Script
 
-// failing answers the first n calls with a status, and the others with 200.
+// failFirst responds with status to the first n requests, and with 200 to the others.
 func failing(n, status int) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth <= n {
@@ -56,33 +54,33 @@ func failing(n, status int) deliverytest.Script {
 	}
 }
 
-// held holds every answer until the gate is open.
+// holdResponses delays every response until the gate opens.
 func held(gate *wire.Gate) deliverytest.Script {
 	return deliverytest.Always(deliverytest.Response{Hold: gate.Opened()})
 }
 
-// succeeded narrows a match to requests that the API server carried out.
+// succeeded narrows a match to requests that got a 2xx response.
 func succeeded(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code >= 200 && r.Code < 300 }
 }
 
-// conflicted narrows a match to requests that the API server answered 409.
+// conflicted narrows a match to requests that got a 409 response.
 func conflicted(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code == 409 }
 }
 
-// wantCalls fails the test unless an endpoint has had so many calls and effects, and
-// never two calls with one key at once.
+// wantCalls fails the test unless an endpoint has had the given numbers of requests and effects, and never two
+// concurrent requests with the same key.
 func wantCalls(t *testing.T, endpoint *deliverytest.Endpoint, calls, effects int) {
 	t.Helper()
 	if got := len(endpoint.Calls()); got != calls {
-		t.Errorf("the provider was called %d times, want %d: %s", got, calls, describe(endpoint))
+		t.Errorf("the receiver got %d requests, want %d: %s", got, calls, describe(endpoint))
 	}
 	if got := endpoint.Effects(); got != effects {
-		t.Errorf("the calls had %d effects, want %d: %s", got, effects, describe(endpoint))
+		t.Errorf("the requests had %d effects, want %d: %s", got, effects, describe(endpoint))
 	}
 	if perKey, _ := endpoint.Peak(); perKey > 1 {
-		t.Errorf("%d calls with one key were under way at once", perKey)
+		t.Errorf("%d requests with one key were in flight at once", perKey)
 	}
 }
 
@@ -114,18 +112,17 @@ func describe(endpoint *deliverytest.Endpoint) string {
 	return out.String()
 }
 
-// sameRequest fails the test unless all calls carry one key and the same bytes.
+// wantIdenticalRequests fails the test unless all requests have the same key and body.
 func sameRequest(t *testing.T, calls []deliverytest.Call) {
 	t.Helper()
 	for _, c := range calls[1:] {
 		if c.Key != calls[0].Key || c.WireKey != calls[0].WireKey || string(c.Body) != string(calls[0].Body) {
-			t.Errorf("call %d differs from the first:\n%s %s\n%s %s", c.Nth, c.WireKey, c.Body, calls[0].WireKey, calls[0].Body)
+			t.Errorf("request %d differs from the first:\n%s %s\n%s %s", c.Nth, c.WireKey, c.Body, calls[0].WireKey, calls[0].Body)
 		}
 	}
 }
 
-// wantNoComplaint fails the test if a manager logged an error, or if there is a
-// Warning Event.
+// wantNoErrorsOrWarnings fails the test if a manager logged an error or if there is a Warning Event.
 func wantNoComplaint(t *testing.T, env *framework.Env, managers ...*framework.Manager) {
 	t.Helper()
 	for _, m := range managers {
@@ -140,7 +137,7 @@ func wantNoComplaint(t *testing.T, env *framework.Env, managers ...*framework.Ma
 	}
 }
 
-// eventsOn are the Events with a reason on one object.
+// eventsOn returns an object's Events with the given reason.
 func eventsOn(env *framework.Env, kind, name, reason string) []eventsv1.Event {
 	var out []eventsv1.Event
 	for _, ev := range env.Events() {
@@ -151,13 +148,13 @@ func eventsOn(env *framework.Env, kind, name, reason string) []eventsv1.Event {
 	return out
 }
 
-// attempts is whether an outbox has had so many attempts.
+// hasAttempts returns a predicate that matches outboxes with n attempts.
 func attempts(n int32) func(*v1alpha1.NotificationOutbox) bool {
 	return func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts == n }
 }
 
-// sent is whether an outbox is Sent.
+// isSent reports whether an outbox is Sent.
 func sent(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Phase == v1alpha1.OutboxSent }
 
-// errUnexpected is a condition that is not the one that is waited for.
+// errUnexpected returns an error for a condition that is not the expected one.
 func errUnexpected(c metav1.Condition) error { return fmt.Errorf("the condition is %+v", c) }

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// observed returns how many times a histogram has of a namespace, and their sum.
+// readHistogram returns the count and sum of a histogram's observations for a namespace.
 func observed(t *testing.T, name, namespace string) (count uint64, sum time.Duration) {
 	t.Helper()
 	var gatherer prometheus.Gatherer = crmetrics.Registry
@@ -42,7 +42,7 @@ func observed(t *testing.T, name, namespace string) (count uint64, sum time.Dura
 func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	// The first call fails, so that the call and the acceptance are two times.
+	// The first request fails, so that the first attempt and the acceptance have different times.
 	env.Provider("ops", failing(1, 503))
 	env.Provider("night", deliverytest.Sequence(), wrappers.Suspended)
 	manager := env.StartManager()
@@ -54,7 +54,7 @@ func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	calls, untilCall := observed(t, "workitem_due_to_call_seconds", env.Namespace)
 	accepted, untilAccepted := observed(t, "workitem_due_to_accepted_seconds", env.Namespace)
 	if calls != 1 || accepted != 1 || untilCall <= 0 || untilAccepted <= untilCall {
-		t.Errorf("%d first calls after %s, and %d accepted ones after %s; want one of each, in this order", calls, untilCall, accepted, untilAccepted)
+		t.Errorf("%d first requests after %s, and %d accepted ones after %s; want one of each, in this order", calls, untilCall, accepted, untilAccepted)
 	}
 
 	for provider, reason := range map[string]diagnosis.Obstacle{"ghost": diagnosis.ObstacleProviderNotFound, "night": diagnosis.ObstacleProviderSuspended} {

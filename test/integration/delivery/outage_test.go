@@ -24,7 +24,7 @@ import (
 func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	// During the outage the calls do have their effect, and say 500.
+	// During the outage, requests have an effect but return 500.
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: 500, Effect: true}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	managers := map[string]*framework.Manager{}
 	for range 3 {
@@ -40,14 +40,14 @@ func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	wantCalls(t, provider, len(calls), 1)
 	for _, call := range calls[1:] {
 		if call.Header.Get("User-Agent") == first {
-			t.Error("the dead holder called again")
+			t.Error("the crashed holder sent another request")
 		}
 	}
 }
 
 func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 	t.Parallel()
-	for name, before := range map[string]bool{"that shows the claim": false, "that does not show it": true} {
+	for name, before := range map[string]bool{"claim is cached": false, "claim is not cached": true} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
@@ -58,13 +58,13 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 			if before {
 				stale.Wire.Freeze("leases")
 			}
-			stale.Wire.Inject(createLease, 1, wire.HoldUntil(gate)) // It must not be the first.
+			stale.Wire.Inject(createLease, 1, wire.HoldUntil(gate)) // It must not acquire the claim first.
 			holder := env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
 			ob := env.OutboxOf("report", "ops")
 			if !before {
-				env.Eventually("the cache shows the Lease", framework.Soon, func() error {
+				env.Eventually("the cache contains the Lease", framework.Soon, func() error {
 					return stale.Client().Get(t.Context(), client.ObjectKeyFromObject(ob), &coordinationv1.Lease{})
 				})
 				stale.Wire.Freeze("leases")
@@ -81,7 +81,7 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 	}
 }
 
-// beginning is the write that counts a further attempt.
+// beginAttempt is the status write that counts a further attempt.
 var beginning = recordOutbox.And(wire.BodyHas(`"reason":"AttemptRunning"`))
 
 func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
@@ -90,11 +90,11 @@ func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 		crash bool
 		fault wire.Fault
 	}{
-		"the answer is lost":        {false, wire.DropResponse()},
-		"the answer becomes a 500":  {false, wire.ReplaceResponse(500)},
-		"the answer becomes a 409":  {false, wire.ReplaceResponse(409)},
-		"it never gets there":       {false, wire.Unreachable()},
-		"the process dies after it": {true, wire.Fault{}},
+		"the response is lost":                {false, wire.DropResponse()},
+		"the response becomes a 500":          {false, wire.ReplaceResponse(500)},
+		"the response becomes a 409":          {false, wire.ReplaceResponse(409)},
+		"the write never arrives":             {false, wire.Unreachable()},
+		"the process crashes after the write": {true, wire.Fault{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -114,9 +114,9 @@ func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 			}
 			item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 2, 1)
-			// One that was counted and not made is no harm; one that was made and not counted is.
+			// Counting an attempt that was not sent is harmless; sending one that was not counted is not.
 			if ob := env.GetOutbox(item.Status.Notifications[0].OutboxName); ob.Status.Attempts < 2 || ob.Status.Attempts > 3 {
-				t.Errorf("%d attempts are counted for 2 calls", ob.Status.Attempts)
+				t.Errorf("%d attempts are counted for 2 requests", ob.Status.Attempts)
 			}
 		})
 	}
@@ -132,7 +132,7 @@ func TestI9_ADueTimeThatPassesDuringAPartitionIsNotMissed(t *testing.T) {
 	heal := m.Wire.Partition()
 	env.Consistently("nothing happens", time.Until(item.Spec.DueTime.Add(2*time.Second)), func() error {
 		if n := len(provider.Calls()); n != 0 {
-			return fmt.Errorf("there are %d calls", n)
+			return fmt.Errorf("there are %d requests", n)
 		}
 		return nil
 	})
@@ -149,7 +149,7 @@ func TestI10_UnreportedOutboxIsNotCollected(t *testing.T) {
 	commits := env.StartManager(framework.Run(options.WorkItem))
 	clk := newSkewed(0)
 	sends := env.StartManager(framework.Run(options.Dispatcher), framework.WithClock(clk))
-	// The one that reports is away for longer than the outbox is kept.
+	// The WorkItem controller cannot report the result for longer than the outbox's TTL.
 	away := commits.Wire.Inject(commitItem.And(wire.BodyHas(`"phase":"Sent"`)), 0, wire.FailWith(503))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
@@ -169,7 +169,7 @@ func TestI10_UnreportedOutboxIsNotCollected(t *testing.T) {
 	awaitCollected(env, sends, clk, ob.Name)
 	wantCalls(t, provider, 1, 1)
 	if n := len(commits.Wire.Requests(succeeded(createOutbox))); n != 1 {
-		t.Errorf("the outbox was made %d times", n)
+		t.Errorf("the outbox was created %d times", n)
 	}
 }
 
@@ -204,15 +204,15 @@ func TestProvider_WrongAddressPausesItUntilItsSpecChanges(t *testing.T) {
 	}
 }
 
-// A credential that expired over the weekend: each time that the pause ends one notification
-// probes, and for none of the others does the time count towards its retry deadline.
+// A credential expires over the weekend. Each time the pause ends, one notification probes the receiver. For the others,
+// the time does not count towards the retry deadline.
 func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	t.Parallel()
 	const items, probes, deadline = 5, 8, 4 * time.Second
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	// None is answered before each has made a call: each is refused then.
+	// Responses are delayed until every notification has sent a request, so that each one is rejected.
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: 401, Hold: gate.Opened()}),
 		wrappers.Retry(deadline, 100*time.Millisecond, time.Second))
 	m := env.StartManager()
@@ -224,7 +224,7 @@ func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	env.AwaitCalls(provider, items+1)
 	mark := m.Wire.Mark()
 	env.AwaitCalls(provider, items+probes)
-	// Each probe begins and ends an attempt. Nobody else writes anything meanwhile.
+	// Each probe writes the start and the outcome of an attempt. There are no other writes.
 	if n := len(m.Wire.Since(mark, succeeded(recordOutbox))); n > 2*probes {
 		t.Errorf("%d writes for %d probes", n, probes-1)
 	}
@@ -240,7 +240,7 @@ func TestI3_TheLongestNamesFit(t *testing.T) {
 	long := strings.Repeat("p", 63)
 	provider := env.Provider(long, ok)
 	m := env.StartManager()
-	// 253 characters, and a dot where the name of the outbox is cut.
+	// Both names have 253 characters. One has a dot where the outbox name is truncated.
 	names := []string{strings.Repeat("a", 253), strings.Repeat("a", 225) + "." + strings.Repeat("b", 27)}
 	for _, name := range names {
 		env.Item(name, wrappers.Notify(long), wrappers.Escalate(0, long))

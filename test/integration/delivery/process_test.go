@@ -20,14 +20,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The tests of this file run managers as processes, one test after the other: they
-// are about what only a process can do.
+// The tests in this file run managers as separate processes, to cover behaviour that in-process managers cannot show.
 
 // The test is not parallel, because its burst would delay the requests of other tests past their Leases.
 func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	env := framework.New(t)
 	const items = 200
-	// A call takes a moment, so that one process alone cannot have them all.
+	// Requests are blocked, so that a single process cannot claim all items.
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
 	provider := env.Provider("ops", held(gate), wrappers.MaxInFlight(10), func(p *v1alpha1.NotificationProvider) {
@@ -71,7 +70,7 @@ func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	wantNoComplaint(t, env)
 }
 
-// inFlight starts a process and returns when its call is under way.
+// startProcessWithRequest starts a process and returns once its request is in flight.
 func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Process, *deliverytest.Endpoint, *wire.Gate, *v1alpha1.NotificationOutbox) {
 	t.Helper()
 	gate := wire.NewGate()
@@ -89,7 +88,7 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	p, provider, gate, ob := inFlight(t, env, "--grace-period=1s")
 	p.Signal(syscall.SIGTERM)
 	if err := p.Wait(framework.Soon); err != nil {
-		t.Errorf("the process ended with %v, want 0", err)
+		t.Errorf("the process exited with %v, want 0", err)
 	}
 	ob = env.GetOutbox(ob.Name)
 	if a := ob.Status.LastAttempt; a == nil || a.Outcome != v1alpha1.OutcomeAmbiguous || a.Reason != "Cancelled" || ob.Status.Attempts != 1 {
@@ -97,7 +96,7 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	}
 	lease := env.GetLease(ob.Name)
 	if *lease.Spec.HolderIdentity != p.Identity() || *lease.Spec.LeaseDurationSeconds != int32(framework.MinLease/time.Second) {
-		t.Errorf("the claim was given up: %+v", lease.Spec)
+		t.Errorf("the claim was released: %+v", lease.Spec)
 	}
 	env.AwaitDisconnect(provider)
 	gate.Open()
@@ -105,7 +104,7 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	if waited := calls[1].Time.Sub(lease.Spec.RenewTime.Time); waited < framework.MinLease {
-		t.Errorf("the next call came %s after the last renewal", waited)
+		t.Errorf("the next request came %s after the last renewal", waited)
 	}
 	sameRequest(t, calls)
 	wantCalls(t, provider, 2, 1)
@@ -129,12 +128,12 @@ func TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod(t *testing.T) {
 	})
 	gate.Open()
 	if err := p.Wait(framework.Soon); err != nil {
-		t.Errorf("the process ended with %v, want 0", err)
+		t.Errorf("the process exited with %v, want 0", err)
 	}
 	if ob = env.GetOutbox(ob.Name); ob.Status.Phase != v1alpha1.OutboxSent || ob.Status.Attempts != 1 {
 		t.Errorf("the outbox is %+v", ob.Status)
 	}
-	wantCalls(t, provider, 1, 1) // Nothing new was begun.
+	wantCalls(t, provider, 1, 1) // No new attempt was started.
 	env.StartManager()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
@@ -152,7 +151,7 @@ func TestRestartOnTheSameHostGetsANewIdentity(t *testing.T) {
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	if waited := calls[1].Time.Sub(renewed); waited < framework.MinLease {
-		t.Fatalf("the claim was taken for its own after %s", waited)
+		t.Fatalf("the new process reused the old claim after %s", waited)
 	}
 	ob = env.GetOutbox(ob.Name)
 	holders := []string{ob.Status.History[0].Holder, ob.Status.History[1].Holder}
@@ -173,7 +172,7 @@ func TestProcessResumedAfterATakeoverChangesNothing(t *testing.T) {
 	stopped.Signal(syscall.SIGSTOP)
 	m := env.StartManager()
 	env.AwaitCalls(provider, 2)
-	gate.Open() // Both are answered; one of them cannot hear it.
+	gate.Open() // Both requests get a response, but the stopped process cannot read it.
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	lease, before := env.GetLease(ob.Name), env.GetOutbox(ob.Name)
 	stopped.Signal(syscall.SIGCONT)

@@ -34,12 +34,12 @@ func TestASuspendedProviderDefersAndSendsOnceAfterwards(t *testing.T) {
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
-	// Suspended again: what is sent stays sent.
+	// Suspending the provider again does not affect a sent notification.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = true })
 	env.Item("another", wrappers.Notify("ops"))
 	env.EventuallyOutbox(env.OutboxOf("another", "ops").Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	if ob := env.GetOutbox(ob.Name); ob.Status.Phase != v1alpha1.OutboxSent {
-		t.Errorf("what was sent is %s", ob.Status.Phase)
+		t.Errorf("the sent outbox is %s", ob.Status.Phase)
 	}
 	wantCalls(t, provider, 1, 1)
 }
@@ -65,23 +65,23 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 					return err
 				}
 				if p.Status.Pause == nil {
-					return errors.New("there is none")
+					return errors.New("status.pause is not set")
 				}
 				return nil
 			})
-			// One more for the same provider, and one for another.
+			// Add one item for the same provider and one for another.
 			limited.SetScript(ok)
 			env.Item("second", wrappers.Notify("limited"))
 			env.Item("third", wrappers.Notify("other"))
 			env.AwaitReported("third", v1alpha1.NotificationSent, 1)
 			if took := other.Calls()[0].Time.Sub(refused.Time); took >= pause {
-				t.Logf("the other provider was called after %s: this machine is too slow to tell", took)
+				t.Logf("the other provider was notified after %s: this machine is too slow for a conclusive result", took)
 			}
 			env.AwaitReported("second", v1alpha1.NotificationSent, 1)
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			for _, call := range limited.Calls()[1:] {
 				if waited := call.Time.Sub(refused.Time); waited < pause {
-					t.Errorf("the provider was called again after %s, want not before %s", waited, pause)
+					t.Errorf("the next request arrived after %s, want not before %s", waited, pause)
 				}
 			}
 			wantCalls(t, limited, 3, 2)
@@ -94,13 +94,13 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 
 func TestInvalidRetryAfterDoesNotBlockDelivery(t *testing.T) {
 	t.Parallel()
-	for name, value := range map[string]string{"negative": "-1", "words": "soon", "enormous": "1000000000"} {
+	for name, value := range map[string]string{"negative": "-1", "text": "soon", "enormous": "1000000000"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Provider("ops", deliverytest.Sequence(
 				deliverytest.Response{Status: 429, Header: http.Header{"Retry-After": {value}}}, deliverytest.Response{},
-			)) // Its longest backoff is a second, to which an enormous value is cut.
+			)) // An enormous value is capped at maxBackoff, which is one second.
 			env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -117,7 +117,7 @@ func TestProvider_ASlowOneDoesNotDelayAnother(t *testing.T) {
 	slow := env.Provider("slow", held(gate), wrappers.MaxInFlight(1))
 	quick := env.Provider("quick", ok)
 	env.StartManager()
-	// More than there are workers.
+	// More items than there are workers.
 	const waiting = 40
 	for n := range waiting {
 		env.Item(fmt.Sprintf("slow-%d", n), wrappers.Notify("slow"))
@@ -133,7 +133,7 @@ func TestProvider_ASlowOneDoesNotDelayAnother(t *testing.T) {
 	}
 	wantCalls(t, slow, waiting, waiting)
 	if _, all := slow.Peak(); all != 1 {
-		t.Errorf("%d calls were under way at once, want maxInFlight 1", all)
+		t.Errorf("%d requests were in flight at once, want maxInFlight 1", all)
 	}
 }
 
@@ -146,10 +146,10 @@ func TestAnOpenBreakerUsesUpNoAttempts(t *testing.T) {
 	for n := range items {
 		env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 	}
-	// Ten failures in a row open it; then one call at a time probes, for a while.
+	// Ten consecutive failures open the circuit breaker. After that, one request at a time probes the receiver.
 	calls := env.AwaitCalls(provider, 14)
 	if gap := calls[13].Time.Sub(calls[9].Time); gap < time.Second {
-		t.Logf("14 calls came within %s of the tenth", gap)
+		t.Logf("14 requests came within %s of the tenth", gap)
 	}
 	provider.SetScript(ok)
 	for n := range items {
@@ -160,7 +160,7 @@ func TestAnOpenBreakerUsesUpNoAttempts(t *testing.T) {
 		counted += int(ob.Status.Attempts)
 	}
 	if made := len(provider.Calls()); counted != made {
-		t.Errorf("%d attempts are counted, and %d calls were made", counted, made)
+		t.Errorf("%d attempts are counted, and %d requests were sent", counted, made)
 	}
 	if n := provider.Effects(); n != items {
 		t.Errorf("there were %d effects, want %d", n, items)
@@ -174,10 +174,10 @@ func TestUnavailableProviderIsProbedAndNothingIsDeadLettered(t *testing.T) {
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	calls := env.AwaitCalls(provider, 14)
-	// A second is both the longest backoff and how long the breaker stays open.
+	// One second is both maxBackoff and the time for which the circuit breaker stays open.
 	for n := 11; n < len(calls); n++ {
 		if gap := calls[n].Time.Sub(calls[n-1].Time); gap < 900*time.Millisecond {
-			t.Errorf("call %d came %s after the one before, although the breaker was open", n+1, gap)
+			t.Errorf("request %d came %s after the one before, although the breaker was open", n+1, gap)
 		}
 	}
 	if ob := env.OutboxOf("report", "ops"); ob.Status.Phase != v1alpha1.OutboxPending {
@@ -206,7 +206,7 @@ func TestRetriesBackOffAndStopAtTheDeadline(t *testing.T) {
 	}
 	env.Consistently("nothing more is sent", 3*time.Second, func() error {
 		if n := len(provider.Calls()); n != len(calls) {
-			return fmt.Errorf("there are %d calls", n)
+			return fmt.Errorf("there are %d requests", n)
 		}
 		return nil
 	})
@@ -226,14 +226,14 @@ func TestDeadLetterIsReportedOnTheWorkItem(t *testing.T) {
 	for _, in := range item.Status.Notifications {
 		want := map[string]string{"ops": v1alpha1.ReasonDeadlineExceeded, "refusing": "Refused"}[in.ProviderName]
 		if in.Reason != want {
-			t.Errorf("the intent for %s ended because of %q, want %q", in.ProviderName, in.Reason, want)
+			t.Errorf("the intent for %s finished with reason %q, want %q", in.ProviderName, in.Reason, want)
 		}
 		ob := env.GetOutbox(in.OutboxName)
 		if got := framework.DeliveredReason(ob); got != want || ob.Status.FinishedTime == nil {
-			t.Errorf("the outbox for %s ended because of %q at %v, want %q", in.ProviderName, got, ob.Status.FinishedTime, want)
+			t.Errorf("the outbox for %s finished with reason %q at %v, want %q", in.ProviderName, got, ob.Status.FinishedTime, want)
 		}
 		if ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, in.OutboxName, "DeadLettered"); ev.Type != "Warning" || ev.Related == nil || ev.Related.Name != "report" {
-			t.Errorf("the Event is %s and about %+v too", ev.Type, ev.Related)
+			t.Errorf("the Event has type %s and related object %+v", ev.Type, ev.Related)
 		}
 	}
 	if n := counter(t, "workitem_notifications_finished_total", map[string]string{"namespace": env.Namespace, "phase": "DeadLettered"}); n != 2 {
@@ -241,7 +241,7 @@ func TestDeadLetterIsReportedOnTheWorkItem(t *testing.T) {
 	}
 	wantCalls(t, refusing, 1, 0)
 	if provider.Effects() != 0 {
-		t.Error("a refusal had an effect")
+		t.Error("a rejected request had an effect")
 	}
 }
 
@@ -287,8 +287,8 @@ func TestMisconfiguredProviderDoesNotBlockOthers(t *testing.T) {
 	wantCalls(t, far, 1, 1)
 	env.EventuallyOutbox(env.OutboxOf("report", "pager").Name, "Sent", framework.Soon, sent)
 	wantCalls(t, good, 1, 1)
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "the bad one says why", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretInvalid))
-	env.Eventually("the provider says why", framework.Soon, func() error {
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "the outbox reports the cause", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretInvalid))
+	env.Eventually("the provider reports the cause", framework.Soon, func() error {
 		if c := providerReady(env); c.Reason != v1alpha1.ReasonSecretInvalid || c.Status != metav1.ConditionFalse {
 			return errUnexpected(c)
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// quietNow are quiet hours around the present time, with an hour to spare on both sides.
+// quietNow sets quiet hours around the current time, with a margin of at least an hour on both sides.
 func quietNow() wrappers.ProviderChange {
 	now := time.Now().UTC()
 	return wrappers.Quiet(now.Add(-time.Hour).Format("15:04"), now.Add(2*time.Hour).Format("15:04"))
@@ -46,7 +46,7 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 
 	settled(env)
 	mark := m.Wire.Mark()
-	env.Consistently("waiting costs nothing", 5*time.Second, func() error {
+	env.Consistently("there are no API requests", 5*time.Second, func() error {
 		if got := m.Wire.Since(mark, notWatch); len(got) > 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}
@@ -55,16 +55,16 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 	wantCalls(t, team, 0, 0)
 
 	clk.leap(3 * time.Hour)
-	for _, name := range boxes { // The timers do not leap.
+	for _, name := range boxes { // Timers do not follow the clock step.
 		framework.Change(env, &v1alpha1.NotificationOutbox{}, name, func(ob *v1alpha1.NotificationOutbox) {
-			ob.Labels["example.com/look"] = "again"
+			ob.Labels["example.com/reconcile"] = "again"
 		})
 	}
 	if body := string(env.AwaitCalls(team, 1)[0].Body); !strings.Contains(body, `"transition":"Escalated"`) {
-		t.Errorf("the team heard %s", body)
+		t.Errorf("the team received %s", body)
 	}
 	env.EventuallyOutbox(boxes[1], "it is sent", framework.Soon, framework.HasReason(v1alpha1.ReasonSent))
-	older := env.EventuallyOutbox(boxes[0], "it is needless", framework.Soon, framework.HasReason(v1alpha1.ReasonOutdated))
+	older := env.EventuallyOutbox(boxes[0], "it is outdated", framework.Soon, framework.HasReason(v1alpha1.ReasonOutdated))
 	if older.Status.Phase != v1alpha1.OutboxSuperseded {
 		t.Errorf("the older outbox is %s", older.Status.Phase)
 	}

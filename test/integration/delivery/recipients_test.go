@@ -20,14 +20,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// slackPost is what a call to Slack says about where its message goes.
+// slackPost holds the destination and text of a request to Slack.
 type slackPost struct {
 	Channel string `json:"channel"`
 	Thread  string `json:"thread_ts"`
 	Text    string `json:"text"`
 }
 
-// byItem are the posts about each item, whose title is its name.
+// listPostsFor returns the posts about an item whose title is its name.
 func byItem(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost {
 	t.Helper()
 	var out []slackPost
@@ -43,8 +43,8 @@ func byItem(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost
 	return out
 }
 
-// Each assignee hears where the provider says, up to the end. Whoever cannot be reached is stood in for
-// by the usual channel, and nobody else notices.
+// All of an item's notifications go to the recipient that the provider maps its assignee to. An unreachable recipient
+// falls back to the default channel, and does not affect the others.
 func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -83,7 +83,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 
 	env.ChangeItem("pay", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
 	env.AwaitReported("pay", v1alpha1.NotificationSent, 2)
-	// The end is told where the beginning was, wherever the next message would go.
+	// The final message goes to the original thread, even if the routing has changed.
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Recipients = nil })
 	for name := range items {
 		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
@@ -107,7 +107,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	for _, call := range slack.Calls() {
 		body := string(call.Body)
 		if mentions, about := strings.Contains(body, "<@U0614TZR7>"), strings.Contains(body, ": renew\""); mentions != about {
-			t.Errorf("whether Ada is mentioned is wrong in %s", body)
+			t.Errorf("Ada should be mentioned only in posts about her item: %s", body)
 		}
 	}
 }

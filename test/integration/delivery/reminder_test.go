@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// actionsAt are the actions of all events that a service in PagerDuty got.
+// listActions returns the actions of all events that a PagerDuty service received.
 func actionsAt(t *testing.T, pager *deliverytest.Endpoint) []string {
 	t.Helper()
 	var out []string
@@ -36,8 +36,8 @@ func remind(before string, providers ...string) wrappers.ItemChange {
 	}
 }
 
-// A reminder is sent before the due time, and rings until somebody has the item. When that is done in
-// time, the incident is resolved, and nobody hears of anything else.
+// A reminder is sent before the due time, and its incident stays triggered until a user acknowledges the item. If the
+// item is completed in time, the incident is resolved and no other notification is sent.
 func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -56,7 +56,7 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", UID: it.UID, Occurrence: 1, Phase: v1alpha1.PhaseOpen}
 	})
-	env.EventuallyItem("renew", "somebody has it, and the incident does not ring", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("renew", "the item and the incident are acknowledged", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		return slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool {
 			return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == "ada has it"
 		}) && slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
@@ -77,8 +77,8 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	}
 }
 
-// Somebody who answers without naming the phase, as with kubectl patch, has the item in the phase in which they did,
-// also when somebody had it before it was due.
+// An acknowledgement without a phase, as from kubectl patch, applies to the phase in which it was made, even if the item
+// was already acknowledged before it was due.
 func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -86,7 +86,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	env.StartManager()
 	env.Item("renew", wrappers.DueIn(time.Hour), wrappers.Notify("hook"))
 	taken := func(by string) {
-		env.EventuallyItem("renew", by+" has it", framework.Later, func(it *v1alpha1.WorkItem) bool {
+		env.EventuallyItem("renew", "acknowledged by "+by, framework.Later, func(it *v1alpha1.WorkItem) bool {
 			return slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool {
 				return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == by+" has it"
 			})
@@ -99,7 +99,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Spec.DueTime = &metav1.Time{Time: time.Now().Add(-time.Minute).Truncate(time.Second)}
 	})
-	env.EventuallyItem("renew", "it is overdue, and nobody has it", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("renew", "overdue and unacknowledged", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOverdue && !slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool { return c.Type == v1alpha1.ConditionAcknowledged })
 	})
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
@@ -108,8 +108,8 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	taken("bob")
 }
 
-// Somebody has the item for a while, and the boss could not be told before. Once nobody has it any more, the boss
-// hears after all.
+// An escalation is rejected by the receiver and then superseded by an acknowledgement. It is sent when the
+// acknowledgement ends.
 func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -118,23 +118,23 @@ func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 	env.Item("renew", wrappers.Due(time.Now().Add(-time.Hour)), wrappers.Escalate(time.Minute, "boss"))
 	refused := env.AwaitCalls(boss, 1)
 	outbox := env.OutboxOf("renew", "boss").Name
-	env.EventuallyOutbox(outbox, "the refusal is recorded", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts == 1 })
+	env.EventuallyOutbox(outbox, "the rejection is recorded", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts == 1 })
 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 	})
-	env.EventuallyItem("renew", "the boss need not hear of it", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("renew", "the escalation is superseded", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		in := it.Status.Notification(outbox)
 		return in.Phase == v1alpha1.NotificationSuperseded && in.Reason == v1alpha1.ReasonLapsed
 	})
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Acknowledgement = nil })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if calls := boss.Calls(); len(calls) != 2 || calls[1].Key != refused[0].Key || string(calls[1].Body) != string(refused[0].Body) {
-		t.Errorf("the boss is not told with the same key and the same bytes: %s", describe(boss))
+		t.Errorf("want a retry with the same key and body: %s", describe(boss))
 	}
 }
 
-// What was missed while the operator was away is said once. While somebody has the item it stays quiet.
+// Repeats that were missed while the operator was down are combined into one.
 func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -150,7 +150,7 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 		t.Errorf("the last notification is %s", last.IdempotencyKey)
 	}
 	if diff := cmp.Diff([]string{"trigger"}, actionsAt(t, endpoints["pager"])); diff != "" {
-		t.Errorf("PagerDuty repeats by itself (-want +got):\n%s", diff)
+		t.Errorf("PagerDuty should get no repeats (-want +got):\n%s", diff)
 	}
 }
 
@@ -187,7 +187,7 @@ func backdateNotifications(env *framework.Env, name string) {
 	})
 }
 
-// Items that wait for a reminder, or for the next repetition, cost no request.
+// Items that wait for a reminder or a repeat cause no API requests.
 func TestReminder_WaitingCausesNoAPIRequests(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -198,12 +198,12 @@ func TestReminder_WaitingCausesNoAPIRequests(t *testing.T) {
 		env.Item(fmt.Sprintf("late-%d", i), wrappers.Notify("hook"), func(it *v1alpha1.WorkItem) { it.Spec.RepeatEvery = "1d" })
 	}
 	for i := range 10 {
-		env.EventuallyItem(fmt.Sprintf("ahead-%d", i), "the operator has looked at it", framework.Later, func(it *v1alpha1.WorkItem) bool { return it.Status.ReminderDueTime != nil })
+		env.EventuallyItem(fmt.Sprintf("ahead-%d", i), "reconciled", framework.Later, func(it *v1alpha1.WorkItem) bool { return it.Status.ReminderDueTime != nil })
 		env.AwaitReported(fmt.Sprintf("late-%d", i), v1alpha1.NotificationSent, 1)
 	}
 	settled(env)
 	mark := m.Wire.Mark()
-	env.Consistently("waiting costs nothing", 5*time.Second, func() error {
+	env.Consistently("there are no API requests", 5*time.Second, func() error {
 		if got := m.Wire.Since(mark, notWatch); len(got) > 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}

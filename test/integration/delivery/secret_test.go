@@ -25,11 +25,11 @@ const (
 	keyB = "whsec_QkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkI="
 )
 
-// within is how soon a Secret that came or changed is used even on a busy machine. The operator looks every 2 s;
-// by its slow look, which begins after ten minutes, and by the retries of these tests it would take longer.
+// secretDelay is the longest that a new or changed Secret may take to be used, even on a busy machine. The operator
+// polls every 2 s. Its slow polling, which starts after ten minutes, and the retries in these tests would take longer.
 const within = 20 * time.Second
 
-// signingSecret is the Secret hook with what calls are signed with.
+// signingSecret returns the Secret "hook" with a signing key.
 func signingSecret(env *framework.Env, value string) *corev1.Secret {
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"},
@@ -37,7 +37,7 @@ func signingSecret(env *framework.Env, value string) *corev1.Secret {
 	}
 }
 
-// signedBy tells whether a call verifies with a key.
+// verifySignature verifies a request's signature with a key.
 func signedBy(key string, call deliverytest.Call) error {
 	hook, err := standardwebhooks.NewWebhook(key)
 	if err != nil {
@@ -49,14 +49,14 @@ func signedBy(key string, call deliverytest.Call) error {
 func verifies(t *testing.T, key string, call deliverytest.Call) {
 	t.Helper()
 	if err := signedBy(key, call); err != nil {
-		t.Errorf("call %d does not verify: %v", call.Nth, err)
+		t.Errorf("request %d does not verify: %v", call.Nth, err)
 	}
 }
 
-// providerReady is the condition Ready of the provider ops.
+// providerReady returns the Ready condition of the provider ops.
 func providerReady(env *framework.Env) metav1.Condition { return readyOf(env, "ops") }
 
-// readyOf is the condition Ready of a provider.
+// readyOf returns the Ready condition of a provider.
 func readyOf(env *framework.Env, name string) metav1.Condition {
 	env.T.Helper()
 	p := &v1alpha1.NotificationProvider{}
@@ -123,7 +123,7 @@ func TestSecret_ARotatedKeyIsUsedSoon(t *testing.T) {
 		byA   bool
 	}{{keyA + " " + keyB, true}, {keyB, false}} {
 		changed := rotate(step.value)
-		env.Await("a call with the new signature", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
+		env.Await("a request with the new signature", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
 			last := calls[len(calls)-1]
 			return signedBy(keyB, last) == nil && (signedBy(keyA, last) == nil) == step.byA
 		}))

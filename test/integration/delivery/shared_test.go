@@ -25,7 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// tier is the label by which these tests share providers.
+// tier is the namespace label that these tests use to share providers.
 const tier = "example.com/tier"
 
 // sharedByTier shares a provider with the namespaces that a test labels.
@@ -33,7 +33,7 @@ func sharedByTier(p *v1alpha1.NotificationProvider) {
 	p.Spec.SharedWith = &v1alpha1.Sharing{NamespaceSelector: &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{tier: "product"}}}
 }
 
-// sharedWith gives the namespace of a world the label by which providers are shared.
+// labelNamespace adds the label that sharedByTier selects to a test's namespace.
 func sharedWith(env *framework.Env) {
 	env.T.Helper()
 	ns := &corev1.Namespace{}
@@ -46,7 +46,7 @@ func sharedWith(env *framework.Env) {
 	}
 }
 
-// A platform team sets the pager up once. Its address and its key are read where it is.
+// A platform team configures the pager once. Its URL and signing key are read from the provider's namespace.
 func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -62,17 +62,17 @@ func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 		t.Errorf("the intent has the key %s and the provider %s", in.IdempotencyKey, in.ProviderName)
 	}
 	if call := pager.Calls()[0]; call.Key != in.IdempotencyKey || call.Header.Get("Webhook-Signature") == "" {
-		t.Errorf("the call has the key %s and the headers %v", call.Key, call.Header)
+		t.Errorf("the request has the key %s and the headers %v", call.Key, call.Header)
 	}
-	// In its own namespace it has both names.
+	// The qualified name also works in the provider's own namespace.
 	platform.Item("own", wrappers.Notify(name))
 	platform.AwaitReported("own", v1alpha1.NotificationSent, 1)
 	wantCalls(t, pager, 2, 2)
 	wantNoComplaint(t, team, m)
 }
 
-// What is not there and what is not shared read the same, wherever somebody of the team may look. Whoever
-// makes the difference wakes what waits: the label of the namespace, and the provider's selector.
+// A team cannot distinguish a missing provider from an unshared one. Changing either the namespace's label or the
+// provider's selector requeues the pending notifications.
 func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -82,12 +82,12 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	said := map[string]string{}
 	for _, name := range []string{"pager", "mine", "none"} {
 		team.Item(name, wrappers.Notify(platform.Namespace+"/"+name))
-		item := team.EventuallyItem(name, "it says that nobody is told", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		item := team.EventuallyItem(name, "it reports the missing provider", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 			c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
 			return c != nil && c.Reason == v1alpha1.ReasonNotTold
 		})
 		for _, c := range item.Status.Conditions {
-			if c.Type != v1alpha1.ConditionOverdue { // It has the due time.
+			if c.Type != v1alpha1.ConditionOverdue { // Its message contains the due time.
 				said[name] += c.Type + " " + c.Reason + ": " + c.Message + "\n"
 			}
 		}
@@ -95,10 +95,10 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 		said[name] = strings.ReplaceAll(said[name], "/"+name, "/X")
 	}
 	if said["pager"] != said["none"] || said["mine"] != said["none"] {
-		t.Errorf("they can be told apart: %q", said)
+		t.Errorf("the cases are distinguishable: %q", said)
 	}
 	if !strings.Contains(said["none"], "must also be shared with this one") || len(team.Outboxes()) > 0 {
-		t.Errorf("%d outboxes, and it says %s", len(team.Outboxes()), said["none"])
+		t.Errorf("%d outboxes, and it reports %s", len(team.Outboxes()), said["none"])
 	}
 	lacking := metrics.UndeliveredLabels{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderNotFound)}
 	manager.EventuallyUnnotified("3 items lack their provider", func(now metrics.UndeliveredStats) bool { return now.Items[lacking] == 3 })
@@ -109,7 +109,7 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	wantCalls(t, pager, 1, 1)
 }
 
-// Once a provider is not shared any more, an outbox that waits reads as if it had been deleted.
+// If a provider is no longer shared, a pending outbox reports the same status as if the provider had been deleted.
 func TestRevokedSharingLooksLikeAMissingProvider(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -129,18 +129,18 @@ func TestRevokedSharingLooksLikeAMissingProvider(t *testing.T) {
 		} else if err := platform.Client.Delete(t.Context(), platform.NewProvider(name)); err != nil {
 			t.Fatal(err)
 		}
-		ob = team.EventuallyOutbox(ob.Name, "there is none", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderNotFound))
+		ob = team.EventuallyOutbox(ob.Name, "the provider is not found", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderNotFound))
 		for _, c := range ob.Status.Conditions {
 			said[name] += c.Type + " " + c.Reason + ": " + strings.ReplaceAll(c.Message, name, "X") + "\n"
 		}
 	}
 	if said["withdrawn"] != said["deleted"] || !strings.Contains(said["deleted"], "must also be shared") {
-		t.Errorf("they can be told apart: %q", said)
+		t.Errorf("the cases are distinguishable: %q", said)
 	}
 }
 
-// Without the right to read the labels of namespaces nothing is shared, and the item says why. That is so in an
-// installation for some namespaces. Everything else works.
+// Without permission to read namespace labels, as in a namespaced installation, no provider is shared and the item
+// reports the cause. Local providers still work.
 func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -157,7 +157,7 @@ func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	}))
 	team.Item("report", wrappers.Notify("own", platform.Namespace+"/pager", platform.Namespace+"/chat"))
 	team.EventuallyOutbox(team.OutboxOf("report", "own").Name, "Sent", framework.Soon, sent)
-	team.EventuallyItem("report", "it says why", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	team.EventuallyItem("report", "it reports the cause", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
 		return c != nil && strings.Contains(c.Message, "this operator may not read the labels of namespaces, so it uses no provider of another one")
 	})
@@ -167,8 +167,8 @@ func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	team.AwaitReported("report", v1alpha1.NotificationSent, 3)
 }
 
-// While the API server does not list the namespaces, what concerns a team's own providers goes on. The shared one
-// hears of the end later.
+// While listing namespaces fails, a team's own providers are still notified. The shared provider is notified of the
+// completion later.
 func TestSharedProviderDoesNotBlockLocalProviders(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -191,8 +191,8 @@ func TestSharedProviderDoesNotBlockLocalProviders(t *testing.T) {
 	team.AwaitCalls(pager, 2)
 }
 
-// What the service answers, where it is and which Secret it needs stand in the provider's namespace alone. The
-// team sees that it failed.
+// The receiver's response, its URL and the name of its Secret are visible only in the provider's namespace. The team
+// sees only that the delivery failed.
 func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -202,27 +202,27 @@ func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	platform.StartManager(framework.AlsoWatch(team))
 	refusing, keyless := platform.Namespace+"/refusing", platform.Namespace+"/keyless"
 	team.Item("report", wrappers.Notify(refusing, keyless))
-	ended := team.EventuallyOutbox(team.OutboxOf("report", refusing).Name, "given up", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
+	ended := team.EventuallyOutbox(team.OutboxOf("report", refusing).Name, "dead-lettered", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.Phase == v1alpha1.OutboxDeadLettered
 	})
 	if last := ended.Status.LastAttempt; last.HTTPStatus != http.StatusBadRequest || last.Message != "the provider answered with the status 400; the Events of its own namespace say more" {
-		t.Errorf("the outbox says %d %s", last.HTTPStatus, last.Message)
+		t.Errorf("the outbox reports %d %s", last.HTTPStatus, last.Message)
 	}
 	team.EventuallyOutbox(team.OutboxOf("report", keyless).Name, "no Secret", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretNotFound))
 	team.EventuallyEvent(v1alpha1.KindNotificationOutbox, ended.Name, string(v1alpha1.OutboxDeadLettered))
 	state := team.State()
 	for _, secret := range []string{"room 4711", "vault", "whsec", platform.Gateway.URL("")} {
-		if strings.Contains(strings.Split(state, "--- calls to")[0], secret) {
-			t.Errorf("somebody of the team can read %q:\n%s", secret, state)
+		if strings.Contains(strings.Split(state, "--- requests to")[0], secret) {
+			t.Errorf("the team can read %q:\n%s", secret, state)
 		}
 	}
 	if ev := platform.EventuallyEvent(v1alpha1.KindNotificationProvider, "refusing", "Refused"); !strings.Contains(ev.Note, "room 4711 is closed") {
-		t.Errorf("the Event for the platform's people says %s", ev.Note)
+		t.Errorf("the Event in the provider's namespace reports %s", ev.Note)
 	}
 }
 
-// One team's words that a firewall refuses keep no other team from being heard. Once two teams get the same answer,
-// the provider is parked, and its status says what to correct.
+// A firewall that rejects one team's content must not block other teams. Once two teams get the same response, the
+// provider is paused and its status gives the remedy.
 func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	t.Parallel()
 	platform, team, other := framework.New(t), framework.New(t), framework.New(t)
@@ -241,17 +241,17 @@ func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	refused := func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.HTTPStatus == http.StatusForbidden
 	}
-	ob := team.EventuallyOutbox(team.OutboxOf("bad", name).Name, "refused", framework.Soon, refused)
+	ob := team.EventuallyOutbox(team.OutboxOf("bad", name).Name, "rejected", framework.Soon, refused)
 	if ob.Status.ExcusedSince != nil || ob.Status.NextAttemptTime == nil {
-		t.Errorf("its deadline does not count: %+v", ob.Status)
+		t.Errorf("the retry deadline is paused: %+v", ob.Status)
 	}
 	other.Item("good", wrappers.Notify(name))
 	other.AwaitReported("good", v1alpha1.NotificationSent, 1)
 	if p := providerOf(platform, "pager"); p.Status.Pause != nil {
-		t.Errorf("one team has parked the provider: %+v", p.Status.Pause)
+		t.Errorf("one team has paused the provider: %+v", p.Status.Pause)
 	}
 	other.Item("bad", wrappers.Notify(name), bad)
-	platform.Eventually("two teams park the provider", framework.Later, func() error {
+	platform.Eventually("rejections for two teams pause the provider", framework.Later, func() error {
 		if p := providerOf(platform, "pager"); p.Status.Pause == nil || p.Status.Pause.Reason != "Forbidden" {
 			return fmt.Errorf("its status is %+v", p.Status)
 		}
@@ -259,7 +259,7 @@ func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	})
 }
 
-// A platform team breaks the provider that one team alone uses. What was refused is sent once that is repaired.
+// A platform team breaks a provider that only one team uses. The rejected notifications are sent after the fix.
 func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
@@ -276,7 +276,7 @@ func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 	for _, name := range items {
 		team.Item(name, wrappers.Notify(platform.Namespace+"/pager"))
 	}
-	platform.Eventually("each is tried again", framework.Later, func() error {
+	platform.Eventually("each notification is retried", framework.Later, func() error {
 		calls := map[string]int{}
 		for _, call := range pager.Calls() {
 			calls[call.Key]++

@@ -25,10 +25,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// sawOutbox waits until a manager's cache shows an outbox.
+// awaitOutboxCached waits until a manager's cache contains an outbox.
 func sawOutbox(env *framework.Env, m *framework.Manager, name string) {
 	env.T.Helper()
-	env.Eventually("the cache of "+m.Name+" shows the outbox", framework.Soon, func() error {
+	env.Eventually("the cache of "+m.Name+" contains the outbox", framework.Soon, func() error {
 		return m.Client().Get(env.T.Context(), client.ObjectKey{Namespace: env.Namespace, Name: name}, &v1alpha1.NotificationOutbox{})
 	})
 }
@@ -48,12 +48,12 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 			env.Item("report", wrappers.Notify("ops"))
 			ob := env.OutboxOf("report", "ops")
 			sawOutbox(env, stale, ob.Name)
-			// The stale one hears of the provider last, when all is over.
+			// The stale manager sees the provider change last, after the delivery has finished.
 			thaw := stale.Wire.Freeze("notificationproviders")
 			for _, resource := range frozen {
 				stale.Wire.Freeze(resource)
 			}
-			// Watches that are late but not silent look alive, and so do these to a clock set back.
+			// Setting the clock back makes the frozen watches look like watches that lag but still deliver events.
 			clk.leap(-time.Minute)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -61,12 +61,13 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 			mark := stale.Wire.Mark()
 			thaw()
 
-			// It claims, because it believes that there is something to do; then it reads.
+			// The stale manager claims the outbox because its cache shows it as pending, and then reads it from the API
+			// server.
 			env.Await("the read after the claim", stale.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
 			if n := len(stale.Wire.Since(mark, succeeded(updateLease))); n != 1 {
 				t.Errorf("the stale manager took the claim over %d times, want once", n)
 			}
-			env.Consistently("the outbox is as it was", 2*time.Second, func() error { return nil })
+			env.Consistently("the outbox is unchanged", 2*time.Second, func() error { return nil })
 			if after := env.GetOutbox(ob.Name); after.ResourceVersion != before.ResourceVersion {
 				t.Errorf("the stale manager changed the outbox: %+v", after.Status)
 			}
@@ -76,9 +77,8 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 	}
 }
 
-// A deleted item takes its outbox and the Lease along at once, however short their lives
-// were. A replica whose watches are late by a few seconds creates the Lease anew, and that
-// proves nothing.
+// Deleting an item immediately deletes its outbox and Lease, however new they are. A replica whose watches lag by a few
+// seconds can then recreate the Lease, so a successful create does not prove that the outbox is unsent.
 func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -103,9 +103,9 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 	clk.leap(5 * time.Second)
 	thaw()
 	env.Await("the read after the claim", stale.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
-	env.Consistently("nobody is told again", 2*time.Second, func() error {
+	env.Consistently("no duplicate is sent", 2*time.Second, func() error {
 		if n := len(provider.Calls()); n != 1 {
-			return fmt.Errorf("%d calls", n)
+			return fmt.Errorf("%d requests", n)
 		}
 		return nil
 	})
@@ -126,7 +126,7 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	mark := stale.Wire.Mark()
 
-	// The first passes have no memory of one another, which is the worst case.
+	// The first reconciles each use a new reconciler without in-memory state, which is the worst case.
 	recorder := kube.Recorder{Events: events.NewFakeRecorder(100)}
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(item)}
 	var r *workitem.Reconciler
@@ -136,14 +136,14 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 		}
 		result, err := r.Reconcile(t.Context(), request)
 		if err != nil || result.RequeueAfter <= 0 {
-			t.Errorf("pass %d: got %+v and %v, want another look and no error", n, result, err)
+			t.Errorf("reconcile %d: got %+v and %v, want a requeue and no error", n, result, err)
 		}
 	}
 	if n := len(stale.Wire.Since(mark, succeeded(wire.AnyWrite))); n != 0 {
-		t.Errorf("the stale passes wrote %d times", n)
+		t.Errorf("the stale reconciles wrote %d times", n)
 	}
 	if n := len(stale.Wire.Since(mark, conflicted(commitItem))); n != 6 {
-		t.Errorf("%d writes conflicted, want 6: one for each reconciler that had no memory", n)
+		t.Errorf("%d writes conflicted, want 6: one for each new reconciler", n)
 	}
 	if now := env.GetItem("report"); now.ResourceVersion != settled.ResourceVersion {
 		t.Errorf("the item changed from %s to %s", settled.ResourceVersion, now.ResourceVersion)
@@ -165,14 +165,14 @@ func TestI10_SecondReconcileSendsAndWritesNothing(t *testing.T) {
 	first.Stop()
 
 	second := env.StartManager()
-	// A later item of the same kind shows that the second pass is through.
+	// Delivery of a later item shows that the second manager has reconciled the first one.
 	env.Item("marker", wrappers.Notify("ops"))
 	env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
 	about := func(r *wire.Request) bool {
 		return r.IsWrite() && (r.Name == "report" || r.Name == settled.Status.Notifications[0].OutboxName)
 	}
 	if again := second.Wire.Requests(about); len(again) != 0 {
-		t.Errorf("the second pass wrote %v", again)
+		t.Errorf("the second reconcile wrote %v", again)
 	}
 	if now := env.GetItem("report"); now.ResourceVersion != settled.ResourceVersion {
 		t.Errorf("the item changed: %+v", now.Status)
@@ -194,9 +194,9 @@ func TestI9_StaleOutboxDoesNotReopenAReportedNotification(t *testing.T) {
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 
-	// The stale one sees the report, and an outbox that was not sent yet: it asks.
-	env.Await("a look at the outbox", stale.Wire.WaitFor(env.Within(framework.Soon), 1, readOutbox))
-	env.Consistently("the item is as it was", 2*time.Second, func() error {
+	// The stale manager sees a reported result but an unsent outbox, so it reads the outbox from the API server.
+	env.Await("a live read of the outbox", stale.Wire.WaitFor(env.Within(framework.Soon), 1, readOutbox))
+	env.Consistently("the item is unchanged", 2*time.Second, func() error {
 		if n := len(stale.Wire.Since(mark, commitItem)); n != 0 {
 			return fmt.Errorf("the stale manager wrote it %d times", n)
 		}
@@ -222,7 +222,7 @@ func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 	stale := env.StartManager(framework.Run(options.WorkItem))
 	sawOutbox(env, stale, ob.Name)
 	stale.Wire.Freeze("workitems")
-	stale.Wire.Inject(commitItem, 0, wire.FailWith(503)) // It is not the one that reports.
+	stale.Wire.Inject(commitItem, 0, wire.FailWith(503)) // Only the other manager may report the result.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	mark := stale.Wire.Mark()
@@ -231,11 +231,11 @@ func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 	})
 	awaitCollected(env, m, clk, ob.Name)
 
-	// The stale one still believes that it is to be sent.
-	env.Await("a look at the item", stale.Wire.WaitFor(env.Within(framework.Soon), 1, wire.Is("get", "workitems")))
-	env.Consistently("no outbox is made", 2*time.Second, func() error {
+	// The stale manager's cache still shows the notification as pending.
+	env.Await("a live read of the item", stale.Wire.WaitFor(env.Within(framework.Soon), 1, wire.Is("get", "workitems")))
+	env.Consistently("no outbox is created", 2*time.Second, func() error {
 		if n := len(stale.Wire.Since(mark, createOutbox)); n != 0 {
-			return fmt.Errorf("%d were", n)
+			return fmt.Errorf("got %d create requests", n)
 		}
 		return nil
 	})

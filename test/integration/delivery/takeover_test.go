@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// orphan creates a Lease that looks like the claim of a process that died ten minutes ago.
+// createOrphanedClaim creates a Lease that looks like the claim of a process that crashed ten minutes ago.
 func orphan(env *framework.Env, ob *v1alpha1.NotificationOutbox, owner types.UID, holder string) {
 	env.T.Helper()
 	seconds, transitions := int32(framework.MinLease/time.Second), int32(3)
@@ -48,7 +48,7 @@ func TestOrphanedClaimIsTakenOverAfterItsObservedExpiry(t *testing.T) {
 	m := env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
-		t.Errorf("the claim was taken over after %s: its renewTime was believed", waited)
+		t.Errorf("the claim was taken over after %s: its renewTime was trusted", waited)
 	}
 	lease := env.GetLease(ob.Name)
 	if *lease.Spec.LeaseTransitions != 4 || *lease.Spec.HolderIdentity != m.Identity {
@@ -68,7 +68,7 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 	ob := recorded(env)
 	orphan(env, ob, ob.UID, "alive")
 	env.StartManager(framework.Run(options.Dispatcher))
-	// Its clock is ten minutes behind, but it renews: each time the watching begins anew.
+	// The holder's clock is ten minutes behind, but each renewal restarts the observed expiry.
 	tick := time.NewTicker(framework.MinLease / 2)
 	defer tick.Stop()
 	var renewed time.Time
@@ -79,7 +79,7 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 			l.Spec.RenewTime = &metav1.MicroTime{Time: l.Spec.RenewTime.Add(time.Second)}
 		})
 		if n := len(provider.Calls()); n != 0 {
-			t.Fatalf("a live claim was taken over: %d calls", n)
+			t.Fatalf("a live claim was taken over: %d requests", n)
 		}
 	}
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -99,14 +99,14 @@ func TestI7_ClaimOfAnEarlierOutboxMustExpireFirst(t *testing.T) {
 	env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
-		t.Errorf("the Lease was not waited out: %s", waited)
+		t.Errorf("the Lease was taken over before it expired, after %s", waited)
 	}
 	lease := env.GetLease(ob.Name)
 	if lease.OwnerReferences[0].UID != ob.UID || *lease.Spec.LeaseTransitions != 4 {
 		t.Errorf("the Lease became %+v of %+v", lease.Spec, lease.OwnerReferences)
 	}
 	if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
-		t.Errorf("%d attempts are counted, want 1: the other Lease says nothing of this outbox", ob.Status.Attempts)
+		t.Errorf("%d attempts are counted, want 1: the other Lease belongs to another outbox", ob.Status.Attempts)
 	}
 	wantCalls(t, provider, 1, 1)
 }
@@ -121,7 +121,7 @@ func TestClaimWithAnEmptyHolderMustExpireFirst(t *testing.T) {
 	env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
-		t.Errorf("a Lease without a holder was taken for its own after %s", waited)
+		t.Errorf("a Lease without a holder was reused after %s", waited)
 	}
 	wantCalls(t, provider, 1, 1)
 }
@@ -129,7 +129,7 @@ func TestClaimWithAnEmptyHolderMustExpireFirst(t *testing.T) {
 func TestI8_CrashDuringARequestCountsAsAnAttempt(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	// An endpoint that kept keys would answer the second call at once, with 409.
+	// An endpoint that deduplicates by key would immediately respond to the second request with 409.
 	stuck := deliverytest.Response{Hold: make(chan struct{}), Status: 503}
 	provider := env.Endpoint("ops", deliverytest.None, deliverytest.Sequence(stuck, stuck, deliverytest.Response{}))
 	env.Create(env.NewProvider("ops", wrappers.KeyedIdempotency(v1alpha1.DialectIETF)))
@@ -209,6 +209,6 @@ func TestW5_ShutdownFinishesInTimeWithAnUnresponsiveAPIServer(t *testing.T) {
 	claiming := m.Wire.Inject(createLease, 0, wire.HoldUntil(silence))
 	env.Item("report", wrappers.Notify("ops"))
 	env.Await("the claim", claiming.WaitHits(env.Within(framework.Soon), 1))
-	m.Stop() // It fails the test if the manager ends with an error.
+	m.Stop() // Stop fails the test if the manager exits with an error.
 	wantCalls(t, provider, 0, 0)
 }

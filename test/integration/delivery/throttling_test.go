@@ -20,17 +20,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// priority is that of an item.
+// withPriority sets an item's priority.
 func priority(p v1alpha1.WorkItemPriority) wrappers.ItemChange {
 	return func(item *v1alpha1.WorkItem) { item.Spec.Priority = p }
 }
 
-// later answers that the caller is to come back in a second.
+// retryAfterResponse returns a response with a Retry-After of one second.
 func later(status int) deliverytest.Response {
 	return deliverytest.Response{Status: status, Header: http.Header{"Retry-After": {"1"}}}
 }
 
-// limited takes n calls in any second, and refuses what is more.
+// limitRate accepts n requests per second and rejects the rest.
 func limited(n int) deliverytest.Script {
 	var mu sync.Mutex
 	var taken []time.Time
@@ -46,7 +46,7 @@ func limited(n int) deliverytest.Script {
 	}
 }
 
-// order is which items were told of, in the order of the calls that were accepted.
+// acceptedItems returns the item names of the accepted requests, in order.
 func (o byKey) order(calls []deliverytest.Call) []string {
 	var out []string
 	for _, call := range calls {
@@ -57,7 +57,7 @@ func (o byKey) order(calls []deliverytest.Call) []string {
 	return out
 }
 
-// byKey has the item of each key.
+// itemsByKey maps idempotency keys to item names.
 type byKey map[string]string
 
 func (o byKey) add(item *v1alpha1.WorkItem, provider string) {
@@ -66,8 +66,8 @@ func (o byKey) add(item *v1alpha1.WorkItem, provider string) {
 	}.Key()] = item.Name
 }
 
-// A receiver takes so many calls a second and then answers 429: few are refused, and those of the
-// critical items are not among the last.
+// The receiver accepts a fixed number of requests per second and responds to the rest with 429. Few requests are
+// rejected, and critical items are not among the last to be sent.
 func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -88,7 +88,7 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 	}
 	calls := provider.Calls()
 	if refused := len(calls) - all; refused > all/5 {
-		t.Errorf("%d calls were refused beside %d that were accepted", refused, all)
+		t.Errorf("%d requests were rejected and %d accepted", refused, all)
 	}
 	if provider.Effects() != all {
 		t.Errorf("%d effects, want %d", provider.Effects(), all)
@@ -100,14 +100,14 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 		}
 	}
 	took := calls[len(calls)-1].Time.Sub(calls[0].Time)
-	t.Logf("%d calls in %s; when all items were made %d were sent, and the last critical one was at place %d", len(calls), took, before, last)
-	// An item becomes a notification within three seconds, on any machine.
+	t.Logf("%d requests in %s; %d were sent while the items were created, and the last critical one was at position %d", len(calls), took, before, last)
+	// An item's notification is queued within three seconds on any machine.
 	if last > before+critical+3*rate {
-		t.Errorf("the last critical item was told of at place %d, when %d were sent before it was made", last, before)
+		t.Errorf("the last critical item was sent at position %d, but only %d were sent before it was created", last, before)
 	}
 }
 
-// What waited when a manager starts goes by priority, then by age, and not after what is new.
+// After a restart, the backlog is sent by priority and then by age, ahead of new notifications.
 func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -116,9 +116,9 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	items := byKey{}
 	wait := func(name string, p v1alpha1.WorkItemPriority) {
 		items.add(env.Item(name, wrappers.Notify("ops"), priority(p)), "ops")
-		env.EventuallyOutbox(env.OutboxOf(name, "ops").Name, "held up", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
+		env.EventuallyOutbox(env.OutboxOf(name, "ops").Name, "blocked", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	}
-	// Their names are in another order than the one in which they are to go.
+	// The alphabetical order of the names differs from the expected delivery order.
 	for n := range 20 {
 		wait(fmt.Sprintf("z-normal-%02d", n), v1alpha1.PriorityNormal)
 	}
@@ -134,17 +134,17 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	}
 	got := items.order(provider.Calls())
 	place := func(name string) int { return slices.Index(got, name) }
-	// The workers look at several at once, and whichever comes first finds the only slot free.
+	// Workers reconcile several outboxes concurrently, and the first of them gets the only slot.
 	if place("d-critical") > 1 || place("c-high") > 2 {
-		t.Errorf("the urgent ones do not go first: %v", got)
+		t.Errorf("high-priority items were not sent first: %v", got)
 	}
 	if place("a-new") < len(got)-3 || place("b-low") < len(got)-2 {
-		t.Errorf("what is new, or not urgent, does not go last: %v", got)
+		t.Errorf("new and low-priority items were not sent last: %v", got)
 	}
 }
 
-// A provider that refuses one notification in ten once, with the wish to be called later, does not
-// hold up the others, nor those for long.
+// The receiver rejects one notification in ten once, with Retry-After. That delays the rejected ones briefly, and the
+// others not at all.
 func TestSporadicRejectionDelaysOnlyItsNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -178,7 +178,7 @@ func TestSporadicRejectionDelaysOnlyItsNotification(t *testing.T) {
 	first := map[string]time.Time{}
 	for _, call := range provider.Calls() {
 		if at, repeated := first[call.Key]; repeated && call.Time.Sub(at) < time.Second {
-			t.Errorf("called again after %s, and not after the second that was asked for", call.Time.Sub(at))
+			t.Errorf("retried after %s, before the Retry-After of one second", call.Time.Sub(at))
 		} else if !repeated {
 			first[call.Key] = call.Time
 		}

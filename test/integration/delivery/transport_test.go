@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The outbox was made for a provider that wanted CloudEvents, as an older operator makes it
-// for any. What was frozen goes out, in the form that the receiver can read by now.
+// The outbox was created for a provider with the CloudEvents format, as older operator versions do for every provider.
+// The frozen payload is sent with the content type of the provider's current format.
 func TestPendingNotificationIsSentInTheUpdatedFormat(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -40,8 +40,7 @@ func TestPendingNotificationIsSentInTheUpdatedFormat(t *testing.T) {
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 }
 
-// The Secret is one as cert-manager and kubectl make it. It comes late, is broken once, and
-// is put right.
+// The Secret has the layout that cert-manager and kubectl create. It is missing at first, then invalid, and then fixed.
 func TestDeliveryWithAClientCertificate(t *testing.T) {
 	t.Parallel()
 	identity, err := deliverytest.NewIdentity()
@@ -92,9 +91,8 @@ func TestDeliveryWithAClientCertificate(t *testing.T) {
 	wantCalls(t, hook, 1, 1)
 }
 
-// The manager as it is installed, with the flags for a company's proxy. The address stands
-// for this machine, so that a call finds this test's server either way, and is none of those
-// that are never asked of a proxy.
+// The test runs the manager binary with the flags for a corporate proxy. The address 0.0.0.0 refers to this machine, so
+// a request reaches the test's server with or without the proxy, but unlike loopback it does not bypass the proxy.
 func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
@@ -121,11 +119,11 @@ func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	env.Item("inside", wrappers.Notify("direct"))
 	env.AwaitReported("inside", v1alpha1.NotificationSent, 1)
 	if asked := proxy.Requests(); len(asked) > 0 {
-		t.Errorf("the proxy was asked for %v", asked)
+		t.Errorf("the proxy got requests: %v", asked)
 	}
 
 	env.Item("outside", wrappers.Notify("ops"))
-	refused := env.EventuallyOutbox(env.OutboxOf("outside", "ops").Name, "the proxy refuses", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+	refused := env.EventuallyOutbox(env.OutboxOf("outside", "ops").Name, "the proxy rejects the request", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeRejected
 	})
 	if words := refused.Status.LastAttempt.Message; !strings.Contains(words, "the proxy "+strings.TrimPrefix(proxy.URL(), "http://")) {

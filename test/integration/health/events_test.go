@@ -21,8 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// told are the Events of a world, as kind and reason, in the order of their names. One
-// that stands for several is there as often.
+// summarizeEvents returns the kind and reason of each Event, sorted. An Event series is listed once per occurrence.
 func told(events []eventsv1.Event) []string {
 	var out []string
 	for _, ev := range events {
@@ -48,22 +47,22 @@ func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 	env.StartManager()
 	env.StartManager()
 	env.Item("report", wrappers.Notify("flaky", "strict", "unclear"), wrappers.Escalate(0, "flaky"))
-	item := env.EventuallyItem("report", "all have ended", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	item := env.EventuallyItem("report", "all notifications have finished", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		c := framework.Condition(it, v1alpha1.ConditionNotified)
 		return c.Reason == v1alpha1.ReasonNotAllSent
 	})
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	env.EventuallyEvent(v1alpha1.KindWorkItem, item.Name, "Completed")
 	if n := len(flaky.Calls()); n != 8 {
-		t.Fatalf("two notifications took %d calls, want 8: the retries are what this is about", n)
+		t.Fatalf("two notifications took %d requests, want 8: the test requires retries", n)
 	}
 
 	want := []string{
 		"NotificationOutbox DeadLettered", "NotificationOutbox Held", "NotificationOutbox Sent", "NotificationOutbox Sent",
 		"WorkItem Completed", "WorkItem Escalated", "WorkItem Overdue",
 	}
-	// Events are written by the side, after what they tell of.
-	env.Eventually("as many Events as there is to tell", framework.Soon, func() error {
+	// Events are written asynchronously, after the changes that they report.
+	env.Eventually("all Events are recorded", framework.Soon, func() error {
 		if n := len(told(env.Events())); n < len(want) {
 			return fmt.Errorf("there are %d", n)
 		}
@@ -73,14 +72,14 @@ func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 		t.Errorf("Events (-want +got):\n%s", diff)
 	}
 	for _, ev := range env.Events() {
-		// What comes by the old API has neither an action nor a controller.
+		// Events from the core API have neither an action nor a reporting controller.
 		if ev.Action == "" || ev.ReportingController == "" || ev.EventTime.IsZero() || ev.DeprecatedSource.Component != "" {
 			t.Errorf("%s was not recorded by events.k8s.io: %+v", ev.Reason, ev)
 		}
 	}
 }
 
-// secrets are the values of a Secret that holds all that a provider may take from one.
+// secretValues returns the data of a Secret with every kind of value that a provider can reference.
 func secrets(env *framework.Env) map[string]string {
 	return map[string]string{
 		"url":   env.Gateway.URL("/ops/T0K3N-in-the-path"),
@@ -89,7 +88,7 @@ func secrets(env *framework.Env) map[string]string {
 	}
 }
 
-// The provider sends everything back that it was sent, as some do when they refuse a call.
+// The receiver echoes the whole request, as some do when they reject one.
 func TestEvents_HaveNoSecret(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -112,10 +111,10 @@ func TestEvents_HaveNoSecret(t *testing.T) {
 	item := env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1)
 	ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, item.Status.Notifications[0].OutboxName, "DeadLettered")
 	if !strings.Contains(ev.Note, "bad request") {
-		t.Fatalf("the Event does not have the provider's words, which this is about: %s", ev.Note)
+		t.Fatalf("the test requires the receiver's response in the Event: %s", ev.Note)
 	}
 	if got := endpoint.Calls()[0].Header.Get("Authorization"); got != values["token"] {
-		t.Fatalf("the call did not carry the secrets: %s", got)
+		t.Fatalf("the request did not carry the secrets: %s", got)
 	}
 	for _, ev := range env.Events() {
 		for _, secret := range []string{"T0K3N", "QUFBQUFB", "s3cr3t"} {

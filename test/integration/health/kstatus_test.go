@@ -21,10 +21,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// unseen is the health of an object whose spec nobody has looked at yet.
+// unobserved is the health of an object whose spec has not been reconciled yet.
 const unseen = "InProgress LatestGenerationNotObserved"
 
-// health is what kstatus says of an object, and the reason if there is one.
+// computeHealth returns an object's kstatus status, followed by the reason if there is one.
 func health(env *framework.Env, kind, name string) string {
 	env.T.Helper()
 	result, err := status.Compute(read(env, kind, name))
@@ -38,11 +38,10 @@ func health(env *framework.Env, kind, name string) string {
 	return words
 }
 
-// state brings a world into a state and returns the name of the object to look at.
+// scenario sets up a state and returns the name of the object to check.
 type state func(env *framework.Env) string
 
-// healthy runs one test for each state of objects of a kind; the keys begin with the
-// health that is wanted.
+// runHealthCases runs a subtest for each scenario of a kind. Each key starts with the expected health.
 func healthy(t *testing.T, kind string, states map[string]state) {
 	t.Helper()
 	for name, reach := range states {
@@ -58,7 +57,7 @@ func healthy(t *testing.T, kind string, states map[string]state) {
 	}
 }
 
-// reported is a WorkItem whose only notification ended like this.
+// itemWithResult sets up a WorkItem whose only notification is in the given phase.
 func reported(phase v1alpha1.NotificationPhase, script deliverytest.Script, options ...wrappers.ProviderChange) state {
 	return func(env *framework.Env) string {
 		env.Provider("ops", script, options...)
@@ -68,7 +67,7 @@ func reported(phase v1alpha1.NotificationPhase, script deliverytest.Script, opti
 	}
 }
 
-// inPhase is an item without anybody to notify that has reached a phase.
+// itemInPhase sets up a WorkItem without providers in the given phase.
 func inPhase(phase v1alpha1.WorkItemPhase, options ...wrappers.ItemChange) state {
 	return func(env *framework.Env) string {
 		env.StartManager()
@@ -79,12 +78,12 @@ func inPhase(phase v1alpha1.WorkItemPhase, options ...wrappers.ItemChange) state
 	}
 }
 
-// wanted is what the user wants of an item.
+// withState sets spec.state.
 func wanted(state v1alpha1.WorkItemState) wrappers.ItemChange {
 	return func(item *v1alpha1.WorkItem) { item.Spec.State = state }
 }
 
-// because waits until a condition of the item has a reason.
+// awaitItemReason waits until a condition of the item has the given reason.
 func because(env *framework.Env, kind, reason string) string {
 	env.T.Helper()
 	return env.EventuallyItem("report", reason, framework.Soon, func(it *v1alpha1.WorkItem) bool {
@@ -96,7 +95,7 @@ func TestHealth_OfAWorkItem(t *testing.T) {
 	t.Parallel()
 	healthy(t, v1alpha1.KindWorkItem, map[string]state{
 		unseen + ": new": func(env *framework.Env) string { return env.Item("report").Name },
-		unseen + ": changed since": func(env *framework.Env) string {
+		unseen + ": spec changed": func(env *framework.Env) string {
 			m := env.StartManager()
 			env.Item("report", wrappers.DueIn(time.Hour))
 			because(env, v1alpha1.ConditionReady, v1alpha1.ReasonReconciled)
@@ -108,7 +107,7 @@ func TestHealth_OfAWorkItem(t *testing.T) {
 		"Current: overdue":                  inPhase(v1alpha1.PhaseOverdue),
 		"Current: completed":                inPhase(v1alpha1.PhaseCompleted, wanted(v1alpha1.StateCompleted)),
 		"Current: cancelled":                inPhase(v1alpha1.PhaseCancelled, wanted(v1alpha1.StateCancelled)),
-		"Current: overdue, and told":        reported(v1alpha1.NotificationSent, nil),
+		"Current: overdue, and notified":    reported(v1alpha1.NotificationSent, nil),
 		"Current: overdue, a dead letter":   reported(v1alpha1.NotificationDeadLettered, deliverytest.AlwaysStatus(400)),
 		"Current: overdue, and one is held": reported(v1alpha1.NotificationHeld, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
 		"InProgress ProviderNotFound: overdue, without its provider": func(env *framework.Env) string {
@@ -116,7 +115,7 @@ func TestHealth_OfAWorkItem(t *testing.T) {
 			env.Item("report", wrappers.Notify("ops"))
 			return because(env, v1alpha1.ConditionReconciling, v1alpha1.ReasonProviderNotFound)
 		},
-		"Failed OutboxNameTaken: overdue, and another object is in the way": func(env *framework.Env) string {
+		"Failed OutboxNameTaken: overdue, with an outbox name conflict": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			item := env.Item("report", wrappers.Notify("ops"))
 			stranger := *item
@@ -130,7 +129,7 @@ func TestHealth_OfAWorkItem(t *testing.T) {
 	})
 }
 
-// outboxFor is the outbox that the operator would make for an item's first occurrence.
+// outboxFor returns the outbox that the operator would create for an item's first occurrence.
 func outboxFor(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
 	intent := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
@@ -138,7 +137,7 @@ func outboxFor(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.Notificati
 	return wrappers.Desired(item, &intent, env.NewProvider("ops"))
 }
 
-// sentOrNot is an outbox that is in a phase for a reason.
+// outboxInPhase sets up an outbox with the given phase and reason.
 func sentOrNot(phase v1alpha1.OutboxPhase, reason string, script deliverytest.Script, options ...wrappers.ProviderChange) state {
 	return func(env *framework.Env) string {
 		env.Provider("ops", script, options...)
@@ -148,7 +147,7 @@ func sentOrNot(phase v1alpha1.OutboxPhase, reason string, script deliverytest.Sc
 	}
 }
 
-// reached waits until the outbox of an item is in a phase for a reason.
+// awaitOutboxPhase waits until the item's outbox has the given phase and reason.
 func reached(env *framework.Env, phase v1alpha1.OutboxPhase, reason string) string {
 	env.T.Helper()
 	name := env.OutboxOf("report", "ops").Name
@@ -167,14 +166,14 @@ func TestHealth_OfANotificationOutbox(t *testing.T) {
 			env.Item("report", wrappers.Notify("ops"))
 			return env.OutboxOf("report", "ops").Name
 		},
-		"InProgress Unavailable: it is tried again":     sentOrNot(v1alpha1.OutboxPending, "Unavailable", deliverytest.AlwaysStatus(503), slow),
-		"InProgress ProviderSuspended: its provider is": sentOrNot(v1alpha1.OutboxPending, v1alpha1.ReasonProviderSuspended, nil, wrappers.Suspended),
-		"Current: Sent":                                        sentOrNot(v1alpha1.OutboxSent, v1alpha1.ReasonSent, nil),
-		"Failed Refused: DeadLettered":                         sentOrNot(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400)),
-		"Failed AmbiguousOutcome: Held":                        sentOrNot(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
-		"Current: DeadLettered, and a person says it was sent": decided(v1alpha1.DecisionMarkSent, v1alpha1.OutboxSent, v1alpha1.ReasonMarkedSent),
-		"Current: DeadLettered, and a person abandons it":      decided(v1alpha1.DecisionAbandon, v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned),
-		"Failed NotRequested: made by hand": func(env *framework.Env) string {
+		"InProgress Unavailable: retrying":                 sentOrNot(v1alpha1.OutboxPending, "Unavailable", deliverytest.AlwaysStatus(503), slow),
+		"InProgress ProviderSuspended: suspended provider": sentOrNot(v1alpha1.OutboxPending, v1alpha1.ReasonProviderSuspended, nil, wrappers.Suspended),
+		"Current: Sent":                              sentOrNot(v1alpha1.OutboxSent, v1alpha1.ReasonSent, nil),
+		"Failed Refused: DeadLettered":               sentOrNot(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400)),
+		"Failed AmbiguousOutcome: Held":              sentOrNot(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
+		"Current: DeadLettered, then marked as sent": decided(v1alpha1.DecisionMarkSent, v1alpha1.OutboxSent, v1alpha1.ReasonMarkedSent),
+		"Current: DeadLettered, then abandoned":      decided(v1alpha1.DecisionAbandon, v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned),
+		"Failed NotRequested: created manually": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			env.StartManager()
 			item := env.Item("report", wrappers.DueIn(time.Hour))
@@ -185,16 +184,16 @@ func TestHealth_OfANotificationOutbox(t *testing.T) {
 	})
 }
 
-// decided is an outbox that a person dealt with after it was refused.
+// outboxAfterDecision sets up a dead-lettered outbox and applies a manual decision to it.
 func decided(action v1alpha1.DecisionAction, phase v1alpha1.OutboxPhase, reason string) state {
 	return func(env *framework.Env) string {
 		name := sentOrNot(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400))(env)
-		env.Decide(name, action, "told by phone", "jo")
+		env.Decide(name, action, "notified by phone", "jo")
 		return reached(env, phase, reason)
 	}
 }
 
-// known waits until a provider's condition Ready has a reason.
+// awaitProviderReason waits until the provider's Ready condition has the given reason.
 func known(env *framework.Env, reason string) string {
 	env.T.Helper()
 	env.Eventually("the provider is "+reason, framework.Soon, func() error {
@@ -220,7 +219,7 @@ func readyReason(env *framework.Env) string {
 	return ""
 }
 
-// configured is a provider that the operator has looked at.
+// reconciledProvider sets up a provider that the operator has reconciled.
 func configured(reason string, options ...wrappers.ProviderChange) state {
 	return func(env *framework.Env) string {
 		env.Provider("ops", nil, options...)
@@ -229,13 +228,13 @@ func configured(reason string, options ...wrappers.ProviderChange) state {
 	}
 }
 
-// answering is a provider that has answered a call like this.
+// providerAfterResponse sets up a provider whose receiver has responded with the given status.
 func answering(code int, reason string) state {
 	return func(env *framework.Env) string {
 		env.Provider("ops", deliverytest.AlwaysStatus(code), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
 		env.StartManager()
 		env.Item("report", wrappers.Notify("ops"))
-		env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "it was tried", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+		env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "it was attempted", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 			return ob.Status.Attempts == 1
 		})
 		return known(env, reason)
@@ -249,7 +248,7 @@ func TestHealth_OfANotificationProvider(t *testing.T) {
 			env.Provider("ops", nil)
 			return "ops"
 		},
-		unseen + ": changed since": func(env *framework.Env) string {
+		unseen + ": spec changed": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			m := env.StartManager()
 			known(env, v1alpha1.ReasonReconciled)
@@ -257,13 +256,13 @@ func TestHealth_OfANotificationProvider(t *testing.T) {
 			env.ChangeProvider("ops", wrappers.Suspended)
 			return "ops"
 		},
-		"Current: it can be called":                            configured(v1alpha1.ReasonReconciled),
-		"Current: it is suspended, as it shall be":             configured(v1alpha1.ReasonSuspended, wrappers.Suspended),
-		"Current: it asks for a pause":                         answering(429, v1alpha1.ReasonReconciled),
-		"Failed Unauthorized: it refuses us":                   answering(401, "Unauthorized"),
-		"Failed EndpointGone: it is gone":                      answering(410, v1alpha1.ReasonEndpointGone),
+		"Current: ready":                                       configured(v1alpha1.ReasonReconciled),
+		"Current: suspended":                                   configured(v1alpha1.ReasonSuspended, wrappers.Suspended),
+		"Current: rate limited":                                answering(429, v1alpha1.ReasonReconciled),
+		"Failed Unauthorized: credentials rejected":            answering(401, "Unauthorized"),
+		"Failed EndpointGone: endpoint removed":                answering(410, v1alpha1.ReasonEndpointGone),
 		"InProgress SecretNotFound: its Secret does not exist": configured(v1alpha1.ReasonSecretNotFound, wrappers.SignedWith("hook", "whsec")),
-		"Failed SecretInvalid: its Secret is no key": func(env *framework.Env) string {
+		"Failed SecretInvalid: invalid signing key": func(env *framework.Env) string {
 			env.Create(&corev1.Secret{
 				ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"},
 				StringData: map[string]string{"whsec": "no key"},

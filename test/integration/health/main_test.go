@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package health proves, on a real API server, what tools make of the operator's objects
-// that know nothing of it: kstatus, by which Flux and others judge whether an object is
-// healthy, kubectl wait, and whoever reads Events.
+// Package health tests against a real API server how generic tools interpret the operator's objects: kstatus, which Flux
+// and others use for health checks, kubectl wait, and Event consumers.
 package health
 
 import (
@@ -21,7 +20,7 @@ func TestMain(m *testing.M) {
 	os.Exit(framework.Main(m)) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// read reads an object as tools do: without its Go type.
+// getUnstructured reads an object without its Go type, as generic tools do.
 func read(env *framework.Env, kind, name string) *unstructured.Unstructured {
 	env.T.Helper()
 	obj := &unstructured.Unstructured{}

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// waits has kubectl wait for a condition of an object.
+// kubectlWait runs kubectl wait for a condition of an object.
 func waits(env *framework.Env, condition, object, timeout string) (string, error) {
 	env.T.Helper()
 	return env.Kubectl("", "-n", env.Namespace, "wait", "--for=condition="+condition, object, "--timeout="+timeout)
@@ -50,14 +50,14 @@ func TestKubectlWait_SupportsEveryCondition(t *testing.T) {
 
 	name := env.OutboxOf("report", "ops").Name
 	if out, err := waits(env, "Delivered", "nob/"+name, "1s"); err == nil {
-		t.Errorf("kubectl wait takes an outbox for Delivered that is not: %s", out)
+		t.Errorf("kubectl wait succeeded for an undelivered outbox: %s", out)
 	}
 	gate.Open()
 	reach("nob/"+name, "Delivered")
 	reach("wi/report", "Notified")
 }
 
-// A status that answers to an older spec says nothing about the present one.
+// A status for an older generation does not apply to the current spec.
 func TestKubectlWait_IgnoresAStaleStatus(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -69,7 +69,7 @@ func TestKubectlWait_IgnoresAStaleStatus(t *testing.T) {
 	m.Stop()
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now()) })
 	if out, err := waits(env, v1alpha1.ConditionReady, "wi/report", "1s"); err == nil || !strings.Contains(out, "timed out") {
-		t.Errorf("kubectl wait takes the old status for the answer to the new spec (%v): %s", err, out)
+		t.Errorf("kubectl wait accepted a stale status (%v): %s", err, out)
 	}
 	env.StartManager()
 	if out, err := waits(env, v1alpha1.ConditionReady, "wi/report", "1m"); err != nil {

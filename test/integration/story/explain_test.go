@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// says waits until the plugin explains the item, or its notification of a provider, by a state.
+// awaitFinding waits until explain reports the given state for an item, or for its notification to a provider.
 func (u user) says(item, provider string, want explain.State) {
 	u.T.Helper()
 	u.Eventually("the explanation of "+item, framework.Soon, func() error {
@@ -31,13 +31,13 @@ func (u user) says(item, provider string, want explain.State) {
 			}
 			said = append(said, fmt.Sprintf("%+v", a))
 		}
-		return fmt.Errorf("want %s, and it says %v", want, said)
+		return fmt.Errorf("want %s, got %v", want, said)
 	})
 }
 
 func status(code int) deliverytest.Script { return deliverytest.AlwaysStatus(code) }
 
-// slow retries are not made while a test looks.
+// slowRetry sets a backoff that outlasts the test.
 func slow(p *v1alpha1.NotificationProvider) {
 	wrappers.Retry(time.Hour, 10*time.Minute, 10*time.Minute)(p)
 }
@@ -52,7 +52,7 @@ func TestExplain_ReportsWhatBlocksANotification(t *testing.T) {
 	env.Provider("suspended", nil, wrappers.Suspended)
 	env.Provider("secretless", nil, wrappers.SignedWith("absent", "whsec"))
 	env.Provider("limited", limited, wrappers.Retry(time.Hour, 100*time.Millisecond, 10*time.Minute))
-	env.Provider("parked", status(401), slow)
+	env.Provider("paused", status(401), slow)
 	env.Provider("failing", status(500), slow)
 	env.Provider("ambiguous", deliverytest.Always(deliverytest.Response{Drop: true}), wrappers.HoldAmbiguous)
 	env.Provider("refusing", status(400))
@@ -64,7 +64,7 @@ func TestExplain_ReportsWhatBlocksANotification(t *testing.T) {
 		"suspended":  explain.State(v1alpha1.ReasonProviderSuspended),
 		"secretless": explain.State(v1alpha1.ReasonSecretNotFound),
 		"limited":    explain.Throttled,
-		"parked":     explain.State(v1alpha1.ReasonProviderNotReady),
+		"paused":     explain.State(v1alpha1.ReasonProviderNotReady),
 		"failing":    explain.BackingOff,
 		"ambiguous":  explain.State(v1alpha1.OutboxHeld),
 		"refusing":   explain.State(v1alpha1.OutboxDeadLettered),
@@ -124,7 +124,7 @@ func TestExplain_ReportsAnOpenCircuitBreaker(t *testing.T) {
 		env.Item(fmt.Sprintf("failed-%d", n), wrappers.Notify("ops"))
 	}
 	env.AwaitCalls(endpoint, providerhealth.BreakerThreshold)
-	// One of them at a time probes the provider, every 15 seconds, and backs off then.
+	// Every 15 seconds, one of these items probes the receiver and then backs off.
 	const waiting = 6
 	for n := range waiting {
 		env.Item(fmt.Sprintf("waiting-%d", n), wrappers.Notify("ops"))

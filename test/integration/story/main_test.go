@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package story proves on a real API server, with real managers, that the plugin says what
-// is true of an item: what has happened, and why nothing happens.
+// Package story tests against a real API server and real managers that the plugin's timeline and explain commands report
+// an item's history and what blocks its notifications.
 package story
 
 import (
@@ -24,13 +24,13 @@ func TestMain(m *testing.M) {
 	os.Exit(framework.Main(m)) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// user is somebody who runs the plugin in the namespace of a test.
+// user runs the plugin in a test's namespace.
 type user struct {
 	*framework.Env
 	home string
 }
 
-// login is a user with these credentials.
+// login returns a user with the given credentials.
 func login(env *framework.Env, cfg *rest.Config) user {
 	env.T.Helper()
 	u := user{Env: env, home: env.T.TempDir()}
@@ -38,7 +38,7 @@ func login(env *framework.Env, cfg *rest.Config) user {
 	return u
 }
 
-// prints runs the plugin and returns what it prints.
+// run runs the plugin and returns its output.
 func (u user) prints(args ...string) string {
 	u.T.Helper()
 	var out, errOut bytes.Buffer
@@ -49,12 +49,12 @@ func (u user) prints(args ...string) string {
 	return out.String()
 }
 
-// reads runs the plugin and reads what it prints as JSON.
+// runJSON runs the plugin and decodes its JSON output.
 func reads[T any](u user, args ...string) T {
 	u.T.Helper()
 	var value T
 	if err := json.Unmarshal([]byte(u.prints(append(args, "-o", "json")...)), &value); err != nil {
-		u.T.Fatal("reading what the plugin prints:", err)
+		u.T.Fatal("decoding the plugin's output:", err)
 	}
 	return value
 }

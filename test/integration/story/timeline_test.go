@@ -19,11 +19,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// screen is how many lines a small terminal shows.
+// screenLines is the height of a small terminal.
 const screen = 24
 
-// tells fails the test unless the timeline of an item has these facts, and no others, in this
-// order, and fits on a screen.
+// wantTimeline fails the test unless an item's timeline has exactly these facts in this order, and fits on one screen.
 func (u user) tells(item, want string) []timeline.Fact {
 	u.T.Helper()
 	text := u.prints("timeline", item)
@@ -41,7 +40,7 @@ func (u user) tells(item, want string) []timeline.Fact {
 		got = append(got, what)
 	}
 	if strings.Join(got, " ") != want {
-		u.T.Errorf("the timeline tells %v, want %s", got, want)
+		u.T.Errorf("the timeline shows %v, want %s", got, want)
 	}
 	return facts
 }
@@ -60,7 +59,7 @@ func TestTimeline_ShowsALostResponse(t *testing.T) {
 		t.Errorf("the transition was committed by %q, want %s", by, m.Identity)
 	}
 	if calls := endpoint.Calls(); len(calls) != 2 || endpoint.Effects() != 1 || calls[0].Key != calls[1].Key {
-		t.Errorf("the story is not true: %+v", calls)
+		t.Errorf("the timeline does not match the requests: %+v", calls)
 	}
 }
 
@@ -80,7 +79,7 @@ func TestTimeline_ShowsATakeoverAfterACrash(t *testing.T) {
 	facts := login(env, framework.Config()).tells("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous TakenOver Accepted Sent Guarantee")
 	if facts[5].By != first.Identity || facts[6].Until == nil || facts[7].By != second.Identity {
-		t.Errorf("the holders are told as %+v", facts[5:8])
+		t.Errorf("the holders are reported as %+v", facts[5:8])
 	}
 }
 
@@ -97,14 +96,14 @@ func TestTimeline_RequiresOnlyPermissionToReadTheItem(t *testing.T) {
 	u.tells("report", "Due Created Overdue Intent Sent")
 	story := reads[timeline.Timeline](u, "timeline", "report")
 	if len(story.Unread) != 4 || !strings.Contains(story.Unread[0].Cause, "the permission to list notificationoutboxes.workitem.dev") {
-		t.Errorf("what could not be read is %+v", story.Unread)
+		t.Errorf("the unreadable resources are %+v", story.Unread)
 	}
 	if text := u.prints("explain", "report"); !strings.Contains(text, "ops/overdue-1: Sent") {
 		t.Errorf("the explanation is\n%s", text)
 	}
 }
 
-// The item itself forgets the evidence when it is opened again.
+// Reopening an item removes the completion note from it.
 func TestTimeline_KeepsTheUsersNoteAfterAReopen(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -121,6 +120,6 @@ func TestTimeline_KeepsTheUsersNoteAfterAReopen(t *testing.T) {
 	u.prints("reopen", "report")
 	env.EventuallyItem("report", "overdue again", framework.Soon, in(v1alpha1.PhaseOverdue))
 	if story := u.prints("timeline", "report"); !strings.Contains(story, "serial 4711") {
-		t.Errorf("the note is forgotten:\n%s", story)
+		t.Errorf("the note is missing:\n%s", story)
 	}
 }

@@ -26,15 +26,15 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 		status               int
 		says                 string
 	}{
-		"nobody":                      {status: http.StatusUnauthorized, says: "Authorization: Bearer"},
-		"a token of another world":    {token: "x.y.z", status: http.StatusUnauthorized, says: "Authorization: Bearer"},
-		"without the right":           {query: "?namespace=" + env.Namespace, token: stranger, status: http.StatusForbidden, says: "process"},
-		"in another namespace":        {query: "?namespace=" + other.Namespace, token: here, status: http.StatusForbidden, says: other.Namespace},
-		"in all of them":              {token: here, status: http.StatusForbidden, says: other.Namespace},
-		"a namespace not looked at":   {query: "?namespace=default", token: here, status: http.StatusBadRequest, says: "default"},
-		"a parameter that is unknown": {query: "?namespaces=default", token: here, status: http.StatusBadRequest, says: "namespaces"},
-		"reading":                     {method: http.MethodGet, token: here, status: http.StatusMethodNotAllowed, says: "POST"},
-		"with the right":              {query: "?namespace=" + env.Namespace, token: here, status: http.StatusOK},
+		"no token":             {status: http.StatusUnauthorized, says: "Authorization: Bearer"},
+		"invalid token":        {token: "x.y.z", status: http.StatusUnauthorized, says: "Authorization: Bearer"},
+		"without permission":   {query: "?namespace=" + env.Namespace, token: stranger, status: http.StatusForbidden, says: "process"},
+		"in another namespace": {query: "?namespace=" + other.Namespace, token: here, status: http.StatusForbidden, says: other.Namespace},
+		"in all namespaces":    {token: here, status: http.StatusForbidden, says: other.Namespace},
+		"unwatched namespace":  {query: "?namespace=default", token: here, status: http.StatusBadRequest, says: "default"},
+		"unknown parameter":    {query: "?namespaces=default", token: here, status: http.StatusBadRequest, says: "namespaces"},
+		"GET":                  {method: http.MethodGet, token: here, status: http.StatusMethodNotAllowed, says: "POST"},
+		"with permission":      {query: "?namespace=" + env.Namespace, token: here, status: http.StatusOK},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -47,7 +47,7 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 				t.Fatal(err)
 			}
 			if got.status != c.status {
-				t.Fatalf("the answer is %d, want %d: %s", got.status, c.status, got.body)
+				t.Fatalf("the response is %d, want %d: %s", got.status, c.status, got.body)
 			}
 			if c.status != http.StatusOK {
 				wantProblem(t, got, c.says)
@@ -56,7 +56,7 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 	}
 }
 
-// wantProblem fails the test unless an answer has the form of RFC 9457 and says something.
+// wantProblem fails the test unless a response is an RFC 9457 problem whose detail contains the given text.
 func wantProblem(t *testing.T, got answer, says string) {
 	t.Helper()
 	var p struct {
@@ -67,10 +67,10 @@ func wantProblem(t *testing.T, got answer, says string) {
 		t.Fatal(err)
 	}
 	if kind := got.header.Get("Content-Type"); kind != "application/problem+json" || p.Type != "about:blank" || p.Status != got.status || p.Title != http.StatusText(got.status) {
-		t.Errorf("the answer is %s %s", kind, got.body)
+		t.Errorf("the response is %s %s", kind, got.body)
 	}
 	if !strings.Contains(p.Detail, says) {
-		t.Errorf("the answer says %q and not %q", p.Detail, says)
+		t.Errorf("the problem detail %q does not contain %q", p.Detail, says)
 	}
 }
 
@@ -82,7 +82,7 @@ func TestTokenIsDeniedAfterItsPermissionIsRevoked(t *testing.T) {
 	url := m.TriggerURL()
 	passes(env, url, token)
 	env.RevokeTrigger("caller")
-	env.Eventually("the caller is refused", framework.Soon, func() error {
+	env.Eventually("the caller is denied", framework.Soon, func() error {
 		got, err := asks(t.Context(), url, token)
 		if err != nil {
 			return err

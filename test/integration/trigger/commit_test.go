@@ -12,11 +12,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// meetings is how often the two entrances meet at a commit.
+// races is how often the test races the trigger against the timer.
 const meetings = 10
 
-// The schedule of one replica and the trigger of another have both read the item before it is Overdue,
-// and send their commits at the same instant.
+// The timer of one replica and the trigger of another both read the item before it is Overdue, and commit at the same
+// time.
 func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 	t.Parallel()
 	for n := range meetings {
@@ -33,7 +33,7 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 			sent(env, "report")
 
 			if !barrier.Passed() {
-				t.Fatal("the two entrances did not meet: the test proves nothing")
+				t.Fatal("the two commits were not concurrent: the test proves nothing")
 			}
 			committed, lost := 0, 0
 			for _, m := range []*framework.Manager{triggered, scheduled} {
@@ -47,10 +47,10 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 				}
 			}
 			if committed != 1 || lost == 0 {
-				t.Errorf("%d transitions were committed and %d refused, want 1 and at least 1", committed, lost)
+				t.Errorf("%d transitions were committed and %d conflicted, want 1 and at least 1", committed, lost)
 			}
 			if won := len(triggered.Wire.Requests(func(r *wire.Request) bool { return commit(r) && r.Code == 200 && recordsIntents(r) })); got.ProcessedCount != won || got.NotificationCount != won {
-				t.Errorf("the trigger won %d races and says %s", won, got.body)
+				t.Errorf("the trigger won %d races and reports %s", won, got.body)
 			}
 			if outboxes := len(env.Outboxes()); outboxes != 1 {
 				t.Errorf("there are %d outboxes, want 1", outboxes)
@@ -60,7 +60,7 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 	}
 }
 
-// recordsIntents tells a transition from a later report of the same item.
+// hasRecordedIntents distinguishes the write of a transition from later status writes of the same item.
 func recordsIntents(r *wire.Request) bool { return wire.BodyHas(`"phase":"Recorded"`)(r) }
 
 func TestI10_SecondTriggerReportsNoChanges(t *testing.T) {
@@ -78,12 +78,12 @@ func TestI10_SecondTriggerReportsNoChanges(t *testing.T) {
 	mark := m.Wire.Mark()
 	wantResult(t, passes(env, url, token), 0, 0)
 	if writes := m.Wire.Since(mark, wire.AnyWrite); len(reviewsAside(writes)) != 0 {
-		t.Errorf("the second pass wrote %v", writes)
+		t.Errorf("the second trigger request wrote %v", writes)
 	}
 	wantCalls(t, provider, 1)
 }
 
-// reviewsAside are requests without those that ask who a caller is and what it may do.
+// withoutReviews filters out TokenReviews and SubjectAccessReviews.
 func reviewsAside(requests []wire.Request) (out []wire.Request) {
 	for _, r := range requests {
 		if r.Resource != "tokenreviews" && r.Resource != "subjectaccessreviews" {
@@ -93,7 +93,7 @@ func reviewsAside(requests []wire.Request) (out []wire.Request) {
 	return out
 }
 
-// A replica that does not lead, or has no dispatcher, makes passes too.
+// A replica serves the trigger even if it is not the leader or has no dispatcher.
 func TestReplicaWithoutADispatcherServesTheTrigger(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

@@ -13,10 +13,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// Two hundred callers ask at once, of two replicas which do nothing else.
+// Two hundred clients send concurrent requests to two trigger-only replicas.
 func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 	t.Parallel()
-	crowd := 60 // Each caller looks at every item: two hundred take a minute under the race detector.
+	crowd := 60 // Each request reconciles every item, so two hundred take a minute under the race detector.
 	if framework.IsFullRun() {
 		crowd = 200
 	}
@@ -40,7 +40,7 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 			mu.Lock()
 			defer mu.Unlock()
 			if err != nil || got.status != http.StatusOK {
-				t.Errorf("a pass is answered %d %s: %v", got.status, got.body, err)
+				t.Errorf("the trigger returned %d %s: %v", got.status, got.body, err)
 			}
 			sum.processed += got.ProcessedCount
 			sum.notifications += got.NotificationCount
@@ -49,7 +49,7 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 	}
 	group.Wait()
 	if sum.processed != crowd || sum.notifications != crowd || sum.failed != 0 {
-		t.Errorf("the answers sum up to %+v, want %d, %d and 0", sum, crowd, crowd)
+		t.Errorf("the responses sum up to %+v, want %d, %d and 0", sum, crowd, crowd)
 	}
 	schedule(env)
 	env.Eventually("all notifications are sent", framework.Later, func() error {
@@ -72,7 +72,7 @@ func all(env *framework.Env, n int, wanted func(*v1alpha1.WorkItem) bool) error 
 		}
 	}
 	if ready < n {
-		return fmt.Errorf("%d of %d are", ready, n)
+		return fmt.Errorf("%d of %d items match", ready, n)
 	}
 	return nil
 }

@@ -15,12 +15,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// errStatus is an answer that is not the one that is waited for.
+// errStatus is an unexpected response status.
 type errStatus int
 
 func (e errStatus) Error() string { return fmt.Sprintf("the answer is %d", int(e)) }
 
-// The caller goes away while the pass has committed some items and holds another.
+// The client disconnects after the trigger has committed some items, while it is processing others.
 func TestClientDisconnectLosesNothing(t *testing.T) {
 	t.Parallel()
 	const items = 20
@@ -33,7 +33,7 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	token := callerWithRight(env)
 	url := m.TriggerURL()
 	gate := wire.NewGate()
-	// The pass has fewer workers than there are items, and each of them ends up here.
+	// The trigger has fewer workers than there are items, and each worker blocks here.
 	held := m.Wire.Inject(create, items, wire.HoldUntil(gate))
 
 	ctx, goAway := context.WithCancel(t.Context())
@@ -45,16 +45,15 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	env.Await("a commit", held.WaitHits(env.Within(framework.Soon), 1))
 	goAway()
 	if err := <-gone; err == nil {
-		t.Fatal("the caller has got an answer: the test proves nothing")
+		t.Fatal("the client got a response: the test proves nothing")
 	}
 	gate.Open()
 	held.Remove()
 
-	// The next pass finishes it: what was committed is told by the schedule, the rest is
-	// counted by this one.
+	// The leader reports the items that were already committed, and the next request processes the rest.
 	got := passes(env, url, token)
 	if got.ProcessedCount >= items {
-		t.Errorf("the next pass processed %d items, as if the first had not committed any", got.ProcessedCount)
+		t.Errorf("the next request processed %d items, as if the first had not committed any", got.ProcessedCount)
 	}
 	schedule(env)
 	for n := range items {
@@ -63,7 +62,7 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	wantCalls(t, provider, items)
 	for _, item := range env.Items() {
 		if item.Status.Occurrence != 1 {
-			t.Errorf("%s is overdue for the %d. time, want the first", item.Name, item.Status.Occurrence)
+			t.Errorf("%s has occurrence %d, want 1", item.Name, item.Status.Occurrence)
 		}
 	}
 	if n := len(env.Outboxes()); n != items {
@@ -71,7 +70,7 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	}
 }
 
-// A stop of the manager during a pass is answered, and the next replica goes on.
+// A request that is in flight during shutdown gets a response, and the next replica finishes the work.
 func TestShutdownDuringARequestReturns503(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -97,11 +96,11 @@ func TestShutdownDuringARequestReturns503(t *testing.T) {
 	select {
 	case got := <-answered:
 		if got.status != http.StatusServiceUnavailable {
-			t.Errorf("the pass is answered %d: %s", got.status, got.body)
+			t.Errorf("the trigger returned %d: %s", got.status, got.body)
 		}
 		wantProblem(t, got, "nothing is lost")
 	case err := <-failed:
-		t.Error("the pass is not answered:", err)
+		t.Error("the trigger request got no response:", err)
 	}
 	gate.Open()
 	m.Stop()

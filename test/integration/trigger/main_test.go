@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package trigger proves the second entrance on a real API server: who is let in, what is
-// answered, and that it neither repeats nor loses what the schedule does too.
+// Package trigger tests the HTTP trigger against a real API server: authentication and authorization, responses, and
+// that it neither duplicates nor loses work that the controller's timer also does.
 package trigger
 
 import (
@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 	os.Exit(framework.Main(m)) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// answer is what a request was answered.
+// response is a response of the trigger.
 type answer struct {
 	trigger.Result
 
@@ -43,7 +43,7 @@ type answer struct {
 	body   string
 }
 
-// asks makes a pass as a caller does. An error says that there was no answer.
+// postTrigger sends a trigger request. It returns an error if there is no valid response.
 func asks(ctx context.Context, url, token string) (answer, error) {
 	return send(ctx, http.MethodPost, url, token)
 }
@@ -51,19 +51,19 @@ func asks(ctx context.Context, url, token string) (answer, error) {
 func send(ctx context.Context, method, url, token string) (answer, error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
 	if err != nil {
-		return answer{}, fmt.Errorf("making a request: %w", err)
+		return answer{}, fmt.Errorf("creating a request: %w", err)
 	}
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	resp, err := caller.Do(req)
 	if err != nil {
-		return answer{}, fmt.Errorf("asking for a pass: %w", err)
+		return answer{}, fmt.Errorf("sending the trigger request: %w", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	body, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return answer{}, fmt.Errorf("reading the answer: %w", err)
+		return answer{}, fmt.Errorf("reading the response: %w", err)
 	}
 	out := answer{status: resp.StatusCode, header: resp.Header, body: string(body)}
 	if resp.StatusCode == http.StatusOK && resp.Header.Get("Content-Type") == "application/json" {
@@ -76,7 +76,7 @@ var caller = &http.Client{Transport: &http.Transport{
 	TLSClientConfig: &tls.Config{InsecureSkipVerify: true},
 }}
 
-// passes makes a pass, which has to be answered 200.
+// mustTrigger sends a trigger request and fails the test unless the status is 200.
 func passes(env *framework.Env, url, token string) answer {
 	env.T.Helper()
 	got, err := asks(env.Within(framework.Later), url, token)
@@ -84,20 +84,20 @@ func passes(env *framework.Env, url, token string) answer {
 		env.T.Fatal(err)
 	}
 	if got.status != http.StatusOK {
-		env.T.Fatalf("the pass is answered %d: %s", got.status, got.body)
+		env.T.Fatalf("the trigger returned %d: %s", got.status, got.body)
 	}
 	return got
 }
 
-// wantResult fails the test unless a pass says this.
+// wantResult fails the test unless a response has the given counts and failed items.
 func wantResult(t *testing.T, got answer, processed, notifications int, failed ...string) {
 	t.Helper()
 	if got.ProcessedCount != processed || got.NotificationCount != notifications || fmt.Sprint(got.FailedNotificationWorkItemIDs) != fmt.Sprint(append([]string{}, failed...)) {
-		t.Errorf("the pass is answered %s, want %d, %d and %v", got.body, processed, notifications, failed)
+		t.Errorf("the trigger returned %s, want %d, %d and %v", got.body, processed, notifications, failed)
 	}
 }
 
-// callerWithRight makes a ServiceAccount that may trigger passes in the test's namespace.
+// createAuthorizedCaller creates a ServiceAccount that may use the trigger in the test's namespace.
 func callerWithRight(env *framework.Env) (token string) {
 	env.T.Helper()
 	token = env.Token("caller")
@@ -105,7 +105,7 @@ func callerWithRight(env *framework.Env) (token string) {
 	return token
 }
 
-// overdueItem makes an item that is overdue, and waits until the caches of these managers show it.
+// createOverdueItem creates an overdue item and waits until the given managers have cached it.
 func overdueItem(env *framework.Env, name, provider string, seenBy ...*framework.Manager) {
 	env.T.Helper()
 	env.Item(name, wrappers.Notify(provider))
@@ -114,22 +114,22 @@ func overdueItem(env *framework.Env, name, provider string, seenBy ...*framework
 	}
 }
 
-// schedule starts a replica that leads: it finishes what a pass has begun, and reports.
+// startLeader starts a leader, which finishes the work that the trigger started and reports the results.
 func schedule(env *framework.Env) {
 	env.T.Helper()
 	env.StartManager(framework.Run(options.WorkItem))
 }
 
-// sent waits until an item reports its one notification as sent.
+// awaitSent waits until an item reports its only notification as sent.
 func sent(env *framework.Env, name string) {
 	env.T.Helper()
 	env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 }
 
-// wantCalls fails the test unless a provider had so many calls, and as many effects.
+// wantCalls fails the test unless a receiver has had n requests and n effects.
 func wantCalls(t *testing.T, provider *deliverytest.Endpoint, n int) {
 	t.Helper()
 	if calls, effects := len(provider.Calls()), provider.Effects(); calls != n || effects != n {
-		t.Errorf("the provider had %d calls and %d effects, want %d of each", calls, effects, n)
+		t.Errorf("the provider had %d requests and %d effects, want %d of each", calls, effects, n)
 	}
 }

@@ -37,7 +37,7 @@ func TestWaitReportsFailures(t *testing.T) {
 	wantResult(t, passes(env, url+"?wait=1m", token), 0, 0)
 }
 
-// Without wait, the answer tells what could not be recorded as an outbox.
+// Without wait, the response lists the items whose outbox could not be created.
 func TestMissingProviderIsReportedWithoutWait(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

@@ -38,7 +38,7 @@ type Browser struct {
 func Start(ctx context.Context, path, dir string) (*Browser, error) {
 	profile, err := os.MkdirTemp(dir, "profile")
 	if err != nil {
-		return nil, fmt.Errorf("making a profile: %w", err)
+		return nil, fmt.Errorf("creating a profile: %w", err)
 	}
 	args := []string{
 		"--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
@@ -49,11 +49,11 @@ func Start(ctx context.Context, path, dir string) (*Browser, error) {
 	}
 	theirIn, in, err := os.Pipe()
 	if err != nil {
-		return nil, fmt.Errorf("making a pipe: %w", err)
+		return nil, fmt.Errorf("creating a pipe: %w", err)
 	}
 	out, theirOut, err := os.Pipe()
 	if err != nil {
-		return nil, fmt.Errorf("making a pipe: %w", err)
+		return nil, fmt.Errorf("creating a pipe: %w", err)
 	}
 	b := &Browser{cmd: exec.CommandContext(ctx, path, args...), in: in, out: bufio.NewReader(out)}
 	b.cmd.ExtraFiles = []*os.File{theirIn, theirOut} // Chromium expects them as 3 and 4.
@@ -109,11 +109,11 @@ type message struct {
 func (b *Browser) readMessage() (message, error) {
 	raw, err := b.out.ReadBytes(0)
 	if err != nil {
-		return message{}, fmt.Errorf("chromium has ended: %w", err)
+		return message{}, fmt.Errorf("chromium has exited: %w", err)
 	}
 	var a message
 	if err := json.Unmarshal(raw[:len(raw)-1], &a); err != nil {
-		return message{}, fmt.Errorf("reading what chromium says: %w", err)
+		return message{}, fmt.Errorf("decoding a message from chromium: %w", err)
 	}
 	if a.Method == "Page.loadEventFired" {
 		b.loaded++

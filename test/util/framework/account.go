@@ -53,7 +53,7 @@ func (e *Env) requestToken(sa *corev1.ServiceAccount) string {
 	e.T.Helper()
 	request := &authenticationv1.TokenRequest{}
 	if err := e.Client.SubResource("token").Create(e.T.Context(), sa, request); err != nil {
-		e.T.Fatalf("asking for a token of ServiceAccount %s/%s: %v", sa.Namespace, sa.Name, err)
+		e.T.Fatalf("requesting a token for ServiceAccount %s/%s: %v", sa.Namespace, sa.Name, err)
 	}
 	return request.Status.Token
 }
@@ -71,7 +71,7 @@ func (e *Env) ClientFor(cfg *rest.Config) client.Client {
 	e.T.Helper()
 	c, err := client.New(cfg, client.Options{Scheme: controllers.NewScheme()})
 	if err != nil {
-		e.T.Fatal("making a client:", err)
+		e.T.Fatal("creating a client:", err)
 	}
 	return c
 }

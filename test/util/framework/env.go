@@ -49,7 +49,7 @@ var notInName = regexp.MustCompile("[^a-z0-9]+")
 func New(t *testing.T) *Env {
 	t.Helper()
 	if shared == nil {
-		t.Fatal("TestMain does not call framework.Main")
+		t.Fatal("TestMain does not request framework.Main")
 	}
 	e := In(t, shared.plane.Config())
 	e.attachPlane(shared.plane)
@@ -67,7 +67,7 @@ func In(t *testing.T, cfg *rest.Config) *Env {
 	t.Helper()
 	c, err := client.New(cfg, client.Options{Scheme: controllers.NewScheme()})
 	if err != nil {
-		t.Fatal("making a client:", err)
+		t.Fatal("creating a client:", err)
 	}
 	e := &Env{T: t, Client: c, Journal: NewJournal()}
 	prefix := strings.Trim(notInName.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-")
@@ -101,7 +101,7 @@ func (e *Env) State() string {
 		fmt.Fprintf(&out, "--- %T\n%s\n", list, formatList(list))
 	}
 	if e.Gateway != nil {
-		fmt.Fprintf(&out, "--- calls to paths without an endpoint: %v\n", e.Gateway.provider.UnmatchedRequests())
+		fmt.Fprintf(&out, "--- requests to paths without an endpoint: %v\n", e.Gateway.provider.UnmatchedRequests())
 	}
 	fmt.Fprintf(&out, "--- journal\n%s\n", e.Journal)
 	return out.String()

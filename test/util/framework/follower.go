@@ -24,7 +24,7 @@ func AsFollower() ManagerOption {
 func (m *Manager) AwaitCached(obj client.Object, name string) {
 	m.env.T.Helper()
 	key := client.ObjectKey{Namespace: m.env.Namespace, Name: name}
-	m.env.Eventually("the cache of "+m.Name+" shows "+name, Soon, func() error {
+	m.env.Eventually("the cache of "+m.Name+" contains "+name, Soon, func() error {
 		if err := m.env.Client.Get(m.env.T.Context(), key, obj); err != nil {
 			return fmt.Errorf("reading it: %w", err)
 		}
@@ -33,7 +33,7 @@ func (m *Manager) AwaitCached(obj client.Object, name string) {
 			return fmt.Errorf("reading it from the cache: %w", err)
 		}
 		if obj.GetResourceVersion() != version {
-			return errors.New("it shows an old version")
+			return errors.New("the cached version is stale")
 		}
 		return nil
 	})
@@ -45,7 +45,7 @@ type foreignLeaderLock struct{}
 var (
 	_ resourcelock.Interface = foreignLeaderLock{}
 
-	errForeignLeader = errors.New("another replica leads")
+	errForeignLeader = errors.New("another replica is the leader")
 )
 
 // Get implements resourcelock.Interface. The raw record changes on every call, as if the lock had just been renewed.

@@ -70,7 +70,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		g.handler(w, req)
 		return
 	}
-	g.journal.Add("%s calls %s key=%s", agent, req.URL.Path, req.Header.Get("Webhook-Id"))
+	g.journal.Add("%s requests %s key=%s", agent, req.URL.Path, req.Header.Get("Webhook-Id"))
 	g.provider.ServeHTTP(w, req)
 }
 
@@ -104,7 +104,7 @@ func (g *Gateway) Provider() http.Handler { return g.provider }
 func Reset(req *http.Request) error {
 	conn, ok := req.Context().Value(connKey{}).(*net.TCPConn)
 	if !ok {
-		return errors.New("the connection of a call is not known")
+		return errors.New("the request's connection is unknown")
 	}
 	return errors.Join(conn.SetLinger(0), conn.Close())
 }

@@ -77,7 +77,7 @@ func runSuite(m *testing.M) (code int, err error) {
 		return 0, err
 	}
 	if s.dir, err = os.MkdirTemp("", "workitem-operator-test-*"); err != nil {
-		return 0, fmt.Errorf("making a directory for the tests: %w", err)
+		return 0, fmt.Errorf("creating a directory for the tests: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
 	ctx, stop := context.WithTimeout(context.Background(), startTimeout)

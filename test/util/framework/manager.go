@@ -176,7 +176,7 @@ func (m *Manager) start(c managerConfig) error {
 	})
 	mgr, err := ctrl.NewManager(rest.CopyConfig(cfg), m.options(c))
 	if err != nil {
-		return fmt.Errorf("making the manager: %w", err)
+		return fmt.Errorf("creating the manager: %w", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	m.manager, m.cancel = mgr, cancel
@@ -226,7 +226,7 @@ func (m *Manager) EventuallyUnnotified(what string, expected func(metrics.Undeli
 	untold := workitem.Untold(m.Client(), clock.RealClock{})
 	m.env.Eventually(what, Soon, func() error {
 		if now := untold.Look(); !expected(now) {
-			return fmt.Errorf("the metrics say %+v", now)
+			return fmt.Errorf("the metrics report %+v", now)
 		}
 		return nil
 	})
@@ -250,11 +250,11 @@ func (m *Manager) Stop() {
 	select {
 	case <-m.done:
 	case <-limit.C:
-		m.env.T.Errorf("%s does not end within %s", m.Name, shutdownTimeout)
+		m.env.T.Errorf("%s did not exit within %s", m.Name, shutdownTimeout)
 		return
 	}
 	if m.err != nil && !m.crashed.Load() {
-		m.env.T.Errorf("%s ended with %v", m.Name, m.err)
+		m.env.T.Errorf("%s exited with %v", m.Name, m.err)
 	}
 }
 
@@ -282,7 +282,7 @@ func (m *Manager) Ended() error {
 		if m.crashed.Load() {
 			return nil
 		}
-		return fmt.Errorf("%s has ended by itself: %w", m.Name, m.err)
+		return fmt.Errorf("%s exited unexpectedly: %w", m.Name, m.err)
 	default:
 		return nil
 	}

@@ -90,9 +90,9 @@ func (p *Process) Signal(sig syscall.Signal) {
 func (p *Process) Pause() {
 	p.env.T.Helper()
 	p.Signal(syscall.SIGSTOP)
-	p.env.Eventually(p.Name()+" stands still", Soon, func() error {
+	p.env.Eventually(p.Name()+" is stopped", Soon, func() error {
 		if !p.Stopped() {
-			return errors.New("a part of it still runs")
+			return errors.New("a thread is still running")
 		}
 		return nil
 	})
@@ -111,7 +111,7 @@ func (p *Process) Wait(limit time.Duration) error {
 	select {
 	case <-p.Ended():
 	case <-p.env.Within(limit).Done():
-		p.env.T.Fatalf("%s does not end within %s", p.Name(), limit)
+		p.env.T.Fatalf("%s did not exit within %s", p.Name(), limit)
 	}
 	return p.Err()
 }
@@ -120,7 +120,7 @@ func (p *Process) Wait(limit time.Duration) error {
 func (p *Process) HasLogged(text string) func() error {
 	return func() error {
 		if p.Count(text) == 0 {
-			return fmt.Errorf("%s has not said %q", p.Name(), text)
+			return fmt.Errorf("%s has not logged %q", p.Name(), text)
 		}
 		return nil
 	}

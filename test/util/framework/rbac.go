@@ -54,7 +54,7 @@ func (e *Env) firstRule(role string) rbacv1.PolicyRule {
 	e.T.Helper()
 	in := &rbacv1.ClusterRole{}
 	if err := e.Client.Get(e.T.Context(), client.ObjectKey{Name: role}, in); err != nil || len(in.Rules) == 0 {
-		e.T.Fatalf("ClusterRole %s gives no right: %v", role, err)
+		e.T.Fatalf("ClusterRole %s has no rules: %v", role, err)
 	}
 	return in.Rules[0]
 }
@@ -81,13 +81,13 @@ func (e *Env) awaitPermission(subject rbacv1.Subject, namespace string, rule rba
 			spec.ResourceAttributes.Name = rule.ResourceNames[0]
 		}
 	}
-	e.Eventually("the right of "+subject.Name, Soon, func() error {
+	e.Eventually("the permission of "+subject.Name, Soon, func() error {
 		review := &authorizationv1.SubjectAccessReview{Spec: spec}
 		if err := e.Client.Create(e.T.Context(), review); err != nil {
 			return err
 		}
 		if !review.Status.Allowed {
-			return errors.New("the API server does not know it")
+			return errors.New("the request is still denied")
 		}
 		return nil
 	})

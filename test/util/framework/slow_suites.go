@@ -20,7 +20,7 @@ func IsFullRun() bool { return os.Getenv(FullVariable) != "" }
 // runs it.
 func MainSlow(m *testing.M, target string) int {
 	if !IsFullRun() {
-		fmt.Printf("left out: %s runs these tests\n", target) //nolint:forbidigo // There is no testing.T to log to.
+		fmt.Printf("skipped: %s runs these tests\n", target) //nolint:forbidigo // There is no testing.T to log to.
 		return 0
 	}
 	return Main(m)

@@ -53,7 +53,7 @@ func (e *Env) triggerURL(log func() string) (url string) {
 	e.Eventually("the trigger is served", Soon, func() error {
 		found := triggerAddressPattern.FindStringSubmatch(log())
 		if found == nil {
-			return errors.New("it is not")
+			return errors.New("its address has not been logged")
 		}
 		url = "https://" + found[1] + trigger.Path
 		return nil
@@ -72,6 +72,6 @@ func (e *Env) RevokeTrigger(account string) {
 	e.T.Helper()
 	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
 	if err := e.Client.Delete(e.T.Context(), binding); err != nil {
-		e.T.Fatal("taking a right away:", err)
+		e.T.Fatal("revoking the permission:", err)
 	}
 }

@@ -103,7 +103,7 @@ func (e *Env) AwaitDisconnect(receiver *deliverytest.Endpoint) deliverytest.Call
 // AwaitCalls waits until an endpoint has received n requests.
 func (e *Env) AwaitCalls(endpoint *deliverytest.Endpoint, n int) []deliverytest.Call {
 	e.T.Helper()
-	e.Await("calls to the provider", endpoint.WaitForCalls(e.Within(Later), n))
+	e.Await("requests to the receiver", endpoint.WaitForCalls(e.Within(Later), n))
 	return endpoint.Calls()
 }
 
@@ -295,7 +295,7 @@ func (e *Env) EventuallyEvent(kind, name, reason string) eventsv1.Event {
 				return nil
 			}
 		}
-		return errors.New("there is none")
+		return errors.New("the Event does not exist")
 	})
 	return found
 }

@@ -16,13 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// bridge records the changes to one kind after the revision from, and returns the last revision that it covered.
-//
-// A restarted API server has no earlier events, so a watch that asks for them fails as expired. etcd still has every
+// backfill records the changes to one kind after the revision from, and returns the last revision that it covered. A
+// restarted API server has no earlier events, so a watch that requests them fails as expired. etcd still has every
 // version, so the missed changes are listed revision by revision.
 
-// backfill records what happened to one kind after the revision from, and returns the
-// revision up to which it did.
 func (r *Recorder) backfill(ctx context.Context, list client.ObjectList, from string) (to string, err error) {
 	now, err := r.listAt(ctx, list, "", metav1.NamespaceAll)
 	if err != nil {
@@ -36,7 +33,7 @@ func (r *Recorder) backfill(ctx context.Context, list client.ObjectList, from st
 	first, err1 := strconv.ParseUint(from, 10, 64)
 	last, err2 := strconv.ParseUint(to, 10, 64)
 	if err1 != nil || err2 != nil {
-		return "", fmt.Errorf("the revisions %q and %q are no numbers", from, to)
+		return "", fmt.Errorf("the revisions %q and %q are not numbers", from, to)
 	}
 	for _, namespace := range namespaces {
 		if err := r.backfillNamespace(ctx, list, namespace, first, last); err != nil {
@@ -59,7 +56,7 @@ func (r *Recorder) backfillNamespace(ctx context.Context, list client.ObjectList
 		if err := meta.EachListItem(then, func(o runtime.Object) error {
 			obj, ok := o.(client.Object)
 			if !ok {
-				return fmt.Errorf("%T is no object", o)
+				return fmt.Errorf("%T is not an object", o)
 			}
 			there[idOf(obj)] = obj
 			if revision == first || obj.GetResourceVersion() != at {
@@ -93,7 +90,7 @@ func (r *Recorder) recordedNamespaces(now client.ObjectList) ([]string, error) {
 	if err := meta.EachListItem(now, func(o runtime.Object) error {
 		obj, ok := o.(client.Object)
 		if !ok {
-			return fmt.Errorf("%T is no object", o)
+			return fmt.Errorf("%T is not an object", o)
 		}
 		if _, known := out[obj.GetNamespace()]; !known {
 			out[obj.GetNamespace()] = true
@@ -110,7 +107,7 @@ func (r *Recorder) recordedNamespaces(now client.ObjectList) ([]string, error) {
 func (r *Recorder) addDeletion(obj client.Object, at string) error {
 	gone, ok := obj.DeepCopyObject().(client.Object)
 	if !ok {
-		return fmt.Errorf("%T is no object", obj)
+		return fmt.Errorf("%T is not an object", obj)
 	}
 	gone.SetResourceVersion(at)
 	return r.add(gone, true)
@@ -120,7 +117,7 @@ func (r *Recorder) addDeletion(obj client.Object, at string) error {
 func (r *Recorder) listAt(ctx context.Context, like client.ObjectList, revision, namespace string) (client.ObjectList, error) {
 	list, ok := like.DeepCopyObject().(client.ObjectList)
 	if !ok {
-		return nil, fmt.Errorf("%T is no list", like)
+		return nil, fmt.Errorf("%T is not a list", like)
 	}
 	options := &client.ListOptions{Namespace: namespace}
 	if revision != "" {

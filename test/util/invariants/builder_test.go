@@ -67,7 +67,7 @@ func (s *historyBuilder) write(obj client.Object) {
 	obj.SetResourceVersion(strconv.FormatUint(s.rv, 10))
 	copied, ok := obj.DeepCopyObject().(client.Object)
 	if !ok {
-		s.t.Fatalf("%T is no object", obj)
+		s.t.Fatalf("%T is not an object", obj)
 	}
 	if err := s.history.add(copied, false); err != nil {
 		s.t.Fatal(err)

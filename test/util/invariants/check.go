@@ -70,11 +70,11 @@ func (r *Recorder) Unchanged(ctx context.Context, m Mark, calls []deliverytest.C
 	now := h.lastVersions()
 	for k, rv := range now {
 		if before, known := m.last[k]; !known || before != rv {
-			out = append(out, fmt.Sprintf("I10: %s was written by a pass that had nothing to do: version %d, then %d", k.name, before, rv))
+			out = append(out, fmt.Sprintf("I10: %s was written by a redundant reconcile: version %d, then %d", k.name, before, rv))
 		}
 	}
 	if n := len(calls) - len(m.world.Calls); n != 0 {
-		out = append(out, fmt.Sprintf("I10: a pass that had nothing to do made %d calls", n))
+		out = append(out, fmt.Sprintf("I10: a redundant reconcile sent %d requests", n))
 	}
 	return out, nil
 }

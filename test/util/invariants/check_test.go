@@ -24,7 +24,7 @@ const (
 func TestValidHistoriesHaveNoViolations(t *testing.T) {
 	t.Parallel()
 	for name, build := range map[string]func(s *historyBuilder){
-		"delivered at once": func(s *historyBuilder) {
+		"delivered on the first attempt": func(s *historyBuilder) {
 			s.runFirstAttempt(accepted, sent, 1)
 			s.report(v1alpha1.NotificationSent, "")
 		},
@@ -49,7 +49,7 @@ func TestValidHistoriesHaveNoViolations(t *testing.T) {
 			s := newHistoryBuilder(t)
 			build(s)
 			if broken := findViolations(s.history, s.world); len(broken) != 0 {
-				t.Errorf("judged as broken:\n%s", strings.Join(broken, "\n"))
+				t.Errorf("unexpected violations:\n%s", strings.Join(broken, "\n"))
 			}
 		})
 	}
@@ -67,7 +67,7 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			s.item.Status.Occurrence = 3
 			s.write(s.item)
 		}},
-		"an occurrence is taken back": {"I1", func(s *historyBuilder) {
+		"the occurrence decreases": {"I1", func(s *historyBuilder) {
 			s.commitOverdue()
 			s.item.Status.Occurrence = 0
 			s.write(s.item)
@@ -96,26 +96,26 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			s.runFirstAttempt(accepted, sent, 1)
 			s.world.Calls[0].Body = []byte("other")
 		}},
-		"a call without a claim": {"I5", func(s *historyBuilder) {
+		"a request without a claim": {"I5", func(s *historyBuilder) {
 			s.commitOverdue()
 			s.write(s.outbox)
 			s.addRequest("a", 1, 1)
 		}},
-		"a call under another's claim": {"I5", func(s *historyBuilder) {
+		"a request under another holder's claim": {"I5", func(s *historyBuilder) {
 			s.runFirstAttempt(accepted, sent, 1)
 			s.addRequest("b", 1.2, 0)
 		}},
-		"a call after the claim has run out": {"I5", func(s *historyBuilder) {
+		"a request after the claim has expired": {"I5", func(s *historyBuilder) {
 			s.runFirstAttempt(rejected, pending, 0)
 			s.beginSecondAttempt("a", 6)
 			s.addRequest("a", 6.5, 1)
 		}},
-		"a call for an outbox that has ended": {"I5", func(s *historyBuilder) {
+		"a request for a finished outbox": {"I5", func(s *historyBuilder) {
 			s.runFirstAttempt(accepted, sent, 1)
 			s.acquireClaim("b", 7)
 			s.addRequest("b", 7.1, 0)
 		}},
-		"an end that is overwritten": {"I6", func(s *historyBuilder) {
+		"a terminal phase that is overwritten": {"I6", func(s *historyBuilder) {
 			s.runFirstAttempt(accepted, sent, 1)
 			s.recordOutcome("b", 2, rejected, pending)
 		}},
@@ -131,11 +131,11 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			s.runFirstAttempt(ambiguous, pending, 0)
 			s.acquireClaim("b", 3)
 		}},
-		"a call that is not counted": {"I8", func(s *historyBuilder) {
+		"a request that is not counted": {"I8", func(s *historyBuilder) {
 			s.runFirstAttempt(rejected, pending, 0)
 			s.addRequest("a", 2, 1)
 		}},
-		"a call that is counted too late": {"I8", func(s *historyBuilder) {
+		"a request that is counted too late": {"I8", func(s *historyBuilder) {
 			s.runFirstAttempt(rejected, pending, 0)
 			s.addRequest("a", 2, 1)
 			s.beginSecondAttempt("a", 3)
@@ -145,17 +145,17 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			s.item.Status.Notifications = nil
 			s.write(s.item)
 		}},
-		"an intent that never ends": {"I9", func(s *historyBuilder) { s.commitOverdue() }},
-		"an end without a reason": {"I9", func(s *historyBuilder) {
+		"an intent that never finishes": {"I9", func(s *historyBuilder) { s.commitOverdue() }},
+		"a terminal phase without a reason": {"I9", func(s *historyBuilder) {
 			s.commitOverdue()
 			s.report(v1alpha1.NotificationDeadLettered, "")
 		}},
-		"a report that is not true": {"I9", func(s *historyBuilder) {
+		"a report that contradicts the outbox": {"I9", func(s *historyBuilder) {
 			s.runFirstAttempt(accepted, sent, 1)
 			s.report(v1alpha1.NotificationSuperseded, "WorkItemCompleted")
 		}},
-		"two effects, and once is promised": {"I11", func(s *historyBuilder) { s.runFirstAttempt(accepted, sent, 2) }},
-		"once is promised of a provider without keys": {"I11", func(s *historyBuilder) {
+		"two effects despite EffectivelyOnce": {"I11", func(s *historyBuilder) { s.runFirstAttempt(accepted, sent, 2) }},
+		"EffectivelyOnce without idempotency keys": {"I11", func(s *historyBuilder) {
 			s.provider.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone
 			s.runFirstAttempt(accepted, sent, 1)
 		}},
@@ -171,7 +171,7 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			s.beginSecondAttempt("a", 2)
 			s.addRequest("a", 2.1, 0)
 		}},
-		"an ambiguous attempt is repeated without the person's word": {"I12", func(s *historyBuilder) {
+		"an ambiguous attempt is repeated without a manual decision": {"I12", func(s *historyBuilder) {
 			s.provider.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
 			s.runFirstAttempt(ambiguous, pending, 1)
 			s.acquireClaim("b", 6.5)
@@ -184,7 +184,7 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			c.build(s)
 			broken := findViolations(s.history, s.world)
 			if !slices.ContainsFunc(broken, func(line string) bool { return strings.HasPrefix(line, c.invariant+": ") }) {
-				t.Errorf("%s was not seen broken, only:\n%s", c.invariant, strings.Join(broken, "\n"))
+				t.Errorf("no violation of %s was found, only:\n%s", c.invariant, strings.Join(broken, "\n"))
 			}
 		})
 	}
@@ -202,6 +202,6 @@ func TestDecisionMayChangeATerminalPhase(t *testing.T) {
 	s.recordOutcome("a", 2, accepted, sent)
 	s.report(v1alpha1.NotificationSent, "")
 	if broken := findViolations(s.history, s.world); len(broken) != 0 {
-		t.Errorf("judged as broken:\n%s", strings.Join(broken, "\n"))
+		t.Errorf("unexpected violations:\n%s", strings.Join(broken, "\n"))
 	}
 }

@@ -19,7 +19,7 @@ type tenure struct {
 	holder string
 	// acquired is the revision at which the claim was acquired.
 	acquired uint64
-	// start is the acquisition time, and ends the expiry after the last renewal. Both use the receiver's clock.
+	// start is the acquisition time, and expiry follows from the last renewal. Both use the receiver's clock.
 	start, expiry time.Time
 }
 
@@ -62,7 +62,7 @@ func (c *checker) checkTakeovers(lease *objectHistory[*coordinationv1.Lease]) {
 	all := c.tenures(lease)
 	for i := 1; i < len(all); i++ {
 		if all[i].start.Before(all[i-1].expiry) && !c.world.Stalled[all[i].holder] {
-			c.addViolation("I7", "%s takes over %s from %s %s before that one's claim has run out",
+			c.addViolation("I7", "%s takes over %s from %s %s before its claim has expired",
 				all[i].holder, lease.last().obj.Name, all[i-1].holder, all[i-1].expiry.Sub(all[i].start))
 		}
 	}
@@ -81,15 +81,15 @@ func (c *checker) checkClaim(call deliverytest.Call) {
 		}
 		lease := c.leaseOf(ob)
 		if lease == nil {
-			c.addViolation("I5", "call %d with the key %s was made without a claim", call.NthForKey, call.Key)
+			c.addViolation("I5", "request %d with the key %s was sent without a claim", call.NthForKey, call.Key)
 			return
 		}
 		held, ok := c.tenureAt(lease, who, call.Time)
 		switch {
 		case !ok:
-			c.addViolation("I5", "call %d with the key %s was made by %q, who held no claim", call.NthForKey, call.Key, who)
+			c.addViolation("I5", "request %d with the key %s was sent by %q, who held no claim", call.NthForKey, call.Key, who)
 		case !isUnfinishedSince(ob, held.acquired):
-			c.addViolation("I5", "call %d with the key %s was made by %q after the outbox had ended", call.NthForKey, call.Key, who)
+			c.addViolation("I5", "request %d with the key %s was sent by %q after the outbox had finished", call.NthForKey, call.Key, who)
 		}
 		return
 	}
@@ -166,7 +166,7 @@ func (c *checker) checkAttemptAfterAmbiguity(v version[*v1alpha1.NotificationOut
 			c.addViolation("I12", "attempt %d of %s follows an ambiguous one under the same claim", number, v.obj.Name)
 		}
 		if c.isAlwaysHold(v.obj.Spec.ProviderName) && v.obj.Status.Decision == nil {
-			c.addViolation("I12", "attempt %d of %s follows an ambiguous one, which its provider leaves to a person", number, v.obj.Name)
+			c.addViolation("I12", "attempt %d of %s follows an ambiguous one, without the required manual decision", number, v.obj.Name)
 		}
 	}
 }

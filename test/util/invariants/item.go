@@ -82,7 +82,7 @@ func (c *checker) checkIntentsRetained(item *objectHistory[*v1alpha1.WorkItem]) 
 			case was.Phase == v1alpha1.NotificationSent && is.Phase != v1alpha1.NotificationSent:
 				c.addViolation("I9", "the intent %s of %s was Sent and is %s", was.IdempotencyKey, v.obj.Name, is.Phase)
 			case was.OutboxName != is.OutboxName || was.Occurrence != is.Occurrence || was.ProviderName != is.ProviderName:
-				c.addViolation("I3", "the intent %s of %s has changed what it is about", was.IdempotencyKey, v.obj.Name)
+				c.addViolation("I3", "the intent %s of %s has changed its outbox name, occurrence or provider", was.IdempotencyKey, v.obj.Name)
 			}
 		}
 		before = v.obj.Status.Notifications
@@ -98,16 +98,16 @@ func (c *checker) checkIntentsFinished(item *objectHistory[*v1alpha1.WorkItem]) 
 	last := item.last().obj
 	for _, in := range last.Status.Notifications {
 		if isPending(in.Phase) {
-			c.addViolation("I9", "the intent %s of %s has not ended: it is %s", in.IdempotencyKey, last.Name, in.Phase)
+			c.addViolation("I9", "the intent %s of %s has not finished: it is %s", in.IdempotencyKey, last.Name, in.Phase)
 			continue
 		}
 		if in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
-			c.addViolation("I9", "the intent %s of %s ended as %s without a reason", in.IdempotencyKey, last.Name, in.Phase)
+			c.addViolation("I9", "the intent %s of %s finished as %s without a reason", in.IdempotencyKey, last.Name, in.Phase)
 		}
 		for _, ob := range c.history.outboxes {
 			now := ob.last().obj
 			if now.Spec.IdempotencyKey == in.IdempotencyKey && ob.deleted == 0 && string(now.Status.Phase) != string(in.Phase) {
-				c.addViolation("I9", "%s says that %s is %s, and the outbox says %s", last.Name, in.OutboxName, in.Phase, now.Status.Phase)
+				c.addViolation("I9", "%s reports that %s is %s, and the outbox reports %s", last.Name, in.OutboxName, in.Phase, now.Status.Phase)
 			}
 		}
 	}

@@ -63,7 +63,7 @@ func (c *checker) checkKeysUnique() {
 	}
 	for _, call := range c.world.Calls {
 		if _, known := owners[call.Key]; !known {
-			c.addViolation("I3", "a call has the key %q, which no outbox has", call.Key)
+			c.addViolation("I3", "a request has the key %q, which no outbox has", call.Key)
 		}
 	}
 }
@@ -86,7 +86,7 @@ func (c *checker) checkPayloadFrozen(ob *objectHistory[*v1alpha1.NotificationOut
 	}
 	for _, call := range c.callsOf(ob.first().obj) {
 		if !bytes.Equal(call.Body, body) {
-			c.addViolation("I4", "call %d with the key %s sent other bytes than the outbox has", call.NthForKey, call.Key)
+			c.addViolation("I4", "request %d with the key %s differs from the outbox's payload", call.NthForKey, call.Key)
 		}
 	}
 }
@@ -136,7 +136,7 @@ func listAttempts(st *v1alpha1.NotificationOutboxStatus) []v1alpha1.Attempt {
 func (c *checker) checkAttemptsCounted(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	calls := c.callsOf(ob.first().obj)
 	if n := ob.last().obj.Status.Attempts; len(calls) > int(n) && !c.world.InProgress {
-		c.addViolation("I8", "%s had %d calls, and %d attempts are counted", ob.first().obj.Name, len(calls), n)
+		c.addViolation("I8", "%s had %d requests, and %d attempts are counted", ob.first().obj.Name, len(calls), n)
 	}
 	for i, call := range calls[min(1, len(calls)):] {
 		number := int32(i + 2)
@@ -146,7 +146,7 @@ func (c *checker) checkAttemptsCounted(ob *objectHistory[*v1alpha1.NotificationO
 				!a.StartTime.Add(-c.world.Skew[a.Holder]).After(call.Time)
 		})
 		if !known {
-			c.addViolation("I8", "call %d with the key %s was made before it was counted", number, call.Key)
+			c.addViolation("I8", "request %d with the key %s was sent before it was counted", number, call.Key)
 		}
 	}
 }
@@ -168,7 +168,7 @@ func maxEffects(st *v1alpha1.NotificationOutboxStatus) int {
 func (c *checker) checkGuarantee(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	last := ob.last().obj
 	if n := c.world.Effects[last.Spec.IdempotencyKey]; n > 1 && last.Status.Guarantee != v1alpha1.GuaranteeAtLeastOnce {
-		c.addViolation("I11", "%s had %d effects and says %s", last.Name, n, last.Status.Guarantee)
+		c.addViolation("I11", "%s had %d effects and reports %s", last.Name, n, last.Status.Guarantee)
 	}
 	if last.Status.Phase == v1alpha1.OutboxSent && last.Status.Decision == nil && c.world.Effects != nil && c.world.Effects[last.Spec.IdempotencyKey] == 0 {
 		c.addViolation("I12", "%s is Sent and had no effect", last.Name)
@@ -182,7 +182,7 @@ func (c *checker) checkGuarantee(ob *objectHistory[*v1alpha1.NotificationOutbox]
 				return v.obj.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed
 			})
 		if keyless && last.Status.Guarantee == v1alpha1.GuaranteeEffectivelyOnce {
-			c.addViolation("I11", "%s says EffectivelyOnce of a provider that keeps no keys", last.Name)
+			c.addViolation("I11", "%s reports EffectivelyOnce for a provider without idempotency keys", last.Name)
 		}
 	}
 	if last.Status.Attempts > 0 && last.Status.Guarantee == "" {

@@ -48,12 +48,12 @@ func Watch(ctx context.Context, cfg *rest.Config) (*Recorder, error) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
 		if err := add(scheme); err != nil {
-			return nil, fmt.Errorf("making a scheme: %w", err)
+			return nil, fmt.Errorf("creating a scheme: %w", err)
 		}
 	}
 	c, err := client.NewWithWatch(cfg, client.Options{Scheme: scheme})
 	if err != nil {
-		return nil, fmt.Errorf("making a client: %w", err)
+		return nil, fmt.Errorf("creating a client: %w", err)
 	}
 	going, stop := context.WithCancel(context.WithoutCancel(ctx))
 	r := &Recorder{client: c, stop: stop, namespaces: map[string]*history{}, changed: make(chan struct{})}
@@ -79,7 +79,7 @@ func (r *Recorder) Forget(namespace string) {
 	r.namespaces[namespace] = nil
 }
 
-// selector leaves out the Leases of the API server and of leader elections.
+// selector excludes the Leases of the API server and of leader elections.
 func selector(list client.ObjectList) client.ListOption {
 	if _, ok := list.(*coordinationv1.LeaseList); ok {
 		return client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
@@ -125,7 +125,7 @@ type kindWatcher struct {
 func (k *kindWatcher) WatchWithContext(ctx context.Context, opts metav1.ListOptions) (watch.Interface, error) {
 	list, ok := k.list.DeepCopyObject().(client.ObjectList)
 	if !ok {
-		return nil, fmt.Errorf("%T is no list", k.list)
+		return nil, fmt.Errorf("%T is not a list", k.list)
 	}
 	return k.recorder.client.Watch(ctx, list, &client.ListOptions{Raw: &opts}, selector(list))
 }
@@ -147,7 +147,7 @@ func (r *Recorder) watchChanges(ctx context.Context, list client.ObjectList, fro
 		}
 		obj, ok := event.Object.(client.Object)
 		if !ok {
-			return "", fmt.Errorf("%T is no object", event.Object)
+			return "", fmt.Errorf("%T is not an object", event.Object)
 		}
 		from = obj.GetResourceVersion()
 		if event.Type == watch.Bookmark {
@@ -177,7 +177,7 @@ func (r *Recorder) notifyWaiters() {
 func (r *Recorder) add(o runtime.Object, deleted bool) error {
 	obj, ok := o.(client.Object)
 	if !ok {
-		return fmt.Errorf("%T is no object", o)
+		return fmt.Errorf("%T is not an object", o)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -203,7 +203,7 @@ func (r *Recorder) awaitHistory(ctx context.Context, namespace string) (*history
 		if err := meta.EachListItem(list, func(o runtime.Object) error {
 			obj, ok := o.(client.Object)
 			if !ok {
-				return fmt.Errorf("%T is no object", o)
+				return fmt.Errorf("%T is not an object", o)
 			}
 			wanted[idOf(obj)] = obj.GetResourceVersion()
 			return nil

@@ -87,7 +87,7 @@ func findCause(before, call deliverytest.Call, caller string, incidents []Incide
 	case before.Status == http.StatusConflict:
 		return "key in progress"
 	case before.Status >= http.StatusMultipleChoices:
-		return fmt.Sprintf("answered %d", before.Status)
+		return fmt.Sprintf("HTTP %d response", before.Status)
 	case before.Status == 0 && !before.ClientGone:
 		return "connection broken by the receiver"
 	}
@@ -96,7 +96,7 @@ func findCause(before, call deliverytest.Call, caller string, incidents []Incide
 			continue
 		}
 		if before.ClientGone {
-			return incidents[i].Kind + " in the call"
+			return incidents[i].Kind + " during the request"
 		}
 		return incidents[i].Kind + " before the outcome was recorded"
 	}

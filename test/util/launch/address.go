@@ -40,7 +40,7 @@ func FreeAddress(ctx context.Context) (string, error) {
 		}
 	}
 	if block.guard == nil {
-		return "", errors.New("finding a free port: too many processes look for one")
+		return "", errors.New("finding a free port: all port blocks are reserved by other processes")
 	}
 	for range blockSize {
 		block.next = block.next%(blockSize-1) + 1

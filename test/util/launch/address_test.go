@@ -15,7 +15,7 @@ func TestFreeAddress_ReturnsDistinctAddresses(t *testing.T) {
 			t.Fatal(err)
 		}
 		if seen[address] {
-			t.Fatalf("%s was given away twice", address)
+			t.Fatalf("%s was returned twice", address)
 		}
 		seen[address] = true
 	}

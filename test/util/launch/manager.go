@@ -102,9 +102,9 @@ func (m *Manager) AwaitReady(ctx context.Context) error {
 		select {
 		case <-tick.C:
 		case <-m.done:
-			return fmt.Errorf("%s ended before it was ready; its last words:\n%s", m.name, m.LogTail())
+			return fmt.Errorf("%s exited before it was ready; last log lines:\n%s", m.name, m.LogTail())
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for %s to be ready: %w; its last words:\n%s", m.name, context.Cause(ctx), m.LogTail())
+			return fmt.Errorf("waiting for %s to be ready: %w; last log lines:\n%s", m.name, context.Cause(ctx), m.LogTail())
 		}
 	}
 	return nil

@@ -174,7 +174,7 @@ func awaitExit(ctx context.Context, pid int) error {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for the end of the process %d: %w", pid, context.Cause(ctx))
+			return fmt.Errorf("waiting for process %d to exit: %w", pid, context.Cause(ctx))
 		}
 	}
 }

@@ -110,7 +110,7 @@ func (p *Proxy) SetTarget(cfg *rest.Config) error {
 	}
 	transport, err := rest.TransportFor(cfg)
 	if err != nil {
-		return fmt.Errorf("making a transport to the API server: %w", err)
+		return fmt.Errorf("creating a transport to the API server: %w", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	p.target.Store(&proxyTarget{url: target, transport: transport, ctx: ctx, cancel: cancel})

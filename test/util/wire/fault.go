@@ -97,7 +97,7 @@ func (in *Injection) WaitHits(ctx context.Context, n int) error {
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for %d requests of %s to meet a fault; %d have: %w", n, in.wire.name, hits, context.Cause(ctx))
+			return fmt.Errorf("waiting for %d requests of %s to hit a fault; %d have: %w", n, in.wire.name, hits, context.Cause(ctx))
 		}
 	}
 }
@@ -124,7 +124,7 @@ func (in *Injection) runBefore(ctx context.Context, w *Wire, r *Request) error {
 	if in == nil || in.fault.Before == nil {
 		return nil
 	}
-	w.log("%s %s met a fault", w.name, r)
+	w.log("%s %s hit a fault", w.name, r)
 	return in.fault.Before(ctx, r)
 }
 
@@ -142,11 +142,11 @@ func (in *Injection) runAfter(w *Wire, r *Request, req *http.Request, resp *http
 	switch {
 	case in.fault.Lose:
 		_ = resp.Body.Close()
-		w.log("%s %s: the answer is lost", w.name, r)
+		w.log("%s %s: the response is dropped", w.name, r)
 		return nil, ErrCut
 	case in.fault.Status != 0:
 		_ = resp.Body.Close()
-		w.log("%s %s: answered %d instead", w.name, r, in.fault.Status)
+		w.log("%s %s: the response is replaced with %d", w.name, r, in.fault.Status)
 		return NewErrorResponse(req, in.fault.Status), nil
 	}
 	return resp, nil

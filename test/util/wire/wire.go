@@ -138,7 +138,7 @@ func (w *Wire) Partition() (heal func()) {
 	w.mu.Lock()
 	w.partition = gate
 	w.mu.Unlock()
-	w.log("%s is parted from the API server", w.name)
+	w.log("%s is partitioned from the API server", w.name)
 	return func() {
 		w.mu.Lock()
 		w.partition = nil
@@ -150,7 +150,7 @@ func (w *Wire) Partition() (heal func()) {
 
 // Cut permanently fails all requests and watches.
 func (w *Wire) Cut() {
-	w.log("%s is gone", w.name)
+	w.log("%s is disconnected", w.name)
 	w.dead.Open()
 }
 
@@ -273,7 +273,7 @@ func (w *Wire) roundTrip(req *http.Request, r *Request, next http.RoundTripper) 
 		return nil, ErrCut
 	}
 	if hit.shouldSkipServer() {
-		w.log("%s %s answered %d instead of the API server", w.name, r, hit.fault.Status)
+		w.log("%s %s got %d without reaching the API server", w.name, r, hit.fault.Status)
 		return NewErrorResponse(req, hit.fault.Status), nil
 	}
 	resp, err := w.forward(req, r, next)

@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// The fake go command lists two packages, and "compiles" by running the script's body.
+// fakeGo is a go command that lists two packages, and "compiles" by running the script's body.
 const fakeGo = `#!/bin/sh
 if [ "$1" = list ]; then
 	echo "go: downloading example.com/m v1.0.0" >&2

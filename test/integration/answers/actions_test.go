@@ -16,7 +16,7 @@ import (
 )
 
 // createProviders creates providers that accept every request.
-func accepting(env *framework.Env, names ...string) map[string]*deliverytest.Endpoint {
+func createProviders(env *framework.Env, names ...string) map[string]*deliverytest.Endpoint {
 	out := map[string]*deliverytest.Endpoint{}
 	for _, name := range names {
 		out[name] = env.Provider(name, deliverytest.Always(deliverytest.Response{}))
@@ -29,7 +29,7 @@ func TestRemovedProviderIsNotNotifiedUnlessAddedAgain(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	pager := env.Provider("pager", deliverytest.Always(deliverytest.Response{}), wrappers.Suspended)
-	others := accepting(env, "a", "b")
+	others := createProviders(env, "a", "b")
 	env.StartManager()
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("a", "pager"))
@@ -84,7 +84,7 @@ func TestNothingIsSentDuringASnooze(t *testing.T) {
 func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	a := accepting(env, "a")["a"]
+	a := createProviders(env, "a")["a"]
 	env.StartManager()
 	due := wrappers.DueTime(time.Now().Add(-time.Hour))
 	for _, name := range []string{"evidence", "state-alone"} {

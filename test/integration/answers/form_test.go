@@ -27,7 +27,7 @@ import (
 
 // requestPage gets a page, or posts a form to it, and returns the status and body. The status is 0 if there is no
 // response.
-func ask(t *testing.T, at string, form url.Values) (status int, text string) {
+func requestPage(t *testing.T, at string, form url.Values) (status int, text string) {
 	t.Helper()
 	method := http.MethodGet
 	if form != nil {
@@ -51,7 +51,7 @@ func ask(t *testing.T, at string, form url.Values) (status int, text string) {
 }
 
 // extractSeal returns the value of the form's hidden seal field.
-func sealIn(t *testing.T, page string) string {
+func extractSeal(t *testing.T, page string) string {
 	t.Helper()
 	found := regexp.MustCompile(`name="seal" value="([^"]+)"`).FindStringSubmatch(page)
 	if found == nil {
@@ -93,22 +93,22 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 				var page string
 				for _, at := range []*framework.ActionPage{first, second} {
 					env.Eventually("the page opens", framework.Soon, func() error {
-						status, text := ask(t, at.URL+path, nil)
+						status, text := requestPage(t, at.URL+path, nil)
 						if page = text; status != http.StatusOK {
 							return fmt.Errorf("%d: %s", status, text)
 						}
 						return nil
 					})
 				}
-				form := url.Values{"seal": {sealIn(t, page)}, "answer": {"done"}, "name": {"Ada"}}
+				form := url.Values{"seal": {extractSeal(t, page)}, "answer": {"done"}, "name": {"Ada"}}
 				fail(m, wire.Is(verb, "workitems"))
-				status, text := ask(t, first.URL+path, form)
-				if said := strings.Contains(text, "Your answer was written"); said != (status == http.StatusOK) || said && env.GetItem("approve").Spec.Completion == nil ||
-					!said && !m.Crashed() {
+				status, text := requestPage(t, first.URL+path, form)
+				if isSuccessShown := strings.Contains(text, "Your answer was written"); isSuccessShown != (status == http.StatusOK) || isSuccessShown && env.GetItem("approve").Spec.Completion == nil ||
+					!isSuccessShown && !m.Crashed() {
 					t.Errorf("the page has the status %d:\n%s", status, text)
 				}
 
-				if status, text := ask(t, second.URL+path, form); status != http.StatusOK || !strings.Contains(text, "Your answer was written") {
+				if status, text := requestPage(t, second.URL+path, form); status != http.StatusOK || !strings.Contains(text, "Your answer was written") {
 					t.Errorf("a retry on another replica has the status %d:\n%s", status, text)
 				}
 				if now := env.GetItem("approve"); now.Generation != item.Generation+1 || now.Spec.Completion == nil || now.Spec.Completion.Note != "Ada" {
@@ -149,7 +149,7 @@ func TestEveryAttemptHasTheSameLink(t *testing.T) {
 	if err := json.Unmarshal(calls[0].Body, &event); err != nil {
 		t.Fatal(err)
 	}
-	if status, text := ask(t, event.Data.AnswerURL, nil); status != http.StatusOK {
+	if status, text := requestPage(t, event.Data.AnswerURL, nil); status != http.StatusOK {
 		t.Errorf("the link gives %d:\n%s", status, text)
 	}
 	signature := event.Data.AnswerURL[len(event.Data.AnswerURL)-24:]

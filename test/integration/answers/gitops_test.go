@@ -40,12 +40,12 @@ spec:
 // tools simulates deployment tools by sending the requests that they send. Each handles both the first deployment and
 // later ones.
 var tools = map[string]func(env *framework.Env, m manifest){
-	"flux":            flux,
+	"flux":            deployWithFlux,
 	"argocd-client":   kubectlApply("--field-manager=argocd-controller"),
 	"argocd-server":   kubectlApply("--server-side", "--force-conflicts", "--field-manager=argocd-controller"),
 	"kubectl":         kubectlApply(),
 	"kubectl-server":  kubectlApply("--server-side"),
-	"helm":            helm,
+	"helm":            deployWithHelm,
 	"helm-serverside": kubectlApply("--server-side", "--force-conflicts", "--field-manager=helm"),
 }
 
@@ -61,7 +61,7 @@ func kubectlApply(flags ...string) func(*framework.Env, manifest) {
 
 // deployWithFlux deploys like Flux's kustomize-controller: it takes over the fields of every field manager whose name
 // starts with kubectl, and force-applies the manifest.
-func flux(env *framework.Env, m manifest) {
+func deployWithFlux(env *framework.Env, m manifest) {
 	env.T.Helper()
 	const manager = "kustomize-controller"
 	item := &v1alpha1.WorkItem{}
@@ -89,7 +89,7 @@ func flux(env *framework.Env, m manifest) {
 
 // deployWithHelm deploys a custom resource like Helm 3: with a merge patch of the difference between the last release's
 // manifest and this one, regardless of the live object.
-func helm(env *framework.Env, m manifest) {
+func deployWithHelm(env *framework.Env, m manifest) {
 	env.T.Helper()
 	item := &v1alpha1.WorkItem{}
 	item.Namespace, item.Name = env.Namespace, m.name
@@ -99,11 +99,11 @@ func helm(env *framework.Env, m manifest) {
 		}
 		return
 	}
-	merge(env, m.name, "helm", map[string]any{"title": m.title})
+	patchSpec(env, m.name, "helm", map[string]any{"title": m.title})
 }
 
 // patchSpec applies a merge patch to an item's spec as the given field manager.
-func merge(env *framework.Env, name, manager string, spec map[string]any) {
+func patchSpec(env *framework.Env, name, manager string, spec map[string]any) {
 	env.T.Helper()
 	patch, err := json.Marshal(map[string]any{"spec": spec})
 	if err != nil {
@@ -120,54 +120,54 @@ func merge(env *framework.Env, name, manager string, spec map[string]any) {
 const plugin = "workitem-cli"
 
 // actionCase is a user's action on an item and the state that must persist afterwards.
-type answered struct {
-	name   string
-	answer func(due time.Time) map[string]any
+type actionCase struct {
+	name  string
+	patch func(due time.Time) map[string]any
 	// isIntact reports whether the action is still in effect.
-	stands func(*v1alpha1.WorkItem) bool
+	isIntact func(*v1alpha1.WorkItem) bool
 	// calls is the expected total number of requests per provider.
 	calls map[string]int
 }
 
-var answers = []answered{
+var actionCases = []actionCase{
 	{
 		name: "completed",
-		answer: func(due time.Time) map[string]any {
+		patch: func(due time.Time) map[string]any {
 			return map[string]any{"state": "Completed", "completion": map[string]any{
 				"by": "ada", "time": time.Now().UTC().Format(time.RFC3339), "note": "Serial 4711", "dueTime": due.UTC().Format(time.RFC3339),
 			}}
 		},
-		stands: func(it *v1alpha1.WorkItem) bool {
+		isIntact: func(it *v1alpha1.WorkItem) bool {
 			return it.Status.Phase == v1alpha1.PhaseCompleted && it.Spec.Completion != nil && it.Spec.Completion.Note == "Serial 4711"
 		},
 		calls: map[string]int{"a": 1},
 	},
 	{
 		name: "snoozed",
-		answer: func(time.Time) map[string]any {
+		patch: func(time.Time) map[string]any {
 			return map[string]any{"snoozedUntil": time.Now().Add(time.Hour).UTC().Format(time.RFC3339)}
 		},
-		stands: func(it *v1alpha1.WorkItem) bool {
+		isIntact: func(it *v1alpha1.WorkItem) bool {
 			return it.Status.Phase == v1alpha1.PhaseOpen && it.Spec.SnoozedUntil != nil
 		},
 		calls: map[string]int{"a": 1},
 	},
 	{
 		name: "acknowledged",
-		answer: func(time.Time) map[string]any {
+		patch: func(time.Time) map[string]any {
 			return map[string]any{"acknowledgement": map[string]any{"by": "ada", "occurrence": 1, "phase": "Overdue", "note": "Waiting for the CA"}}
 		},
-		stands: func(it *v1alpha1.WorkItem) bool {
+		isIntact: func(it *v1alpha1.WorkItem) bool {
 			return it.Status.Phase == v1alpha1.PhaseOverdue && it.Spec.Acknowledgement != nil && it.Spec.Acknowledgement.Note == "Waiting for the CA"
 		},
 		calls: map[string]int{"a": 1},
 	},
 	{
 		name: "handed-over",
-		answer: func(time.Time) map[string]any {
+		patch: func(time.Time) map[string]any {
 			return map[string]any{"assignee": "ben", "notify": []any{map[string]any{"providerName": "b"}}}
 		},
-		stands: func(it *v1alpha1.WorkItem) bool {
+		isIntact: func(it *v1alpha1.WorkItem) bool {
 			return it.Status.Phase == v1alpha1.PhaseOverdue && it.Spec.Assignee == "ben"
 		},
 		calls: map[string]int{"a": 1, "b": 1},
@@ -175,7 +175,7 @@ var answers = []answered{
 }
 
 // countNotifications counts an item's notifications for a provider, and fails the test if one is not Sent.
-func callsAbout(env *framework.Env, provider string, item *v1alpha1.WorkItem) int {
+func countNotifications(env *framework.Env, provider string, item *v1alpha1.WorkItem) int {
 	n := 0
 	for _, in := range item.Status.Notifications {
 		if in.ProviderName == provider {
@@ -189,18 +189,18 @@ func callsAbout(env *framework.Env, provider string, item *v1alpha1.WorkItem) in
 }
 
 // awaitReconciled waits until the operator has observed the item's current generation.
-func decided(env *framework.Env, name string) *v1alpha1.WorkItem {
+func awaitReconciled(env *framework.Env, name string) *v1alpha1.WorkItem {
 	env.T.Helper()
 	return env.EventuallyItem(name, "reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.ObservedGeneration == it.Generation
 	})
 }
 
-func testTools(t *testing.T, a answered) {
+func testTools(t *testing.T, a actionCase) {
 	t.Helper()
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := accepting(env, "a", "b")
+	endpoints := createProviders(env, "a", "b")
 	env.StartManager()
 	due := time.Now().Add(-time.Minute).Truncate(time.Second)
 	for tool, deploy := range tools {
@@ -208,7 +208,7 @@ func testTools(t *testing.T, a answered) {
 	}
 	for tool := range tools {
 		env.AwaitReported(tool, v1alpha1.NotificationSent, 1)
-		merge(env, tool, plugin, a.answer(due))
+		patchSpec(env, tool, plugin, a.patch(due))
 	}
 	for tool, deploy := range tools {
 		env.AwaitReported(tool, v1alpha1.NotificationSent, len(a.calls))
@@ -216,15 +216,15 @@ func testTools(t *testing.T, a answered) {
 		deploy(env, manifest{name: tool, title: "Renew soon", due: due})
 	}
 	for tool := range tools {
-		item := decided(env, tool)
+		item := awaitReconciled(env, tool)
 		if item.Spec.Title != "Renew soon" {
 			t.Errorf("%s did not deploy: %s", tool, item.Spec.Title)
 		}
-		if !a.stands(item) {
+		if !a.isIntact(item) {
 			t.Errorf("%s undid the action: %s, %+v", tool, item.Status.Phase, item.Spec)
 		}
 		for provider, want := range a.calls {
-			if got := callsAbout(env, provider, item); got != want {
+			if got := countNotifications(env, provider, item); got != want {
 				t.Errorf("%s: %s was notified %d times of the item, want %d", tool, provider, got, want)
 			}
 		}
@@ -236,9 +236,9 @@ func testTools(t *testing.T, a answered) {
 	}
 }
 
-func TestASnoozeOutlivesEveryDeployment(t *testing.T)     { testTools(t, answers[1]) }
-func TestACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, answers[0]) }
-func TestAHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, answers[2]) }
+func TestASnoozeOutlivesEveryDeployment(t *testing.T)     { testTools(t, actionCases[1]) }
+func TestACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, actionCases[0]) }
+func TestAHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, actionCases[2]) }
 
 // The deployment methods that the docs warn about must really undo an action.
 func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {
@@ -249,7 +249,7 @@ func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {
 		first, again func(*framework.Env, manifest)
 		manager      string
 	}{
-		"kubectl-edit-under-flux": {flux, flux, "kubectl-edit"},
+		"kubectl-edit-under-flux": {deployWithFlux, deployWithFlux, "kubectl-edit"},
 		"replace": {kubectlApply(), func(env *framework.Env, m manifest) {
 			if out, err := env.Kubectl(m.yaml(env), "replace", "-f", "-"); err != nil {
 				env.T.Fatalf("%v: %s", err, out)
@@ -259,7 +259,7 @@ func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {
 	for name, way := range ways {
 		m.name = name
 		way.first(env, m)
-		merge(env, name, way.manager, map[string]any{"state": "Completed"})
+		patchSpec(env, name, way.manager, map[string]any{"state": "Completed"})
 		way.again(env, m)
 		if state := env.GetItem(name).Spec.State; state != v1alpha1.StateActive {
 			t.Errorf("%s keeps the state %s: correct docs/gitops.md", name, state)

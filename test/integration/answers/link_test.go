@@ -32,7 +32,7 @@ import (
 )
 
 // createMailProvider creates an e-mail provider with its own SMTP server.
-func mailbox(env *framework.Env) *channels.MailServer {
+func createMailProvider(env *framework.Env) *channels.MailServer {
 	env.T.Helper()
 	server, err := channels.StartMailServer(env.T.Context(), channels.StartTLS)
 	if err != nil {
@@ -59,7 +59,7 @@ func mailbox(env *framework.Env) *channels.MailServer {
 }
 
 // createSlackProvider creates a provider that posts to a Slack channel.
-func workspace(env *framework.Env) *channels.Channel {
+func createSlackProvider(env *framework.Env) *channels.Channel {
 	env.T.Helper()
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	w, _ := channels.NewWorkspace(deliverytest.StartServer(env.T, deliverytest.ServerOptions{}), time.Now, ops)
@@ -74,7 +74,7 @@ func workspace(env *framework.Env) *channels.Channel {
 }
 
 // createPagerProvider creates a provider that triggers PagerDuty incidents.
-func pager(env *framework.Env) *deliverytest.Endpoint {
+func createPagerProvider(env *framework.Env) *deliverytest.Endpoint {
 	env.T.Helper()
 	endpoint := env.Endpoint("enqueue", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: 202, Body: `{"status":"success"}`}))
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": strings.Repeat("k", 32)}})
@@ -88,7 +88,7 @@ func pager(env *framework.Env) *deliverytest.Endpoint {
 }
 
 // extractLink returns the link that both parts of an e-mail contain.
-func linkIn(t *testing.T, raw []byte) string {
+func extractLink(t *testing.T, raw []byte) string {
 	t.Helper()
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
@@ -111,7 +111,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	}
 	env := framework.New(t)
 	page := env.NewActionPage()
-	inbox, ops, incidents, boss := mailbox(env), workspace(env), pager(env), env.Provider("boss", deliverytest.Sequence())
+	inbox, ops, incidents, boss := createMailProvider(env), createSlackProvider(env), createPagerProvider(env), env.Provider("boss", deliverytest.Sequence())
 	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.WithActionPage(page))
 	env.Item("approve", wrappers.Notify("mail", "slack", "pager"), wrappers.Escalate(time.Hour, "boss"), func(it *v1alpha1.WorkItem) {
 		it.Spec.Title = "Approve release <4.2>"
@@ -128,11 +128,11 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	says := func(words ...string) {
+	wantText := func(parts ...string) {
 		t.Helper()
 		text, err := window.Text()
 		must(err)
-		for _, part := range words {
+		for _, part := range parts {
 			if !strings.Contains(text, part) {
 				t.Errorf("the page lacks %q:\n%s", part, text)
 			}
@@ -141,15 +141,15 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 
 	// Use only the keyboard, and the recipient's time zone.
 	must(window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}))
-	must(window.Open(linkIn(t, inbox.Mails()[0])))
-	says("Overdue", "Approve release <4.2>", "boss will be told that it is still overdue", "slack was told that it is overdue", "CE") // CET or CEST.
+	must(window.Open(extractLink(t, inbox.Mails()[0])))
+	wantText("Overdue", "Approve release <4.2>", "boss will be told that it is still overdue", "slack was told that it is overdue", "CE") // CET or CEST.
 	must(window.Evaluate(`document.querySelector("input[name=name]").focus()`, nil))
 	must(window.Type("Ada"))
 	must(window.Press("Tab"))
 	must(window.Type("Investigating"))
 	must(window.Press("Tab"))
 	must(window.Submit())
-	says("Your answer was written: you have it", "Somebody with the message to mail has it", "Ada: Investigating")
+	wantText("Your answer was written: you have it", "Somebody with the message to mail has it", "Ada: Investigating")
 
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
 	env.Consistently("the escalation is not sent", 3*time.Second, func() error {
@@ -161,7 +161,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	must(window.Open(ops.Posts[0].Buttons["Answer"]))
 	must(window.Evaluate(`document.querySelector("button[value=done]").focus()`, nil))
 	must(window.Submit())
-	says("Your answer was written: this is done.")
+	wantText("Your answer was written: this is done.")
 
 	env.Eventually("the incident is resolved", framework.Soon, func() error {
 		var actions []string
@@ -183,11 +183,11 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		}
 		return nil
 	})
-	var told []string
+	var facts []string
 	for _, fact := range timeline.Build(&snapshot.Snapshot{Item: env.GetItem("approve"), Outboxes: env.Outboxes(), Now: time.Now()}).Facts {
-		told = append(told, fmt.Sprintf("%s by %s: %s", fact.What, fact.By, fact.Detail))
+		facts = append(facts, fmt.Sprintf("%s by %s: %s", fact.What, fact.By, fact.Detail))
 	}
-	if story := strings.Join(told, "\n"); !strings.Contains(story, "Acknowledged by link:mail: Ada: Investigating") || !strings.Contains(story, "Done by link:slack: ") {
+	if story := strings.Join(facts, "\n"); !strings.Contains(story, "Acknowledged by link:mail: Ada: Investigating") || !strings.Contains(story, "Done by link:slack: ") {
 		t.Errorf("the timeline is\n%s", story)
 	}
 	if len(boss.Calls()) > 0 {
@@ -198,7 +198,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	keys, err := page.ReadKeys()
 	must(err)
 	for _, raw := range inbox.Mails() {
-		link := linkIn(t, raw)
+		link := extractLink(t, raw)
 		if state := env.State(); strings.Contains(state, link[len(link)-24:]) || len(keys) != 1 {
 			t.Error("the signature of a link is in an object or in the journal")
 		}

@@ -22,13 +22,13 @@ import (
 )
 
 // isProviderMissing reports whether an item's ProviderMissing condition has the reason and names the provider.
-func missing(item *v1alpha1.WorkItem, reason, provider string) bool {
+func isProviderMissing(item *v1alpha1.WorkItem, reason, provider string) bool {
 	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	return c != nil && c.Reason == reason && strings.Contains(c.Message, provider)
 }
 
 // awaitMissingProviderCount waits until the metric counts n items whose provider is missing.
-func wantUntold(env *framework.Env, m *framework.Manager, n int) {
+func awaitMissingProviderCount(env *framework.Env, m *framework.Manager, n int) {
 	env.T.Helper()
 	m.EventuallyUnnotified(fmt.Sprintf("%d items lack their provider", n), func(now metrics.UndeliveredStats) bool {
 		return now.MissingProvider[env.Namespace] == n
@@ -41,7 +41,7 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	manager := env.StartManager()
 	env.Item("typo", wrappers.DueIn(time.Hour), wrappers.Notify("ops-webhok"))
 	item := env.EventuallyItem("typo", "the hint is reported", framework.Later, func(it *v1alpha1.WorkItem) bool {
-		return missing(it, v1alpha1.ReasonProviderNotFound, "ops-webhok")
+		return isProviderMissing(it, v1alpha1.ReasonProviderNotFound, "ops-webhok")
 	})
 	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionTrue {
 		t.Errorf("the hint makes the item unhealthy: Ready is %s, %s", c.Status, c.Message)
@@ -49,21 +49,21 @@ func TestAnUnknownProviderIsAHintAndThenAWarning(t *testing.T) {
 	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "typo", v1alpha1.ReasonProviderNotFound); !strings.Contains(ev.Note, "ops-webhok") {
 		t.Errorf("the hint does not name the provider: %s", ev.Note)
 	}
-	wantUntold(env, manager, 0) // No notification has been missed yet.
+	awaitMissingProviderCount(env, manager, 0) // No notification has been missed yet.
 
 	env.ChangeItem("typo", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now()) })
 	ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "typo", v1alpha1.ReasonNotTold)
 	if ev.Type != corev1.EventTypeWarning || !strings.Contains(ev.Note, "ops-webhok") {
 		t.Errorf("want a Warning that names the provider, got %s: %s", ev.Type, ev.Note)
 	}
-	wantUntold(env, manager, 1)
+	awaitMissingProviderCount(env, manager, 1)
 
 	endpoint := env.Provider("ops-webhok", deliverytest.Always(deliverytest.Response{}))
 	item = env.AwaitReported("typo", v1alpha1.NotificationSent, 1)
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing); c != nil {
 		t.Errorf("the provider exists, but the condition remains: %+v", c)
 	}
-	wantUntold(env, manager, 0)
+	awaitMissingProviderCount(env, manager, 0)
 	if n := len(endpoint.Calls()); n != 1 {
 		t.Errorf("%d requests, want 1", n)
 	}

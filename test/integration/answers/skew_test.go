@@ -33,7 +33,7 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	env.StartManager(framework.Run(options.Answers), framework.WithActionPage(site))
 	var page string
 	env.Eventually("the page opens", framework.Soon, func() error {
-		status, text := ask(t, address, nil)
+		status, text := requestPage(t, address, nil)
 		if page = text; status != http.StatusOK {
 			return fmt.Errorf("%d: %s", status, text)
 		}
@@ -44,7 +44,7 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 		t.Fatalf("the page does not offer to acknowledge, complete and snooze:\n%s", page)
 	}
 	for _, button := range buttons {
-		status, text := ask(t, address, url.Values{"seal": {sealIn(t, page)}, "answer": {button[1]}})
+		status, text := requestPage(t, address, url.Values{"seal": {extractSeal(t, page)}, "answer": {button[1]}})
 		if status != http.StatusServiceUnavailable || !strings.Contains(text, "workitems.workitem.dev is outdated") {
 			t.Errorf("%s: got the status %d, want 503 and the name of the CRD:\n%s", button[1], status, text)
 		}

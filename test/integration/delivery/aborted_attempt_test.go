@@ -21,27 +21,27 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 	for name, c := range map[string]struct {
 		// response is the response to the notification's first request. preparing is the API request that is in flight
 		// when the other notification is rejected.
-		answer    deliverytest.Response
+		response  deliverytest.Response
 		preparing wire.Match
 		calls     int
 		attempts  int32
 	}{
 		"first attempt": {deliverytest.Response{}, createLease, 3, 1},
-		"later attempt": {deliverytest.Response{Status: http.StatusTooEarly}, beginning, 4, 3},
+		"later attempt": {deliverytest.Response{Status: http.StatusTooEarly}, beginAttempt, 4, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			refusal, prepared := wire.NewGate(), wire.NewGate()
-			t.Cleanup(refusal.Open)
+			rejection, prepared := wire.NewGate(), wire.NewGate()
+			t.Cleanup(rejection.Open)
 			t.Cleanup(prepared.Open)
-			limit := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"10"}}, Hold: refusal.Opened()}
+			limit := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"10"}}, Hold: rejection.Opened()}
 			provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 				switch call.Nth {
 				case 1:
 					return limit
 				case 2:
-					return c.answer
+					return c.response
 				}
 				return deliverytest.Response{}
 			}, wrappers.HoldAmbiguous)
@@ -51,8 +51,8 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 			preparing := first.Wire.Inject(c.preparing, 1, wire.HoldUntil(prepared))
 			env.Item("report", wrappers.Notify("ops"))
 			env.Await("the attempt is being prepared", preparing.WaitHits(env.Within(framework.Soon), 1))
-			refusal.Open()
-			env.EventuallyOutbox(env.OutboxOf("other", "ops").Name, "rejected", framework.Soon, attempts(1))
+			rejection.Open()
+			env.EventuallyOutbox(env.OutboxOf("other", "ops").Name, "rejected", framework.Soon, hasAttempts(1))
 			prepared.Open()
 			ob := env.OutboxOf("report", "ops")
 			env.Await("the API request completes", first.Wire.WaitFor(env.Within(framework.Soon), 1, succeeded(c.preparing).And(wire.Named(ob.Name))))

@@ -42,7 +42,7 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 			}
 			wantCalls(t, provider, 2, effects)
 			calls := provider.Calls()
-			sameRequest(t, calls)
+			wantIdenticalRequests(t, calls)
 			expectAfterFirstClaim(t, calls[1], manager)
 			ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 			if ob.Status.Guarantee != guarantee {
@@ -58,13 +58,13 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 
 func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 	t.Parallel()
-	for name, answer := range map[string]deliverytest.Response{
+	for name, response := range map[string]deliverytest.Response{
 		"500": {Status: 500}, "502": {Status: 502}, "504": {Status: 504}, "409": {Status: 409}, "599": {Status: 599},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider := env.Provider("ops", deliverytest.Sequence(answer, deliverytest.Response{}))
+			provider := env.Provider("ops", deliverytest.Sequence(response, deliverytest.Response{}))
 			first, second := env.StartManager(), env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
@@ -83,9 +83,9 @@ func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 			if env.GetLease(ob.Name).UID != lease.UID {
 				t.Error("the claim was released, and recreated for the second request")
 			}
-			sameRequest(t, calls)
+			wantIdenticalRequests(t, calls)
 			wantCalls(t, provider, 2, 1)
-			wantNoComplaint(t, env, first, second)
+			wantNoErrorsOrWarnings(t, env, first, second)
 		})
 	}
 }
@@ -93,7 +93,7 @@ func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 func TestI12_ADefiniteRejectionIsRetriedByItsHolderAtOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", failing(3, 425), wrappers.Retry(time.Hour, 100*time.Millisecond, 200*time.Millisecond))
+	provider := env.Provider("ops", failFirst(3, 425), wrappers.Retry(time.Hour, 100*time.Millisecond, 200*time.Millisecond))
 	env.StartManager()
 	env.StartManager(framework.Run(options.Dispatcher))
 	env.Item("report", wrappers.Notify("ops"))
@@ -116,7 +116,7 @@ func TestI12_ADefiniteRejectionIsRetriedByItsHolderAtOnce(t *testing.T) {
 func TestI12_HoldRequiresAManualDecisionOnAnAmbiguousOutcome(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", failing(1, 500), wrappers.HoldAmbiguous)
+	provider := env.Provider("ops", failFirst(1, 500), wrappers.HoldAmbiguous)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	item := env.AwaitReported("report", v1alpha1.NotificationHeld, 1)
@@ -154,6 +154,6 @@ func TestOutboxIsNotMarkedSentWithoutAnAcceptance(t *testing.T) {
 		t.Errorf("it is Sent by %+v", last)
 	}
 	calls := provider.Calls()
-	sameRequest(t, calls)
+	wantIdenticalRequests(t, calls)
 	wantCalls(t, provider, 2, 1)
 }

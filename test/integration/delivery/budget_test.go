@@ -20,7 +20,7 @@ import (
 )
 
 // isNotWatch matches all requests except watches and discovery.
-func notWatch(r *wire.Request) bool { return r.Verb != "watch" && r.Verb != "discover" }
+func isNotWatch(r *wire.Request) bool { return r.Verb != "watch" && r.Verb != "discover" }
 
 func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 	t.Parallel()
@@ -50,7 +50,7 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 
 			var got []string
 			reads, confirmed := 0, false
-			for _, r := range m.Wire.Since(mark, notWatch) {
+			for _, r := range m.Wire.Since(mark, isNotWatch) {
 				switch {
 				case r.IsWrite():
 					got = append(got, r.Verb+" "+r.Resource)
@@ -89,13 +89,13 @@ func TestBudget_NearbyOutcomesAreReportedTogether(t *testing.T) {
 	env.Item("report", wrappers.Notify(names...))
 	env.AwaitReported("report", v1alpha1.NotificationSent, len(names))
 	writes := m.Wire.Requests(succeeded(commitItem))
-	ends := m.Wire.Requests(succeeded(recordOutbox))
-	if len(ends) != len(names) {
-		t.Fatalf("%d outcomes were recorded for %d notifications", len(ends), len(names))
+	outcomes := m.Wire.Requests(succeeded(recordOutbox))
+	if len(outcomes) != len(names) {
+		t.Fatalf("%d outcomes were recorded for %d notifications", len(outcomes), len(names))
 	}
 	// Allow one write for the transition, one for the outcomes, and one more for each second between the first and the
 	// last outcome, which can be far apart on a slow machine.
-	span := ends[len(ends)-1].Time.Sub(ends[0].Time)
+	span := outcomes[len(outcomes)-1].Time.Sub(outcomes[0].Time)
 	if n, most := len(writes), 2+int(span/lifecycle.ReportWithin); n > most {
 		t.Errorf("the item's status was written %d times for %d notifications that finished within %s, want at most %d", n, len(names), span, most)
 	}
@@ -115,24 +115,24 @@ func TestIdleItemsCauseNoAPIRequests(t *testing.T) {
 	for n := range items {
 		env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 	}
-	settled(env)
-	before := versions(env)
+	awaitIdle(env)
+	before := listVersions(env)
 	mark := m.Wire.Mark()
-	env.Consistently("there are no API requests", long(20*time.Second, 60*time.Second), func() error {
-		if got := m.Wire.Since(mark, notWatch); len(got) != 0 {
+	env.Consistently("there are no API requests", selectDuration(20*time.Second, 60*time.Second), func() error {
+		if got := m.Wire.Since(mark, isNotWatch); len(got) != 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}
 		return nil
 	})
-	if diff := cmp.Diff(before, versions(env)); diff != "" {
+	if diff := cmp.Diff(before, listVersions(env)); diff != "" {
 		t.Errorf("objects changed (-before +after):\n%s", diff)
 	}
 	wantCalls(t, provider, items, items)
-	wantNoComplaint(t, env, m)
+	wantNoErrorsOrWarnings(t, env, m)
 }
 
 // awaitIdle waits until no new Event has appeared for a while.
-func settled(env *framework.Env) {
+func awaitIdle(env *framework.Env) {
 	env.T.Helper()
 	last, since := -1, time.Now()
 	env.Eventually("the operator is idle", framework.Later, func() error {
@@ -147,7 +147,7 @@ func settled(env *framework.Env) {
 }
 
 // listVersions returns the resourceVersions of the test's outboxes, Leases and items.
-func versions(env *framework.Env) []string {
+func listVersions(env *framework.Env) []string {
 	env.T.Helper()
 	var out []string
 	for _, ob := range env.Outboxes() {

@@ -27,7 +27,7 @@ var credentials = map[string]string{"token": "xoxb-s3cret-1", "key": "r0uting-s3
 
 // createChannels creates an endpoint and a provider for each HTTP-based chat and paging service. The Slack bot's
 // provider is named "slack".
-func channels(env *framework.Env, slack deliverytest.Script) map[string]*deliverytest.Endpoint {
+func createChannels(env *framework.Env, slack deliverytest.Script) map[string]*deliverytest.Endpoint {
 	env.T.Helper()
 	paths := map[string]string{"slack": "slack/chat.postMessage", "hook": "hook", "teams": "teams", "pager": "pager"}
 	accept := map[string]deliverytest.Script{
@@ -59,14 +59,14 @@ func channels(env *framework.Env, slack deliverytest.Script) map[string]*deliver
 }
 
 // acceptPost returns Slack's success response to a bot.
-func posted(deliverytest.Call) deliverytest.Response {
+func acceptPost(deliverytest.Call) deliverytest.Response {
 	return deliverytest.Response{Body: `{"ok":true,"channel":"C1","ts":"1796115600.000100"}`}
 }
 
 func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, posted)
+	endpoints := createChannels(env, acceptPost)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack", "hook", "teams", "pager"), wrappers.Escalate(time.Hour, "slack", "pager"))
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 4)
@@ -116,16 +116,16 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	}
 	var mu sync.Mutex
 	var last time.Time
-	refused := 0
-	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Response {
+	rejected := 0
+	endpoints := createChannels(env, func(call deliverytest.Call) deliverytest.Response {
 		mu.Lock()
 		defer mu.Unlock()
 		if now := time.Now(); now.Sub(last) >= 700*time.Millisecond { // Slack tolerates short bursts.
 			last = now
-			return posted(call)
+			return acceptPost(call)
 		}
-		refused++
-		return later(http.StatusTooManyRequests)
+		rejected++
+		return retryAfterResponse(http.StatusTooManyRequests)
 	})
 	var items []string
 	for n := range all {
@@ -145,13 +145,13 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 			}
 		}
 	}
-	doubts := 0
+	ambiguous := 0
 	for _, n := range repeated {
-		doubts += n
+		ambiguous += n
 	}
-	t.Logf("%d items in %s, %d rejected, ambiguous and retried: %v", all, time.Since(begun).Round(time.Second), refused, repeated)
-	if calls < all+refused || calls > all+refused+doubts || refused > all/10 || doubts > all/100 {
-		t.Errorf("%d requests for %d items, of which %d were rejected, and %d repeated", calls, all, refused, doubts)
+	t.Logf("%d items in %s, %d rejected, ambiguous and retried: %v", all, time.Since(begun).Round(time.Second), rejected, repeated)
+	if calls < all+rejected || calls > all+rejected+ambiguous || rejected > all/10 || ambiguous > all/100 {
+		t.Errorf("%d requests for %d items, of which %d were rejected, and %d repeated", calls, all, rejected, ambiguous)
 	}
 }
 
@@ -160,9 +160,9 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 func TestChannels_WrongChannelIsReportedAndRecoversWhenFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, func(call deliverytest.Call) deliverytest.Response {
+	endpoints := createChannels(env, func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), `"channel":"C2"`) {
-			return posted(call)
+			return acceptPost(call)
 		}
 		return deliverytest.Response{Body: `{"ok":false,"error":"not_in_channel"}`}
 	})

@@ -17,7 +17,7 @@ import (
 )
 
 // selectDuration returns full if slow tests are enabled, and short otherwise.
-func long(short, full time.Duration) time.Duration {
+func selectDuration(short, full time.Duration) time.Duration {
 	if framework.IsFullRun() {
 		return full
 	}
@@ -36,11 +36,11 @@ type pair struct {
 
 // startBlockedDelivery starts a pair and returns once the holder's request is in flight. Only the holder of the claim
 // commits transitions.
-func holdCall(t *testing.T, otherOptions ...framework.ManagerOption) *pair {
+func startBlockedDelivery(t *testing.T, otherOptions ...framework.ManagerOption) *pair {
 	t.Helper()
 	p := &pair{env: framework.New(t), gate: wire.NewGate()}
 	t.Cleanup(p.gate.Open)
-	p.provider = p.env.Provider("ops", held(p.gate))
+	p.provider = p.env.Provider("ops", holdResponses(p.gate))
 	p.holder = p.env.StartManager()
 	p.env.Item("report", wrappers.Notify("ops"))
 	p.firstCallBegan = p.env.AwaitCalls(p.provider, 1)[0].Time
@@ -74,15 +74,15 @@ func (p *pair) finish() {
 
 func TestW3_RequestLongerThanTheClaimIsSentOnce(t *testing.T) {
 	t.Parallel()
-	p := holdCall(t)
+	p := startBlockedDelivery(t)
 	p.awaitRenewals(renewalsIn(3))
 	p.finish()
-	wantNoComplaint(t, p.env, p.holder, p.other)
+	wantNoErrorsOrWarnings(t, p.env, p.holder, p.other)
 }
 
 func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 	t.Parallel()
-	p := holdCall(t)
+	p := startBlockedDelivery(t)
 	first := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time
 	p.awaitRenewals(renewalsIn(2))
 	if last := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time; !last.After(first.Add(framework.MinLease)) {
@@ -94,14 +94,14 @@ func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 
 func TestProviderSlowerThanTheClaimGetsOneRequest(t *testing.T) {
 	t.Parallel()
-	p := holdCall(t)
-	p.awaitRenewals(renewalsIn(int(long(4, 10))))
+	p := startBlockedDelivery(t)
+	p.awaitRenewals(renewalsIn(int(selectDuration(4, 10))))
 	p.finish()
 }
 
 func TestASweepLeavesALiveClaimAlone(t *testing.T) {
 	t.Parallel()
-	p := holdCall(t)
+	p := startBlockedDelivery(t)
 	// Every change to the outbox triggers a reconcile in both managers.
 	for n := range renewalsIn(2) {
 		p.awaitRenewals(n + 1)
@@ -117,7 +117,7 @@ func TestClockSkewCausesNoTakeoverOfALiveClaim(t *testing.T) {
 	for name, by := range map[string]time.Duration{"ahead": 10 * time.Minute, "behind": -10 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := holdCall(t, framework.WithClock(newSkewed(by)))
+			p := startBlockedDelivery(t, framework.WithClock(newSkewedClock(by)))
 			p.awaitRenewals(renewalsIn(2))
 			p.finish()
 		})
@@ -137,7 +137,7 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
-			provider := env.Provider("ops", held(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
+			provider := env.Provider("ops", holdResponses(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 			first := env.StartManager(framework.OnWire(func(w *wire.Wire) { w.Inject(updateLease, 0, fault(hang)) }))
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
@@ -157,7 +157,7 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 			gate.Open() // The receiver processes the request although the client has disconnected.
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
-			sameRequest(t, calls)
+			wantIdenticalRequests(t, calls)
 			if calls[1].Header.Get("User-Agent") != second.Identity {
 				t.Errorf("the second request is by %s, want the other manager", calls[1].Header.Get("User-Agent"))
 			}

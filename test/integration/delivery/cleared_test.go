@@ -29,7 +29,7 @@ type incident struct {
 	Key    string `json:"routing_key"`
 }
 
-func incidentsAt(t *testing.T, pager *deliverytest.Endpoint) []incident {
+func listIncidentEvents(t *testing.T, pager *deliverytest.Endpoint) []incident {
 	t.Helper()
 	var out []incident
 	for _, call := range pager.Calls() {
@@ -44,10 +44,10 @@ func incidentsAt(t *testing.T, pager *deliverytest.Endpoint) []incident {
 
 // listOpenIncidents returns the incidents that were triggered and not resolved, each with the routing key that triggered
 // it.
-func stillOpen(t *testing.T, pager *deliverytest.Endpoint) []string {
+func listOpenIncidents(t *testing.T, pager *deliverytest.Endpoint) []string {
 	t.Helper()
 	open := map[string]bool{}
-	for _, event := range incidentsAt(t, pager) {
+	for _, event := range listIncidentEvents(t, pager) {
 		if name := event.Dedup + " " + event.Key; event.Action == "trigger" {
 			open[name] = true
 		} else {
@@ -57,23 +57,23 @@ func stillOpen(t *testing.T, pager *deliverytest.Endpoint) []string {
 	return slices.Sorted(maps.Keys(open))
 }
 
-func tellEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }
+func notifyOnEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }
 
 func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, posted)
-	env.ChangeProvider("slack", tellEnd)
+	endpoints := createChannels(env, acceptPost)
+	env.ChangeProvider("slack", notifyOnEnd)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack", "hook", "pager"), wrappers.Escalate(0, "slack", "pager"))
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 5)
-	if open := stillOpen(t, endpoints["pager"]); len(open) != 2 {
+	if open := listOpenIncidents(t, endpoints["pager"]); len(open) != 2 {
 		t.Fatalf("the open incidents are %v, want 2", open)
 	}
 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 8)
-	if open := stillOpen(t, endpoints["pager"]); len(open) > 0 {
+	if open := listOpenIncidents(t, endpoints["pager"]); len(open) > 0 {
 		t.Errorf("these incidents are open: %v", open)
 	}
 	calls := endpoints["slack"].Calls()
@@ -90,7 +90,7 @@ func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, posted)
+	endpoints := createChannels(env, acceptPost)
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("pager"))
 	env.Item("rotate", wrappers.Notify("pager"))
@@ -121,7 +121,7 @@ func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	use("both")
 	env.ChangeItem("renew", complete)
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
-	if diff := cmp.Diff(incident{Action: "resolve", Dedup: first, Key: credentials["key"]}, incidentsAt(t, endpoints["pager"])[2]); diff != "" {
+	if diff := cmp.Diff(incident{Action: "resolve", Dedup: first, Key: credentials["key"]}, listIncidentEvents(t, endpoints["pager"])[2]); diff != "" {
 		t.Errorf("the event that resolves it (-want +got):\n%s", diff)
 	}
 
@@ -134,7 +134,7 @@ func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, second) {
 		t.Errorf("the Event is %s: %s", event.Type, event.Note)
 	}
-	if open := stillOpen(t, endpoints["pager"]); len(open) != 1 || !strings.HasPrefix(open[0], second) {
+	if open := listOpenIncidents(t, endpoints["pager"]); len(open) != 1 || !strings.HasPrefix(open[0], second) {
 		t.Errorf("the open incidents are %v", open)
 	}
 }

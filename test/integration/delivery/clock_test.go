@@ -19,29 +19,29 @@ import (
 )
 
 // skewedClock is a clock with an offset from the real time.
-type skewed struct {
+type skewedClock struct {
 	clock.RealClock
 	by atomic.Int64
 }
 
-func newSkewed(by time.Duration) *skewed {
-	c := &skewed{}
-	c.leap(by)
+func newSkewedClock(by time.Duration) *skewedClock {
+	c := &skewedClock{}
+	c.step(by)
 	return c
 }
 
 // step adds to the clock's offset.
-func (c *skewed) leap(by time.Duration) { c.by.Add(int64(by)) }
+func (c *skewedClock) step(by time.Duration) { c.by.Add(int64(by)) }
 
 // Now implements clock.Clock. The offset also applies to the monotonic reading.
-func (c *skewed) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.by.Load())) }
+func (c *skewedClock) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.by.Load())) }
 
 // Since implements clock.Clock.
-func (c *skewed) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
+func (c *skewedClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
 // awaitCollected waits until a manager deletes an outbox whose TTL has expired. It advances the manager's clock past
 // the delay that follows the WorkItem's report, and changes a label to trigger a reconcile.
-func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewed, name string) {
+func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewedClock, name string) {
 	env.T.Helper()
 	attempts := 0
 	env.Eventually("the outbox "+name+" is collected", framework.Soon, func() error {
@@ -55,7 +55,7 @@ func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewed, name 
 		} else {
 			patch := fmt.Appendf(nil, `{"metadata":{"labels":{"example.com/attempt":"%d"}}}`, attempts)
 			err = env.Client.Patch(env.T.Context(), ob, client.RawPatch(types.MergePatchType, patch))
-			clk.leap(10 * time.Second)
+			clk.step(10 * time.Second)
 		}
 		if err == nil {
 			return errors.New("it still exists")

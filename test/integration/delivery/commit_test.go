@@ -19,7 +19,7 @@ import (
 )
 
 // sumCounter sums the series of a counter that have the given labels.
-func counter(t *testing.T, name string, labels map[string]string) float64 {
+func sumCounter(t *testing.T, name string, labels map[string]string) float64 {
 	t.Helper()
 	var gatherer prometheus.Gatherer = crmetrics.Registry
 	families, err := gatherer.Gather()
@@ -47,7 +47,7 @@ func counter(t *testing.T, name string, labels map[string]string) float64 {
 }
 
 // raceCommits starts two managers that commit the transition of one item at the same time.
-func race(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
+func raceCommits(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
 	t.Helper()
 	barrier := wire.NewBarrier(2)
 	meet := framework.OnWire(func(w *wire.Wire) { w.Inject(transition, 1, wire.HoldAtBarrier(barrier)) })
@@ -66,13 +66,13 @@ func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 	provider := env.Provider("ops", ok)
 	conflicts := map[string]string{"kind": v1alpha1.KindWorkItem}
 	failures := map[string]string{"controller": "workitem"}
-	lost, failed := counter(t, "workitem_transition_conflicts_total", conflicts), counter(t, "controller_runtime_reconcile_errors_total", failures)
+	lost, failed := sumCounter(t, "workitem_transition_conflicts_total", conflicts), sumCounter(t, "controller_runtime_reconcile_errors_total", failures)
 
-	a, b := race(t, env)
+	a, b := raceCommits(t, env)
 
 	// The winner can finish the delivery before the loser has its response.
 	env.Eventually("the conflict is counted", framework.Soon, func() error {
-		if counter(t, "workitem_transition_conflicts_total", conflicts) == lost {
+		if sumCounter(t, "workitem_transition_conflicts_total", conflicts) == lost {
 			return errors.New("workitem_transition_conflicts_total has not grown")
 		}
 		return nil
@@ -82,10 +82,10 @@ func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 	if won != 1 {
 		t.Errorf("%d transitions were committed, want 1", won)
 	}
-	if refused := len(a.Wire.Requests(conflicted(transition))) + len(b.Wire.Requests(conflicted(transition))); refused == 0 {
+	if conflictCount := len(a.Wire.Requests(conflicted(transition))) + len(b.Wire.Requests(conflicted(transition))); conflictCount == 0 {
 		t.Error("no commit conflicted")
 	}
-	if n := counter(t, "controller_runtime_reconcile_errors_total", failures) - failed; n != 0 {
+	if n := sumCounter(t, "controller_runtime_reconcile_errors_total", failures) - failed; n != 0 {
 		t.Errorf("%v reconciles failed, want none", n)
 	}
 	wantCalls(t, provider, 1, 1)
@@ -101,9 +101,9 @@ func TestConflictIsNotAFailure(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("ops", ok)
-	a, b := race(t, env)
+	a, b := raceCommits(t, env)
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "report", "Overdue")
-	wantNoComplaint(t, env, a, b)
+	wantNoErrorsOrWarnings(t, env, a, b)
 	if n := len(eventsOn(env, v1alpha1.KindWorkItem, "report", "Overdue")); n != 1 {
 		t.Errorf("the transition has %d Events, want 1", n)
 	}
@@ -138,7 +138,7 @@ func TestI2_TheTransitionCommitsWithItsIntents(t *testing.T) {
 }
 
 // crashAndRestart crashes a manager and starts a replacement.
-func crashAndRepair(env *framework.Env, crash func(m *framework.Manager) *wire.Injection) {
+func crashAndRestart(env *framework.Env, crash func(m *framework.Manager) *wire.Injection) {
 	env.T.Helper()
 	first := env.StartManager()
 	crashed := crash(first)
@@ -152,7 +152,7 @@ func TestW2_ACrashBetweenTransitionAndOutboxIsRepaired(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
-	crashAndRepair(env, func(m *framework.Manager) *wire.Injection { return m.CrashBefore(createOutbox) })
+	crashAndRestart(env, func(m *framework.Manager) *wire.Injection { return m.CrashBefore(createOutbox) })
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 	if n := len(env.Outboxes()); n != 1 {
@@ -164,7 +164,7 @@ func TestW2_ACrashAfterTheTransitionWasWrittenLosesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
-	crashAndRepair(env, func(m *framework.Manager) *wire.Injection { return m.CrashAfter(transition) })
+	crashAndRestart(env, func(m *framework.Manager) *wire.Injection { return m.CrashAfter(transition) })
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
 	if item.Status.Occurrence != 1 {

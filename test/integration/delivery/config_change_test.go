@@ -22,17 +22,17 @@ import (
 
 // slowRetry is a retry policy whose backoff outlasts a test. A retry therefore proves that a configuration change took
 // effect immediately.
-var slowly = wrappers.Retry(24*time.Hour, 8*time.Minute, 10*time.Minute)
+var slowRetry = wrappers.Retry(24*time.Hour, 8*time.Minute, 10*time.Minute)
 
 // unreachableURL returns a URL that nothing listens on.
-func nowhere(env *framework.Env) string { return "http://" + env.FreeAddress() + "/ops" }
+func unreachableURL(env *framework.Env) string { return "http://" + env.FreeAddress() + "/ops" }
 
-func calling(url string) wrappers.ProviderChange {
+func withURL(url string) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = url }
 }
 
 // hasOutcome reports whether an outbox's last attempt has an outcome.
-func tried(ob *v1alpha1.NotificationOutbox) bool {
+func hasOutcome(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome != ""
 }
 
@@ -49,7 +49,7 @@ func awaitProviderBaseline(env *framework.Env) {
 }
 
 // requestRetryNow sets the retry-now annotation on the provider ops.
-func sendNow(env *framework.Env) {
+func requestRetryNow(env *framework.Env) {
 	env.T.Helper()
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) {
 		if p.Annotations == nil {
@@ -62,11 +62,11 @@ func sendNow(env *framework.Env) {
 func TestProviderChangeTakesEffectImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", ok, slowly, calling(nowhere(env)))
+	provider := env.Provider("ops", ok, slowRetry, withURL(unreachableURL(env)))
 	env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, hasOutcome)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = env.Gateway.URL("/ops") })
 	env.AwaitCalls(provider, 1)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -77,15 +77,15 @@ func TestProviderChangeTakesEffectImmediately(t *testing.T) {
 func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: map[string]string{"url": nowhere(env)}})
-	provider := env.Provider("ops", ok, slowly, func(p *v1alpha1.NotificationProvider) {
+	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: map[string]string{"url": unreachableURL(env)}})
+	provider := env.Provider("ops", ok, slowRetry, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.URL = ""
 		p.Spec.Webhook.URLFrom = &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "hook", Key: "url"}}
 	})
 	env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, hasOutcome)
 	framework.Change(env, &corev1.Secret{}, "hook", func(s *corev1.Secret) { s.Data["url"] = []byte(env.Gateway.URL("/ops")) })
 	env.AwaitCalls(provider, 1)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -96,11 +96,11 @@ func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", deliverytest.AlwaysStatus(500), slowly)
+	provider := env.Provider("ops", deliverytest.AlwaysStatus(500), slowRetry)
 	first, second := env.StartManager(), env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "ambiguous", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "ambiguous", framework.Soon, hasOutcome)
 	provider.SetScript(ok)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.MaxInFlight++ })
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -112,11 +112,11 @@ func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), slowly)
+	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), slowRetry)
 	first := env.StartManager()
 	awaitProviderBaseline(env)
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, hasOutcome)
 	first.Stop()
 	framework.ChangeStatus(env, &v1alpha1.NotificationProvider{}, "ops", func(p *v1alpha1.NotificationProvider) { p.Status.Correction = nil })
 	framework.ChangeStatus(env, &v1alpha1.NotificationOutbox{}, env.OutboxOf("report", "ops").Name, func(ob *v1alpha1.NotificationOutbox) { ob.Status.ObservedCorrectionTime = nil })
@@ -133,7 +133,7 @@ func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", deliverytest.AlwaysStatus(403), slowly)
+	provider := env.Provider("ops", deliverytest.AlwaysStatus(403), slowRetry)
 	env.StartManager()
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
@@ -144,10 +144,10 @@ func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 		}
 		return nil
 	})
-	refused := len(provider.Calls())
+	rejected := len(provider.Calls())
 	provider.SetScript(ok)
-	sendNow(env)
-	env.AwaitCalls(provider, refused+2)
+	requestRetryNow(env)
+	env.AwaitCalls(provider, rejected+2)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
 	if c := providerReady(env); c.Status != metav1.ConditionTrue {
@@ -158,19 +158,19 @@ func TestRetryNowAnnotationRetriesImmediately(t *testing.T) {
 func TestAReplayEndsTheBackoff(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", failing(1, 429), slowly)
+	provider := env.Provider("ops", failFirst(1, 429), slowRetry)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
+	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, hasOutcome)
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "there is room again", "jo")
 	env.AwaitCalls(provider, 2)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	wantDecision(env, taken(env, ob.Name), v1alpha1.DecisionReplay, "there is room again", "jo")
+	wantDecision(env, awaitDecisionHandled(env, ob.Name), v1alpha1.DecisionReplay, "there is room again", "jo")
 	// Repeating a decision that was already applied is not an error.
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "there is room again", "jo")
-	taken(env, ob.Name)
-	if refused := eventsOn(env, v1alpha1.KindNotificationOutbox, ob.Name, "DecisionRefused"); len(refused) != 0 {
-		t.Errorf("an applied decision was rejected: %s", refused[0].Note)
+	awaitDecisionHandled(env, ob.Name)
+	if rejected := eventsOn(env, v1alpha1.KindNotificationOutbox, ob.Name, "DecisionRefused"); len(rejected) != 0 {
+		t.Errorf("an applied decision was rejected: %s", rejected[0].Note)
 	}
 	wantCalls(t, provider, 2, 1)
 }
@@ -178,13 +178,13 @@ func TestAReplayEndsTheBackoff(t *testing.T) {
 func TestAReplayTriesAProviderThatIsNotReady(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", failing(1, 403), slowly)
+	provider := env.Provider("ops", failFirst(1, 403), slowRetry)
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, tried)
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, hasOutcome)
 	env.Item("another", wrappers.Notify("ops"))
 	ob := env.EventuallyOutbox(env.OutboxOf("another", "ops").Name, "blocked", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
-		return delivered(ob).Reason == v1alpha1.ReasonProviderNotReady
+		return deliveredCondition(ob).Reason == v1alpha1.ReasonProviderNotReady
 	})
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the clock is right again", "jo")
 	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
@@ -192,6 +192,6 @@ func TestAReplayTriesAProviderThatIsNotReady(t *testing.T) {
 }
 
 // deliveredCondition returns the Delivered condition of an outbox.
-func delivered(ob *v1alpha1.NotificationOutbox) metav1.Condition {
+func deliveredCondition(ob *v1alpha1.NotificationOutbox) metav1.Condition {
 	return apiutil.DeliveredCondition(&ob.Status)
 }

@@ -23,7 +23,7 @@ import (
 )
 
 // awaitDecisionHandled waits until the operator has handled a decision and removed its annotations.
-func taken(env *framework.Env, outbox string) *v1alpha1.NotificationOutbox {
+func awaitDecisionHandled(env *framework.Env, outbox string) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	return env.EventuallyOutbox(outbox, "the decision is handled", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		for _, name := range []string{v1alpha1.AnnotationDecision, v1alpha1.AnnotationDecisionReason, v1alpha1.AnnotationDecisionBy} {
@@ -48,9 +48,9 @@ func wantDecision(env *framework.Env, ob *v1alpha1.NotificationOutbox, action v1
 }
 
 // createDeadLetter creates an item whose only notification is permanently rejected.
-func deadLettered(env *framework.Env) (*deliverytest.Endpoint, *v1alpha1.NotificationOutbox) {
+func createDeadLetter(env *framework.Env) (*deliverytest.Endpoint, *v1alpha1.NotificationOutbox) {
 	env.T.Helper()
-	provider := env.Provider("ops", failing(1, 400), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", failFirst(1, 400), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	env.StartManager()
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
@@ -61,7 +61,7 @@ func deadLettered(env *framework.Env) (*deliverytest.Endpoint, *v1alpha1.Notific
 func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider, ob := deadLettered(env)
+	provider, ob := createDeadLetter(env)
 	dead := metrics.OutboxLabels{Namespace: env.Namespace, Provider: "ops", Phase: string(v1alpha1.OutboxDeadLettered)}
 	// Listing the outboxes of all tests can take longer than the gauge waits.
 	if n := dispatcher.Outboxes(client.NewNamespacedClient(env.Client, env.Namespace)).Count()[dead]; n != 1 {
@@ -69,12 +69,12 @@ func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 	}
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the endpoint is repaired", "jo")
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	ob = taken(env, ob.Name)
+	ob = awaitDecisionHandled(env, ob.Name)
 	wantDecision(env, ob, v1alpha1.DecisionReplay, "the endpoint is repaired", "jo")
 	if ob.Status.Attempts != 2 || len(ob.Status.History) != 2 {
 		t.Errorf("there are %d attempts", ob.Status.Attempts)
 	}
-	sameRequest(t, provider.Calls())
+	wantIdenticalRequests(t, provider.Calls())
 	wantCalls(t, provider, 2, 1)
 }
 
@@ -91,7 +91,7 @@ func TestReplayAfterAnEffectIsDeduplicatedByTheReceiver(t *testing.T) {
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "not received", "jo")
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
-	sameRequest(t, calls)
+	wantIdenticalRequests(t, calls)
 	if !calls[1].Replayed {
 		t.Error("the replay carried another key")
 	}
@@ -110,10 +110,10 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 		t.Run(string(action)+" of a dead letter", func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider, ob := deadLettered(env)
+			provider, ob := createDeadLetter(env)
 			env.Decide(ob.Name, action, "notified by phone", "jo")
 			item := env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
-			ob = taken(env, ob.Name)
+			ob = awaitDecisionHandled(env, ob.Name)
 			wantDecision(env, ob, action, "notified by phone", "jo")
 			if framework.DeliveredReason(ob) != want.reason {
 				t.Errorf("the reason is %s", framework.DeliveredReason(ob))
@@ -134,7 +134,7 @@ func TestDecision_MarkSentAndAbandonSendNoRequest(t *testing.T) {
 			env.EventuallyOutbox(ob.Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 			env.Decide(ob.Name, action, "notified by phone", "jo")
 			env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
-			wantDecision(env, taken(env, ob.Name), action, "notified by phone", "jo")
+			wantDecision(env, awaitDecisionHandled(env, ob.Name), action, "notified by phone", "jo")
 			env.GetLease(ob.Name) // It was claimed.
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 			env.Item("marker", wrappers.Notify("ops"))
@@ -151,9 +151,9 @@ func TestDecision_AuthorDefaultsToTheFieldManager(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			_, ob := deadLettered(env)
+			_, ob := createDeadLetter(env)
 			env.Decide(ob.Name, v1alpha1.DecisionAbandon, "notified by phone", by)
-			wantDecision(env, taken(env, ob.Name), v1alpha1.DecisionAbandon, "notified by phone", filepath.Base(os.Args[0]))
+			wantDecision(env, awaitDecisionHandled(env, ob.Name), v1alpha1.DecisionAbandon, "notified by phone", filepath.Base(os.Args[0]))
 		})
 	}
 }
@@ -163,7 +163,7 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate))
+	provider := env.Provider("ops", holdResponses(gate))
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
@@ -176,7 +176,7 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 	}
 	gate.Open()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	ob = taken(env, ob.Name)
+	ob = awaitDecisionHandled(env, ob.Name)
 	if ob.Status.Phase != v1alpha1.OutboxSent || ob.Status.Decision != nil {
 		t.Errorf("the outbox is %+v", ob.Status)
 	}
@@ -187,10 +187,10 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		action v1alpha1.DecisionAction
-		reason string
-		sent   bool
-		says   string
+		action   v1alpha1.DecisionAction
+		reason   string
+		sent     bool
+		wantNote string
 	}{
 		"replay of a sent outbox":  {v1alpha1.DecisionReplay, "once more", true, "only an outbox that is Held or DeadLettered"},
 		"abandon of a sent outbox": {v1alpha1.DecisionAbandon, "no more need", true, "final"},
@@ -210,12 +210,12 @@ func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 				ob = env.GetOutbox(env.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName)
 				effects = 1
 			} else {
-				provider, ob = deadLettered(env)
+				provider, ob = createDeadLetter(env)
 			}
 			env.Decide(ob.Name, c.action, c.reason, "jo")
-			after := taken(env, ob.Name)
+			after := awaitDecisionHandled(env, ob.Name)
 			ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, "DecisionRefused")
-			if ev.Type != "Warning" || !strings.Contains(ev.Note, c.says) || !strings.Contains(ev.Note, "jo") {
+			if ev.Type != "Warning" || !strings.Contains(ev.Note, c.wantNote) || !strings.Contains(ev.Note, "jo") {
 				t.Errorf("the Event reports %s: %s", ev.Type, ev.Note)
 			}
 			if after.Status.Phase != ob.Status.Phase || after.Status.Decision != nil {
@@ -229,14 +229,14 @@ func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 func TestDecision_IsAppliedOnceDespiteALostResponse(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", failing(1, 400))
+	provider := env.Provider("ops", failFirst(1, 400))
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.GetOutbox(env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName)
 	lost := m.Wire.Inject(recordOutbox.And(wire.BodyHas(`"reason":"Replayed"`)), 1, wire.DropResponse())
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "repaired", "jo")
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	taken(env, ob.Name)
+	awaitDecisionHandled(env, ob.Name)
 	if lost.Hits() != 1 {
 		t.Fatalf("the fault was injected %d times: the test proves nothing", lost.Hits())
 	}
@@ -250,13 +250,13 @@ func TestI9_EveryNotificationReachesAVisibleOutcome(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Provider("sent", ok)
-	env.Provider("refused", deliverytest.AlwaysStatus(405))
+	env.Provider("rejected", deliverytest.AlwaysStatus(405))
 	env.Provider("late", deliverytest.AlwaysStatus(429), wrappers.Retry(time.Second, 300*time.Millisecond, 500*time.Millisecond))
 	env.Provider("unclear", deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous)
 	env.Provider("suspended", ok, wrappers.Suspended)
 	env.StartManager()
 	env.StartManager()
-	env.Item("report", wrappers.Notify("sent", "refused", "late", "unclear", "suspended"))
+	env.Item("report", wrappers.Notify("sent", "rejected", "late", "unclear", "suspended"))
 	env.EventuallyItem("report", "all but one have finished", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		open := 0
 		for _, in := range it.Status.Notifications {
@@ -268,7 +268,7 @@ func TestI9_EveryNotificationReachesAVisibleOutcome(t *testing.T) {
 	})
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	want := map[string][2]string{
-		"sent": {"Sent", ""}, "refused": {"DeadLettered", "Refused"}, "late": {"DeadLettered", v1alpha1.ReasonDeadlineExceeded},
+		"sent": {"Sent", ""}, "rejected": {"DeadLettered", "Refused"}, "late": {"DeadLettered", v1alpha1.ReasonDeadlineExceeded},
 		"unclear": {"Held", v1alpha1.ReasonAmbiguousOutcome}, "suspended": {"Superseded", v1alpha1.ReasonWorkItemCompleted},
 	}
 	env.Eventually("every notification has a terminal phase and a reason", framework.Later, func() error {

@@ -19,11 +19,11 @@ import (
 )
 
 // denialMessage is the message of the admission policy.
-const refusal = "exceeded quota: team-quota, requested: count=1, used: count=10, limited: count=10"
+const denialMessage = "exceeded quota: team-quota, requested: count=1, used: count=10, limited: count=10"
 
 // denyCreation makes the API server deny the creation of some objects in the test's namespace, as a quota would. It
 // returns once the policy is in effect.
-func refuse(env *framework.Env, group, resource, expression string, probe client.Object) {
+func denyCreation(env *framework.Env, group, resource, expression string, probe client.Object) {
 	env.T.Helper()
 	name := "deny-" + env.Namespace
 	fail := admissionregistrationv1.Fail
@@ -37,7 +37,7 @@ func refuse(env *framework.Env, group, resource, expression string, probe client
 					Rule:       admissionregistrationv1.Rule{APIGroups: []string{group}, APIVersions: []string{"*"}, Resources: []string{resource}},
 				}}},
 			},
-			Validations: []admissionregistrationv1.Validation{{Expression: expression, Message: refusal}},
+			Validations: []admissionregistrationv1.Validation{{Expression: expression, Message: denialMessage}},
 		},
 	}
 	env.Create(policy)
@@ -66,7 +66,7 @@ func refuse(env *framework.Env, group, resource, expression string, probe client
 		if err == nil {
 			return errors.New("it is still allowed")
 		}
-		if !strings.Contains(err.Error(), refusal) {
+		if !strings.Contains(err.Error(), denialMessage) {
 			return err
 		}
 		return nil
@@ -77,25 +77,25 @@ func TestDeniedOutboxCreationIsReportedAsACondition(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
-	probe := recordedLater(env, "refused-probe")
-	refuse(env, v1alpha1.GroupVersion.Group, "notificationoutboxes", "!object.spec.workItemRef.name.startsWith('refused')", probe)
+	probe := newProbeOutbox(env, "denied-probe")
+	denyCreation(env, v1alpha1.GroupVersion.Group, "notificationoutboxes", "!object.spec.workItemRef.name.startsWith('denied')", probe)
 	m := env.StartManager()
-	env.Item("refused", wrappers.Notify("ops"))
-	item := env.EventuallyItem("refused", "Stalled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	env.Item("denied", wrappers.Notify("ops"))
+	item := env.EventuallyItem("denied", "Stalled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return framework.Condition(it, v1alpha1.ConditionStalled).Reason == v1alpha1.ReasonOutboxRefused
 	})
-	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, refusal) {
+	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, denialMessage) {
 		t.Errorf("the condition Ready is %+v, want the API server's message", c)
 	}
 	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Notifications[0].Phase != v1alpha1.NotificationRecorded {
 		t.Errorf("the item is %+v", item.Status)
 	}
-	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "refused", v1alpha1.ReasonOutboxRefused); ev.Type != "Warning" {
+	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "denied", v1alpha1.ReasonOutboxRefused); ev.Type != "Warning" {
 		t.Errorf("the Event is %s", ev.Type)
 	}
 	env.Item("accepted", wrappers.Notify("ops"))
 	env.AwaitReported("accepted", v1alpha1.NotificationSent, 1)
-	if n := len(m.Wire.Requests(createOutbox.And(wire.BodyHas(`"name":"refused"`)))); n > 2 {
+	if n := len(m.Wire.Requests(createOutbox.And(wire.BodyHas(`"name":"denied"`)))); n > 2 {
 		t.Errorf("the create was tried %d times within seconds, want a slow retry", n)
 	}
 	if lines := m.ErrorLog(); len(lines) != 0 {
@@ -105,10 +105,10 @@ func TestDeniedOutboxCreationIsReportedAsACondition(t *testing.T) {
 }
 
 // newProbeOutbox returns an outbox that passes schema validation.
-func recordedLater(env *framework.Env, item string) *v1alpha1.NotificationOutbox {
+func newProbeOutbox(env *framework.Env, item string) *v1alpha1.NotificationOutbox {
 	it := env.NewItem(item)
 	it.UID = "11111111-2222-3333-4444-555555555555"
-	return desired(env, it, 1)
+	return desiredOutbox(env, it, 1)
 }
 
 func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
@@ -116,18 +116,18 @@ func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
 	m := env.StartManager()
-	refused := m.Wire.Inject(createLease, 0, wire.FailWith(403))
+	denied := m.Wire.Inject(createLease, 0, wire.FailWith(403))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
 	env.EventuallyOutbox(ob.Name, "the claim is denied", framework.Soon, framework.HasReason(v1alpha1.ReasonClaimRefused))
 	env.Consistently("the retry is slow", framework.MinLease, func() error {
-		if n := refused.Hits(); n > 2 {
+		if n := denied.Hits(); n > 2 {
 			return errors.New("the claim is retried too often")
 		}
 		return nil
 	})
 	wantCalls(t, provider, 0, 0)
-	refused.Remove()
+	denied.Remove()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
 		t.Errorf("a denied claim was counted: %d attempts", ob.Status.Attempts)

@@ -22,12 +22,12 @@ func TestW5_SIGTERMBeforeCacheSyncExitsImmediately(t *testing.T) {
 	everything := func(r *wire.Request) bool {
 		return r.Resource == "workitems" && (r.Verb == "list" || r.Verb == "watch")
 	}
-	refused := proxy.Wire.Inject(everything, 0, wire.FailWith(403))
+	denied := proxy.Wire.Inject(everything, 0, wire.FailWith(403))
 	p, err := env.LaunchProcess(launch.Options{Proxy: proxy})
 	if err != nil {
 		t.Fatal(err)
 	}
-	env.Await("the first list", refused.WaitHits(env.Within(framework.Soon), 1))
+	env.Await("the first list", denied.WaitHits(env.Within(framework.Soon), 1))
 	p.Signal(syscall.SIGTERM)
 	if err := p.Wait(10 * time.Second); err != nil {
 		t.Errorf("the process exited with %v, want 0", err)

@@ -18,7 +18,7 @@ import (
 )
 
 // withExpression sets a webhook's body expression.
-func tells(body string) wrappers.ProviderChange {
+func withExpression(body string) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, body
 	}
@@ -29,7 +29,7 @@ func tells(body string) wrappers.ProviderChange {
 func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	hook := env.Provider("ops", ok, tells("{'text': event.data.titel}"))
+	hook := env.Provider("ops", ok, withExpression("{'text': event.data.titel}"))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.Eventually("the provider reports the cause", framework.Soon, func() error {
@@ -54,7 +54,7 @@ func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 	}
 	wantCalls(t, hook, 0, 0)
 
-	env.ChangeProvider("ops", tells("{'to': event.data.assignee.split('@')[1]}"))
+	env.ChangeProvider("ops", withExpression("{'to': event.data.assignee.split('@')[1]}"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, hook, 1, 1)
 	call := hook.Calls()[0]
@@ -68,7 +68,7 @@ func TestDeliveryResumesWhenAnExpressionIsFixed(t *testing.T) {
 		return nil
 	})
 
-	env.ChangeProvider("ops", tells("{'text': event.data.title}"))
+	env.ChangeProvider("ops", withExpression("{'text': event.data.title}"))
 	env.Eventually("the old expression's failure is cleared", framework.Soon, func() error {
 		if c := expressionFailed(env); c != nil {
 			return errUnexpected(*c)

@@ -20,14 +20,14 @@ import (
 )
 
 // awaitNotReady waits until the provider ops is not Ready, with the given reason and a message that contains all parts.
-func notReady(env *framework.Env, reason string, words ...string) {
+func awaitNotReady(env *framework.Env, reason string, parts ...string) {
 	env.T.Helper()
 	env.Eventually("the provider reports "+reason, framework.Soon, func() error {
 		c := providerReady(env)
 		if c.Status != metav1.ConditionFalse || c.Reason != reason {
 			return errUnexpected(c)
 		}
-		for _, w := range words {
+		for _, w := range parts {
 			if !strings.Contains(c.Message, w) {
 				return fmt.Errorf("%q does not contain %q", c.Message, w)
 			}
@@ -37,7 +37,7 @@ func notReady(env *framework.Env, reason string, words ...string) {
 }
 
 // countByPhase counts the outboxes in each phase. An empty phase counts as Pending.
-func inPhases(env *framework.Env) map[v1alpha1.OutboxPhase]int {
+func countByPhase(env *framework.Env) map[v1alpha1.OutboxPhase]int {
 	out := map[v1alpha1.OutboxPhase]int{}
 	for _, ob := range env.Outboxes() {
 		phase := ob.Status.Phase
@@ -50,7 +50,7 @@ func inPhases(env *framework.Env) map[v1alpha1.OutboxPhase]int {
 }
 
 // rejectContaining responds with status to requests whose body contains word.
-func refusing(word string, status int) deliverytest.Script {
+func rejectContaining(word string, status int) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), word) {
 			return deliverytest.Response{Status: status}
@@ -68,12 +68,12 @@ func TestMovedAddressIsAttributedToTheProvider(t *testing.T) {
 			const items = 4
 			moved := env.Endpoint("moved", deliverytest.None, ok)
 			address := env.Gateway.URL("/moved")
-			env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: status, Header: http.Header{"Location": {address}}}), slowly)
+			env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: status, Header: http.Header{"Location": {address}}}), slowRetry)
 			env.StartManager()
 			for n := range items {
 				env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 			}
-			notReady(env, "Redirected", address)
+			awaitNotReady(env, "Redirected", address)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = address })
 			for n := range items {
 				env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
@@ -86,15 +86,15 @@ func TestMovedAddressIsAttributedToTheProvider(t *testing.T) {
 func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", deliverytest.AlwaysStatus(http.StatusBadRequest), slowly, wrappers.MaxInFlight(1))
+	provider := env.Provider("ops", deliverytest.AlwaysStatus(http.StatusBadRequest), slowRetry, wrappers.MaxInFlight(1))
 	env.StartManager()
 	const items = 6
 	for n := range items {
 		env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 	}
-	notReady(env, v1alpha1.ReasonRefusesAll, "400", "provider test ops")
+	awaitNotReady(env, v1alpha1.ReasonRefusesAll, "400", "provider test ops")
 	env.Consistently("nothing is dead-lettered", 7*time.Second, func() error {
-		if got := inPhases(env); got[v1alpha1.OutboxDeadLettered] != 0 {
+		if got := countByPhase(env); got[v1alpha1.OutboxDeadLettered] != 0 {
 			return fmt.Errorf("there are %v", got)
 		}
 		return nil
@@ -103,7 +103,7 @@ func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 		t.Errorf("%d requests were rejected, want three and a probe at most", n)
 	}
 	provider.SetScript(ok)
-	sendNow(env)
+	requestRetryNow(env)
 	for n := range items {
 		env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 	}
@@ -121,7 +121,7 @@ func TestRejectedNotificationDoesNotBlockOthers(t *testing.T) {
 		t.Run(http.StatusText(status), func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider := env.Provider("ops", refusing("odd", status), wrappers.Retry(deadline, time.Second, 4*time.Second), wrappers.MaxInFlight(1))
+			provider := env.Provider("ops", rejectContaining("odd", status), wrappers.Retry(deadline, time.Second, 4*time.Second), wrappers.MaxInFlight(1))
 			env.StartManager()
 			for n := range odd {
 				env.Item(fmt.Sprintf("odd-%d", n), wrappers.Notify("ops"))
@@ -156,14 +156,14 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
-			provider := env.Provider("ops", held(gate), wrappers.Timeout(500*time.Millisecond), wrappers.MaxInFlight(1),
+			provider := env.Provider("ops", holdResponses(gate), wrappers.Timeout(500*time.Millisecond), wrappers.MaxInFlight(1),
 				wrappers.Retry(24*time.Hour, 100*time.Millisecond, 10*time.Minute))
 			env.StartManager()
 			for n := range items {
 				env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 			}
 			if items > 1 {
-				notReady(env, v1alpha1.ReasonTimesOut, "spec.timeout", "500ms", "answer before")
+				awaitNotReady(env, v1alpha1.ReasonTimesOut, "spec.timeout", "500ms", "answer before")
 			}
 			env.Consistently("there are few requests", 3*framework.MinLease, func() error {
 				if n := len(provider.Calls()); n > 3 {
@@ -172,7 +172,7 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 				return nil
 			})
 			for _, ob := range env.Outboxes() {
-				if c := delivered(&ob); tried(&ob) && !strings.Contains(c.Message, "spec.timeout") && !strings.Contains(c.Message, v1alpha1.ReasonTimesOut) {
+				if c := deliveredCondition(&ob); hasOutcome(&ob) && !strings.Contains(c.Message, "spec.timeout") && !strings.Contains(c.Message, v1alpha1.ReasonTimesOut) {
 					t.Errorf("the outbox reports %+v", c)
 				}
 			}
@@ -188,7 +188,7 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 func TestOversizedBodyIsReportedWithARemedy(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	env.Provider("ops", refusing("long", http.StatusRequestEntityTooLarge), slowly)
+	env.Provider("ops", rejectContaining("long", http.StatusRequestEntityTooLarge), slowRetry)
 	env.StartManager()
 	for _, name := range []string{"report", "long", "another"} {
 		env.Item(name, wrappers.Notify("ops"))
@@ -197,9 +197,9 @@ func TestOversizedBodyIsReportedWithARemedy(t *testing.T) {
 	env.AwaitReported("another", v1alpha1.NotificationSent, 1)
 	item := env.AwaitReported("long", v1alpha1.NotificationDeadLettered, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
-	for _, words := range []string{"413", "a replay sends the same", "shorten", "snooze long --for"} {
-		if c := delivered(ob); !strings.Contains(c.Message, words) {
-			t.Errorf("the outbox's message %q does not contain %q", c.Message, words)
+	for _, part := range []string{"413", "a replay sends the same", "shorten", "snooze long --for"} {
+		if c := deliveredCondition(ob); !strings.Contains(c.Message, part) {
+			t.Errorf("the outbox's message %q does not contain %q", c.Message, part)
 		}
 	}
 	if c := providerReady(env); c.Status != metav1.ConditionTrue {

@@ -104,7 +104,7 @@ func TestTakeoverDoesNotOverwriteATerminalPhase(t *testing.T) {
 	env.Await("the read", second.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
 	record.Open()
 	ob := env.OutboxOf("report", "ops")
-	before := env.EventuallyOutbox(ob.Name, "Sent", framework.Soon, sent)
+	before := env.EventuallyOutbox(ob.Name, "Sent", framework.Soon, isSent)
 	begin.Open()
 	env.Await("the conflict", second.Wire.WaitFor(env.Within(framework.Soon), 1, conflicted(recordOutbox)))
 
@@ -114,7 +114,7 @@ func TestTakeoverDoesNotOverwriteATerminalPhase(t *testing.T) {
 		t.Errorf("the terminal phase was overwritten: %+v", after.Status)
 	}
 	wantCalls(t, provider, 1, 1)
-	wantNoComplaint(t, env, first, second)
+	wantNoErrorsOrWarnings(t, env, first, second)
 }
 
 func TestStalledHolderCannotResumeItsFormerClaim(t *testing.T) {
@@ -122,7 +122,7 @@ func TestStalledHolderCannotResumeItsFormerClaim(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", holdResponses(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	stalled := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
@@ -172,5 +172,5 @@ func TestI6_AClaimIsKeptUntilTheOutcomeIsRecorded(t *testing.T) {
 	record.Open()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)
-	wantNoComplaint(t, env, first, second)
+	wantNoErrorsOrWarnings(t, env, first, second)
 }

@@ -22,10 +22,10 @@ import (
 func TestW5_GracefulShutdownLeavesARetryToOtherReplicas(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	refused := wire.NewGate()
-	t.Cleanup(refused.Open)
+	rejected := wire.NewGate()
+	t.Cleanup(rejected.Open)
 	provider := env.Provider("ops",
-		deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly, Hold: refused.Opened()}, deliverytest.Response{}),
+		deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly, Hold: rejected.Opened()}, deliverytest.Response{}),
 		wrappers.KeyedIdempotency(v1alpha1.DialectIETF), func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = time.Hour })
 	first := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
@@ -35,7 +35,7 @@ func TestW5_GracefulShutdownLeavesARetryToOtherReplicas(t *testing.T) {
 	}
 	env.ChangeProvider("ops", suspend(true))
 	first.AwaitCached(&v1alpha1.NotificationProvider{}, "ops")
-	refused.Open()
+	rejected.Open()
 	ob := env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "it waits for the provider", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeRejected
 	})

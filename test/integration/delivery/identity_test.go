@@ -28,18 +28,18 @@ func intentOf(item *v1alpha1.WorkItem, occurrence int32, provider string) v1alph
 }
 
 // desiredOutbox returns the outbox that the operator would create for an item and the provider ops.
-func desired(env *framework.Env, item *v1alpha1.WorkItem, occurrence int32) *v1alpha1.NotificationOutbox {
+func desiredOutbox(env *framework.Env, item *v1alpha1.WorkItem, occurrence int32) *v1alpha1.NotificationOutbox {
 	in := intentOf(item, occurrence, "ops")
 	return wrappers.Desired(item, &in, env.NewProvider("ops"))
 }
 
 // createConflictingOutbox creates another item's outbox with the name that this item's outbox needs.
-func squat(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
+func createConflictingOutbox(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	in := intentOf(item, 1, "ops")
 	other := item.DeepCopy()
 	other.UID = "11111111-2222-3333-4444-555555555555"
-	ob := desired(env, other, 1)
+	ob := desiredOutbox(env, other, 1)
 	ob.Name = in.OutboxName
 	env.Create(ob)
 	return ob
@@ -51,20 +51,20 @@ func TestI3_ForeignOutboxIsReportedAndNeverSent(t *testing.T) {
 	provider := env.Provider("ops", ok)
 	env.StartManager()
 	item := env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"))
-	squatter := squat(env, item)
+	conflicting := createConflictingOutbox(env, item)
 	item = env.EventuallyItem("report", "Stalled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return framework.Condition(it, v1alpha1.ConditionStalled).Reason == v1alpha1.ReasonOutboxNameTaken
 	})
-	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, squatter.Name) {
+	if c := framework.Condition(item, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, conflicting.Name) {
 		t.Errorf("the condition Ready is %+v", c)
 	}
 	if ev := env.EventuallyEvent(v1alpha1.KindWorkItem, "report", v1alpha1.ReasonOutboxNameTaken); ev.Type != "Warning" {
 		t.Errorf("the Event is %s", ev.Type)
 	}
-	env.EventuallyOutbox(squatter.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
+	env.EventuallyOutbox(conflicting.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
 	wantCalls(t, provider, 0, 0)
 
-	if err := env.Client.Delete(t.Context(), squatter); err != nil {
+	if err := env.Client.Delete(t.Context(), conflicting); err != nil {
 		t.Fatal(err)
 	}
 	item = env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -85,7 +85,7 @@ func TestI2_AnOutboxWithoutAnIntentIsNeverSent(t *testing.T) {
 	item := env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	// The outbox is identical to one that the operator would create, except for the occurrence.
-	ob := desired(env, item, 7)
+	ob := desiredOutbox(env, item, 7)
 	env.Create(ob)
 	env.EventuallyOutbox(ob.Name, "NotRequested", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
 	env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, v1alpha1.ReasonNotRequested)
@@ -144,7 +144,7 @@ func TestI3_OneOutboxForEachIntentAndOneKeyForEachOutbox(t *testing.T) {
 func TestI4_ARequestIsFrozenAtAdmission(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	ob := recorded(env, wrappers.Suspended)
+	ob := createPendingOutbox(env, wrappers.Suspended)
 	for what, change := range map[string]func(*v1alpha1.NotificationOutbox){
 		"key":      func(o *v1alpha1.NotificationOutbox) { o.Spec.IdempotencyKey += "x" },
 		"body":     func(o *v1alpha1.NotificationOutbox) { o.Spec.Payload.Body += " " },
@@ -163,7 +163,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(signingSecret(env, keyA))
-	provider := env.Provider("ops", failing(2, 425), wrappers.SignedWith("hook", "whsec"), wrappers.KeyedIdempotency(v1alpha1.DialectIETF),
+	provider := env.Provider("ops", failFirst(2, 425), wrappers.SignedWith("hook", "whsec"), wrappers.KeyedIdempotency(v1alpha1.DialectIETF),
 		wrappers.Retry(time.Hour, 2*time.Second, 3*time.Second))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
@@ -173,7 +173,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	})
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
-	sameRequest(t, calls)
+	wantIdenticalRequests(t, calls)
 	wantCalls(t, provider, 3, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	if string(calls[0].Body) != ob.Spec.Payload.Body || apiutil.Digest(string(calls[2].Body)) != ob.Spec.PayloadDigest {
@@ -183,7 +183,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 		if call.Header.Get("Webhook-Id") != ob.Spec.IdempotencyKey || !strings.Contains(string(call.Body), "Do report") {
 			t.Errorf("request %d has webhook-id %s and body %s", n, call.Header.Get("Webhook-Id"), call.Body)
 		}
-		verifies(t, keyA, call)
+		wantSignedBy(t, keyA, call)
 		if n > 0 && (call.Header.Get("Webhook-Timestamp") == calls[n-1].Header.Get("Webhook-Timestamp") ||
 			call.Header.Get("Webhook-Signature") == calls[n-1].Header.Get("Webhook-Signature")) {
 			t.Errorf("request %d has the timestamp or the signature of the one before", n)

@@ -16,7 +16,7 @@ import (
 func TestKeyless_RepeatedAmbiguousResponseIsHeld(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	slack := channels(env, deliverytest.Always(deliverytest.Response{Body: "<html>Posted</html>"}))["slack"]
+	slack := createChannels(env, deliverytest.Always(deliverytest.Response{Body: "<html>Posted</html>"}))["slack"]
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("slack"))
 	for n := 1; n <= 3; n++ {

@@ -17,7 +17,7 @@ import (
 )
 
 // createPendingOutbox creates an item and returns its outbox, which is not sent because no dispatcher runs yet.
-func recorded(env *framework.Env, providers ...wrappers.ProviderChange) *v1alpha1.NotificationOutbox {
+func createPendingOutbox(env *framework.Env, providers ...wrappers.ProviderChange) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	env.Create(env.NewProvider("ops", providers...))
 	env.StartManager(framework.Run(options.WorkItem))
@@ -26,7 +26,7 @@ func recorded(env *framework.Env, providers ...wrappers.ProviderChange) *v1alpha
 }
 
 // sendForeignRequest sends the receiver a request from another client with the given idempotency key.
-func stranger(env *framework.Env, key, body string) {
+func sendForeignRequest(env *framework.Env, key, body string) {
 	env.T.Helper()
 	req, err := http.NewRequestWithContext(env.T.Context(), http.MethodPost, env.Gateway.URL("/ops"), strings.NewReader(body))
 	if err != nil {
@@ -43,7 +43,7 @@ func stranger(env *framework.Env, key, body string) {
 }
 
 // formatKeyHeader returns the value of the Idempotency-Key header in a dialect.
-func sentAs(dialect deliverytest.Dialect, key string) string {
+func formatKeyHeader(dialect deliverytest.Dialect, key string) string {
 	if dialect == deliverytest.IETF {
 		return "\"" + key + "\""
 	}
@@ -66,8 +66,8 @@ func TestIdempotencyKeyReusedWithAnotherBody(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Endpoint("ops", dialect, ok)
-			ob := recorded(env, dialects[dialect]...)
-			stranger(env, sentAs(dialect, ob.Spec.IdempotencyKey), "another body")
+			ob := createPendingOutbox(env, dialects[dialect]...)
+			sendForeignRequest(env, formatKeyHeader(dialect, ob.Spec.IdempotencyKey), "another body")
 			env.StartManager(framework.Run(options.Dispatcher))
 			env.AwaitReported("report", v1alpha1.NotificationPhase(want.phase), 1)
 			ob = env.GetOutbox(ob.Name)
@@ -89,12 +89,12 @@ func TestIdempotencyKeyInProgressIsRetried(t *testing.T) {
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
-			provider := env.Endpoint("ops", dialect, held(gate))
-			ob := recorded(env, dialects[dialect]...)
+			provider := env.Endpoint("ops", dialect, holdResponses(gate))
+			ob := createPendingOutbox(env, dialects[dialect]...)
 			done := make(chan struct{})
 			go func() {
 				defer close(done)
-				stranger(env, sentAs(dialect, ob.Spec.IdempotencyKey), ob.Spec.Payload.Body)
+				sendForeignRequest(env, formatKeyHeader(dialect, ob.Spec.IdempotencyKey), ob.Spec.Payload.Body)
 			}()
 			env.AwaitCalls(provider, 1)
 			env.StartManager(framework.Run(options.Dispatcher))

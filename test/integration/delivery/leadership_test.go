@@ -22,15 +22,15 @@ import (
 )
 
 // beyondLeaderLease is longer than the leader election Lease lasts without a renewal.
-const beyondTheLock = 20 * time.Second
+const beyondLeaderLease = 20 * time.Second
 
 // leaderElectionFlags returns the flags that enable leader election in the test's namespace.
-func elected(env *framework.Env) []string {
+func leaderElectionFlags(env *framework.Env) []string {
 	return []string{"--leader-elect", "--leader-election-namespace=" + env.Namespace}
 }
 
 // checkRunning returns a check that fails once a process has exited.
-func runs(p *framework.Process) func() error {
+func checkRunning(p *framework.Process) func() error {
 	return func() error {
 		select {
 		case <-p.Ended():
@@ -46,17 +46,17 @@ func TestI9_ALostLeadershipLosesNoOutcome(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate), wrappers.Timeout(time.Minute), func(p *v1alpha1.NotificationProvider) {
+	provider := env.Provider("ops", holdResponses(gate), wrappers.Timeout(time.Minute), func(p *v1alpha1.NotificationProvider) {
 		p.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
 		p.Spec.LeaseDuration.Duration = 2 * time.Minute
 	})
 	proxy := env.Proxy("the leader")
-	leader := env.StartProcessWith(launch.Options{Proxy: proxy, Flags: elected(env)})
+	leader := env.StartProcessWith(launch.Options{Proxy: proxy, Flags: leaderElectionFlags(env)})
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
 	heal := proxy.Wire.Partition()
 	gate.Open()
-	env.Consistently("the process runs while the API server is unavailable", beyondTheLock, runs(leader))
+	env.Consistently("the process runs while the API server is unavailable", beyondLeaderLease, checkRunning(leader))
 	heal()
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob := env.GetOutbox(item.Status.Notifications[0].OutboxName); ob.Status.Attempts != 1 {
@@ -65,7 +65,7 @@ func TestI9_ALostLeadershipLosesNoOutcome(t *testing.T) {
 	env.Item("next", wrappers.Notify("ops"))
 	env.AwaitReported("next", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 2, 2)
-	env.Consistently("the process runs", time.Second, runs(leader))
+	env.Consistently("the process runs", time.Second, checkRunning(leader))
 }
 
 // Earlier versions use controller-runtime's leader election, and such a replica may be the leader during a rollout.

@@ -20,7 +20,7 @@ import (
 )
 
 // terminalStates maps the states in which a user can finish an item to the resulting phase and reason.
-var ends = map[v1alpha1.WorkItemState]struct {
+var terminalStates = map[v1alpha1.WorkItemState]struct {
 	phase  v1alpha1.WorkItemPhase
 	reason string
 }{
@@ -29,7 +29,7 @@ var ends = map[v1alpha1.WorkItemState]struct {
 }
 
 // terminalCase is one terminal state with its own test environment.
-type ending struct {
+type terminalCase struct {
 	env    *framework.Env
 	end    func()
 	phase  v1alpha1.WorkItemPhase
@@ -37,22 +37,22 @@ type ending struct {
 }
 
 // forEachTerminalState runs a test for each terminal state.
-func forEachEnd(t *testing.T, test func(ending)) {
+func forEachTerminalState(t *testing.T, test func(terminalCase)) {
 	t.Helper()
-	for state, c := range ends {
+	for state, c := range terminalStates {
 		t.Run(string(state), func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			end := func() {
 				env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.State = state })
 			}
-			test(ending{env: env, end: end, phase: c.phase, reason: c.reason})
+			test(terminalCase{env: env, end: end, phase: c.phase, reason: c.reason})
 		})
 	}
 }
 
 // wantSuperseded checks that an item is in a terminal phase and that its only notification is superseded.
-func superseded(t *testing.T, env *framework.Env, phase v1alpha1.WorkItemPhase, reason string) {
+func wantSuperseded(t *testing.T, env *framework.Env, phase v1alpha1.WorkItemPhase, reason string) {
 	t.Helper()
 	item := env.AwaitReported("report", v1alpha1.NotificationSuperseded, 1)
 	if item.Status.Phase != phase || item.Status.Notifications[0].Reason != reason {
@@ -62,13 +62,13 @@ func superseded(t *testing.T, env *framework.Env, phase v1alpha1.WorkItemPhase, 
 
 func TestTerminalPhase_BeforeTheOutboxExists(t *testing.T) {
 	t.Parallel()
-	forEachEnd(t, func(x ending) {
+	forEachTerminalState(t, func(x terminalCase) {
 		t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
 		env.StartManager()
 		env.Item("report", wrappers.Notify("ops"))
 		env.EventuallyItem("report", "Overdue", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOverdue })
 		end()
-		superseded(t, env, phase, reason)
+		wantSuperseded(t, env, phase, reason)
 		provider := env.Provider("ops", ok)
 		env.Item("marker", wrappers.Notify("ops"))
 		env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
@@ -81,13 +81,13 @@ func TestTerminalPhase_BeforeTheOutboxExists(t *testing.T) {
 
 func TestTerminalPhase_SupersedesAPendingNotification(t *testing.T) {
 	t.Parallel()
-	forEachEnd(t, func(x ending) {
+	forEachTerminalState(t, func(x terminalCase) {
 		t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
 		provider := env.Endpoint("ops", deliverytest.None, ok)
-		ob := recorded(env) // No dispatcher runs.
+		ob := createPendingOutbox(env) // No dispatcher runs.
 		end()
 		m := env.StartManager(framework.Run(options.Dispatcher))
-		superseded(t, env, phase, reason)
+		wantSuperseded(t, env, phase, reason)
 		ob = env.GetOutbox(ob.Name)
 		if ob.Status.Phase != v1alpha1.OutboxSuperseded || framework.DeliveredReason(ob) != reason || ob.Status.Attempts != 0 {
 			t.Errorf("the outbox is %+v", ob.Status)
@@ -104,15 +104,15 @@ func TestTerminalPhase_AfterAFailedAttempt(t *testing.T) {
 	for name, status := range map[string]int{"rejected": 425, "ambiguous": 500} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			forEachEnd(t, func(x ending) {
+			forEachTerminalState(t, func(x terminalCase) {
 				t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
 				provider := env.Provider("ops", deliverytest.AlwaysStatus(status), wrappers.Retry(time.Hour, time.Minute, time.Minute))
 				env.StartManager()
 				env.Item("report", wrappers.Notify("ops"))
 				ob := env.OutboxOf("report", "ops")
-				env.EventuallyOutbox(ob.Name, "one attempt", framework.Soon, attempts(1))
+				env.EventuallyOutbox(ob.Name, "one attempt", framework.Soon, hasAttempts(1))
 				end()
-				superseded(t, env, phase, reason)
+				wantSuperseded(t, env, phase, reason)
 				if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 || len(ob.Status.History) != 1 {
 					t.Errorf("the outbox is %+v", ob.Status)
 				}
@@ -124,11 +124,11 @@ func TestTerminalPhase_AfterAFailedAttempt(t *testing.T) {
 
 func TestTerminalPhase_DuringAnAttempt(t *testing.T) {
 	t.Parallel()
-	forEachEnd(t, func(x ending) {
+	forEachTerminalState(t, func(x terminalCase) {
 		t, env, end, phase := x.env.T, x.env, x.end, x.phase
 		gate := wire.NewGate()
 		t.Cleanup(gate.Open)
-		provider := env.Provider("ops", held(gate))
+		provider := env.Provider("ops", holdResponses(gate))
 		env.StartManager()
 		env.StartManager()
 		env.Item("report", wrappers.Notify("ops"))
@@ -147,7 +147,7 @@ func TestTerminalPhase_DuringAnAttempt(t *testing.T) {
 
 func TestTerminalPhase_AfterDelivery(t *testing.T) {
 	t.Parallel()
-	forEachEnd(t, func(x ending) {
+	forEachTerminalState(t, func(x terminalCase) {
 		t, env, end, phase := x.env.T, x.env, x.end, x.phase
 		provider := env.Provider("ops", ok)
 		env.StartManager()
@@ -293,7 +293,7 @@ func TestOutboxFinishedBeforeARestartIsCollected(t *testing.T) {
 	if err := env.Client.Status().Update(t.Context(), ob); err != nil {
 		t.Fatal(err)
 	}
-	clk := newSkewed(0)
+	clk := newSkewedClock(0)
 	second := env.StartManager(framework.WithClock(clk))
 	awaitCollected(env, second, clk, old)
 	env.GetOutbox(young)

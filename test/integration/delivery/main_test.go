@@ -45,7 +45,7 @@ func TestMain(m *testing.M) {
 var ok deliverytest.Script
 
 // failFirst responds with status to the first n requests, and with 200 to the others.
-func failing(n, status int) deliverytest.Script {
+func failFirst(n, status int) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth <= n {
 			return deliverytest.Response{Status: status}
@@ -55,7 +55,7 @@ func failing(n, status int) deliverytest.Script {
 }
 
 // holdResponses delays every response until the gate opens.
-func held(gate *wire.Gate) deliverytest.Script {
+func holdResponses(gate *wire.Gate) deliverytest.Script {
 	return deliverytest.Always(deliverytest.Response{Hold: gate.Opened()})
 }
 
@@ -74,10 +74,10 @@ func conflicted(match wire.Match) wire.Match {
 func wantCalls(t *testing.T, endpoint *deliverytest.Endpoint, calls, effects int) {
 	t.Helper()
 	if got := len(endpoint.Calls()); got != calls {
-		t.Errorf("the receiver got %d requests, want %d: %s", got, calls, describe(endpoint))
+		t.Errorf("the receiver got %d requests, want %d: %s", got, calls, describeRequests(endpoint))
 	}
 	if got := endpoint.Effects(); got != effects {
-		t.Errorf("the requests had %d effects, want %d: %s", got, effects, describe(endpoint))
+		t.Errorf("the requests had %d effects, want %d: %s", got, effects, describeRequests(endpoint))
 	}
 	if perKey, _ := endpoint.Peak(); perKey > 1 {
 		t.Errorf("%d requests with one key were in flight at once", perKey)
@@ -104,7 +104,7 @@ func expectAfterFirstClaim(t *testing.T, request deliverytest.Call, managers ...
 	}
 }
 
-func describe(endpoint *deliverytest.Endpoint) string {
+func describeRequests(endpoint *deliverytest.Endpoint) string {
 	var out strings.Builder
 	for _, c := range endpoint.Calls() {
 		fmt.Fprintf(&out, "\n  %s key=%s by=%s status=%d gone=%t", c.Time.Format(time.StampMilli), c.Key, c.Header.Get("User-Agent"), c.Status, c.ClientGone)
@@ -113,7 +113,7 @@ func describe(endpoint *deliverytest.Endpoint) string {
 }
 
 // wantIdenticalRequests fails the test unless all requests have the same key and body.
-func sameRequest(t *testing.T, calls []deliverytest.Call) {
+func wantIdenticalRequests(t *testing.T, calls []deliverytest.Call) {
 	t.Helper()
 	for _, c := range calls[1:] {
 		if c.Key != calls[0].Key || c.WireKey != calls[0].WireKey || string(c.Body) != string(calls[0].Body) {
@@ -123,7 +123,7 @@ func sameRequest(t *testing.T, calls []deliverytest.Call) {
 }
 
 // wantNoErrorsOrWarnings fails the test if a manager logged an error or if there is a Warning Event.
-func wantNoComplaint(t *testing.T, env *framework.Env, managers ...*framework.Manager) {
+func wantNoErrorsOrWarnings(t *testing.T, env *framework.Env, managers ...*framework.Manager) {
 	t.Helper()
 	for _, m := range managers {
 		if lines := m.ErrorLog(); len(lines) > 0 {
@@ -149,12 +149,12 @@ func eventsOn(env *framework.Env, kind, name, reason string) []eventsv1.Event {
 }
 
 // hasAttempts returns a predicate that matches outboxes with n attempts.
-func attempts(n int32) func(*v1alpha1.NotificationOutbox) bool {
+func hasAttempts(n int32) func(*v1alpha1.NotificationOutbox) bool {
 	return func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts == n }
 }
 
 // isSent reports whether an outbox is Sent.
-func sent(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Phase == v1alpha1.OutboxSent }
+func isSent(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Phase == v1alpha1.OutboxSent }
 
 // errUnexpected returns an error for a condition that is not the expected one.
 func errUnexpected(c metav1.Condition) error { return fmt.Errorf("the condition is %+v", c) }

@@ -19,7 +19,7 @@ import (
 )
 
 // readHistogram returns the count and sum of a histogram's observations for a namespace.
-func observed(t *testing.T, name, namespace string) (count uint64, sum time.Duration) {
+func readHistogram(t *testing.T, name, namespace string) (count uint64, sum time.Duration) {
 	t.Helper()
 	var gatherer prometheus.Gatherer = crmetrics.Registry
 	families, err := gatherer.Gather()
@@ -43,7 +43,7 @@ func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	// The first request fails, so that the first attempt and the acceptance have different times.
-	env.Provider("ops", failing(1, 503))
+	env.Provider("ops", failFirst(1, 503))
 	env.Provider("night", deliverytest.Sequence(), wrappers.Suspended)
 	manager := env.StartManager()
 	env.Item("report", wrappers.DueIn(time.Second), wrappers.Notify("ops", "ghost"))
@@ -51,8 +51,8 @@ func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "it is sent", framework.Later, framework.InPhase(v1alpha1.OutboxSent))
 	env.OutboxOf("archive", "night")
 
-	calls, untilCall := observed(t, "workitem_due_to_call_seconds", env.Namespace)
-	accepted, untilAccepted := observed(t, "workitem_due_to_accepted_seconds", env.Namespace)
+	calls, untilCall := readHistogram(t, "workitem_due_to_call_seconds", env.Namespace)
+	accepted, untilAccepted := readHistogram(t, "workitem_due_to_accepted_seconds", env.Namespace)
 	if calls != 1 || accepted != 1 || untilCall <= 0 || untilAccepted <= untilCall {
 		t.Errorf("%d first requests after %s, and %d accepted ones after %s; want one of each, in this order", calls, untilCall, accepted, untilAccepted)
 	}

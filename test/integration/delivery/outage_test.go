@@ -36,7 +36,7 @@ func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	managers[first].Crash()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
-	sameRequest(t, calls)
+	wantIdenticalRequests(t, calls)
 	wantCalls(t, provider, len(calls), 1)
 	for _, call := range calls[1:] {
 		if call.Header.Get("User-Agent") == first {
@@ -53,7 +53,7 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
-			provider := env.Provider("ops", held(gate))
+			provider := env.Provider("ops", holdResponses(gate))
 			stale := env.StartManager(framework.Run(options.Dispatcher))
 			if before {
 				stale.Wire.Freeze("leases")
@@ -76,13 +76,13 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 			gate.Open()
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 1, 1)
-			wantNoComplaint(t, env, stale, holder)
+			wantNoErrorsOrWarnings(t, env, stale, holder)
 		})
 	}
 }
 
 // beginAttempt is the status write that counts a further attempt.
-var beginning = recordOutbox.And(wire.BodyHas(`"reason":"AttemptRunning"`))
+var beginAttempt = recordOutbox.And(wire.BodyHas(`"reason":"AttemptRunning"`))
 
 func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 	t.Parallel()
@@ -99,13 +99,13 @@ func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
-			provider := env.Provider("ops", failing(1, 425), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
+			provider := env.Provider("ops", failFirst(1, 425), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 			m := env.StartManager()
 			var hit *wire.Injection
 			if c.crash {
-				hit = m.CrashAfter(beginning)
+				hit = m.CrashAfter(beginAttempt)
 			} else {
-				hit = m.Wire.Inject(beginning, 1, c.fault)
+				hit = m.Wire.Inject(beginAttempt, 1, c.fault)
 			}
 			env.Item("report", wrappers.Notify("ops"))
 			env.Await("the fault", hit.WaitHits(env.Within(framework.Later), 1))
@@ -147,13 +147,13 @@ func TestI10_UnreportedOutboxIsNotCollected(t *testing.T) {
 	env.Create(env.NewProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.TTLAfterFinished.Duration = 10 * time.Minute }))
 	provider := env.Endpoint("ops", deliverytest.None, ok)
 	commits := env.StartManager(framework.Run(options.WorkItem))
-	clk := newSkewed(0)
+	clk := newSkewedClock(0)
 	sends := env.StartManager(framework.Run(options.Dispatcher), framework.WithClock(clk))
 	// The WorkItem controller cannot report the result for longer than the outbox's TTL.
-	away := commits.Wire.Inject(commitItem.And(wire.BodyHas(`"phase":"Sent"`)), 0, wire.FailWith(503))
+	outage := commits.Wire.Inject(commitItem.And(wire.BodyHas(`"phase":"Sent"`)), 0, wire.FailWith(503))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
-	ob = env.EventuallyOutbox(ob.Name, "Sent", framework.Soon, sent)
+	ob = env.EventuallyOutbox(ob.Name, "Sent", framework.Soon, isSent)
 	ob.Status.FinishedTime = &metav1.Time{Time: time.Now().Add(-time.Hour)}
 	if err := env.Client.Status().Update(t.Context(), ob); err != nil {
 		t.Fatal(err)
@@ -164,7 +164,7 @@ func TestI10_UnreportedOutboxIsNotCollected(t *testing.T) {
 		}
 		return nil
 	})
-	away.Remove()
+	outage.Remove()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	awaitCollected(env, sends, clk, ob.Name)
 	wantCalls(t, provider, 1, 1)
@@ -253,5 +253,5 @@ func TestI3_TheLongestNamesFit(t *testing.T) {
 		env.EventuallyEvent(v1alpha1.KindWorkItem, name, "Overdue")
 	}
 	wantCalls(t, provider, 4, 4)
-	wantNoComplaint(t, env, m)
+	wantNoErrorsOrWarnings(t, env, m)
 }

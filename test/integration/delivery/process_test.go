@@ -29,7 +29,7 @@ func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	// Requests are blocked, so that a single process cannot claim all items.
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate), wrappers.MaxInFlight(10), func(p *v1alpha1.NotificationProvider) {
+	provider := env.Provider("ops", holdResponses(gate), wrappers.MaxInFlight(10), func(p *v1alpha1.NotificationProvider) {
 		p.Spec.LeaseDuration.Duration = time.Minute
 	})
 	processes := []*framework.Process{env.StartProcess(), env.StartProcess()}
@@ -67,15 +67,15 @@ func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 			t.Errorf("%s has %d occurrences and %d intents", item.Name, item.Status.Occurrence, len(item.Status.Notifications))
 		}
 	}
-	wantNoComplaint(t, env)
+	wantNoErrorsOrWarnings(t, env)
 }
 
 // startProcessWithRequest starts a process and returns once its request is in flight.
-func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Process, *deliverytest.Endpoint, *wire.Gate, *v1alpha1.NotificationOutbox) {
+func startProcessWithRequest(t *testing.T, env *framework.Env, flags ...string) (*framework.Process, *deliverytest.Endpoint, *wire.Gate, *v1alpha1.NotificationOutbox) {
 	t.Helper()
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", held(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
+	provider := env.Provider("ops", holdResponses(gate), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	p := env.StartProcess(flags...)
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
@@ -85,7 +85,7 @@ func inFlight(t *testing.T, env *framework.Env, flags ...string) (*framework.Pro
 func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	p, provider, gate, ob := inFlight(t, env, "--grace-period=1s")
+	p, provider, gate, ob := startProcessWithRequest(t, env, "--grace-period=1s")
 	p.Signal(syscall.SIGTERM)
 	if err := p.Wait(framework.Soon); err != nil {
 		t.Errorf("the process exited with %v, want 0", err)
@@ -106,7 +106,7 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 	if waited := calls[1].Time.Sub(lease.Spec.RenewTime.Time); waited < framework.MinLease {
 		t.Errorf("the next request came %s after the last renewal", waited)
 	}
-	sameRequest(t, calls)
+	wantIdenticalRequests(t, calls)
 	wantCalls(t, provider, 2, 1)
 	if lines := p.ErrorLog(); len(lines) != 0 {
 		t.Errorf("errors were logged: %v", lines)
@@ -116,7 +116,7 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 func TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	p, provider, gate, ob := inFlight(t, env, "--grace-period=1m")
+	p, provider, gate, ob := startProcessWithRequest(t, env, "--grace-period=1m")
 	p.Signal(syscall.SIGTERM)
 	env.Item("another", wrappers.Notify("ops"))
 	renewed := env.GetLease(ob.Name).ResourceVersion
@@ -143,7 +143,7 @@ func TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod(t *testing.T) {
 func TestRestartOnTheSameHostGetsANewIdentity(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	killed, provider, gate, ob := inFlight(t, env)
+	killed, provider, gate, ob := startProcessWithRequest(t, env)
 	killed.Kill()
 	renewed := env.GetLease(ob.Name).Spec.RenewTime.Time
 	gate.Open()
@@ -161,14 +161,14 @@ func TestRestartOnTheSameHostGetsANewIdentity(t *testing.T) {
 	if n := *env.GetLease(ob.Name).Spec.LeaseTransitions; n != 1 {
 		t.Errorf("leaseTransitions is %d, want 1", n)
 	}
-	sameRequest(t, calls)
+	wantIdenticalRequests(t, calls)
 	wantCalls(t, provider, 2, 1)
 }
 
 func TestProcessResumedAfterATakeoverChangesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	stopped, provider, gate, ob := inFlight(t, env)
+	stopped, provider, gate, ob := startProcessWithRequest(t, env)
 	stopped.Signal(syscall.SIGSTOP)
 	m := env.StartManager()
 	env.AwaitCalls(provider, 2)

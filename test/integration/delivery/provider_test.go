@@ -58,7 +58,7 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 			first := env.StartManager()
 			env.StartManager()
 			env.Item("report", wrappers.Notify("limited"))
-			refused := env.AwaitCalls(limited, 1)[0]
+			rejected := env.AwaitCalls(limited, 1)[0]
 			env.Eventually("the pause is in the status", framework.Soon, func() error {
 				p := &v1alpha1.NotificationProvider{}
 				if err := env.Client.Get(t.Context(), client.ObjectKey{Namespace: env.Namespace, Name: "limited"}, p); err != nil {
@@ -74,13 +74,13 @@ func TestRetryAfterPausesTheProviderAndNoOther(t *testing.T) {
 			env.Item("second", wrappers.Notify("limited"))
 			env.Item("third", wrappers.Notify("other"))
 			env.AwaitReported("third", v1alpha1.NotificationSent, 1)
-			if took := other.Calls()[0].Time.Sub(refused.Time); took >= pause {
+			if took := other.Calls()[0].Time.Sub(rejected.Time); took >= pause {
 				t.Logf("the other provider was notified after %s: this machine is too slow for a conclusive result", took)
 			}
 			env.AwaitReported("second", v1alpha1.NotificationSent, 1)
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			for _, call := range limited.Calls()[1:] {
-				if waited := call.Time.Sub(refused.Time); waited < pause {
+				if waited := call.Time.Sub(rejected.Time); waited < pause {
 					t.Errorf("the next request arrived after %s, want not before %s", waited, pause)
 				}
 			}
@@ -114,7 +114,7 @@ func TestProvider_ASlowOneDoesNotDelayAnother(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	slow := env.Provider("slow", held(gate), wrappers.MaxInFlight(1))
+	slow := env.Provider("slow", holdResponses(gate), wrappers.MaxInFlight(1))
 	quick := env.Provider("quick", ok)
 	env.StartManager()
 	// More items than there are workers.
@@ -216,15 +216,15 @@ func TestDeadLetterIsReportedOnTheWorkItem(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), wrappers.Retry(2*time.Second, 500*time.Millisecond, time.Second))
-	refusing := env.Provider("refusing", deliverytest.AlwaysStatus(400))
+	rejecting := env.Provider("rejecting", deliverytest.AlwaysStatus(400))
 	env.StartManager()
-	env.Item("report", wrappers.Notify("ops", "refusing"))
+	env.Item("report", wrappers.Notify("ops", "rejecting"))
 	item := env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 2)
 	if c := framework.Condition(item, v1alpha1.ConditionNotified); c.Status != metav1.ConditionFalse || c.Reason != v1alpha1.ReasonNotAllSent {
 		t.Errorf("the condition Notified is %+v", c)
 	}
 	for _, in := range item.Status.Notifications {
-		want := map[string]string{"ops": v1alpha1.ReasonDeadlineExceeded, "refusing": "Refused"}[in.ProviderName]
+		want := map[string]string{"ops": v1alpha1.ReasonDeadlineExceeded, "rejecting": "Refused"}[in.ProviderName]
 		if in.Reason != want {
 			t.Errorf("the intent for %s finished with reason %q, want %q", in.ProviderName, in.Reason, want)
 		}
@@ -236,10 +236,10 @@ func TestDeadLetterIsReportedOnTheWorkItem(t *testing.T) {
 			t.Errorf("the Event has type %s and related object %+v", ev.Type, ev.Related)
 		}
 	}
-	if n := counter(t, "workitem_notifications_finished_total", map[string]string{"namespace": env.Namespace, "phase": "DeadLettered"}); n != 2 {
+	if n := sumCounter(t, "workitem_notifications_finished_total", map[string]string{"namespace": env.Namespace, "phase": "DeadLettered"}); n != 2 {
 		t.Errorf("workitem_notifications_finished_total counts %v dead letters, want 2", n)
 	}
-	wantCalls(t, refusing, 1, 0)
+	wantCalls(t, rejecting, 1, 0)
 	if provider.Effects() != 0 {
 		t.Error("a rejected request had an effect")
 	}
@@ -258,8 +258,8 @@ func TestI11_StatusReportsTheEffectiveGuarantee(t *testing.T) {
 	}{
 		"none":      {nil, ok, v1alpha1.GuaranteeAtLeastOnce},
 		"keyed":     {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, ok, v1alpha1.GuaranteeEffectivelyOnce},
-		"in-window": {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF), window(time.Hour)}, failing(1, 500), v1alpha1.GuaranteeEffectivelyOnce},
-		"forgotten": {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF), window(2 * time.Second)}, failing(1, 500), v1alpha1.GuaranteeAtLeastOnce},
+		"in-window": {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF), window(time.Hour)}, failFirst(1, 500), v1alpha1.GuaranteeEffectivelyOnce},
+		"forgotten": {[]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF), window(2 * time.Second)}, failFirst(1, 500), v1alpha1.GuaranteeAtLeastOnce},
 	} {
 		env.Provider(name, c.script, c.options...)
 		env.Item("item-"+name, wrappers.Notify(name))
@@ -285,7 +285,7 @@ func TestMisconfiguredProviderDoesNotBlockOthers(t *testing.T) {
 	neighbour.Item("report", wrappers.Notify("ops"))
 	neighbour.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, far, 1, 1)
-	env.EventuallyOutbox(env.OutboxOf("report", "pager").Name, "Sent", framework.Soon, sent)
+	env.EventuallyOutbox(env.OutboxOf("report", "pager").Name, "Sent", framework.Soon, isSent)
 	wantCalls(t, good, 1, 1)
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "the outbox reports the cause", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretInvalid))
 	env.Eventually("the provider reports the cause", framework.Soon, func() error {

@@ -24,7 +24,7 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	team, boss := env.Provider("team", ok, quietNow()), env.Provider("boss", ok)
-	clk := newSkewed(0)
+	clk := newSkewedClock(0)
 	m := env.StartManager(framework.WithClock(clk))
 	env.Item("renew", wrappers.Notify("team"), wrappers.Escalate(0, "team", "boss"))
 	// A provider without quiet hours is not delayed.
@@ -44,17 +44,17 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 		t.Fatalf("the outboxes for the team are %v, want 2", boxes)
 	}
 
-	settled(env)
+	awaitIdle(env)
 	mark := m.Wire.Mark()
 	env.Consistently("there are no API requests", 5*time.Second, func() error {
-		if got := m.Wire.Since(mark, notWatch); len(got) > 0 {
+		if got := m.Wire.Since(mark, isNotWatch); len(got) > 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}
 		return nil
 	})
 	wantCalls(t, team, 0, 0)
 
-	clk.leap(3 * time.Hour)
+	clk.step(3 * time.Hour)
 	for _, name := range boxes { // Timers do not follow the clock step.
 		framework.Change(env, &v1alpha1.NotificationOutbox{}, name, func(ob *v1alpha1.NotificationOutbox) {
 			ob.Labels["example.com/reconcile"] = "again"

@@ -66,7 +66,7 @@ func TestRateLimit_IsSharedByReplicasAndSurvivesARestart(t *testing.T) {
 func TestRateLimit_TeamsDefaultAppliesAndCanBeRaised(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	channels(env, posted)
+	createChannels(env, acceptPost)
 	createItems(env, "teams", 0, 26)
 	env.StartManager()
 	env.EventuallyEvent(v1alpha1.KindNotificationProvider, "teams", "WaitingForRateLimit")

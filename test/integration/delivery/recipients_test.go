@@ -28,7 +28,7 @@ type slackPost struct {
 }
 
 // listPostsFor returns the posts about an item whose title is its name.
-func byItem(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost {
+func listPostsFor(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost {
 	t.Helper()
 	var out []slackPost
 	for _, call := range slack.Calls() {
@@ -48,19 +48,19 @@ func byItem(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost
 func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	slack := channels(env, func(call deliverytest.Call) deliverytest.Response {
+	slack := createChannels(env, func(call deliverytest.Call) deliverytest.Response {
 		var post slackPost
 		_ = json.Unmarshal(call.Body, &post)
 		switch post.Channel {
 		case "#payments", "C9":
 			return deliverytest.Response{Body: `{"ok":true,"channel":"C9","ts":"1796115600.000900"}`}
 		case "C1":
-			return posted(call)
+			return acceptPost(call)
 		}
 		return deliverytest.Response{Body: `{"ok":false,"error":"channel_not_found"}`}
 	})["slack"]
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
-		tellEnd(p)
+		notifyOnEnd(p)
 		p.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments", "ada": "U0614TZR7", "former team": "#gone"}
 	})
 	env.StartManager()
@@ -100,7 +100,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 			sent--
 		}
 		env.AwaitReported(name, v1alpha1.NotificationSent, sent)
-		if diff := cmp.Diff(want, byItem(t, slack, name)); diff != "" {
+		if diff := cmp.Diff(want, listPostsFor(t, slack, name)); diff != "" {
 			t.Errorf("the messages about %s (-want +got):\n%s", name, diff)
 		}
 	}

@@ -21,10 +21,10 @@ import (
 )
 
 // listActions returns the actions of all events that a PagerDuty service received.
-func actionsAt(t *testing.T, pager *deliverytest.Endpoint) []string {
+func listActions(t *testing.T, pager *deliverytest.Endpoint) []string {
 	t.Helper()
 	var out []string
-	for _, event := range incidentsAt(t, pager) {
+	for _, event := range listIncidentEvents(t, pager) {
 		out = append(out, event.Action)
 	}
 	return out
@@ -41,7 +41,7 @@ func remind(before string, providers ...string) wrappers.ItemChange {
 func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, posted)
+	endpoints := createChannels(env, acceptPost)
 	env.StartManager()
 	due := time.Now().Add(24 * time.Hour).Truncate(time.Second)
 	env.Item("renew", wrappers.Due(due), wrappers.Notify("hook"), remind("30d", "slack"), remind("7d", "hook", "pager"), remind("1h"))
@@ -69,7 +69,7 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 			return in.Transition == v1alpha1.TransitionCleared && in.Phase == v1alpha1.NotificationSent
 		})
 	})
-	if diff := cmp.Diff([]string{"trigger", "acknowledge", "resolve"}, actionsAt(t, endpoints["pager"])); diff != "" {
+	if diff := cmp.Diff([]string{"trigger", "acknowledge", "resolve"}, listActions(t, endpoints["pager"])); diff != "" {
 		t.Errorf("PagerDuty (-want +got):\n%s", diff)
 	}
 	if calls := len(endpoints["hook"].Calls()); calls != 1 {
@@ -85,7 +85,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	env.Provider("hook", ok)
 	env.StartManager()
 	env.Item("renew", wrappers.DueIn(time.Hour), wrappers.Notify("hook"))
-	taken := func(by string) {
+	awaitAcknowledged := func(by string) {
 		env.EventuallyItem("renew", "acknowledged by "+by, framework.Later, func(it *v1alpha1.WorkItem) bool {
 			return slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool {
 				return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == by+" has it"
@@ -95,7 +95,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1}
 	})
-	taken("ada")
+	awaitAcknowledged("ada")
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Spec.DueTime = &metav1.Time{Time: time.Now().Add(-time.Minute).Truncate(time.Second)}
 	})
@@ -105,7 +105,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "bob", Occurrence: 1}
 	})
-	taken("bob")
+	awaitAcknowledged("bob")
 }
 
 // An escalation is rejected by the receiver and then superseded by an acknowledgement. It is sent when the
@@ -113,10 +113,10 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	boss := env.Provider("boss", failing(1, 429), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
+	boss := env.Provider("boss", failFirst(1, 429), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
 	env.StartManager()
 	env.Item("renew", wrappers.Due(time.Now().Add(-time.Hour)), wrappers.Escalate(time.Minute, "boss"))
-	refused := env.AwaitCalls(boss, 1)
+	rejected := env.AwaitCalls(boss, 1)
 	outbox := env.OutboxOf("renew", "boss").Name
 	env.EventuallyOutbox(outbox, "the rejection is recorded", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts == 1 })
 
@@ -129,8 +129,8 @@ func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 	})
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Acknowledgement = nil })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
-	if calls := boss.Calls(); len(calls) != 2 || calls[1].Key != refused[0].Key || string(calls[1].Body) != string(refused[0].Body) {
-		t.Errorf("want a retry with the same key and body: %s", describe(boss))
+	if calls := boss.Calls(); len(calls) != 2 || calls[1].Key != rejected[0].Key || string(calls[1].Body) != string(rejected[0].Body) {
+		t.Errorf("want a retry with the same key and body: %s", describeRequests(boss))
 	}
 }
 
@@ -138,7 +138,7 @@ func TestAcknowledgement_EndRequeuesARejectedNotification(t *testing.T) {
 func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := channels(env, posted)
+	endpoints := createChannels(env, acceptPost)
 	env.StartManager()
 	env.Item("review", wrappers.Due(time.Now().Add(-32*time.Minute)), wrappers.Notify("hook", "pager"), func(it *v1alpha1.WorkItem) { it.Spec.RepeatEvery = "5m" })
 	env.AwaitReported("review", v1alpha1.NotificationSent, 2)
@@ -149,7 +149,7 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	if last.Transition != v1alpha1.TransitionRepeated || last.ProviderName != "hook" || !strings.Contains(last.IdempotencyKey, ":Repeated-1:1:") {
 		t.Errorf("the last notification is %s", last.IdempotencyKey)
 	}
-	if diff := cmp.Diff([]string{"trigger"}, actionsAt(t, endpoints["pager"])); diff != "" {
+	if diff := cmp.Diff([]string{"trigger"}, listActions(t, endpoints["pager"])); diff != "" {
 		t.Errorf("PagerDuty should get no repeats (-want +got):\n%s", diff)
 	}
 }
@@ -158,7 +158,7 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 func TestRepeated_DeletedIncidentProviderGetsRepeats(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	channels(env, posted)
+	createChannels(env, acceptPost)
 	env.StartManager()
 	env.Item("review", wrappers.Due(time.Now().Add(-32*time.Minute)), wrappers.Notify("pager"), func(it *v1alpha1.WorkItem) { it.Spec.RepeatEvery = "5m" })
 	env.AwaitReported("review", v1alpha1.NotificationSent, 1)
@@ -201,10 +201,10 @@ func TestReminder_WaitingCausesNoAPIRequests(t *testing.T) {
 		env.EventuallyItem(fmt.Sprintf("ahead-%d", i), "reconciled", framework.Later, func(it *v1alpha1.WorkItem) bool { return it.Status.ReminderDueTime != nil })
 		env.AwaitReported(fmt.Sprintf("late-%d", i), v1alpha1.NotificationSent, 1)
 	}
-	settled(env)
+	awaitIdle(env)
 	mark := m.Wire.Mark()
 	env.Consistently("there are no API requests", 5*time.Second, func() error {
-		if got := m.Wire.Since(mark, notWatch); len(got) > 0 {
+		if got := m.Wire.Since(mark, isNotWatch); len(got) > 0 {
 			return fmt.Errorf("there are %d requests: %v", len(got), got[:min(len(got), 5)])
 		}
 		return nil

@@ -27,7 +27,7 @@ const (
 
 // secretDelay is the longest that a new or changed Secret may take to be used, even on a busy machine. The operator
 // polls every 2 s. Its slow polling, which starts after ten minutes, and the retries in these tests would take longer.
-const within = 20 * time.Second
+const secretDelay = 20 * time.Second
 
 // signingSecret returns the Secret "hook" with a signing key.
 func signingSecret(env *framework.Env, value string) *corev1.Secret {
@@ -38,7 +38,7 @@ func signingSecret(env *framework.Env, value string) *corev1.Secret {
 }
 
 // verifySignature verifies a request's signature with a key.
-func signedBy(key string, call deliverytest.Call) error {
+func verifySignature(key string, call deliverytest.Call) error {
 	hook, err := standardwebhooks.NewWebhook(key)
 	if err != nil {
 		return err
@@ -46,9 +46,9 @@ func signedBy(key string, call deliverytest.Call) error {
 	return hook.Verify(call.Body, call.Header)
 }
 
-func verifies(t *testing.T, key string, call deliverytest.Call) {
+func wantSignedBy(t *testing.T, key string, call deliverytest.Call) {
 	t.Helper()
-	if err := signedBy(key, call); err != nil {
+	if err := verifySignature(key, call); err != nil {
 		t.Errorf("request %d does not verify: %v", call.Nth, err)
 	}
 }
@@ -94,10 +94,10 @@ func TestDeliveryWaitsForAMissingProviderAndSecret(t *testing.T) {
 	env.Create(signingSecret(env, keyA))
 	created := time.Now()
 	call := env.AwaitCalls(provider, 1)[0]
-	if took := call.Time.Sub(created); took > within {
-		t.Errorf("the Secret was used after %s, want within %s", took, within)
+	if took := call.Time.Sub(created); took > secretDelay {
+		t.Errorf("the Secret was used after %s, want within %s", took, secretDelay)
 	}
-	verifies(t, keyA, call)
+	wantSignedBy(t, keyA, call)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	if ob := env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
 		t.Errorf("waiting for the Secret used up %d attempts", ob.Status.Attempts-1)
@@ -113,7 +113,7 @@ func TestSecret_ARotatedKeyIsUsedSoon(t *testing.T) {
 		wrappers.Retry(time.Hour, 100*time.Millisecond, 300*time.Millisecond))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	verifies(t, keyA, env.AwaitCalls(provider, 1)[0])
+	wantSignedBy(t, keyA, env.AwaitCalls(provider, 1)[0])
 	rotate := func(value string) time.Time {
 		framework.Change(env, &corev1.Secret{}, "hook", func(s *corev1.Secret) { s.Data["whsec"] = []byte(value) })
 		return time.Now()
@@ -125,19 +125,19 @@ func TestSecret_ARotatedKeyIsUsedSoon(t *testing.T) {
 		changed := rotate(step.value)
 		env.Await("a request with the new signature", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
 			last := calls[len(calls)-1]
-			return signedBy(keyB, last) == nil && (signedBy(keyA, last) == nil) == step.byA
+			return verifySignature(keyB, last) == nil && (verifySignature(keyA, last) == nil) == step.byA
 		}))
 		calls := provider.Calls()
-		if took := calls[len(calls)-1].Time.Sub(changed); took > within {
-			t.Errorf("the new key was used after %s, want within %s", took, within)
+		if took := calls[len(calls)-1].Time.Sub(changed); took > secretDelay {
+			t.Errorf("the new key was used after %s, want within %s", took, secretDelay)
 		}
 	}
 	provider.SetScript(ok)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	last := calls[len(calls)-1]
-	verifies(t, keyB, last)
-	if signedBy(keyA, last) == nil {
+	wantSignedBy(t, keyB, last)
+	if verifySignature(keyA, last) == nil {
 		t.Error("the old key still signs after the rotation")
 	}
 }
@@ -147,7 +147,7 @@ func TestSecret_UpdateResumesAPausedProvider(t *testing.T) {
 	env := framework.New(t)
 	env.Create(signingSecret(env, keyA))
 	provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
-		if signedBy(keyB, call) != nil {
+		if verifySignature(keyB, call) != nil {
 			return deliverytest.Response{Status: 401}
 		}
 		return deliverytest.Response{}
@@ -164,8 +164,8 @@ func TestSecret_UpdateResumesAPausedProvider(t *testing.T) {
 	framework.Change(env, &corev1.Secret{}, "hook", func(s *corev1.Secret) { s.Data["whsec"] = []byte(keyB) })
 	changed := time.Now()
 	calls := env.AwaitCalls(provider, 2)
-	if took := calls[1].Time.Sub(changed); took > within {
-		t.Errorf("the Secret was tried after %s, want within %s", took, within)
+	if took := calls[1].Time.Sub(changed); took > secretDelay {
+		t.Errorf("the Secret was tried after %s, want within %s", took, secretDelay)
 	}
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.Eventually("the provider is Ready again", framework.Soon, func() error {

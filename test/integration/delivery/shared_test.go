@@ -34,7 +34,7 @@ func sharedByTier(p *v1alpha1.NotificationProvider) {
 }
 
 // labelNamespace adds the label that sharedByTier selects to a test's namespace.
-func sharedWith(env *framework.Env) {
+func labelNamespace(env *framework.Env) {
 	env.T.Helper()
 	ns := &corev1.Namespace{}
 	if err := env.Client.Get(env.T.Context(), client.ObjectKey{Name: env.Namespace}, ns); err != nil {
@@ -52,7 +52,7 @@ func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 	platform, team := framework.New(t), framework.New(t)
 	platform.Create(signingSecret(platform, "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"))
 	pager := platform.Provider("pager", ok, wrappers.SignedWith("hook", "whsec"), sharedByTier)
-	sharedWith(team)
+	labelNamespace(team)
 	name := platform.Namespace + "/pager"
 	m := platform.StartManager(framework.AlsoWatch(team))
 	team.Item("report", wrappers.Notify(name))
@@ -68,7 +68,7 @@ func TestAProviderIsSharedWithOtherNamespaces(t *testing.T) {
 	platform.Item("own", wrappers.Notify(name))
 	platform.AwaitReported("own", v1alpha1.NotificationSent, 1)
 	wantCalls(t, pager, 2, 2)
-	wantNoComplaint(t, team, m)
+	wantNoErrorsOrWarnings(t, team, m)
 }
 
 // A team cannot distinguish a missing provider from an unshared one. Changing either the namespace's label or the
@@ -79,7 +79,7 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	pager := platform.Provider("pager", ok, sharedByTier)
 	platform.Provider("mine", ok)
 	manager := platform.StartManager(framework.AlsoWatch(team))
-	said := map[string]string{}
+	reported := map[string]string{}
 	for _, name := range []string{"pager", "mine", "none"} {
 		team.Item(name, wrappers.Notify(platform.Namespace+"/"+name))
 		item := team.EventuallyItem(name, "it reports the missing provider", framework.Soon, func(it *v1alpha1.WorkItem) bool {
@@ -88,21 +88,21 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 		})
 		for _, c := range item.Status.Conditions {
 			if c.Type != v1alpha1.ConditionOverdue { // Its message contains the due time.
-				said[name] += c.Type + " " + c.Reason + ": " + c.Message + "\n"
+				reported[name] += c.Type + " " + c.Reason + ": " + c.Message + "\n"
 			}
 		}
-		said[name] += team.EventuallyEvent(v1alpha1.KindWorkItem, name, v1alpha1.ReasonNotTold).Note
-		said[name] = strings.ReplaceAll(said[name], "/"+name, "/X")
+		reported[name] += team.EventuallyEvent(v1alpha1.KindWorkItem, name, v1alpha1.ReasonNotTold).Note
+		reported[name] = strings.ReplaceAll(reported[name], "/"+name, "/X")
 	}
-	if said["pager"] != said["none"] || said["mine"] != said["none"] {
-		t.Errorf("the cases are distinguishable: %q", said)
+	if reported["pager"] != reported["none"] || reported["mine"] != reported["none"] {
+		t.Errorf("the cases are distinguishable: %q", reported)
 	}
-	if !strings.Contains(said["none"], "must also be shared with this one") || len(team.Outboxes()) > 0 {
-		t.Errorf("%d outboxes, and it reports %s", len(team.Outboxes()), said["none"])
+	if !strings.Contains(reported["none"], "must also be shared with this one") || len(team.Outboxes()) > 0 {
+		t.Errorf("%d outboxes, and it reports %s", len(team.Outboxes()), reported["none"])
 	}
 	lacking := metrics.UndeliveredLabels{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderNotFound)}
 	manager.EventuallyUnnotified("3 items lack their provider", func(now metrics.UndeliveredStats) bool { return now.Items[lacking] == 3 })
-	sharedWith(team)
+	labelNamespace(team)
 	team.AwaitReported("pager", v1alpha1.NotificationSent, 1)
 	platform.ChangeProvider("mine", sharedByTier)
 	team.AwaitReported("mine", v1alpha1.NotificationSent, 1)
@@ -113,8 +113,8 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 func TestRevokedSharingLooksLikeAMissingProvider(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
-	sharedWith(team)
-	said := map[string]string{}
+	labelNamespace(team)
+	reported := map[string]string{}
 	manager := platform.StartManager(framework.AlsoWatch(team))
 	for _, name := range []string{"withdrawn", "deleted"} {
 		platform.Provider(name, ok, wrappers.Suspended, sharedByTier)
@@ -131,11 +131,11 @@ func TestRevokedSharingLooksLikeAMissingProvider(t *testing.T) {
 		}
 		ob = team.EventuallyOutbox(ob.Name, "the provider is not found", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderNotFound))
 		for _, c := range ob.Status.Conditions {
-			said[name] += c.Type + " " + c.Reason + ": " + strings.ReplaceAll(c.Message, name, "X") + "\n"
+			reported[name] += c.Type + " " + c.Reason + ": " + strings.ReplaceAll(c.Message, name, "X") + "\n"
 		}
 	}
-	if said["withdrawn"] != said["deleted"] || !strings.Contains(said["deleted"], "must also be shared") {
-		t.Errorf("the cases are distinguishable: %q", said)
+	if reported["withdrawn"] != reported["deleted"] || !strings.Contains(reported["deleted"], "must also be shared") {
+		t.Errorf("the cases are distinguishable: %q", reported)
 	}
 }
 
@@ -144,7 +144,7 @@ func TestRevokedSharingLooksLikeAMissingProvider(t *testing.T) {
 func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
-	sharedWith(team)
+	labelNamespace(team)
 	pager := platform.Provider("pager", ok, sharedByTier)
 	chat := platform.Provider("chat", ok, func(p *v1alpha1.NotificationProvider) {
 		sandboxes := v1alpha1.SelectorRequirement{Key: tier, Operator: metav1.LabelSelectorOpNotIn, Values: []v1alpha1.LabelValue{"sandbox"}}
@@ -156,7 +156,7 @@ func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 		denied = w.Inject(wire.Is("list", "namespaces"), 0, wire.FailWith(http.StatusForbidden))
 	}))
 	team.Item("report", wrappers.Notify("own", platform.Namespace+"/pager", platform.Namespace+"/chat"))
-	team.EventuallyOutbox(team.OutboxOf("report", "own").Name, "Sent", framework.Soon, sent)
+	team.EventuallyOutbox(team.OutboxOf("report", "own").Name, "Sent", framework.Soon, isSent)
 	team.EventuallyItem("report", "it reports the cause", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
 		return c != nil && strings.Contains(c.Message, "this operator may not read the labels of namespaces, so it uses no provider of another one")
@@ -172,9 +172,9 @@ func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 func TestSharedProviderDoesNotBlockLocalProviders(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
-	sharedWith(team)
-	pager := platform.Provider("pager", ok, sharedByTier, tellEnd)
-	own := team.Provider("own", ok, tellEnd)
+	labelNamespace(team)
+	pager := platform.Provider("pager", ok, sharedByTier, notifyOnEnd)
+	own := team.Provider("own", ok, notifyOnEnd)
 	first := platform.StartManager(framework.AlsoWatch(team))
 	team.Item("report", wrappers.Notify("own", platform.Namespace+"/pager"))
 	team.AwaitReported("report", v1alpha1.NotificationSent, 2)
@@ -196,13 +196,13 @@ func TestSharedProviderDoesNotBlockLocalProviders(t *testing.T) {
 func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
-	sharedWith(team)
-	platform.Provider("refusing", deliverytest.Always(deliverytest.Response{Status: http.StatusBadRequest, Body: "room 4711 is closed"}), sharedByTier)
+	labelNamespace(team)
+	platform.Provider("rejecting", deliverytest.Always(deliverytest.Response{Status: http.StatusBadRequest, Body: "room 4711 is closed"}), sharedByTier)
 	platform.Provider("keyless", ok, wrappers.SignedWith("vault", "whsec"), sharedByTier)
 	platform.StartManager(framework.AlsoWatch(team))
-	refusing, keyless := platform.Namespace+"/refusing", platform.Namespace+"/keyless"
-	team.Item("report", wrappers.Notify(refusing, keyless))
-	ended := team.EventuallyOutbox(team.OutboxOf("report", refusing).Name, "dead-lettered", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
+	rejecting, keyless := platform.Namespace+"/rejecting", platform.Namespace+"/keyless"
+	team.Item("report", wrappers.Notify(rejecting, keyless))
+	ended := team.EventuallyOutbox(team.OutboxOf("report", rejecting).Name, "dead-lettered", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.Phase == v1alpha1.OutboxDeadLettered
 	})
 	if last := ended.Status.LastAttempt; last.HTTPStatus != http.StatusBadRequest || last.Message != "the provider answered with the status 400; the Events of its own namespace say more" {
@@ -216,7 +216,7 @@ func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 			t.Errorf("the team can read %q:\n%s", secret, state)
 		}
 	}
-	if ev := platform.EventuallyEvent(v1alpha1.KindNotificationProvider, "refusing", "Refused"); !strings.Contains(ev.Note, "room 4711 is closed") {
+	if ev := platform.EventuallyEvent(v1alpha1.KindNotificationProvider, "rejecting", "Refused"); !strings.Contains(ev.Note, "room 4711 is closed") {
 		t.Errorf("the Event in the provider's namespace reports %s", ev.Note)
 	}
 }
@@ -226,8 +226,8 @@ func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	t.Parallel()
 	platform, team, other := framework.New(t), framework.New(t), framework.New(t)
-	sharedWith(team)
-	sharedWith(other)
+	labelNamespace(team)
+	labelNamespace(other)
 	platform.Provider("pager", func(call deliverytest.Call) deliverytest.Response {
 		if strings.Contains(string(call.Body), "DROP TABLE") {
 			return deliverytest.Response{Status: http.StatusForbidden}
@@ -238,10 +238,10 @@ func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 	name := platform.Namespace + "/pager"
 	bad := func(it *v1alpha1.WorkItem) { it.Spec.Title = "DROP TABLE is slow" }
 	team.Item("bad", wrappers.Notify(name), bad)
-	refused := func(ob *v1alpha1.NotificationOutbox) bool {
+	isRejected := func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.HTTPStatus == http.StatusForbidden
 	}
-	ob := team.EventuallyOutbox(team.OutboxOf("bad", name).Name, "rejected", framework.Soon, refused)
+	ob := team.EventuallyOutbox(team.OutboxOf("bad", name).Name, "rejected", framework.Soon, isRejected)
 	if ob.Status.ExcusedSince != nil || ob.Status.NextAttemptTime == nil {
 		t.Errorf("the retry deadline is paused: %+v", ob.Status)
 	}
@@ -263,7 +263,7 @@ func TestRejectionsInOneNamespaceDoNotPauseASharedProvider(t *testing.T) {
 func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 	t.Parallel()
 	platform, team := framework.New(t), framework.New(t)
-	sharedWith(team)
+	labelNamespace(team)
 	var repaired atomic.Bool
 	pager := platform.Provider("pager", func(deliverytest.Call) deliverytest.Response {
 		if repaired.Load() {

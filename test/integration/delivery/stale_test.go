@@ -26,7 +26,7 @@ import (
 )
 
 // awaitOutboxCached waits until a manager's cache contains an outbox.
-func sawOutbox(env *framework.Env, m *framework.Manager, name string) {
+func awaitOutboxCached(env *framework.Env, m *framework.Manager, name string) {
 	env.T.Helper()
 	env.Eventually("the cache of "+m.Name+" contains the outbox", framework.Soon, func() error {
 		return m.Client().Get(env.T.Context(), client.ObjectKey{Namespace: env.Namespace, Name: name}, &v1alpha1.NotificationOutbox{})
@@ -43,18 +43,18 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Provider("ops", ok, wrappers.Suspended)
-			clk := newSkewed(0)
+			clk := newSkewedClock(0)
 			first, stale := env.StartManager(), env.StartManager(framework.Run(options.Dispatcher), framework.WithClock(clk))
 			env.Item("report", wrappers.Notify("ops"))
 			ob := env.OutboxOf("report", "ops")
-			sawOutbox(env, stale, ob.Name)
+			awaitOutboxCached(env, stale, ob.Name)
 			// The stale manager sees the provider change last, after the delivery has finished.
 			thaw := stale.Wire.Freeze("notificationproviders")
 			for _, resource := range frozen {
 				stale.Wire.Freeze(resource)
 			}
 			// Setting the clock back makes the frozen watches look like watches that lag but still deliver events.
-			clk.leap(-time.Minute)
+			clk.step(-time.Minute)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			before := env.GetOutbox(ob.Name)
@@ -72,7 +72,7 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 				t.Errorf("the stale manager changed the outbox: %+v", after.Status)
 			}
 			wantCalls(t, provider, 1, 1)
-			wantNoComplaint(t, env, first, stale)
+			wantNoErrorsOrWarnings(t, env, first, stale)
 		})
 	}
 }
@@ -83,11 +83,11 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.Suspended)
-	clk := newSkewed(0)
+	clk := newSkewedClock(0)
 	first, stale := env.StartManager(), env.StartManager(framework.Run(options.Dispatcher), framework.WithClock(clk))
 	item := env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
-	sawOutbox(env, stale, ob.Name)
+	awaitOutboxCached(env, stale, ob.Name)
 	thaw := stale.Wire.Freeze("notificationproviders")
 	for _, resource := range []string{"notificationoutboxes", "workitems", "leases"} {
 		stale.Wire.Freeze(resource)
@@ -100,7 +100,7 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	clk.leap(5 * time.Second)
+	clk.step(5 * time.Second)
 	thaw()
 	env.Await("the read after the claim", stale.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
 	env.Consistently("no duplicate is sent", 2*time.Second, func() error {
@@ -109,7 +109,7 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 		}
 		return nil
 	})
-	wantNoComplaint(t, env, first, stale)
+	wantNoErrorsOrWarnings(t, env, first, stale)
 }
 
 func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
@@ -123,7 +123,7 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 		return stale.Client().Get(t.Context(), client.ObjectKeyFromObject(item), &v1alpha1.WorkItem{})
 	})
 	stale.Wire.Freeze("workitems")
-	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	reported := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	mark := stale.Wire.Mark()
 
 	// The first reconciles each use a new reconciler without in-memory state, which is the worst case.
@@ -145,14 +145,14 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 	if n := len(stale.Wire.Since(mark, conflicted(commitItem))); n != 6 {
 		t.Errorf("%d writes conflicted, want 6: one for each new reconciler", n)
 	}
-	if now := env.GetItem("report"); now.ResourceVersion != settled.ResourceVersion {
-		t.Errorf("the item changed from %s to %s", settled.ResourceVersion, now.ResourceVersion)
+	if now := env.GetItem("report"); now.ResourceVersion != reported.ResourceVersion {
+		t.Errorf("the item changed from %s to %s", reported.ResourceVersion, now.ResourceVersion)
 	}
 	if n := len(env.Outboxes()); n != 1 {
 		t.Errorf("there are %d outboxes, want 1", n)
 	}
 	wantCalls(t, provider, 1, 1)
-	wantNoComplaint(t, env, first, stale)
+	wantNoErrorsOrWarnings(t, env, first, stale)
 }
 
 func TestI10_SecondReconcileSendsAndWritesNothing(t *testing.T) {
@@ -161,7 +161,7 @@ func TestI10_SecondReconcileSendsAndWritesNothing(t *testing.T) {
 	provider := env.Provider("ops", ok)
 	first := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
-	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	reported := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	first.Stop()
 
 	second := env.StartManager()
@@ -169,12 +169,12 @@ func TestI10_SecondReconcileSendsAndWritesNothing(t *testing.T) {
 	env.Item("marker", wrappers.Notify("ops"))
 	env.AwaitReported("marker", v1alpha1.NotificationSent, 1)
 	about := func(r *wire.Request) bool {
-		return r.IsWrite() && (r.Name == "report" || r.Name == settled.Status.Notifications[0].OutboxName)
+		return r.IsWrite() && (r.Name == "report" || r.Name == reported.Status.Notifications[0].OutboxName)
 	}
 	if again := second.Wire.Requests(about); len(again) != 0 {
 		t.Errorf("the second reconcile wrote %v", again)
 	}
-	if now := env.GetItem("report"); now.ResourceVersion != settled.ResourceVersion {
+	if now := env.GetItem("report"); now.ResourceVersion != reported.ResourceVersion {
 		t.Errorf("the item changed: %+v", now.Status)
 	}
 	wantCalls(t, provider, 2, 2)
@@ -188,11 +188,11 @@ func TestI9_StaleOutboxDoesNotReopenAReportedNotification(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
 	stale := env.StartManager(framework.Run(options.WorkItem))
-	sawOutbox(env, stale, ob.Name)
+	awaitOutboxCached(env, stale, ob.Name)
 	stale.Wire.Freeze("notificationoutboxes")
 	mark := stale.Wire.Mark()
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	settled := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+	reported := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 
 	// The stale manager sees a reported result but an unsent outbox, so it reads the outbox from the API server.
 	env.Await("a live read of the outbox", stale.Wire.WaitFor(env.Within(framework.Soon), 1, readOutbox))
@@ -202,11 +202,11 @@ func TestI9_StaleOutboxDoesNotReopenAReportedNotification(t *testing.T) {
 		}
 		return nil
 	})
-	if now := env.GetItem("report"); now.ResourceVersion != settled.ResourceVersion {
+	if now := env.GetItem("report"); now.ResourceVersion != reported.ResourceVersion {
 		t.Errorf("the item changed: %+v", now.Status)
 	}
 	wantCalls(t, provider, 1, 1)
-	wantNoComplaint(t, env, first, stale)
+	wantNoErrorsOrWarnings(t, env, first, stale)
 }
 
 func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
@@ -215,12 +215,12 @@ func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 	provider := env.Provider("ops", ok, wrappers.Suspended, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.TTLAfterFinished.Duration = 10 * time.Minute
 	})
-	clk := newSkewed(0)
+	clk := newSkewedClock(0)
 	m := env.StartManager(framework.WithClock(clk))
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
 	stale := env.StartManager(framework.Run(options.WorkItem))
-	sawOutbox(env, stale, ob.Name)
+	awaitOutboxCached(env, stale, ob.Name)
 	stale.Wire.Freeze("workitems")
 	stale.Wire.Inject(commitItem, 0, wire.FailWith(503)) // Only the other manager may report the result.
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })

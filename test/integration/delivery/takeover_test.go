@@ -20,7 +20,7 @@ import (
 )
 
 // createOrphanedClaim creates a Lease that looks like the claim of a process that crashed ten minutes ago.
-func orphan(env *framework.Env, ob *v1alpha1.NotificationOutbox, owner types.UID, holder string) {
+func createOrphanedClaim(env *framework.Env, ob *v1alpha1.NotificationOutbox, owner types.UID, holder string) {
 	env.T.Helper()
 	seconds, transitions := int32(framework.MinLease/time.Second), int32(3)
 	past := metav1.MicroTime{Time: time.Now().Add(-10 * time.Minute)}
@@ -42,8 +42,8 @@ func TestOrphanedClaimIsTakenOverAfterItsObservedExpiry(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
-	ob := recorded(env)
-	orphan(env, ob, ob.UID, "dead")
+	ob := createPendingOutbox(env)
+	createOrphanedClaim(env, ob, ob.UID, "dead")
 	start := time.Now()
 	m := env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -65,8 +65,8 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
-	ob := recorded(env)
-	orphan(env, ob, ob.UID, "alive")
+	ob := createPendingOutbox(env)
+	createOrphanedClaim(env, ob, ob.UID, "alive")
 	env.StartManager(framework.Run(options.Dispatcher))
 	// The holder's clock is ten minutes behind, but each renewal restarts the observed expiry.
 	tick := time.NewTicker(framework.MinLease / 2)
@@ -93,8 +93,8 @@ func TestI7_ClaimOfAnEarlierOutboxMustExpireFirst(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
-	ob := recorded(env)
-	orphan(env, ob, "11111111-2222-3333-4444-555555555555", "former")
+	ob := createPendingOutbox(env)
+	createOrphanedClaim(env, ob, "11111111-2222-3333-4444-555555555555", "former")
 	start := time.Now()
 	env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -115,8 +115,8 @@ func TestClaimWithAnEmptyHolderMustExpireFirst(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Endpoint("ops", "None", ok)
-	ob := recorded(env)
-	orphan(env, ob, ob.UID, "")
+	ob := createPendingOutbox(env)
+	createOrphanedClaim(env, ob, ob.UID, "")
 	start := time.Now()
 	env.StartManager(framework.Run(options.Dispatcher))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -184,7 +184,7 @@ func TestW5_ACrashAtAnyWriteIsResumed(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-			crashAndRepair(env, func(m *framework.Manager) *wire.Injection {
+			crashAndRestart(env, func(m *framework.Manager) *wire.Injection {
 				if c.after {
 					return m.CrashAfter(c.match)
 				}

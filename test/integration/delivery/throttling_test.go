@@ -21,33 +21,33 @@ import (
 )
 
 // withPriority sets an item's priority.
-func priority(p v1alpha1.WorkItemPriority) wrappers.ItemChange {
+func withPriority(p v1alpha1.WorkItemPriority) wrappers.ItemChange {
 	return func(item *v1alpha1.WorkItem) { item.Spec.Priority = p }
 }
 
 // retryAfterResponse returns a response with a Retry-After of one second.
-func later(status int) deliverytest.Response {
+func retryAfterResponse(status int) deliverytest.Response {
 	return deliverytest.Response{Status: status, Header: http.Header{"Retry-After": {"1"}}}
 }
 
 // limitRate accepts n requests per second and rejects the rest.
-func limited(n int) deliverytest.Script {
+func limitRate(n int) deliverytest.Script {
 	var mu sync.Mutex
-	var taken []time.Time
+	var accepted []time.Time
 	return func(deliverytest.Call) deliverytest.Response {
 		mu.Lock()
 		defer mu.Unlock()
 		now := time.Now()
-		if len(taken) >= n && now.Sub(taken[len(taken)-n]) < time.Second {
-			return later(http.StatusTooManyRequests)
+		if len(accepted) >= n && now.Sub(accepted[len(accepted)-n]) < time.Second {
+			return retryAfterResponse(http.StatusTooManyRequests)
 		}
-		taken = append(taken, now)
+		accepted = append(accepted, now)
 		return deliverytest.Response{}
 	}
 }
 
 // acceptedItems returns the item names of the accepted requests, in order.
-func (o byKey) order(calls []deliverytest.Call) []string {
+func (o itemsByKey) acceptedItems(calls []deliverytest.Call) []string {
 	var out []string
 	for _, call := range calls {
 		if call.Status == http.StatusOK {
@@ -58,9 +58,9 @@ func (o byKey) order(calls []deliverytest.Call) []string {
 }
 
 // itemsByKey maps idempotency keys to item names.
-type byKey map[string]string
+type itemsByKey map[string]string
 
-func (o byKey) add(item *v1alpha1.WorkItem, provider string) {
+func (o itemsByKey) add(item *v1alpha1.WorkItem, provider string) {
 	o[intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: provider,
 	}.Key()] = item.Name
@@ -72,13 +72,13 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	const rate, all, critical = 10, 120, 6
-	provider := env.Provider("ops", limited(rate), wrappers.Retry(time.Hour, time.Second, time.Minute))
+	provider := env.Provider("ops", limitRate(rate), wrappers.Retry(time.Hour, time.Second, time.Minute))
 	env.StartManager()
-	items := byKey{}
+	items := itemsByKey{}
 	for n := range all {
 		options := []wrappers.ItemChange{wrappers.Notify("ops")}
 		if n >= all-critical {
-			options = append(options, priority(v1alpha1.PriorityCritical))
+			options = append(options, withPriority(v1alpha1.PriorityCritical))
 		}
 		items.add(env.Item(fmt.Sprintf("item-%03d", n), options...), "ops")
 	}
@@ -87,14 +87,14 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 		env.AwaitReported(fmt.Sprintf("item-%03d", n), v1alpha1.NotificationSent, 1)
 	}
 	calls := provider.Calls()
-	if refused := len(calls) - all; refused > all/5 {
-		t.Errorf("%d requests were rejected and %d accepted", refused, all)
+	if rejected := len(calls) - all; rejected > all/5 {
+		t.Errorf("%d requests were rejected and %d accepted", rejected, all)
 	}
 	if provider.Effects() != all {
 		t.Errorf("%d effects, want %d", provider.Effects(), all)
 	}
 	last := 0
-	for place, name := range items.order(calls) {
+	for place, name := range items.acceptedItems(calls) {
 		if name >= fmt.Sprintf("item-%03d", all-critical) {
 			last = place
 		}
@@ -113,9 +113,9 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.MaxInFlight(1), wrappers.Suspended)
 	manager := env.StartManager()
-	items := byKey{}
+	items := itemsByKey{}
 	wait := func(name string, p v1alpha1.WorkItemPriority) {
-		items.add(env.Item(name, wrappers.Notify("ops"), priority(p)), "ops")
+		items.add(env.Item(name, wrappers.Notify("ops"), withPriority(p)), "ops")
 		env.EventuallyOutbox(env.OutboxOf(name, "ops").Name, "blocked", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 	}
 	// The alphabetical order of the names differs from the expected delivery order.
@@ -132,7 +132,7 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	for _, name := range items {
 		env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	}
-	got := items.order(provider.Calls())
+	got := items.acceptedItems(provider.Calls())
 	place := func(name string) int { return slices.Index(got, name) }
 	// Workers reconcile several outboxes concurrently, and the first of them gets the only slot.
 	if place("d-critical") > 1 || place("c-high") > 2 {
@@ -156,7 +156,7 @@ func TestSporadicRejectionDelaysOnlyItsNotification(t *testing.T) {
 		defer mu.Unlock()
 		seen[call.Key]++
 		if len(seen)%10 == 5 && seen[call.Key] == 1 {
-			return later(http.StatusServiceUnavailable)
+			return retryAfterResponse(http.StatusServiceUnavailable)
 		}
 		return deliverytest.Response{}
 	}, wrappers.Retry(time.Hour, 100*time.Millisecond, time.Minute))

@@ -66,7 +66,7 @@ func TestDeliveryWithAClientCertificate(t *testing.T) {
 		}
 	}))
 	env.Item("report", wrappers.Notify("ops"))
-	notReady := func(reason string) {
+	awaitReason := func(reason string) {
 		t.Helper()
 		env.Eventually("the provider is not Ready: "+reason, framework.Soon, func() error {
 			c := providerReady(env)
@@ -79,12 +79,12 @@ func TestDeliveryWithAClientCertificate(t *testing.T) {
 			return nil
 		})
 	}
-	notReady(v1alpha1.ReasonSecretNotFound)
+	awaitReason(v1alpha1.ReasonSecretNotFound)
 	env.Create(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "client"}, Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{corev1.TLSCertKey: identity.Certificate, corev1.TLSPrivateKeyKey: other.PrivateKey},
 	})
-	notReady(v1alpha1.ReasonSecretInvalid)
+	awaitReason(v1alpha1.ReasonSecretInvalid)
 	framework.Change(env, &corev1.Secret{}, "client", func(s *corev1.Secret) { s.Data[corev1.TLSPrivateKeyKey] = identity.PrivateKey })
 	env.AwaitCalls(hook, 1)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -118,16 +118,16 @@ func TestDeliveryThroughAnHTTPProxy(t *testing.T) {
 	env.Create(env.NewProvider("ops", at("")))
 	env.Item("inside", wrappers.Notify("direct"))
 	env.AwaitReported("inside", v1alpha1.NotificationSent, 1)
-	if asked := proxy.Requests(); len(asked) > 0 {
-		t.Errorf("the proxy got requests: %v", asked)
+	if requests := proxy.Requests(); len(requests) > 0 {
+		t.Errorf("the proxy got requests: %v", requests)
 	}
 
 	env.Item("outside", wrappers.Notify("ops"))
-	refused := env.EventuallyOutbox(env.OutboxOf("outside", "ops").Name, "the proxy rejects the request", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+	rejected := env.EventuallyOutbox(env.OutboxOf("outside", "ops").Name, "the proxy rejects the request", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeRejected
 	})
-	if words := refused.Status.LastAttempt.Message; !strings.Contains(words, "the proxy "+strings.TrimPrefix(proxy.URL(), "http://")) {
-		t.Errorf("%q does not name the proxy", words)
+	if message := rejected.Status.LastAttempt.Message; !strings.Contains(message, "the proxy "+strings.TrimPrefix(proxy.URL(), "http://")) {
+		t.Errorf("%q does not name the proxy", message)
 	}
 	proxy.RejectWith(0)
 	env.AwaitReported("outside", v1alpha1.NotificationSent, 1)

@@ -22,7 +22,7 @@ import (
 )
 
 // summarizeEvents returns the kind and reason of each Event, sorted. An Event series is listed once per occurrence.
-func told(events []eventsv1.Event) []string {
+func summarizeEvents(events []eventsv1.Event) []string {
 	var out []string
 	for _, ev := range events {
 		times := 1
@@ -63,12 +63,12 @@ func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 	}
 	// Events are written asynchronously, after the changes that they report.
 	env.Eventually("all Events are recorded", framework.Soon, func() error {
-		if n := len(told(env.Events())); n < len(want) {
+		if n := len(summarizeEvents(env.Events())); n < len(want) {
 			return fmt.Errorf("there are %d", n)
 		}
 		return nil
 	})
-	if diff := cmp.Diff(want, told(env.Events())); diff != "" {
+	if diff := cmp.Diff(want, summarizeEvents(env.Events())); diff != "" {
 		t.Errorf("Events (-want +got):\n%s", diff)
 	}
 	for _, ev := range env.Events() {
@@ -80,7 +80,7 @@ func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 }
 
 // secretValues returns the data of a Secret with every kind of value that a provider can reference.
-func secrets(env *framework.Env) map[string]string {
+func secretValues(env *framework.Env) map[string]string {
 	return map[string]string{
 		"url":   env.Gateway.URL("/ops/T0K3N-in-the-path"),
 		"whsec": "whsec_QUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUE=",
@@ -92,7 +92,7 @@ func secrets(env *framework.Env) map[string]string {
 func TestEvents_HaveNoSecret(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	values := secrets(env)
+	values := secretValues(env)
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: values})
 	from := func(key string) v1alpha1.SecretKeyReference {
 		return v1alpha1.SecretKeyReference{Name: "hook", Key: key}

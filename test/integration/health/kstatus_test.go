@@ -22,27 +22,27 @@ import (
 )
 
 // unobserved is the health of an object whose spec has not been reconciled yet.
-const unseen = "InProgress LatestGenerationNotObserved"
+const unobserved = "InProgress LatestGenerationNotObserved"
 
 // computeHealth returns an object's kstatus status, followed by the reason if there is one.
-func health(env *framework.Env, kind, name string) string {
+func computeHealth(env *framework.Env, kind, name string) string {
 	env.T.Helper()
-	result, err := status.Compute(read(env, kind, name))
+	result, err := status.Compute(getUnstructured(env, kind, name))
 	if err != nil {
 		env.T.Fatalf("kstatus cannot read %s %s: %v", kind, name, err)
 	}
-	words := string(result.Status)
+	summary := string(result.Status)
 	for _, c := range result.Conditions {
-		words += " " + c.Reason
+		summary += " " + c.Reason
 	}
-	return words
+	return summary
 }
 
 // scenario sets up a state and returns the name of the object to check.
-type state func(env *framework.Env) string
+type scenario func(env *framework.Env) string
 
 // runHealthCases runs a subtest for each scenario of a kind. Each key starts with the expected health.
-func healthy(t *testing.T, kind string, states map[string]state) {
+func runHealthCases(t *testing.T, kind string, states map[string]scenario) {
 	t.Helper()
 	for name, reach := range states {
 		t.Run(name, func(t *testing.T) {
@@ -50,7 +50,7 @@ func healthy(t *testing.T, kind string, states map[string]state) {
 			env := framework.New(t)
 			object := reach(env)
 			want, _, _ := strings.Cut(name, ": ")
-			if got := health(env, kind, object); got != want {
+			if got := computeHealth(env, kind, object); got != want {
 				t.Errorf("the health is %s, want %s", got, want)
 			}
 		})
@@ -58,7 +58,7 @@ func healthy(t *testing.T, kind string, states map[string]state) {
 }
 
 // itemWithResult sets up a WorkItem whose only notification is in the given phase.
-func reported(phase v1alpha1.NotificationPhase, script deliverytest.Script, options ...wrappers.ProviderChange) state {
+func itemWithResult(phase v1alpha1.NotificationPhase, script deliverytest.Script, options ...wrappers.ProviderChange) scenario {
 	return func(env *framework.Env) string {
 		env.Provider("ops", script, options...)
 		env.StartManager()
@@ -68,7 +68,7 @@ func reported(phase v1alpha1.NotificationPhase, script deliverytest.Script, opti
 }
 
 // itemInPhase sets up a WorkItem without providers in the given phase.
-func inPhase(phase v1alpha1.WorkItemPhase, options ...wrappers.ItemChange) state {
+func itemInPhase(phase v1alpha1.WorkItemPhase, options ...wrappers.ItemChange) scenario {
 	return func(env *framework.Env) string {
 		env.StartManager()
 		env.Item("report", options...)
@@ -79,12 +79,12 @@ func inPhase(phase v1alpha1.WorkItemPhase, options ...wrappers.ItemChange) state
 }
 
 // withState sets spec.state.
-func wanted(state v1alpha1.WorkItemState) wrappers.ItemChange {
+func withState(state v1alpha1.WorkItemState) wrappers.ItemChange {
 	return func(item *v1alpha1.WorkItem) { item.Spec.State = state }
 }
 
 // awaitItemReason waits until a condition of the item has the given reason.
-func because(env *framework.Env, kind, reason string) string {
+func awaitItemReason(env *framework.Env, kind, reason string) string {
 	env.T.Helper()
 	return env.EventuallyItem("report", reason, framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return framework.Condition(it, kind).Reason == reason
@@ -93,38 +93,38 @@ func because(env *framework.Env, kind, reason string) string {
 
 func TestHealth_OfAWorkItem(t *testing.T) {
 	t.Parallel()
-	healthy(t, v1alpha1.KindWorkItem, map[string]state{
-		unseen + ": new": func(env *framework.Env) string { return env.Item("report").Name },
-		unseen + ": spec changed": func(env *framework.Env) string {
+	runHealthCases(t, v1alpha1.KindWorkItem, map[string]scenario{
+		unobserved + ": new": func(env *framework.Env) string { return env.Item("report").Name },
+		unobserved + ": spec changed": func(env *framework.Env) string {
 			m := env.StartManager()
 			env.Item("report", wrappers.DueIn(time.Hour))
-			because(env, v1alpha1.ConditionReady, v1alpha1.ReasonReconciled)
+			awaitItemReason(env, v1alpha1.ConditionReady, v1alpha1.ReasonReconciled)
 			m.Stop()
 			env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.Title = "Another" })
 			return "report"
 		},
-		"Current: open":                     inPhase(v1alpha1.PhaseOpen, wrappers.DueIn(time.Hour)),
-		"Current: overdue":                  inPhase(v1alpha1.PhaseOverdue),
-		"Current: completed":                inPhase(v1alpha1.PhaseCompleted, wanted(v1alpha1.StateCompleted)),
-		"Current: cancelled":                inPhase(v1alpha1.PhaseCancelled, wanted(v1alpha1.StateCancelled)),
-		"Current: overdue, and notified":    reported(v1alpha1.NotificationSent, nil),
-		"Current: overdue, a dead letter":   reported(v1alpha1.NotificationDeadLettered, deliverytest.AlwaysStatus(400)),
-		"Current: overdue, and one is held": reported(v1alpha1.NotificationHeld, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
+		"Current: open":                     itemInPhase(v1alpha1.PhaseOpen, wrappers.DueIn(time.Hour)),
+		"Current: overdue":                  itemInPhase(v1alpha1.PhaseOverdue),
+		"Current: completed":                itemInPhase(v1alpha1.PhaseCompleted, withState(v1alpha1.StateCompleted)),
+		"Current: cancelled":                itemInPhase(v1alpha1.PhaseCancelled, withState(v1alpha1.StateCancelled)),
+		"Current: overdue, and notified":    itemWithResult(v1alpha1.NotificationSent, nil),
+		"Current: overdue, a dead letter":   itemWithResult(v1alpha1.NotificationDeadLettered, deliverytest.AlwaysStatus(400)),
+		"Current: overdue, and one is held": itemWithResult(v1alpha1.NotificationHeld, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
 		"InProgress ProviderNotFound: overdue, without its provider": func(env *framework.Env) string {
 			env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
-			return because(env, v1alpha1.ConditionReconciling, v1alpha1.ReasonProviderNotFound)
+			return awaitItemReason(env, v1alpha1.ConditionReconciling, v1alpha1.ReasonProviderNotFound)
 		},
 		"Failed OutboxNameTaken: overdue, with an outbox name conflict": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			item := env.Item("report", wrappers.Notify("ops"))
 			stranger := *item
 			stranger.UID = "11111111-2222-3333-4444-555555555555"
-			squatter := outboxFor(env, &stranger)
-			squatter.Name = outboxFor(env, item).Name
-			env.Create(squatter)
+			conflicting := outboxFor(env, &stranger)
+			conflicting.Name = outboxFor(env, item).Name
+			env.Create(conflicting)
 			env.StartManager()
-			return because(env, v1alpha1.ConditionStalled, v1alpha1.ReasonOutboxNameTaken)
+			return awaitItemReason(env, v1alpha1.ConditionStalled, v1alpha1.ReasonOutboxNameTaken)
 		},
 	})
 }
@@ -138,17 +138,17 @@ func outboxFor(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.Notificati
 }
 
 // outboxInPhase sets up an outbox with the given phase and reason.
-func sentOrNot(phase v1alpha1.OutboxPhase, reason string, script deliverytest.Script, options ...wrappers.ProviderChange) state {
+func outboxInPhase(phase v1alpha1.OutboxPhase, reason string, script deliverytest.Script, options ...wrappers.ProviderChange) scenario {
 	return func(env *framework.Env) string {
 		env.Provider("ops", script, options...)
 		env.StartManager()
 		env.Item("report", wrappers.Notify("ops"))
-		return reached(env, phase, reason)
+		return awaitOutboxPhase(env, phase, reason)
 	}
 }
 
 // awaitOutboxPhase waits until the item's outbox has the given phase and reason.
-func reached(env *framework.Env, phase v1alpha1.OutboxPhase, reason string) string {
+func awaitOutboxPhase(env *framework.Env, phase v1alpha1.OutboxPhase, reason string) string {
 	env.T.Helper()
 	name := env.OutboxOf("report", "ops").Name
 	return env.EventuallyOutbox(name, reason, framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
@@ -159,20 +159,20 @@ func reached(env *framework.Env, phase v1alpha1.OutboxPhase, reason string) stri
 func TestHealth_OfANotificationOutbox(t *testing.T) {
 	t.Parallel()
 	slow := wrappers.Retry(24*time.Hour, time.Hour, time.Hour)
-	healthy(t, v1alpha1.KindNotificationOutbox, map[string]state{
-		unseen + ": new": func(env *framework.Env) string {
+	runHealthCases(t, v1alpha1.KindNotificationOutbox, map[string]scenario{
+		unobserved + ": new": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			env.StartManager(framework.Run(options.WorkItem))
 			env.Item("report", wrappers.Notify("ops"))
 			return env.OutboxOf("report", "ops").Name
 		},
-		"InProgress Unavailable: retrying":                 sentOrNot(v1alpha1.OutboxPending, "Unavailable", deliverytest.AlwaysStatus(503), slow),
-		"InProgress ProviderSuspended: suspended provider": sentOrNot(v1alpha1.OutboxPending, v1alpha1.ReasonProviderSuspended, nil, wrappers.Suspended),
-		"Current: Sent":                              sentOrNot(v1alpha1.OutboxSent, v1alpha1.ReasonSent, nil),
-		"Failed Refused: DeadLettered":               sentOrNot(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400)),
-		"Failed AmbiguousOutcome: Held":              sentOrNot(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
-		"Current: DeadLettered, then marked as sent": decided(v1alpha1.DecisionMarkSent, v1alpha1.OutboxSent, v1alpha1.ReasonMarkedSent),
-		"Current: DeadLettered, then abandoned":      decided(v1alpha1.DecisionAbandon, v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned),
+		"InProgress Unavailable: retrying":                 outboxInPhase(v1alpha1.OutboxPending, "Unavailable", deliverytest.AlwaysStatus(503), slow),
+		"InProgress ProviderSuspended: suspended provider": outboxInPhase(v1alpha1.OutboxPending, v1alpha1.ReasonProviderSuspended, nil, wrappers.Suspended),
+		"Current: Sent":                              outboxInPhase(v1alpha1.OutboxSent, v1alpha1.ReasonSent, nil),
+		"Failed Refused: DeadLettered":               outboxInPhase(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400)),
+		"Failed AmbiguousOutcome: Held":              outboxInPhase(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome, deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous),
+		"Current: DeadLettered, then marked as sent": outboxAfterDecision(v1alpha1.DecisionMarkSent, v1alpha1.OutboxSent, v1alpha1.ReasonMarkedSent),
+		"Current: DeadLettered, then abandoned":      outboxAfterDecision(v1alpha1.DecisionAbandon, v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned),
 		"Failed NotRequested: created manually": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			env.StartManager()
@@ -185,16 +185,16 @@ func TestHealth_OfANotificationOutbox(t *testing.T) {
 }
 
 // outboxAfterDecision sets up a dead-lettered outbox and applies a manual decision to it.
-func decided(action v1alpha1.DecisionAction, phase v1alpha1.OutboxPhase, reason string) state {
+func outboxAfterDecision(action v1alpha1.DecisionAction, phase v1alpha1.OutboxPhase, reason string) scenario {
 	return func(env *framework.Env) string {
-		name := sentOrNot(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400))(env)
+		name := outboxInPhase(v1alpha1.OutboxDeadLettered, "Refused", deliverytest.AlwaysStatus(400))(env)
 		env.Decide(name, action, "notified by phone", "jo")
-		return reached(env, phase, reason)
+		return awaitOutboxPhase(env, phase, reason)
 	}
 }
 
 // awaitProviderReason waits until the provider's Ready condition has the given reason.
-func known(env *framework.Env, reason string) string {
+func awaitProviderReason(env *framework.Env, reason string) string {
 	env.T.Helper()
 	env.Eventually("the provider is "+reason, framework.Soon, func() error {
 		if got := readyReason(env); got != reason {
@@ -207,7 +207,7 @@ func known(env *framework.Env, reason string) string {
 
 func readyReason(env *framework.Env) string {
 	env.T.Helper()
-	conditions, err := status.GetObjectWithConditions(read(env, v1alpha1.KindNotificationProvider, "ops").Object)
+	conditions, err := status.GetObjectWithConditions(getUnstructured(env, v1alpha1.KindNotificationProvider, "ops").Object)
 	if err != nil {
 		env.T.Fatal("reading the conditions:", err)
 	}
@@ -220,16 +220,16 @@ func readyReason(env *framework.Env) string {
 }
 
 // reconciledProvider sets up a provider that the operator has reconciled.
-func configured(reason string, options ...wrappers.ProviderChange) state {
+func reconciledProvider(reason string, options ...wrappers.ProviderChange) scenario {
 	return func(env *framework.Env) string {
 		env.Provider("ops", nil, options...)
 		env.StartManager()
-		return known(env, reason)
+		return awaitProviderReason(env, reason)
 	}
 }
 
 // providerAfterResponse sets up a provider whose receiver has responded with the given status.
-func answering(code int, reason string) state {
+func providerAfterResponse(code int, reason string) scenario {
 	return func(env *framework.Env) string {
 		env.Provider("ops", deliverytest.AlwaysStatus(code), wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
 		env.StartManager()
@@ -237,37 +237,37 @@ func answering(code int, reason string) state {
 		env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "it was attempted", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 			return ob.Status.Attempts == 1
 		})
-		return known(env, reason)
+		return awaitProviderReason(env, reason)
 	}
 }
 
 func TestHealth_OfANotificationProvider(t *testing.T) {
 	t.Parallel()
-	healthy(t, v1alpha1.KindNotificationProvider, map[string]state{
-		unseen + ": new": func(env *framework.Env) string {
+	runHealthCases(t, v1alpha1.KindNotificationProvider, map[string]scenario{
+		unobserved + ": new": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			return "ops"
 		},
-		unseen + ": spec changed": func(env *framework.Env) string {
+		unobserved + ": spec changed": func(env *framework.Env) string {
 			env.Provider("ops", nil)
 			m := env.StartManager()
-			known(env, v1alpha1.ReasonReconciled)
+			awaitProviderReason(env, v1alpha1.ReasonReconciled)
 			m.Stop()
 			env.ChangeProvider("ops", wrappers.Suspended)
 			return "ops"
 		},
-		"Current: ready":                                       configured(v1alpha1.ReasonReconciled),
-		"Current: suspended":                                   configured(v1alpha1.ReasonSuspended, wrappers.Suspended),
-		"Current: rate limited":                                answering(429, v1alpha1.ReasonReconciled),
-		"Failed Unauthorized: credentials rejected":            answering(401, "Unauthorized"),
-		"Failed EndpointGone: endpoint removed":                answering(410, v1alpha1.ReasonEndpointGone),
-		"InProgress SecretNotFound: its Secret does not exist": configured(v1alpha1.ReasonSecretNotFound, wrappers.SignedWith("hook", "whsec")),
+		"Current: ready":                                       reconciledProvider(v1alpha1.ReasonReconciled),
+		"Current: suspended":                                   reconciledProvider(v1alpha1.ReasonSuspended, wrappers.Suspended),
+		"Current: rate limited":                                providerAfterResponse(429, v1alpha1.ReasonReconciled),
+		"Failed Unauthorized: credentials rejected":            providerAfterResponse(401, "Unauthorized"),
+		"Failed EndpointGone: endpoint removed":                providerAfterResponse(410, v1alpha1.ReasonEndpointGone),
+		"InProgress SecretNotFound: its Secret does not exist": reconciledProvider(v1alpha1.ReasonSecretNotFound, wrappers.SignedWith("hook", "whsec")),
 		"Failed SecretInvalid: invalid signing key": func(env *framework.Env) string {
 			env.Create(&corev1.Secret{
 				ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"},
 				StringData: map[string]string{"whsec": "no key"},
 			})
-			return configured(v1alpha1.ReasonSecretInvalid, wrappers.SignedWith("hook", "whsec"))(env)
+			return reconciledProvider(v1alpha1.ReasonSecretInvalid, wrappers.SignedWith("hook", "whsec"))(env)
 		},
 	})
 }

@@ -21,7 +21,7 @@ func TestMain(m *testing.M) {
 }
 
 // getUnstructured reads an object without its Go type, as generic tools do.
-func read(env *framework.Env, kind, name string) *unstructured.Unstructured {
+func getUnstructured(env *framework.Env, kind, name string) *unstructured.Unstructured {
 	env.T.Helper()
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind))

@@ -16,7 +16,7 @@ import (
 )
 
 // kubectlWait runs kubectl wait for a condition of an object.
-func waits(env *framework.Env, condition, object, timeout string) (string, error) {
+func kubectlWait(env *framework.Env, condition, object, timeout string) (string, error) {
 	env.T.Helper()
 	return env.Kubectl("", "-n", env.Namespace, "wait", "--for=condition="+condition, object, "--timeout="+timeout)
 }
@@ -31,25 +31,25 @@ func TestKubectlWait_SupportsEveryCondition(t *testing.T) {
 	env.StartManager()
 	env.Item("report", wrappers.DueIn(time.Hour), wrappers.Notify("ops"))
 	env.Item("early", wrappers.Notify("not-yet"))
-	env.Item("refused", wrappers.Notify("strict"))
+	env.Item("rejected", wrappers.Notify("strict"))
 
 	reach := func(object string, conditions ...string) {
 		t.Helper()
 		for _, condition := range conditions {
-			if out, err := waits(env, condition, object, "1m"); err != nil {
+			if out, err := kubectlWait(env, condition, object, "1m"); err != nil {
 				t.Errorf("kubectl wait for %s of %s: %v\n%s", condition, object, err, out)
 			}
 		}
 	}
 	reach("np/ops", "Ready")
 	reach("wi/early", "Ready=False", "Reconciling")
-	reach("nob/"+env.OutboxOf("refused", "strict").Name, "Delivered=False", "Stalled")
+	reach("nob/"+env.OutboxOf("rejected", "strict").Name, "Delivered=False", "Stalled")
 	reach("wi/report", "Ready", "Overdue=False")
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now()) })
 	reach("wi/report", "Overdue", "Notified=False")
 
 	name := env.OutboxOf("report", "ops").Name
-	if out, err := waits(env, "Delivered", "nob/"+name, "1s"); err == nil {
+	if out, err := kubectlWait(env, "Delivered", "nob/"+name, "1s"); err == nil {
 		t.Errorf("kubectl wait succeeded for an undelivered outbox: %s", out)
 	}
 	gate.Open()
@@ -63,16 +63,16 @@ func TestKubectlWait_IgnoresAStaleStatus(t *testing.T) {
 	env := framework.New(t)
 	m := env.StartManager()
 	env.Item("report", wrappers.DueIn(time.Hour))
-	if out, err := waits(env, v1alpha1.ConditionReady, "wi/report", "1m"); err != nil {
+	if out, err := kubectlWait(env, v1alpha1.ConditionReady, "wi/report", "1m"); err != nil {
 		t.Fatalf("kubectl wait: %v\n%s", err, out)
 	}
 	m.Stop()
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now()) })
-	if out, err := waits(env, v1alpha1.ConditionReady, "wi/report", "1s"); err == nil || !strings.Contains(out, "timed out") {
+	if out, err := kubectlWait(env, v1alpha1.ConditionReady, "wi/report", "1s"); err == nil || !strings.Contains(out, "timed out") {
 		t.Errorf("kubectl wait accepted a stale status (%v): %s", err, out)
 	}
 	env.StartManager()
-	if out, err := waits(env, v1alpha1.ConditionReady, "wi/report", "1m"); err != nil {
+	if out, err := kubectlWait(env, v1alpha1.ConditionReady, "wi/report", "1m"); err != nil {
 		t.Errorf("kubectl wait: %v\n%s", err, out)
 	}
 }

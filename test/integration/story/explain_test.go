@@ -20,25 +20,25 @@ import (
 )
 
 // awaitFinding waits until explain reports the given state for an item, or for its notification to a provider.
-func (u user) says(item, provider string, want explain.State) {
+func (u user) awaitFinding(item, provider string, want explain.State) {
 	u.T.Helper()
 	u.Eventually("the explanation of "+item, framework.Soon, func() error {
-		var said []string
-		for _, a := range reads[explain.Explanation](u, "explain", item).Findings {
+		var seen []string
+		for _, a := range runJSON[explain.Explanation](u, "explain", item).Findings {
 			about := provider != "" && a.Notification == provider+"/overdue-1"
 			if (about || provider == a.Notification) && a.State == want {
 				return nil
 			}
-			said = append(said, fmt.Sprintf("%+v", a))
+			seen = append(seen, fmt.Sprintf("%+v", a))
 		}
-		return fmt.Errorf("want %s, got %v", want, said)
+		return fmt.Errorf("want %s, got %v", want, seen)
 	})
 }
 
-func status(code int) deliverytest.Script { return deliverytest.AlwaysStatus(code) }
+func respondWith(code int) deliverytest.Script { return deliverytest.AlwaysStatus(code) }
 
 // slowRetry sets a backoff that outlasts the test.
-func slow(p *v1alpha1.NotificationProvider) {
+func slowRetry(p *v1alpha1.NotificationProvider) {
 	wrappers.Retry(time.Hour, 10*time.Minute, 10*time.Minute)(p)
 }
 
@@ -52,10 +52,10 @@ func TestExplain_ReportsWhatBlocksANotification(t *testing.T) {
 	env.Provider("suspended", nil, wrappers.Suspended)
 	env.Provider("secretless", nil, wrappers.SignedWith("absent", "whsec"))
 	env.Provider("limited", limited, wrappers.Retry(time.Hour, 100*time.Millisecond, 10*time.Minute))
-	env.Provider("paused", status(401), slow)
-	env.Provider("failing", status(500), slow)
+	env.Provider("paused", respondWith(401), slowRetry)
+	env.Provider("failing", respondWith(500), slowRetry)
 	env.Provider("ambiguous", deliverytest.Always(deliverytest.Response{Drop: true}), wrappers.HoldAmbiguous)
-	env.Provider("refusing", status(400))
+	env.Provider("rejecting", respondWith(400))
 	env.Provider("accepting", nil)
 	env.Provider("busy", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), wrappers.MaxInFlight(1))
 	env.StartManager()
@@ -67,18 +67,18 @@ func TestExplain_ReportsWhatBlocksANotification(t *testing.T) {
 		"paused":     explain.State(v1alpha1.ReasonProviderNotReady),
 		"failing":    explain.BackingOff,
 		"ambiguous":  explain.State(v1alpha1.OutboxHeld),
-		"refusing":   explain.State(v1alpha1.OutboxDeadLettered),
+		"rejecting":  explain.State(v1alpha1.OutboxDeadLettered),
 		"accepting":  explain.State(v1alpha1.OutboxSent),
 		"busy":       explain.Claimed,
 	} {
 		env.Item(provider, wrappers.Notify(provider))
-		u.says(provider, provider, want)
+		u.awaitFinding(provider, provider, want)
 	}
 	env.Item("second", wrappers.Notify("busy"))
-	u.says("second", "busy", explain.SlotsFull)
+	u.awaitFinding("second", "busy", explain.SlotsFull)
 	env.ChangeItem("suspended", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
-	u.says("suspended", "suspended", explain.State(v1alpha1.OutboxSuperseded))
-	u.says("suspended", "", explain.State(v1alpha1.PhaseCompleted))
+	u.awaitFinding("suspended", "suspended", explain.State(v1alpha1.OutboxSuperseded))
+	u.awaitFinding("suspended", "", explain.State(v1alpha1.PhaseCompleted))
 }
 
 func TestExplain_ReportsWhyAnItemIsNotOverdue(t *testing.T) {
@@ -87,13 +87,13 @@ func TestExplain_ReportsWhyAnItemIsNotOverdue(t *testing.T) {
 	u := login(env, framework.Config())
 	env.StartManager()
 	env.Item("never", func(item *v1alpha1.WorkItem) { item.Spec.DueTime = nil })
-	u.says("never", "", explain.NoDueTime)
+	u.awaitFinding("never", "", explain.NoDueTime)
 	env.Item("later", wrappers.DueIn(time.Hour))
-	u.says("later", "", explain.NotDue)
+	u.awaitFinding("later", "", explain.NotDue)
 	env.Item("late")
-	u.says("late", "", explain.State(v1alpha1.PhaseOverdue))
+	u.awaitFinding("late", "", explain.State(v1alpha1.PhaseOverdue))
 	env.ChangeItem("late", wrappers.DueIn(time.Hour))
-	u.says("late", "", explain.Snoozed)
+	u.awaitFinding("late", "", explain.Snoozed)
 }
 
 func TestExplain_ReportsANameConflict(t *testing.T) {
@@ -107,18 +107,18 @@ func TestExplain_ReportsANameConflict(t *testing.T) {
 	other.UID = "11111111-2222-3333-4444-555555555555"
 	identity.WorkItemUID = other.UID
 	in := intent.New(identity, time.Now())
-	squatter := wrappers.Desired(other, &in, env.NewProvider("ops"))
-	squatter.Name = name
-	env.Create(squatter)
+	conflicting := wrappers.Desired(other, &in, env.NewProvider("ops"))
+	conflicting.Name = name
+	env.Create(conflicting)
 	env.StartManager()
-	login(env, framework.Config()).says("report", "ops", explain.State(v1alpha1.ReasonOutboxNameTaken))
+	login(env, framework.Config()).awaitFinding("report", "ops", explain.State(v1alpha1.ReasonOutboxNameTaken))
 }
 
 func TestExplain_ReportsAnOpenCircuitBreaker(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	u := login(env, framework.Config())
-	endpoint := env.Provider("ops", status(503), slow)
+	endpoint := env.Provider("ops", respondWith(503), slowRetry)
 	env.StartManager()
 	for n := range providerhealth.BreakerThreshold {
 		env.Item(fmt.Sprintf("failed-%d", n), wrappers.Notify("ops"))
@@ -130,16 +130,16 @@ func TestExplain_ReportsAnOpenCircuitBreaker(t *testing.T) {
 		env.Item(fmt.Sprintf("waiting-%d", n), wrappers.Notify("ops"))
 	}
 	env.Eventually("an item waits for the circuit breaker", framework.Soon, func() error {
-		var said []explain.State
+		var seen []explain.State
 		for n := range waiting {
-			for _, a := range reads[explain.Explanation](u, "explain", fmt.Sprintf("waiting-%d", n)).Findings {
+			for _, a := range runJSON[explain.Explanation](u, "explain", fmt.Sprintf("waiting-%d", n)).Findings {
 				if a.State == explain.BreakerOpen {
 					return nil
 				}
-				said = append(said, a.State)
+				seen = append(seen, a.State)
 			}
 		}
-		return fmt.Errorf("the states are %v", said)
+		return fmt.Errorf("the states are %v", seen)
 	})
 }
 
@@ -155,6 +155,6 @@ func TestExplain_ReportsThatNoManagerIsRunning(t *testing.T) {
 	env.AwaitCalls(endpoint, 1)
 	m.Crash()
 	env.Item("unseen")
-	u.says("called", "ops", explain.ClaimLeft)
-	u.says("unseen", "", explain.NotWatched)
+	u.awaitFinding("called", "ops", explain.ClaimLeft)
+	u.awaitFinding("unseen", "", explain.NotWatched)
 }

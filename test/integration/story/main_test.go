@@ -39,7 +39,7 @@ func login(env *framework.Env, cfg *rest.Config) user {
 }
 
 // run runs the plugin and returns its output.
-func (u user) prints(args ...string) string {
+func (u user) run(args ...string) string {
 	u.T.Helper()
 	var out, errOut bytes.Buffer
 	args = append([]string{"--kubeconfig", filepath.Join(u.home, "config"), "--cache-dir", filepath.Join(u.home, "cache")}, args...)
@@ -50,10 +50,10 @@ func (u user) prints(args ...string) string {
 }
 
 // runJSON runs the plugin and decodes its JSON output.
-func reads[T any](u user, args ...string) T {
+func runJSON[T any](u user, args ...string) T {
 	u.T.Helper()
 	var value T
-	if err := json.Unmarshal([]byte(u.prints(append(args, "-o", "json")...)), &value); err != nil {
+	if err := json.Unmarshal([]byte(u.run(append(args, "-o", "json")...)), &value); err != nil {
 		u.T.Fatal("decoding the plugin's output:", err)
 	}
 	return value

@@ -20,17 +20,17 @@ import (
 )
 
 // screenLines is the height of a small terminal.
-const screen = 24
+const screenLines = 24
 
 // wantTimeline fails the test unless an item's timeline has exactly these facts in this order, and fits on one screen.
-func (u user) tells(item, want string) []timeline.Fact {
+func (u user) wantTimeline(item, want string) []timeline.Fact {
 	u.T.Helper()
-	text := u.prints("timeline", item)
+	text := u.run("timeline", item)
 	u.T.Log("\n" + text)
-	if n := strings.Count(text, "\n"); n > screen {
-		u.T.Errorf("the timeline has %d lines, want at most %d", n, screen)
+	if n := strings.Count(text, "\n"); n > screenLines {
+		u.T.Errorf("the timeline has %d lines, want at most %d", n, screenLines)
 	}
-	facts := reads[timeline.Timeline](u, "timeline", item).Facts
+	facts := runJSON[timeline.Timeline](u, "timeline", item).Facts
 	var got []string
 	for _, f := range facts {
 		what := string(f.What)
@@ -53,7 +53,7 @@ func TestTimeline_ShowsALostResponse(t *testing.T) {
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	facts := login(env, framework.Config()).tells("report",
+	facts := login(env, framework.Config()).wantTimeline("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous Accepted Sent Guarantee")
 	if by := facts[2].By; !strings.HasPrefix(by, m.Name) {
 		t.Errorf("the transition was committed by %q, want %s", by, m.Identity)
@@ -76,7 +76,7 @@ func TestTimeline_ShowsATakeoverAfterACrash(t *testing.T) {
 	gate.Open()
 	second := env.StartManager()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	facts := login(env, framework.Config()).tells("report",
+	facts := login(env, framework.Config()).wantTimeline("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous TakenOver Accepted Sent Guarantee")
 	if facts[5].By != first.Identity || facts[6].Until == nil || facts[7].By != second.Identity {
 		t.Errorf("the holders are reported as %+v", facts[5:8])
@@ -93,12 +93,12 @@ func TestTimeline_RequiresOnlyPermissionToReadTheItem(t *testing.T) {
 	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "reader"}})
 	env.Allow("reader", rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"workitems"}, Verbs: []string{"get"}})
 	u := login(env, env.Account(env.Namespace, "reader"))
-	u.tells("report", "Due Created Overdue Intent Sent")
-	story := reads[timeline.Timeline](u, "timeline", "report")
+	u.wantTimeline("report", "Due Created Overdue Intent Sent")
+	story := runJSON[timeline.Timeline](u, "timeline", "report")
 	if len(story.Unread) != 4 || !strings.Contains(story.Unread[0].Cause, "the permission to list notificationoutboxes.workitem.dev") {
 		t.Errorf("the unreadable resources are %+v", story.Unread)
 	}
-	if text := u.prints("explain", "report"); !strings.Contains(text, "ops/overdue-1: Sent") {
+	if text := u.run("explain", "report"); !strings.Contains(text, "ops/overdue-1: Sent") {
 		t.Errorf("the explanation is\n%s", text)
 	}
 }
@@ -114,12 +114,12 @@ func TestTimeline_KeepsTheUsersNoteAfterAReopen(t *testing.T) {
 	}
 	env.EventuallyItem("report", "overdue", framework.Soon, in(v1alpha1.PhaseOverdue))
 	u := login(env, framework.Config())
-	u.prints("complete", "report", "--note", "serial 4711")
+	u.run("complete", "report", "--note", "serial 4711")
 	env.EventuallyItem("report", "completed", framework.Soon, in(v1alpha1.PhaseCompleted))
 	env.EventuallyEvent(v1alpha1.KindWorkItem, "report", "Completed")
-	u.prints("reopen", "report")
+	u.run("reopen", "report")
 	env.EventuallyItem("report", "overdue again", framework.Soon, in(v1alpha1.PhaseOverdue))
-	if story := u.prints("timeline", "report"); !strings.Contains(story, "serial 4711") {
+	if story := u.run("timeline", "report"); !strings.Contains(story, "serial 4711") {
 		t.Errorf("the note is missing:\n%s", story)
 	}
 }

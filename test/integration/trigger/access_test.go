@@ -17,23 +17,23 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 	env, other := framework.New(t), framework.New(t)
 	env.Provider("ops", nil)
 	m := env.StartTriggerOnlyManager(framework.AlsoWatch(other))
-	overdueItem(env, "report", "ops", m)
-	here, stranger := callerWithRight(env), env.Token("stranger")
+	createOverdueItem(env, "report", "ops", m)
+	here, stranger := createAuthorizedCaller(env), env.Token("stranger")
 	url := m.TriggerURL()
 
 	for name, c := range map[string]struct {
 		method, query, token string
 		status               int
-		says                 string
+		detail               string
 	}{
-		"no token":             {status: http.StatusUnauthorized, says: "Authorization: Bearer"},
-		"invalid token":        {token: "x.y.z", status: http.StatusUnauthorized, says: "Authorization: Bearer"},
-		"without permission":   {query: "?namespace=" + env.Namespace, token: stranger, status: http.StatusForbidden, says: "process"},
-		"in another namespace": {query: "?namespace=" + other.Namespace, token: here, status: http.StatusForbidden, says: other.Namespace},
-		"in all namespaces":    {token: here, status: http.StatusForbidden, says: other.Namespace},
-		"unwatched namespace":  {query: "?namespace=default", token: here, status: http.StatusBadRequest, says: "default"},
-		"unknown parameter":    {query: "?namespaces=default", token: here, status: http.StatusBadRequest, says: "namespaces"},
-		"GET":                  {method: http.MethodGet, token: here, status: http.StatusMethodNotAllowed, says: "POST"},
+		"no token":             {status: http.StatusUnauthorized, detail: "Authorization: Bearer"},
+		"invalid token":        {token: "x.y.z", status: http.StatusUnauthorized, detail: "Authorization: Bearer"},
+		"without permission":   {query: "?namespace=" + env.Namespace, token: stranger, status: http.StatusForbidden, detail: "process"},
+		"in another namespace": {query: "?namespace=" + other.Namespace, token: here, status: http.StatusForbidden, detail: other.Namespace},
+		"in all namespaces":    {token: here, status: http.StatusForbidden, detail: other.Namespace},
+		"unwatched namespace":  {query: "?namespace=default", token: here, status: http.StatusBadRequest, detail: "default"},
+		"unknown parameter":    {query: "?namespaces=default", token: here, status: http.StatusBadRequest, detail: "namespaces"},
+		"GET":                  {method: http.MethodGet, token: here, status: http.StatusMethodNotAllowed, detail: "POST"},
 		"with permission":      {query: "?namespace=" + env.Namespace, token: here, status: http.StatusOK},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -50,14 +50,14 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 				t.Fatalf("the response is %d, want %d: %s", got.status, c.status, got.body)
 			}
 			if c.status != http.StatusOK {
-				wantProblem(t, got, c.says)
+				wantProblem(t, got, c.detail)
 			}
 		})
 	}
 }
 
 // wantProblem fails the test unless a response is an RFC 9457 problem whose detail contains the given text.
-func wantProblem(t *testing.T, got answer, says string) {
+func wantProblem(t *testing.T, got response, detail string) {
 	t.Helper()
 	var p struct {
 		Type, Title, Detail string
@@ -69,8 +69,8 @@ func wantProblem(t *testing.T, got answer, says string) {
 	if kind := got.header.Get("Content-Type"); kind != "application/problem+json" || p.Type != "about:blank" || p.Status != got.status || p.Title != http.StatusText(got.status) {
 		t.Errorf("the response is %s %s", kind, got.body)
 	}
-	if !strings.Contains(p.Detail, says) {
-		t.Errorf("the problem detail %q does not contain %q", p.Detail, says)
+	if !strings.Contains(p.Detail, detail) {
+		t.Errorf("the problem detail %q does not contain %q", p.Detail, detail)
 	}
 }
 
@@ -78,12 +78,12 @@ func TestTokenIsDeniedAfterItsPermissionIsRevoked(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := env.StartTriggerOnlyManager()
-	token := callerWithRight(env)
+	token := createAuthorizedCaller(env)
 	url := m.TriggerURL()
-	passes(env, url, token)
+	mustTrigger(env, url, token)
 	env.RevokeTrigger("caller")
 	env.Eventually("the caller is denied", framework.Soon, func() error {
-		got, err := asks(t.Context(), url, token)
+		got, err := postTrigger(t.Context(), url, token)
 		if err != nil {
 			return err
 		}

@@ -13,13 +13,13 @@ import (
 )
 
 // races is how often the test races the trigger against the timer.
-const meetings = 10
+const races = 10
 
 // The timer of one replica and the trigger of another both read the item before it is Overdue, and commit at the same
 // time.
 func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 	t.Parallel()
-	for n := range meetings {
+	for n := range races {
 		t.Run(fmt.Sprint(n+1), func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
@@ -27,10 +27,10 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 			barrier := wire.NewBarrier(2)
 			meet := framework.OnWire(func(w *wire.Wire) { w.Inject(commit, 1, wire.HoldAtBarrier(barrier)) })
 			triggered, scheduled := env.StartTriggerOnlyManager(meet), env.StartManager(meet)
-			token := callerWithRight(env)
-			overdueItem(env, "report", "ops", triggered)
-			got := passes(env, triggered.TriggerURL(), token)
-			sent(env, "report")
+			token := createAuthorizedCaller(env)
+			createOverdueItem(env, "report", "ops", triggered)
+			got := mustTrigger(env, triggered.TriggerURL(), token)
+			awaitSent(env, "report")
 
 			if !barrier.Passed() {
 				t.Fatal("the two commits were not concurrent: the test proves nothing")
@@ -41,7 +41,7 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 					switch {
 					case r.Code == 409:
 						lost++
-					case r.Code == 200 && recordsIntents(&r):
+					case r.Code == 200 && hasRecordedIntents(&r):
 						committed++
 					}
 				}
@@ -49,7 +49,7 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 			if committed != 1 || lost == 0 {
 				t.Errorf("%d transitions were committed and %d conflicted, want 1 and at least 1", committed, lost)
 			}
-			if won := len(triggered.Wire.Requests(func(r *wire.Request) bool { return commit(r) && r.Code == 200 && recordsIntents(r) })); got.ProcessedCount != won || got.NotificationCount != won {
+			if won := len(triggered.Wire.Requests(func(r *wire.Request) bool { return commit(r) && r.Code == 200 && hasRecordedIntents(r) })); got.ProcessedCount != won || got.NotificationCount != won {
 				t.Errorf("the trigger won %d races and reports %s", won, got.body)
 			}
 			if outboxes := len(env.Outboxes()); outboxes != 1 {
@@ -61,30 +61,30 @@ func TestI1_TriggerAndTimerCommitOneTransition(t *testing.T) {
 }
 
 // hasRecordedIntents distinguishes the write of a transition from later status writes of the same item.
-func recordsIntents(r *wire.Request) bool { return wire.BodyHas(`"phase":"Recorded"`)(r) }
+func hasRecordedIntents(r *wire.Request) bool { return wire.BodyHas(`"phase":"Recorded"`)(r) }
 
 func TestI10_SecondTriggerReportsNoChanges(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)
 	m := env.StartTriggerOnlyManager()
-	overdueItem(env, "report", "ops", m)
-	token := callerWithRight(env)
+	createOverdueItem(env, "report", "ops", m)
+	token := createAuthorizedCaller(env)
 	url := m.TriggerURL()
 
-	wantResult(t, passes(env, url+"?wait=1m", token), 1, 1)
-	schedule(env)
-	sent(env, "report")
+	wantResult(t, mustTrigger(env, url+"?wait=1m", token), 1, 1)
+	startLeader(env)
+	awaitSent(env, "report")
 	mark := m.Wire.Mark()
-	wantResult(t, passes(env, url, token), 0, 0)
-	if writes := m.Wire.Since(mark, wire.AnyWrite); len(reviewsAside(writes)) != 0 {
+	wantResult(t, mustTrigger(env, url, token), 0, 0)
+	if writes := m.Wire.Since(mark, wire.AnyWrite); len(withoutReviews(writes)) != 0 {
 		t.Errorf("the second trigger request wrote %v", writes)
 	}
 	wantCalls(t, provider, 1)
 }
 
 // withoutReviews filters out TokenReviews and SubjectAccessReviews.
-func reviewsAside(requests []wire.Request) (out []wire.Request) {
+func withoutReviews(requests []wire.Request) (out []wire.Request) {
 	for _, r := range requests {
 		if r.Resource != "tokenreviews" && r.Resource != "subjectaccessreviews" {
 			out = append(out, r)
@@ -99,10 +99,10 @@ func TestReplicaWithoutADispatcherServesTheTrigger(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)
 	m := env.StartTriggerOnlyManager(framework.Run(options.WorkItem))
-	overdueItem(env, "report", "ops", m)
-	token := callerWithRight(env)
-	wantResult(t, passes(env, m.TriggerURL(), token), 1, 1)
+	createOverdueItem(env, "report", "ops", m)
+	token := createAuthorizedCaller(env)
+	wantResult(t, mustTrigger(env, m.TriggerURL(), token), 1, 1)
 	env.StartManager()
-	sent(env, "report")
+	awaitSent(env, "report")
 	wantCalls(t, provider, 1)
 }

@@ -16,17 +16,17 @@ import (
 // Two hundred clients send concurrent requests to two trigger-only replicas.
 func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 	t.Parallel()
-	crowd := 60 // Each request reconciles every item, so two hundred take a minute under the race detector.
+	clients := 60 // Each request reconciles every item, so two hundred take a minute under the race detector.
 	if framework.IsFullRun() {
-		crowd = 200
+		clients = 200
 	}
 	env := framework.New(t)
 	provider := env.Provider("ops", nil)
 	a, b := env.StartTriggerOnlyManager(), env.StartTriggerOnlyManager()
-	for n := range crowd {
-		overdueItem(env, fmt.Sprintf("report-%d", n), "ops", a, b)
+	for n := range clients {
+		createOverdueItem(env, fmt.Sprintf("report-%d", n), "ops", a, b)
 	}
-	token := callerWithRight(env)
+	token := createAuthorizedCaller(env)
 	urls := []string{a.TriggerURL(), b.TriggerURL()}
 
 	var (
@@ -34,9 +34,9 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 		mu    sync.Mutex
 		sum   struct{ processed, notifications, failed int }
 	)
-	for n := range crowd {
+	for n := range clients {
 		group.Go(func() {
-			got, err := asks(env.T.Context(), urls[n%len(urls)], token)
+			got, err := postTrigger(env.T.Context(), urls[n%len(urls)], token)
 			mu.Lock()
 			defer mu.Unlock()
 			if err != nil || got.status != http.StatusOK {
@@ -48,23 +48,23 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 		})
 	}
 	group.Wait()
-	if sum.processed != crowd || sum.notifications != crowd || sum.failed != 0 {
-		t.Errorf("the responses sum up to %+v, want %d, %d and 0", sum, crowd, crowd)
+	if sum.processed != clients || sum.notifications != clients || sum.failed != 0 {
+		t.Errorf("the responses sum up to %+v, want %d, %d and 0", sum, clients, clients)
 	}
-	schedule(env)
+	startLeader(env)
 	env.Eventually("all notifications are sent", framework.Later, func() error {
-		return all(env, crowd, func(item *v1alpha1.WorkItem) bool {
+		return checkAllItems(env, clients, func(item *v1alpha1.WorkItem) bool {
 			in := item.Status.Notifications
 			return len(in) == 1 && in[0].Phase == v1alpha1.NotificationSent
 		})
 	})
-	wantCalls(t, provider, crowd)
-	if n := len(env.Outboxes()); n != crowd {
-		t.Errorf("there are %d outboxes, want %d", n, crowd)
+	wantCalls(t, provider, clients)
+	if n := len(env.Outboxes()); n != clients {
+		t.Errorf("there are %d outboxes, want %d", n, clients)
 	}
 }
 
-func all(env *framework.Env, n int, wanted func(*v1alpha1.WorkItem) bool) error {
+func checkAllItems(env *framework.Env, n int, wanted func(*v1alpha1.WorkItem) bool) error {
 	ready := 0
 	for _, item := range env.Items() {
 		if wanted(&item) {

@@ -28,22 +28,22 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	provider := env.Provider("ops", nil)
 	m := env.StartTriggerOnlyManager()
 	for n := range items {
-		overdueItem(env, fmt.Sprintf("report-%d", n), "ops", m)
+		createOverdueItem(env, fmt.Sprintf("report-%d", n), "ops", m)
 	}
-	token := callerWithRight(env)
+	token := createAuthorizedCaller(env)
 	url := m.TriggerURL()
 	gate := wire.NewGate()
 	// The trigger has fewer workers than there are items, and each worker blocks here.
 	held := m.Wire.Inject(create, items, wire.HoldUntil(gate))
 
-	ctx, goAway := context.WithCancel(t.Context())
+	ctx, disconnect := context.WithCancel(t.Context())
 	gone := make(chan error, 1)
 	go func() {
-		_, err := asks(ctx, url, token)
+		_, err := postTrigger(ctx, url, token)
 		gone <- err
 	}()
 	env.Await("a commit", held.WaitHits(env.Within(framework.Soon), 1))
-	goAway()
+	disconnect()
 	if err := <-gone; err == nil {
 		t.Fatal("the client got a response: the test proves nothing")
 	}
@@ -51,13 +51,13 @@ func TestClientDisconnectLosesNothing(t *testing.T) {
 	held.Remove()
 
 	// The leader reports the items that were already committed, and the next request processes the rest.
-	got := passes(env, url, token)
+	got := mustTrigger(env, url, token)
 	if got.ProcessedCount >= items {
 		t.Errorf("the next request processed %d items, as if the first had not committed any", got.ProcessedCount)
 	}
-	schedule(env)
+	startLeader(env)
 	for n := range items {
-		sent(env, fmt.Sprintf("report-%d", n))
+		awaitSent(env, fmt.Sprintf("report-%d", n))
 	}
 	wantCalls(t, provider, items)
 	for _, item := range env.Items() {
@@ -76,25 +76,25 @@ func TestShutdownDuringARequestReturns503(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{}))
 	m := env.StartTriggerOnlyManager()
-	overdueItem(env, "report", "ops", m)
-	token := callerWithRight(env)
+	createOverdueItem(env, "report", "ops", m)
+	token := createAuthorizedCaller(env)
 	url := m.TriggerURL()
 	gate := wire.NewGate()
 	held := m.Wire.Inject(commit, 1, wire.HoldUntil(gate))
-	answered := make(chan answer, 1)
+	responses := make(chan response, 1)
 	failed := make(chan error, 1)
 	go func() {
-		got, err := asks(env.T.Context(), url, token)
+		got, err := postTrigger(env.T.Context(), url, token)
 		if err != nil {
 			failed <- err
 			return
 		}
-		answered <- got
+		responses <- got
 	}()
 	env.Await("the commit", held.WaitHits(env.Within(framework.Soon), 1))
 	m.BeginStop()
 	select {
-	case got := <-answered:
+	case got := <-responses:
 		if got.status != http.StatusServiceUnavailable {
 			t.Errorf("the trigger returned %d: %s", got.status, got.body)
 		}
@@ -106,7 +106,7 @@ func TestShutdownDuringARequestReturns503(t *testing.T) {
 	m.Stop()
 
 	env.StartManager()
-	sent(env, "report")
+	awaitSent(env, "report")
 	wantCalls(t, provider, 1)
 	if got := env.GetItem("report").Status.Phase; got != v1alpha1.PhaseOverdue {
 		t.Errorf("the item is %s", got)

@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 }
 
 // response is a response of the trigger.
-type answer struct {
+type response struct {
 	trigger.Result
 
 	status int
@@ -44,28 +44,28 @@ type answer struct {
 }
 
 // postTrigger sends a trigger request. It returns an error if there is no valid response.
-func asks(ctx context.Context, url, token string) (answer, error) {
+func postTrigger(ctx context.Context, url, token string) (response, error) {
 	return send(ctx, http.MethodPost, url, token)
 }
 
-func send(ctx context.Context, method, url, token string) (answer, error) {
+func send(ctx context.Context, method, url, token string) (response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
 	if err != nil {
-		return answer{}, fmt.Errorf("creating a request: %w", err)
+		return response{}, fmt.Errorf("creating a request: %w", err)
 	}
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	resp, err := caller.Do(req)
 	if err != nil {
-		return answer{}, fmt.Errorf("sending the trigger request: %w", err)
+		return response{}, fmt.Errorf("sending the trigger request: %w", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	body, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return answer{}, fmt.Errorf("reading the response: %w", err)
+		return response{}, fmt.Errorf("reading the response: %w", err)
 	}
-	out := answer{status: resp.StatusCode, header: resp.Header, body: string(body)}
+	out := response{status: resp.StatusCode, header: resp.Header, body: string(body)}
 	if resp.StatusCode == http.StatusOK && resp.Header.Get("Content-Type") == "application/json" {
 		err = json.Unmarshal(body, &out.Result)
 	}
@@ -77,9 +77,9 @@ var caller = &http.Client{Transport: &http.Transport{
 }}
 
 // mustTrigger sends a trigger request and fails the test unless the status is 200.
-func passes(env *framework.Env, url, token string) answer {
+func mustTrigger(env *framework.Env, url, token string) response {
 	env.T.Helper()
-	got, err := asks(env.Within(framework.Later), url, token)
+	got, err := postTrigger(env.Within(framework.Later), url, token)
 	if err != nil {
 		env.T.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func passes(env *framework.Env, url, token string) answer {
 }
 
 // wantResult fails the test unless a response has the given counts and failed items.
-func wantResult(t *testing.T, got answer, processed, notifications int, failed ...string) {
+func wantResult(t *testing.T, got response, processed, notifications int, failed ...string) {
 	t.Helper()
 	if got.ProcessedCount != processed || got.NotificationCount != notifications || fmt.Sprint(got.FailedNotificationWorkItemIDs) != fmt.Sprint(append([]string{}, failed...)) {
 		t.Errorf("the trigger returned %s, want %d, %d and %v", got.body, processed, notifications, failed)
@@ -98,7 +98,7 @@ func wantResult(t *testing.T, got answer, processed, notifications int, failed .
 }
 
 // createAuthorizedCaller creates a ServiceAccount that may use the trigger in the test's namespace.
-func callerWithRight(env *framework.Env) (token string) {
+func createAuthorizedCaller(env *framework.Env) (token string) {
 	env.T.Helper()
 	token = env.Token("caller")
 	env.GrantTrigger("caller")
@@ -106,7 +106,7 @@ func callerWithRight(env *framework.Env) (token string) {
 }
 
 // createOverdueItem creates an overdue item and waits until the given managers have cached it.
-func overdueItem(env *framework.Env, name, provider string, seenBy ...*framework.Manager) {
+func createOverdueItem(env *framework.Env, name, provider string, seenBy ...*framework.Manager) {
 	env.T.Helper()
 	env.Item(name, wrappers.Notify(provider))
 	for _, m := range seenBy {
@@ -115,13 +115,13 @@ func overdueItem(env *framework.Env, name, provider string, seenBy ...*framework
 }
 
 // startLeader starts a leader, which finishes the work that the trigger started and reports the results.
-func schedule(env *framework.Env) {
+func startLeader(env *framework.Env) {
 	env.T.Helper()
 	env.StartManager(framework.Run(options.WorkItem))
 }
 
 // awaitSent waits until an item reports its only notification as sent.
-func sent(env *framework.Env, name string) {
+func awaitSent(env *framework.Env, name string) {
 	env.T.Helper()
 	env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 }

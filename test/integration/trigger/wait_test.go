@@ -16,25 +16,25 @@ func TestWaitReportsFailures(t *testing.T) {
 	env := framework.New(t)
 	gate := wire.NewGate()
 	env.Provider("good", nil)
-	env.Provider("refusing", deliverytest.Always(deliverytest.Response{Status: 400}))
+	env.Provider("rejecting", deliverytest.Always(deliverytest.Response{Status: 400}))
 	env.Provider("slow", deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}))
 	m := env.StartTriggerOnlyManager()
-	for name, provider := range map[string]string{"a-good": "good", "b-refused": "refusing", "c-slow": "slow", "d-nowhere": "missing"} {
-		overdueItem(env, name, provider, m)
+	for name, provider := range map[string]string{"a-good": "good", "b-rejected": "rejecting", "c-slow": "slow", "d-nowhere": "missing"} {
+		createOverdueItem(env, name, provider, m)
 	}
-	token := callerWithRight(env)
+	token := createAuthorizedCaller(env)
 	url := m.TriggerURL()
 
-	got := passes(env, url+"?wait=3s", token)
+	got := mustTrigger(env, url+"?wait=3s", token)
 	id := func(name string) string { return env.Namespace + "/" + name }
-	wantResult(t, got, 4, 4, id("b-refused"), id("c-slow"), id("d-nowhere"))
+	wantResult(t, got, 4, 4, id("b-rejected"), id("c-slow"), id("d-nowhere"))
 
 	gate.Open()
-	schedule(env)
-	sent(env, "c-slow")
+	startLeader(env)
+	awaitSent(env, "c-slow")
 	env.Provider("missing", nil)
-	sent(env, "d-nowhere")
-	wantResult(t, passes(env, url+"?wait=1m", token), 0, 0)
+	awaitSent(env, "d-nowhere")
+	wantResult(t, mustTrigger(env, url+"?wait=1m", token), 0, 0)
 }
 
 // Without wait, the response lists the items whose outbox could not be created.
@@ -42,7 +42,7 @@ func TestMissingProviderIsReportedWithoutWait(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := env.StartTriggerOnlyManager()
-	overdueItem(env, "report", "missing", m)
-	token := callerWithRight(env)
-	wantResult(t, passes(env, m.TriggerURL(), token), 1, 1, env.Namespace+"/report")
+	createOverdueItem(env, "report", "missing", m)
+	token := createAuthorizedCaller(env)
+	wantResult(t, mustTrigger(env, m.TriggerURL(), token), 1, 1, env.Namespace+"/report")
 }

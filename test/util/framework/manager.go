@@ -223,9 +223,9 @@ func (m *Manager) Client() client.Client { return m.manager.GetClient() }
 // from the caches, which may lag behind what the test has observed.
 func (m *Manager) EventuallyUnnotified(what string, expected func(metrics.UndeliveredStats) bool) {
 	m.env.T.Helper()
-	untold := workitem.Untold(m.Client(), clock.RealClock{})
+	collector := workitem.Untold(m.Client(), clock.RealClock{})
 	m.env.Eventually(what, Soon, func() error {
-		if now := untold.Look(); !expected(now) {
+		if now := collector.Look(); !expected(now) {
 			return fmt.Errorf("the metrics report %+v", now)
 		}
 		return nil

@@ -86,36 +86,36 @@ func (s *historyBuilder) commitOverdue() {
 }
 
 // acquireClaim acquires the claim for five seconds.
-func (s *historyBuilder) acquireClaim(who string, at float64) {
+func (s *historyBuilder) acquireClaim(holder string, at float64) {
 	s.t.Helper()
 	s.lease.Spec = coordinationv1.LeaseSpec{
-		HolderIdentity: &who, LeaseDurationSeconds: new(int32(5)),
+		HolderIdentity: &holder, LeaseDurationSeconds: new(int32(5)),
 		AcquireTime: &metav1.MicroTime{Time: s.at(at)}, RenewTime: &metav1.MicroTime{Time: s.at(at)},
 	}
 	s.write(s.lease)
 }
 
-func (s *historyBuilder) addRequest(who string, at float64, effects int) {
+func (s *historyBuilder) addRequest(holder string, at float64, effects int) {
 	nth := len(s.world.Calls) + 1
 	s.world.Calls = append(s.world.Calls, deliverytest.Call{
-		Time: s.at(at), Key: key, Body: []byte(body), Header: http.Header{"User-Agent": {who}}, NthForKey: nth,
+		Time: s.at(at), Key: key, Body: []byte(body), Header: http.Header{"User-Agent": {holder}}, NthForKey: nth,
 	})
 	s.world.Effects[key] += effects
 }
 
 // beginSecondAttempt counts the second attempt.
-func (s *historyBuilder) beginSecondAttempt(who string, at float64) {
+func (s *historyBuilder) beginSecondAttempt(holder string, at float64) {
 	s.t.Helper()
 	const number = 2
 	s.outbox.Status.Attempts = number
-	s.outbox.Status.LastAttempt = &v1alpha1.Attempt{Number: number, Holder: who, StartTime: &metav1.Time{Time: s.at(at)}}
+	s.outbox.Status.LastAttempt = &v1alpha1.Attempt{Number: number, Holder: holder, StartTime: &metav1.Time{Time: s.at(at)}}
 	s.write(s.outbox)
 }
 
 // recordOutcome records the outcome of an attempt.
-func (s *historyBuilder) recordOutcome(who string, number int32, outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase) {
+func (s *historyBuilder) recordOutcome(holder string, number int32, outcome v1alpha1.AttemptOutcome, phase v1alpha1.OutboxPhase) {
 	s.t.Helper()
-	a := v1alpha1.Attempt{Number: number, Holder: who, StartTime: &metav1.Time{Time: s.at(0)}, Outcome: outcome}
+	a := v1alpha1.Attempt{Number: number, Holder: holder, StartTime: &metav1.Time{Time: s.at(0)}, Outcome: outcome}
 	st := &s.outbox.Status
 	st.Attempts, st.LastAttempt, st.Phase, st.Guarantee = number, &a, phase, v1alpha1.GuaranteeEffectivelyOnce
 	st.History = append(st.History, a)

@@ -48,8 +48,8 @@ func TestValidHistoriesHaveNoViolations(t *testing.T) {
 			t.Parallel()
 			s := newHistoryBuilder(t)
 			build(s)
-			if broken := findViolations(s.history, s.world); len(broken) != 0 {
-				t.Errorf("unexpected violations:\n%s", strings.Join(broken, "\n"))
+			if violations := findViolations(s.history, s.world); len(violations) != 0 {
+				t.Errorf("unexpected violations:\n%s", strings.Join(violations, "\n"))
 			}
 		})
 	}
@@ -182,9 +182,9 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			t.Parallel()
 			s := newHistoryBuilder(t)
 			c.build(s)
-			broken := findViolations(s.history, s.world)
-			if !slices.ContainsFunc(broken, func(line string) bool { return strings.HasPrefix(line, c.invariant+": ") }) {
-				t.Errorf("no violation of %s was found, only:\n%s", c.invariant, strings.Join(broken, "\n"))
+			violations := findViolations(s.history, s.world)
+			if !slices.ContainsFunc(violations, func(line string) bool { return strings.HasPrefix(line, c.invariant+": ") }) {
+				t.Errorf("no violation of %s was found, only:\n%s", c.invariant, strings.Join(violations, "\n"))
 			}
 		})
 	}
@@ -201,7 +201,7 @@ func TestDecisionMayChangeATerminalPhase(t *testing.T) {
 	s.addRequest("a", 3.1, 1)
 	s.recordOutcome("a", 2, accepted, sent)
 	s.report(v1alpha1.NotificationSent, "")
-	if broken := findViolations(s.history, s.world); len(broken) != 0 {
-		t.Errorf("unexpected violations:\n%s", strings.Join(broken, "\n"))
+	if violations := findViolations(s.history, s.world); len(violations) != 0 {
+		t.Errorf("unexpected violations:\n%s", strings.Join(violations, "\n"))
 	}
 }

@@ -71,8 +71,8 @@ func (c *checker) checkTakeovers(lease *objectHistory[*coordinationv1.Lease]) {
 // checkClaim checks I5: the sender of a request holds an unexpired claim, which it acquired while the outbox was not
 // finished.
 func (c *checker) checkClaim(call deliverytest.Call) {
-	who := c.world.Holder(call)
-	if c.world.Stalled[who] {
+	holder := c.world.Holder(call)
+	if c.world.Stalled[holder] {
 		return
 	}
 	for _, ob := range c.history.outboxes {
@@ -84,24 +84,24 @@ func (c *checker) checkClaim(call deliverytest.Call) {
 			c.addViolation("I5", "request %d with the key %s was sent without a claim", call.NthForKey, call.Key)
 			return
 		}
-		held, ok := c.tenureAt(lease, who, call.Time)
+		held, ok := c.tenureAt(lease, holder, call.Time)
 		switch {
 		case !ok:
-			c.addViolation("I5", "request %d with the key %s was sent by %q, who held no claim", call.NthForKey, call.Key, who)
+			c.addViolation("I5", "request %d with the key %s was sent by %q, who held no claim", call.NthForKey, call.Key, holder)
 		case !isUnfinishedSince(ob, held.acquired):
-			c.addViolation("I5", "request %d with the key %s was sent by %q after the outbox had finished", call.NthForKey, call.Key, who)
+			c.addViolation("I5", "request %d with the key %s was sent by %q after the outbox had finished", call.NthForKey, call.Key, holder)
 		}
 		return
 	}
 }
 
 // tenureAt returns the tenure during which a process sent a request. An empty name matches any holder.
-func (c *checker) tenureAt(lease *objectHistory[*coordinationv1.Lease], who string, at time.Time) (tenure, bool) {
+func (c *checker) tenureAt(lease *objectHistory[*coordinationv1.Lease], holder string, at time.Time) (tenure, bool) {
 	for _, t := range slices.Backward(c.tenures(lease)) {
 		if t.start.After(at) {
 			continue // The tenure started after the request.
 		}
-		return t, (who == "" || t.holder == who) && at.Before(t.expiry)
+		return t, (holder == "" || t.holder == holder) && at.Before(t.expiry)
 	}
 	return tenure{}, false
 }

@@ -88,11 +88,11 @@ func (h *history) add(obj client.Object, deleted bool) error {
 	return nil
 }
 
-func addVersion[T client.Object](lives map[id]*objectHistory[T], obj T, rv uint64, deleted bool) {
-	l := lives[idOf(obj)]
+func addVersion[T client.Object](histories map[id]*objectHistory[T], obj T, rv uint64, deleted bool) {
+	l := histories[idOf(obj)]
 	if l == nil {
 		l = &objectHistory[T]{}
-		lives[idOf(obj)] = l
+		histories[idOf(obj)] = l
 	}
 	if deleted {
 		l.deleted = rv
@@ -113,9 +113,9 @@ func (h *history) clone() *history {
 	return &history{items: cloneHistories(h.items), outboxes: cloneHistories(h.outboxes), providers: cloneHistories(h.providers), leases: cloneHistories(h.leases)}
 }
 
-func cloneHistories[T client.Object](lives map[id]*objectHistory[T]) map[id]*objectHistory[T] {
-	out := make(map[id]*objectHistory[T], len(lives))
-	for k, l := range lives {
+func cloneHistories[T client.Object](histories map[id]*objectHistory[T]) map[id]*objectHistory[T] {
+	out := make(map[id]*objectHistory[T], len(histories))
+	for k, l := range histories {
 		out[k] = &objectHistory[T]{versions: slices.Clone(l.versions), deleted: l.deleted}
 	}
 	return out
@@ -136,16 +136,16 @@ func (h *history) covers(wanted map[id]string) bool {
 	return !slices.Contains(slices.Collect(maps.Values(known)), false)
 }
 
-func markCovered[T client.Object](lives map[id]*objectHistory[T], wanted map[id]string, known map[id]bool) {
-	for k, l := range lives {
+func markCovered[T client.Object](histories map[id]*objectHistory[T], wanted map[id]string, known map[id]bool) {
+	for k, l := range histories {
 		rv, err := strconv.ParseUint(wanted[k], 10, 64)
 		known[k] = l.deleted != 0 || (err == nil && l.last().rv >= rv)
 	}
 }
 
 // sortByCreation returns the object histories sorted by their first revision.
-func sortByCreation[T client.Object](lives map[id]*objectHistory[T]) []*objectHistory[T] {
-	out := slices.Collect(maps.Values(lives))
+func sortByCreation[T client.Object](histories map[id]*objectHistory[T]) []*objectHistory[T] {
+	out := slices.Collect(maps.Values(histories))
 	slices.SortFunc(out, func(a, b *objectHistory[T]) int { return cmp.Compare(a.first().rv, b.first().rv) })
 	return out
 }

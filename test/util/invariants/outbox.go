@@ -32,23 +32,23 @@ func (c *checker) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call {
 // checkOutboxHasIntent checks the second half of I2: an outbox that is sent was created after its intent was committed. An outbox
 // that is never sent may have been created by another client.
 func (c *checker) checkOutboxHasIntent(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
-	made := ob.first()
-	if len(c.callsOf(made.obj)) == 0 {
+	created := ob.first()
+	if len(c.callsOf(created.obj)) == 0 {
 		return
 	}
 	for _, item := range c.history.items {
 		for _, v := range item.versions {
-			if v.rv >= made.rv || v.obj.UID != made.obj.Spec.WorkItemRef.UID {
+			if v.rv >= created.rv || v.obj.UID != created.obj.Spec.WorkItemRef.UID {
 				continue
 			}
 			for _, in := range v.obj.Status.Notifications {
-				if in.OutboxName == made.obj.Name && in.IdempotencyKey == made.obj.Spec.IdempotencyKey {
+				if in.OutboxName == created.obj.Name && in.IdempotencyKey == created.obj.Spec.IdempotencyKey {
 					return
 				}
 			}
 		}
 	}
-	c.addViolation("I2", "%s was sent, and no intent was committed before it was created", made.obj.Name)
+	c.addViolation("I2", "%s was sent, and no intent was committed before it was created", created.obj.Name)
 }
 
 // checkKeysUnique checks I3: every key that is sent belongs to exactly one outbox.

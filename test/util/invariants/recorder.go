@@ -55,10 +55,10 @@ func Watch(ctx context.Context, cfg *rest.Config) (*Recorder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating a client: %w", err)
 	}
-	going, stop := context.WithCancel(context.WithoutCancel(ctx))
+	watchCtx, stop := context.WithCancel(context.WithoutCancel(ctx))
 	r := &Recorder{client: c, stop: stop, namespaces: map[string]*history{}, changed: make(chan struct{})}
 	for _, list := range kinds() {
-		if err := r.startRecording(going, list); err != nil {
+		if err := r.startRecording(watchCtx, list); err != nil {
 			r.Stop()
 			return nil, err
 		}

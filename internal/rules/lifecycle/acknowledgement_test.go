@@ -20,16 +20,16 @@ func acknowledged(ack v1alpha1.Acknowledgement) func(*v1alpha1.WorkItemSpec) {
 func TestAcknowledgement_AppliesToItsOccurrenceAndPhase(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
-		ack   v1alpha1.Acknowledgement
-		holds bool
+		ack     v1alpha1.Acknowledgement
+		applies bool
 	}{
-		"this occurrence":               {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}, true},
-		"this item":                     {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, UID: "5d0c3a52"}, true},
-		"the phase in which it is seen": {v1alpha1.Acknowledgement{Occurrence: 1}, true},
-		"the next occurrence":           {v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue}, false},
-		"before the due time":           {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}, false},
-		"another item":                  {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, UID: "c0ffee"}, false},
-		"until now":                     {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(41 * day))}, false},
+		"this occurrence":     {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}, true},
+		"this item":           {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, UID: "5d0c3a52"}, true},
+		"without a phase":     {v1alpha1.Acknowledgement{Occurrence: 1}, true},
+		"the next occurrence": {v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue}, false},
+		"before the due time": {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}, false},
+		"another item":        {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, UID: "c0ffee"}, false},
+		"expired":             {v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: metaTime(minute(41 * day))}, false},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -38,7 +38,7 @@ func TestAcknowledgement_AppliesToItsOccurrenceAndPhase(t *testing.T) {
 			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 			checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
 			var want []string
-			if !c.holds {
+			if !c.applies {
 				want = append(want, "team: Repeated-1:1")
 			}
 			checkSent(t, w.runDay(t, 41, acknowledged(c.ack)), want...)
@@ -115,7 +115,7 @@ func TestAcknowledgement_SuppressesPendingEscalation(t *testing.T) {
 	checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
 	w.isDown = true
 	checkSent(t, w.runDay(t, 41, retitled))
-	checkSent(t, w.runDay(t, 41, acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(43 * day))})))
+	checkSent(t, w.runDay(t, 41, acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: metaTime(minute(43 * day))})))
 	w.isDown = false
 	checkSent(t, w.runDay(t, 42, retitled))
 	checkSent(t, w.runDay(t, 43, retitled), "team: Escalated-1:1")
@@ -136,7 +136,7 @@ func TestAcknowledged_SentOncePerOpenIncident(t *testing.T) {
 }
 
 // An acknowledgement applies to one due time. If that moves, reminders are sent for the new one.
-func TestAcknowledgement_LapsesWhenDueTimeMoves(t *testing.T) {
+func TestAcknowledgement_EndsWhenDueTimeMoves(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
 	checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) {

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func summary(st v1alpha1.WorkItemStatus) map[string]string {
+func summarizeConditions(st v1alpha1.WorkItemStatus) map[string]string {
 	out := map[string]string{}
 	for _, c := range st.Conditions {
 		out[c.Type] = string(c.Status) + " " + c.Reason
@@ -28,7 +28,7 @@ func summary(st v1alpha1.WorkItemStatus) map[string]string {
 
 func TestConditions(t *testing.T) {
 	t.Parallel()
-	fine := "True Reconciled"
+	ready := "True Reconciled"
 	overdueItem := func(phases ...v1alpha1.NotificationPhase) *v1alpha1.WorkItem {
 		obj := item().Due(noon.Add(-time.Hour)).Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
 		for i, phase := range phases {
@@ -46,71 +46,71 @@ func TestConditions(t *testing.T) {
 		facts lifecycle.Facts
 		want  map[string]string
 	}{
-		"without a due time and without anybody to notify": {
+		"no due time and no providers": {
 			item: wrappers.MakeWorkItem("a", "ops").Obj(),
-			want: map[string]string{"Ready": fine, "Overdue": "False NoDueTime", "Notified": "Unknown NobodyToNotify"},
+			want: map[string]string{"Ready": ready, "Overdue": "False NoDueTime", "Notified": "Unknown NobodyToNotify"},
 		},
-		"not due, with somebody to notify": {
+		"not due, with a provider": {
 			item: item().Due(noon.Add(time.Hour)).Obj(),
-			want: map[string]string{"Ready": fine, "Overdue": "False NotDue", "Notified": "False Pending"},
+			want: map[string]string{"Ready": ready, "Overdue": "False NotDue", "Notified": "False Pending"},
 		},
-		"not due, with somebody to notify only when it escalates": {
+		"not due, with only an escalation provider": {
 			item: wrappers.MakeWorkItem("a", "ops").Due(noon.Add(time.Hour)).Escalate(time.Hour, "pager").Obj(),
-			want: map[string]string{"Ready": fine, "Overdue": "False NotDue", "Notified": "False Pending"},
+			want: map[string]string{"Ready": ready, "Overdue": "False NotDue", "Notified": "False Pending"},
 		},
-		"overdue, and one of two is open": {
+		"overdue, and one of two is pending": {
 			item: overdueItem(v1alpha1.NotificationSent, v1alpha1.NotificationPending),
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "False Pending"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
 		"overdue, and all are Sent": {
 			item: overdueItem(v1alpha1.NotificationSent, v1alpha1.NotificationSent),
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "True AllSent"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "True AllSent"},
 		},
-		"overdue, and one is a dead letter": {
+		"overdue, and one is dead-lettered": {
 			item: overdueItem(v1alpha1.NotificationSent, v1alpha1.NotificationDeadLettered),
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "False NotAllSent"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "False NotAllSent"},
 		},
 		"overdue, and one is held": {
 			item: overdueItem(v1alpha1.NotificationHeld),
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "False NotAllSent"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "False NotAllSent"},
 		},
 		"only the current occurrence counts": {
 			item: former,
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "True AllSent"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "True AllSent"},
 		},
-		"completed before anybody had to be told": {
+		"completed before any notification": {
 			item: item().State(v1alpha1.StateCompleted).Obj(),
-			want: map[string]string{"Ready": fine, "Overdue": "False Completed", "Notified": "Unknown NobodyToNotify"},
+			want: map[string]string{"Ready": ready, "Overdue": "False Completed", "Notified": "Unknown NobodyToNotify"},
 		},
 		"cancelled": {
 			item: item().State(v1alpha1.StateCancelled).Obj(),
-			want: map[string]string{"Ready": fine, "Overdue": "False Cancelled", "Notified": "Unknown NobodyToNotify"},
+			want: map[string]string{"Ready": ready, "Overdue": "False Cancelled", "Notified": "Unknown NobodyToNotify"},
 		},
-		"a missing provider is waited for": {
+		"a missing provider sets Reconciling": {
 			item: open, facts: lifecycle.Facts{MissingProviders: map[string]bool{"p1": true}},
 			want: map[string]string{"Ready": "False ProviderNotFound", "Reconciling": "True ProviderNotFound", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
-		"a missing provider is no matter once the outbox exists": {
+		"a missing provider is ignored once the outbox exists": {
 			item: open, facts: lifecycle.Facts{MissingProviders: map[string]bool{"p1": true}, Outboxes: map[string]*v1alpha1.NotificationOutbox{nameOf(open, 1): outboxOf(open, open.Status.Notifications[1]).Obj()}},
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "False Pending"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
-		"a missing provider is no matter once the notification ended": {
+		"a missing provider is ignored once the notification is finished": {
 			item: overdueItem(v1alpha1.NotificationSent), facts: lifecycle.Facts{MissingProviders: map[string]bool{"p0": true}},
-			want: map[string]string{"Ready": fine, "Overdue": "True DuePassed", "Notified": "True AllSent"},
+			want: map[string]string{"Ready": ready, "Overdue": "True DuePassed", "Notified": "True AllSent"},
 		},
-		"a squatter stalls the item": {
+		"a name conflict stalls the item": {
 			item: open, facts: lifecycle.Facts{NameConflicts: map[string]bool{nameOf(open, 0): true}},
 			want: map[string]string{"Ready": "False OutboxNameTaken", "Stalled": "True OutboxNameTaken", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
-		"a refused create stalls the item": {
+		"a rejected create stalls the item": {
 			item: open, facts: lifecycle.Facts{CreateErrors: map[string]string{nameOf(open, 0): "exceeded quota"}},
 			want: map[string]string{"Ready": "False OutboxRefused", "Stalled": "True OutboxRefused", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
-		"what a person has to do comes before what comes by itself": {
+		"Stalled takes precedence over Reconciling": {
 			item: open, facts: lifecycle.Facts{CreateErrors: map[string]string{nameOf(open, 0): "exceeded quota"}, MissingProviders: map[string]bool{"p1": true}},
 			want: map[string]string{"Ready": "False OutboxRefused", "Stalled": "True OutboxRefused", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
-		"a provider that the transition finds missing is said in the same write": {
+		"a missing provider is reported in the same write as the transition": {
 			item: item().Due(noon).Obj(), facts: lifecycle.Facts{MissingProviders: map[string]bool{"hook": true}},
 			want: map[string]string{"Ready": "False ProviderNotFound", "Reconciling": "True ProviderNotFound", "Overdue": "True DuePassed", "Notified": "False Pending"},
 		},
@@ -125,7 +125,7 @@ func TestConditions(t *testing.T) {
 				meta.SetStatusCondition(&obj.Status.Conditions, metav1.Condition{Type: kind, Status: metav1.ConditionTrue, Reason: "Old"})
 			}
 			st := reconciled(t, obj, tc.facts).Status
-			if diff := cmp.Diff(tc.want, summary(st)); diff != "" {
+			if diff := cmp.Diff(tc.want, summarizeConditions(st)); diff != "" {
 				t.Errorf("conditions (-want +got):\n%s", diff)
 			}
 			for _, c := range st.Conditions {
@@ -144,8 +144,8 @@ func TestConditionMessageIsBounded(t *testing.T) {
 	t.Parallel()
 	base := reconciled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	name := base.Status.Notifications[0].OutboxName
-	for _, words := range []string{strings.Repeat("€", 40_000), strings.Repeat("a", 40_000)} {
-		st := reconciled(t, base, lifecycle.Facts{CreateErrors: map[string]string{name: words}}).Status
+	for _, message := range []string{strings.Repeat("€", 40_000), strings.Repeat("a", 40_000)} {
+		st := reconciled(t, base, lifecycle.Facts{CreateErrors: map[string]string{name: message}}).Status
 		msg := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReady).Message
 		if len(msg) > 1024 || !utf8.ValidString(msg) {
 			t.Errorf("message of %d bytes, valid UTF-8: %t", len(msg), utf8.ValidString(msg))
@@ -164,7 +164,7 @@ func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 	}
 	for _, c := range plan.Status.Conditions {
 		if !c.LastTransitionTime.Time.Equal(noon) {
-			t.Errorf("%s moved to %s though it stayed %s", c.Type, c.LastTransitionTime, c.Status)
+			t.Errorf("lastTransitionTime of %s changed to %s although the status stayed %s", c.Type, c.LastTransitionTime, c.Status)
 		}
 	}
 	if !plan.Status.TransitionTime.Time.Equal(noon) {
@@ -180,7 +180,7 @@ func TestUpgradeKeepsMessageOfUpToDateStatus(t *testing.T) {
 	base := reconciled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
 	ready := meta.FindStatusCondition(base.Status.Conditions, v1alpha1.ConditionReady)
 	if ready.Message == released {
-		t.Errorf("a new item says %q", ready.Message)
+		t.Errorf("a new item has the old message %q", ready.Message)
 	}
 	ready.Message = released
 	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon)); plan.ShouldWrite {
@@ -189,6 +189,6 @@ func TestUpgradeKeepsMessageOfUpToDateStatus(t *testing.T) {
 	base.Generation++
 	plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon))
 	if got := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionReady).Message; got == released {
-		t.Errorf("after a change of the spec the item still says %q", got)
+		t.Errorf("after a spec change the item still has the message %q", got)
 	}
 }

@@ -24,26 +24,26 @@ func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
 		Escalate(time.Hour, "team").Escalate(2*time.Hour, "boss").Escalate(4*time.Hour, "ceo").Obj(), "a", "team", "boss", "ceo", "ops")
 	w.reconcile(t)
 	w.send("team")
-	w.settle(t)
+	w.converge(t)
 	steps := w.item.Spec.Escalations
 	w.item.Spec.Escalations = steps[1:]
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Open"})
 	if d := lifecycle.Evaluate(w.item, nil, w.now); !d.NextAdded.Equal(noon.Add(time.Hour)) {
-		t.Errorf("somebody is told next at %s, want when the last step is due", d.NextAdded)
+		t.Errorf("the next notification is at %s, want the time of the last step", d.NextAdded)
 	}
 	w.send("boss")
-	w.settle(t)
+	w.converge(t)
 	w.item.Spec.Escalations = steps
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent"})
 
 	w.item.Spec.Escalations[0].Notify = targets("team", "ops")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Open"})
 	w.item.Spec.Escalations = steps[1:]
 	w.now = noon.Add(time.Hour)
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Superseded NoLongerNotified", "ceo": "Open"})
 }
 
@@ -55,20 +55,20 @@ func TestInsertedStepCausesNoDuplicate(t *testing.T) {
 	w.reconcile(t)
 	w.send("lead")
 	w.send("boss")
-	w.settle(t)
+	w.converge(t)
 	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: targets("ops")})
 	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 6 * time.Hour}, Notify: targets("boss")})
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Sent", "ops": "Open"})
 	if n := len(w.item.Status.Notifications); n != 3 {
-		t.Errorf("%d notifications of three steps: %v", n, names(w.item.Status))
+		t.Errorf("%d notifications for three steps: %v", n, describeIntents(w.item.Status))
 	}
 	// Another step for the same provider notifies it again.
 	w.now = noon.Add(time.Hour)
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Open", "ops": "Open"})
 	if n := len(w.item.Status.Notifications); n != 4 {
-		t.Errorf("%d notifications of four steps: %v", n, names(w.item.Status))
+		t.Errorf("%d notifications for four steps: %v", n, describeIntents(w.item.Status))
 	}
 }
 
@@ -79,18 +79,18 @@ func TestUndeliveredEscalationDoesNotSuppressNextStep(t *testing.T) {
 	w.reconcile(t)
 	w.recordAmbiguous("boss")
 	w.item.Spec.Escalations[0].Notify = targets("lead")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Superseded GivenUp"})
 	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 3 * time.Hour}, Notify: targets("boss")})
 	w.now = noon.Add(time.Hour)
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Open"})
 }
 
 func TestStepsCountFromTheEndOfASnooze(t *testing.T) {
 	t.Parallel()
 	obj := item().Due(noon.Add(-72*time.Hour)).Escalate(time.Hour, "boss").Obj()
-	obj.Spec.SnoozedUntil = stampOf(noon)
+	obj.Spec.SnoozedUntil = metaTime(noon)
 	d := lifecycle.Evaluate(obj, nil, noon)
 	if diff := cmp.Diff([]lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue, Notify: targets("hook")}}, d.Fired, cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("fired (-want +got):\n%s", diff)

@@ -20,7 +20,7 @@ import (
 // noon is the default time of a decision in these tests.
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-func stampOf(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
+func metaTime(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
 
 func targets(providers ...string) []v1alpha1.NotifyTarget {
 	var out []v1alpha1.NotifyTarget
@@ -43,7 +43,7 @@ func TestEvaluate(t *testing.T) {
 		item *wrappers.WorkItem
 		want lifecycle.Decision
 	}{
-		"a new item without a due time is open, and time changes nothing": {
+		"a new item without a due time is open and not requeued": {
 			item: item(),
 			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, HasChanged: true},
 		},
@@ -51,7 +51,7 @@ func TestEvaluate(t *testing.T) {
 			item: item().Due(inAnHour),
 			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, HasChanged: true, NextCheck: inAnHour},
 		},
-		"an open item that is not due stays as it is": {
+		"an open item that is not due is unchanged": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseOpen),
 			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, NextCheck: inAnHour},
 		},
@@ -61,63 +61,63 @@ func TestEvaluate(t *testing.T) {
 		},
 		"at the due time the item is overdue": {
 			item: item().Due(noon).Phase(v1alpha1.PhaseOpen),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(noon), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: metaTime(noon), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
 		},
 		"an item first seen past its due time is overdue in its first decision": {
 			item: item().Due(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: metaTime(hourAgo), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
 		},
 		"a step of 0s fires together with the due time": {
 			item: item().Due(noon).Phase(v1alpha1.PhaseOpen).Escalate(0, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: stampOf(noon), Fired: []lifecycle.Firing{overdueFiring, step(1, "pager")}, HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: metaTime(noon), Fired: []lifecycle.Firing{overdueFiring, step(1, "pager")}, HasChanged: true},
 		},
-		"every step that was missed fires, in order, and the next is waited for": {
+		"missed steps fire in order, and the next one is scheduled": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOpen).Escalate(0, "a").Escalate(time.Minute, "b", "c").Escalate(time.Hour, "d").Escalate(2*time.Hour, "e"),
 			want: lifecycle.Decision{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: stampOf(hourAgo), HasChanged: true, NextCheck: hourAgo.Add(2 * time.Hour),
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: metaTime(hourAgo), HasChanged: true, NextCheck: hourAgo.Add(2 * time.Hour),
 				Fired: []lifecycle.Firing{overdueFiring, step(1, "a"), step(2, "b", "c"), step(3, "d")},
 			},
 		},
 		"an overdue item waits for its next step": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(4).OverdueTime(hourAgo).Escalate(2*time.Hour, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 4, OverdueTime: stampOf(hourAgo), NextCheck: hourAgo.Add(2 * time.Hour)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 4, OverdueTime: metaTime(hourAgo), NextCheck: hourAgo.Add(2 * time.Hour)},
 		},
 		"a step that fired does not fire again": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1).Level(1).OverdueTime(hourAgo).Escalate(0, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: stampOf(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: metaTime(hourAgo)},
 		},
 		"the level stays when the list of steps shrinks": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1).Level(3).OverdueTime(hourAgo).Escalate(0, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: stampOf(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: metaTime(hourAgo)},
 		},
 		"moving the due time into the future opens the item": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseOverdue).Occurrence(2).Level(1).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, Level: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, NextCheck: inAnHour},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, Level: 1, OverdueTime: metaTime(hourAgo), HasChanged: true, NextCheck: inAnHour},
 		},
 		"removing the due time opens the item": {
 			item: item().Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, OverdueTime: stampOf(hourAgo), HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 2, OverdueTime: metaTime(hourAgo), HasChanged: true},
 		},
 		"moving the due time within the past is the same occurrence": {
 			item: item().Due(noon.Add(-time.Minute)).Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 2, OverdueTime: stampOf(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 2, OverdueTime: metaTime(hourAgo)},
 		},
-		"a due time set after the item was overdue, and missed unseen, is a new occurrence": {
+		"a due time that was set while overdue and has passed starts a new occurrence": {
 			item: item().Due(noon.Add(-time.Minute)).Status(v1alpha1.WorkItemStatus{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, EscalationLevel: 1, OverdueTime: stampOf(hourAgo), OccurrenceTime: stampOf(hourAgo),
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, EscalationLevel: 1, OverdueTime: metaTime(hourAgo), OccurrenceTime: metaTime(hourAgo),
 			}),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: stampOf(noon.Add(-time.Minute)), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: metaTime(noon.Add(-time.Minute)), Fired: []lifecycle.Firing{overdueFiring}, HasChanged: true},
 		},
-		"the due time that was missed begins no second occurrence": {
+		"the same due time does not start a second occurrence": {
 			item: item().Due(hourAgo).Status(v1alpha1.WorkItemStatus{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, OverdueTime: stampOf(hourAgo), OccurrenceTime: stampOf(hourAgo),
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, OverdueTime: metaTime(hourAgo), OccurrenceTime: metaTime(hourAgo),
 			}),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 2, OverdueTime: stampOf(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 2, OverdueTime: metaTime(hourAgo)},
 		},
-		"an opened item that becomes overdue again begins a new occurrence at level 0": {
+		"a reopened item that becomes overdue again starts a new occurrence at level 0": {
 			item: item().Due(noon).Phase(v1alpha1.PhaseOpen).Occurrence(2).Level(3).OverdueTime(hourAgo).Escalate(time.Hour, "pager"),
 			want: lifecycle.Decision{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: stampOf(noon), HasChanged: true, NextCheck: inAnHour,
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 3, OverdueTime: metaTime(noon), HasChanged: true, NextCheck: inAnHour,
 				Fired: []lifecycle.Firing{overdueFiring},
 			},
 		},
@@ -127,38 +127,38 @@ func TestEvaluate(t *testing.T) {
 		},
 		"an overdue item can be completed": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(hourAgo).State(v1alpha1.StateCompleted),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Occurrence: 1, OverdueTime: metaTime(hourAgo), HasChanged: true},
 		},
 		"a completed item can be cancelled": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseCompleted).Occurrence(1).OverdueTime(hourAgo).State(v1alpha1.StateCancelled),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseCancelled, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseCancelled, Occurrence: 1, OverdueTime: metaTime(hourAgo), HasChanged: true},
 		},
 		"a completed item stays completed however late it is": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseCompleted).Occurrence(1).OverdueTime(hourAgo).State(v1alpha1.StateCompleted),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Occurrence: 1, OverdueTime: stampOf(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseCompleted, Occurrence: 1, OverdueTime: metaTime(hourAgo)},
 		},
 		"an item re-activated past its due time begins a new occurrence": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseCompleted).Occurrence(1).Level(2).OverdueTime(hourAgo).Escalate(0, "pager"),
 			want: lifecycle.Decision{
-				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, Level: 1, OverdueTime: stampOf(hourAgo), HasChanged: true,
+				Phase: v1alpha1.PhaseOverdue, Occurrence: 2, Level: 1, OverdueTime: metaTime(hourAgo), HasChanged: true,
 				Fired: []lifecycle.Firing{overdueFiring, step(1, "pager")},
 			},
 		},
 		"an item re-activated before its due time is open again": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseCancelled).Occurrence(1).OverdueTime(hourAgo),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, NextCheck: inAnHour},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOpen, Occurrence: 1, OverdueTime: metaTime(hourAgo), HasChanged: true, NextCheck: inAnHour},
 		},
-		"an item nobody hears of still becomes overdue": {
+		"an item without providers still becomes overdue": {
 			item: wrappers.MakeWorkItem("quiet", "ops").Due(hourAgo).Phase(v1alpha1.PhaseOpen),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, Fired: []lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue}}},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: metaTime(hourAgo), HasChanged: true, Fired: []lifecycle.Firing{{Transition: v1alpha1.TransitionOverdue}}},
 		},
-		"a hand-made status Overdue without the missed due time gets it and fires nothing": {
+		"an edited Overdue status gets its missing overdueTime and fires nothing": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: metaTime(hourAgo)},
 		},
-		"a state that is left out is Active": {
+		"an empty state defaults to Active": {
 			item: item().Due(hourAgo).State(""),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: stampOf(hourAgo), HasChanged: true, Fired: []lifecycle.Firing{overdueFiring}},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: metaTime(hourAgo), HasChanged: true, Fired: []lifecycle.Firing{overdueFiring}},
 		},
 	}
 	for name, tc := range cases {
@@ -208,7 +208,7 @@ func TestMissedTicksNeedOneReconcile(t *testing.T) {
 
 // I1: an item becomes overdue once. A replica whose clock is behind must not reopen it, or a second occurrence and a
 // duplicate notification would follow.
-func TestAClockBehindDoesNotReopen(t *testing.T) {
+func TestLaggingClockDoesNotReopenItem(t *testing.T) {
 	t.Parallel()
 	for _, behind := range []time.Duration{time.Millisecond, time.Second, 10 * time.Minute} {
 		t.Run(behind.String(), func(t *testing.T) {
@@ -220,11 +220,11 @@ func TestAClockBehindDoesNotReopen(t *testing.T) {
 
 			other := lifecycle.Evaluate(obj, nil, due.Add(-behind))
 			if other.Phase != v1alpha1.PhaseOverdue {
-				t.Errorf("a clock %s behind decides %s on an item that is overdue since %s and still due then", behind, other.Phase, due)
+				t.Errorf("a clock %s behind returns %s for an item that is overdue since %s", behind, other.Phase, due)
 			}
 			obj.Status = lifecycle.NextStatus(lifecycle.Facts{Item: obj, Now: due.Add(-behind)}, other).Status
 			if again := lifecycle.Evaluate(obj, nil, due); again.Occurrence != 1 || len(again.Fired) > 0 {
-				t.Errorf("the item is overdue for the %d. time, firing %v; its due time passed once", again.Occurrence, again.Fired)
+				t.Errorf("occurrence %d fires %v, but the due time passed only once", again.Occurrence, again.Fired)
 			}
 		})
 	}

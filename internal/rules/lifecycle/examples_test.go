@@ -58,7 +58,7 @@ func TestDocumentedExamples(t *testing.T) {
 		},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("who hears what (-want +got):\n%s", diff)
+		t.Errorf("notifications (-want +got):\n%s", diff)
 	}
 }
 
@@ -68,8 +68,8 @@ func (w *world) simulateUntil(t *testing.T, from, until time.Time) []string {
 	var out []string
 	for now := from; now.Before(until); {
 		w.now = now
-		said, next := w.runUntilIdle(t)
-		for _, m := range said {
+		notified, next := w.runUntilIdle(t)
+		for _, m := range notified {
 			out = append(out, now.UTC().Format("01-02 15:04 ")+m.provider+": "+m.what)
 		}
 		if next.IsZero() {

@@ -43,36 +43,36 @@ type outboxChanges = map[string]func(*wrappers.Outbox) *wrappers.Outbox
 
 func TestCleared_ProviderSelection(t *testing.T) {
 	t.Parallel()
-	hears := lifecycle.Providers{"hook": chatCapabilities, "pager": pagerCapabilities}
+	capabilities := lifecycle.Providers{"hook": chatCapabilities, "pager": pagerCapabilities}
 	allSent := outboxChanges{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}
 	complete := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted }
 	cases := map[string]struct {
-		hears  lifecycle.Providers
-		ends   outboxChanges
-		change func(*v1alpha1.WorkItem)
-		reason v1alpha1.ClearReason
-		want   []string
+		capabilities lifecycle.Providers
+		ends         outboxChanges
+		change       func(*v1alpha1.WorkItem)
+		reason       v1alpha1.ClearReason
+		want         []string
 	}{
-		"nobody, if no provider wants to":     {ends: allSent, change: complete},
-		"one message, or one for an incident": {hears: hears, ends: allSent, change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"}},
+		"none if no provider sends resolved notifications": {ends: allSent, change: complete},
+		"one per chat provider and one per incident":       {capabilities: capabilities, ends: allSent, change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"}},
 		"cancelled": {
-			hears: hears, ends: allSent, reason: v1alpha1.ClearCancelled, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+			capabilities: capabilities, ends: allSent, reason: v1alpha1.ClearCancelled, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
 			change: func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled },
 		},
 		"rescheduled": {
-			hears: hears, ends: allSent, reason: v1alpha1.ClearRescheduled, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+			capabilities: capabilities, ends: allSent, reason: v1alpha1.ClearRescheduled, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
 			change: func(it *v1alpha1.WorkItem) { it.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} },
 		},
 		"snoozed": {
-			hears: hears, ends: allSent, reason: v1alpha1.ClearSnoozed, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
+			capabilities: capabilities, ends: allSent, reason: v1alpha1.ClearSnoozed, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
 			change: func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} },
 		},
-		"not who was never notified": {
-			hears: hears, ends: outboxChanges{"Overdue/hook": superseded, "Overdue/pager": sent, "Escalated/pager": superseded},
+		"skips providers that were never notified": {
+			capabilities: capabilities, ends: outboxChanges{"Overdue/hook": superseded, "Overdue/pager": sent, "Escalated/pager": superseded},
 			change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/pager"},
 		},
-		"who may still be notified": {
-			hears: hears, ends: outboxChanges{"Overdue/hook": pending, "Overdue/pager": sent, "Escalated/pager": pending},
+		"includes providers with a pending notification": {
+			capabilities: capabilities, ends: outboxChanges{"Overdue/hook": pending, "Overdue/pager": sent, "Escalated/pager": pending},
 			change: complete, reason: v1alpha1.ClearCompleted, want: []string{"Cleared-1/hook", "Cleared-1/pager", "Cleared-2/pager"},
 		},
 	}
@@ -80,7 +80,7 @@ func TestCleared_ProviderSelection(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			obj := overdueItem(t)
-			f := lifecycle.Facts{Outboxes: outboxesOf(obj, c.ends), Providers: c.hears}
+			f := lifecycle.Facts{Outboxes: outboxesOf(obj, c.ends), Providers: c.capabilities}
 			c.change(obj)
 			obj = reconciled(t, obj, f)
 			if diff := cmp.Diff(c.want, clearedIn(obj, c.reason)); diff != "" {
@@ -88,7 +88,7 @@ func TestCleared_ProviderSelection(t *testing.T) {
 			}
 			f.Item, f.Now = obj, noon
 			if again := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, noon)); again.ShouldWrite {
-				t.Errorf("the next pass writes again: %v", names(again.Status))
+				t.Errorf("the next reconcile writes again: %v", describeIntents(again.Status))
 			}
 		})
 	}
@@ -111,9 +111,9 @@ func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 func TestCleared_WaitsForItsTrigger(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(t)
-	hears := lifecycle.Providers{"pager": pagerCapabilities}
+	capabilities := lifecycle.Providers{"pager": pagerCapabilities}
 	at := func(step func(*wrappers.Outbox) *wrappers.Outbox) lifecycle.Facts {
-		return lifecycle.Facts{Providers: hears, Outboxes: outboxesOf(obj, outboxChanges{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": superseded})}
+		return lifecycle.Facts{Providers: capabilities, Outboxes: outboxesOf(obj, outboxChanges{"Overdue/hook": sent, "Overdue/pager": step, "Escalated/pager": superseded})}
 	}
 	obj.Spec.State = v1alpha1.StateCompleted
 	obj = reconciled(t, obj, at(pending))
@@ -123,7 +123,7 @@ func TestCleared_WaitsForItsTrigger(t *testing.T) {
 		return !lifecycle.IsBlockedByTrigger(f, last())
 	}
 	if last().Transition != v1alpha1.TransitionCleared || clearable(at(pending)) || !clearable(at(sent)) {
-		t.Errorf("%s may be sent while the notification is pending: %t, and once it is sent: %t", names(obj.Status), clearable(at(pending)), clearable(at(sent)))
+		t.Errorf("%s may be sent while the notification is pending: %t, and once it is sent: %t", describeIntents(obj.Status), clearable(at(pending)), clearable(at(sent)))
 	}
 	obj = reconciled(t, obj, at(superseded))
 	if last().Phase != v1alpha1.NotificationSuperseded || last().Reason != v1alpha1.ReasonNothingToClear {
@@ -131,7 +131,7 @@ func TestCleared_WaitsForItsTrigger(t *testing.T) {
 	}
 	obj = reconciled(t, obj, at(sent))
 	if last().Phase != v1alpha1.NotificationRecorded || !clearable(at(sent)) {
-		t.Errorf("it was sent after all, and the Cleared is %s", last().Phase)
+		t.Errorf("the trigger was sent later, and the Cleared is %s", last().Phase)
 	}
 }
 
@@ -157,7 +157,7 @@ func TestCleared_RestoredAfterOlderVersionLed(t *testing.T) {
 	}
 	ended = reconciled(t, ended, f(ended))
 	if diff := cmp.Diff(want, clearedIn(ended, v1alpha1.ClearCompleted)); diff != "" {
-		t.Errorf("after an older version has dropped what they are about (-want +got):\n%s", diff)
+		t.Errorf("after an older version has dropped their references (-want +got):\n%s", diff)
 	}
 	for i := range ended.Status.Notifications {
 		if in := &ended.Status.Notifications[i]; in.Transition == v1alpha1.TransitionCleared {

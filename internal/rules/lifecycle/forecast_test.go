@@ -28,7 +28,7 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 		spec.Reminders = []v1alpha1.Reminder{{Before: "90m"}, {Before: "10m"}}
 		spec.RepeatEvery = rapid.SampledFrom([]string{"", "20m", "1h"}).Draw(t, "repeat")
 		if rapid.Bool().Draw(t, "acknowledged") {
-			lifecycle.Action{Time: noon}.Acknowledge(w.item, lifecycle.Period{Phase: v1alpha1.PhaseOverdue, Occurrence: 1}, stampOf(noon.Add(150*time.Minute)))
+			lifecycle.Action{Time: noon}.Acknowledge(w.item, lifecycle.Period{Phase: v1alpha1.PhaseOverdue, Occurrence: 1}, metaTime(noon.Add(150*time.Minute)))
 		}
 		got := slices.Collect(lifecycle.Forecast(w.item, w.capabilities, noon))
 

@@ -38,7 +38,7 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 	opened, seed := 0, first
 	t.Cleanup(func() {
 		if t.Failed() {
-			t.Logf("the item is that of -year.seed=%d -year.items=1", seed)
+			t.Logf("reproduce with -year.seed=%d -year.items=1", seed)
 		}
 	})
 	for i := range 10 * *yearItems {
@@ -48,7 +48,7 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 		usual := p.due
 		w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Obj(), "team", "boss", pager)
 		w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
-		var story []string
+		var history []string
 		for now := 0; now < year; now += 1 + rnd.IntN(20*day) {
 			if w.isDown = rnd.IntN(3) == 0; rnd.IntN(2) == 0 {
 				p.overdue, p.occurrence = w.item.Status.Phase == v1alpha1.PhaseOverdue, int(w.item.Status.Occurrence)
@@ -56,17 +56,17 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 			}
 			applySpec(w.item, &p.modelSpec)
 			w.now = minute(now)
-			said, _ := w.runUntilIdle(t)
-			for _, m := range said {
+			notified, _ := w.runUntilIdle(t)
+			for _, m := range notified {
 				m.minute = now
-				story = append(story, m.String())
+				history = append(history, m.String())
 			}
 			w.collect()
 			opened += len(w.incidents)
 			for name := range w.incidents {
 				st := &w.item.Status
 				if in := st.Notification(name); !w.isDown && (in == nil || !intent.AppliesIn(w.item, st.Phase, st.Occurrence, in)) {
-					t.Fatalf("on day %d the item is %s, and %s is open:\n%s", now/day, st.Phase, name, strings.Join(story, "\n"))
+					t.Fatalf("on day %d the item is %s, and %s is open:\n%s", now/day, st.Phase, name, strings.Join(history, "\n"))
 				}
 			}
 		}

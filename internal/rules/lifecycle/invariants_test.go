@@ -97,11 +97,11 @@ func (w *world) reconcile(t fataler) {
 		w.commit(t, plan.Status, d)
 		d = w.decide()
 	} else if !equality.Semantic.DeepEqual(plan.Status, w.item.Status) {
-		t.Fatalf("a plan that writes nothing has another status:\n%s", cmp.Diff(w.item.Status, plan.Status))
+		t.Fatalf("a plan without a write has a different status:\n%s", cmp.Diff(w.item.Status, plan.Status))
 	}
 	w.reportAt = plan.ReportAt
 	if again := lifecycle.NextStatus(w.facts(d), d); again.ShouldWrite {
-		t.Fatalf("I10: a second pass at the same time writes:\n%s", cmp.Diff(w.item.Status, again.Status))
+		t.Fatalf("I10: a second reconcile at the same time writes:\n%s", cmp.Diff(w.item.Status, again.Status))
 	}
 }
 
@@ -116,7 +116,7 @@ func (w *world) createOutboxes(t fataler) {
 			continue
 		}
 		if w.collected[in.OutboxName] {
-			t.Fatalf("I9: outbox %s was collected and is made again", in.OutboxName)
+			t.Fatalf("I9: outbox %s is recreated after it was collected", in.OutboxName)
 		}
 		w.outboxes[in.OutboxName] = wrappers.Desired(w.item, &in, w.provider(in.ProviderName))
 	}
@@ -134,7 +134,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 		}
 		after[in.OutboxName] = in
 		if id := wrappers.IdentityOf(w.item, &in); id.Name() != in.OutboxName || id.Key() != in.IdempotencyKey {
-			t.Fatalf("I3: intent %s/%s is not of %+v", in.OutboxName, in.IdempotencyKey, id)
+			t.Fatalf("I3: intent %s/%s does not match %+v", in.OutboxName, in.IdempotencyKey, id)
 		}
 	}
 	old := map[string]bool{}
@@ -162,7 +162,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 		want += len(fired.Notify)
 	}
 	if fresh != want {
-		t.Fatalf("I2: %d intents are recorded with transitions that tell %d", fresh, want)
+		t.Fatalf("I2: %d intents are recorded for transitions with %d targets", fresh, want)
 	}
 	if len(st.Conditions) < 3 || st.ObservedGeneration != w.item.Generation {
 		t.Fatalf("incomplete status: %+v", st)
@@ -182,7 +182,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 			want++
 		}
 		if after.OverdueTime == nil || after.OccurrenceTime == nil || after.OccurrenceTime.After(w.now) {
-			t.Fatalf("overdue since %s, of a due time %s", after.OccurrenceTime, after.OverdueTime)
+			t.Fatalf("invalid occurrenceTime %s or overdueTime %s", after.OccurrenceTime, after.OverdueTime)
 		}
 	}
 	if after.Occurrence != want {
@@ -193,7 +193,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 		t.Fatalf("I1: occurrence %d -> %d, and Overdue fires: %t", before.Occurrence, after.Occurrence, began)
 	}
 	if after.Occurrence == before.Occurrence && after.EscalationLevel < before.EscalationLevel {
-		t.Fatalf("the level falls from %d to %d within an occurrence", before.EscalationLevel, after.EscalationLevel)
+		t.Fatalf("the level decreased from %d to %d within an occurrence", before.EscalationLevel, after.EscalationLevel)
 	}
 }
 
@@ -202,10 +202,10 @@ func (w *world) checkPruned(t fataler, in v1alpha1.Intent, after v1alpha1.WorkIt
 	t.Helper()
 	bounded := in.Transition != v1alpha1.TransitionOverdue && in.Transition != v1alpha1.TransitionEscalated
 	if lifecycle.IsPending(in.Phase) || (in.Occurrence >= after.Occurrence && !bounded) {
-		t.Fatalf("I9: %s leaves as %s of occurrence %d, now is %d", in.OutboxName, in.Phase, in.Occurrence, after.Occurrence)
+		t.Fatalf("I9: %s is pruned as %s in occurrence %d, the current one is %d", in.OutboxName, in.Phase, in.Occurrence, after.Occurrence)
 	}
 	if ob := w.outboxes[in.OutboxName]; ob != nil && string(ob.Status.Phase) != string(in.Phase) {
-		t.Fatalf("I9: %s leaves as %s and is %s", in.OutboxName, in.Phase, ob.Status.Phase)
+		t.Fatalf("I9: %s is pruned as %s, but its outbox is %s", in.OutboxName, in.Phase, ob.Status.Phase)
 	}
 }
 
@@ -213,7 +213,7 @@ func (w *world) checkPruned(t fataler, in v1alpha1.Intent, after v1alpha1.WorkIt
 func (w *world) finish(name string, phase v1alpha1.OutboxPhase) {
 	ob := w.outboxes[name].DeepCopy()
 	ob.Status.Phase = phase
-	ob.Status.FinishedTime = stampOf(w.now.Truncate(time.Second))
+	ob.Status.FinishedTime = metaTime(w.now.Truncate(time.Second))
 	w.outboxes[name] = ob
 }
 
@@ -249,7 +249,7 @@ func (w *world) dispatch() {
 	}
 }
 
-var finals = []v1alpha1.OutboxPhase{v1alpha1.OutboxSent, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld, v1alpha1.OutboxSuperseded}
+var terminalPhases = []v1alpha1.OutboxPhase{v1alpha1.OutboxSent, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld, v1alpha1.OutboxSuperseded}
 
 func genSteps(t *rapid.T) []v1alpha1.EscalationStep {
 	var out []v1alpha1.EscalationStep
@@ -264,7 +264,7 @@ func genSteps(t *rapid.T) []v1alpha1.EscalationStep {
 }
 
 func genTargets(t *rapid.T, least int) []v1alpha1.NotifyTarget {
-	return targets(rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"p0", "p1", "p2", "never"}), least, 3, rapid.ID[string]).Draw(t, "told")...)
+	return targets(rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"p0", "p1", "p2", "never"}), least, 3, rapid.ID[string]).Draw(t, "targets")...)
 }
 
 // For any user actions, delivery results, delays and missed reconciles, every write satisfies the invariants in commit.
@@ -277,22 +277,22 @@ func TestItemInvariantsUnderRandomEvents(t *testing.T) {
 		w.item.Spec.Escalations = genSteps(t)
 		w.item.Spec.RepeatEvery = rapid.SampledFrom([]string{"", "5m", "1h"}).Draw(t, "repeat")
 		t.Repeat(map[string]func(*rapid.T){
-			"pass":    func(t *rapid.T) { w.reconcile(t) },
-			"minutes": func(t *rapid.T) { w.now = w.now.Add(time.Duration(rapid.IntRange(1, 120).Draw(t, "m")) * time.Minute) },
-			"moments": func(t *rapid.T) {
+			"reconcile": func(t *rapid.T) { w.reconcile(t) },
+			"minutes":   func(t *rapid.T) { w.now = w.now.Add(time.Duration(rapid.IntRange(1, 120).Draw(t, "m")) * time.Minute) },
+			"milliseconds": func(t *rapid.T) {
 				w.now = w.now.Add(time.Duration(rapid.IntRange(1, 1200).Draw(t, "ms")) * time.Millisecond)
 			},
 			"due time moves": func(t *rapid.T) {
 				w.item.Generation++
-				w.item.Spec.DueTime = stampOf(w.now.Add(time.Duration(rapid.IntRange(-180, 180).Draw(t, "m")) * time.Minute).Truncate(time.Second))
+				w.item.Spec.DueTime = metaTime(w.now.Add(time.Duration(rapid.IntRange(-180, 180).Draw(t, "m")) * time.Minute).Truncate(time.Second))
 			},
-			"due time goes": func(*rapid.T) {
+			"due time is removed": func(*rapid.T) {
 				w.item.Generation++
 				w.item.Spec.DueTime = nil
 			},
 			"snooze": func(t *rapid.T) {
 				w.item.Generation++
-				w.item.Spec.SnoozedUntil = stampOf(w.now.Add(time.Duration(rapid.IntRange(-60, 180).Draw(t, "m")) * time.Minute).Truncate(time.Second))
+				w.item.Spec.SnoozedUntil = metaTime(w.now.Add(time.Duration(rapid.IntRange(-60, 180).Draw(t, "m")) * time.Minute).Truncate(time.Second))
 			},
 			"snooze ends": func(*rapid.T) {
 				w.item.Generation++
@@ -319,11 +319,11 @@ func TestItemInvariantsUnderRandomEvents(t *testing.T) {
 					By: "ada", Occurrence: max(1, w.item.Status.Occurrence+rapid.Int32Range(0, 1).Draw(t, "ahead")),
 					Phase: rapid.SampledFrom([]v1alpha1.WorkItemPhase{"", v1alpha1.PhaseOpen, v1alpha1.PhaseOverdue}).Draw(t, "seen"),
 				}
-				if rapid.Bool().Draw(t, "for a while") {
-					w.item.Spec.Acknowledgement.Until = stampOf(w.now.Add(time.Hour).Truncate(time.Second))
+				if rapid.Bool().Draw(t, "expires") {
+					w.item.Spec.Acknowledgement.Until = metaTime(w.now.Add(time.Hour).Truncate(time.Second))
 				}
 			},
-			"who is told": func(t *rapid.T) {
+			"targets change": func(t *rapid.T) {
 				w.item.Generation++
 				w.item.Spec.Notify, w.item.Spec.Escalations = genTargets(t, 0), genSteps(t)
 			},
@@ -333,7 +333,7 @@ func TestItemInvariantsUnderRandomEvents(t *testing.T) {
 			},
 			"dispatch": func(*rapid.T) { w.dispatch() },
 			"collect":  func(*rapid.T) { w.collect() },
-			"an end": func(t *rapid.T) {
+			"finish": func(t *rapid.T) {
 				var open []string
 				for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
 					if !apiutil.IsFinished(&w.outboxes[name].Status) {
@@ -341,11 +341,11 @@ func TestItemInvariantsUnderRandomEvents(t *testing.T) {
 					}
 				}
 				if len(open) == 0 {
-					t.Skip("nothing is open")
+					t.Skip("no pending outbox")
 				}
-				w.finish(rapid.SampledFrom(open).Draw(t, "outbox"), rapid.SampledFrom(finals).Draw(t, "phase"))
+				w.finish(rapid.SampledFrom(open).Draw(t, "outbox"), rapid.SampledFrom(terminalPhases).Draw(t, "phase"))
 			},
-			"a replay": func(t *rapid.T) {
+			"replay": func(t *rapid.T) {
 				var held []string
 				for _, name := range slices.Sorted(maps.Keys(w.outboxes)) {
 					if phase := w.outboxes[name].Status.Phase; phase == v1alpha1.OutboxHeld || phase == v1alpha1.OutboxDeadLettered {
@@ -371,7 +371,7 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 		obj.Spec.Notify, obj.Spec.Escalations = genTargets(t, 0), genSteps(t)
 		obj.Spec.State = rapid.SampledFrom([]v1alpha1.WorkItemState{"", v1alpha1.StateActive, v1alpha1.StateCompleted, v1alpha1.StateCancelled}).Draw(t, "state")
 		if rapid.Bool().Draw(t, "due") {
-			obj.Spec.DueTime = stampOf(noon.Add(time.Duration(rapid.IntRange(-300, 300).Draw(t, "minutes")) * time.Minute))
+			obj.Spec.DueTime = metaTime(noon.Add(time.Duration(rapid.IntRange(-300, 300).Draw(t, "minutes")) * time.Minute))
 		}
 		st := &obj.Status
 		st.Phase = rapid.SampledFrom([]v1alpha1.WorkItemPhase{"", v1alpha1.PhaseOpen, v1alpha1.PhaseOverdue, v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}).Draw(t, "phase")
@@ -389,12 +389,12 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 			// Only past occurrences, so that no name collides with an intent that fires now.
 			in := intentOf(obj, v1alpha1.TransitionOverdue, 0, rapid.Int32Range(1, st.Occurrence).Draw(t, "of"), fmt.Sprintf("q%d", i), rapid.SampledFrom(phases).Draw(t, "phase"))
 			st.Notifications = append(st.Notifications, in)
-			switch rapid.IntRange(0, 5).Draw(t, "known as") {
+			switch rapid.IntRange(0, 5).Draw(t, "observed state") {
 			case 0, 1:
 				ob := outboxOf(obj, in).Obj()
-				ob.Status.Phase = rapid.SampledFrom(append(finals, "", v1alpha1.OutboxPending)).Draw(t, "outbox phase")
+				ob.Status.Phase = rapid.SampledFrom(append(terminalPhases, "", v1alpha1.OutboxPending)).Draw(t, "outbox phase")
 				if rapid.Bool().Draw(t, "timed") {
-					ob.Status.FinishedTime = stampOf(noon.Add(-time.Duration(rapid.IntRange(0, 5).Draw(t, "age")) * time.Second))
+					ob.Status.FinishedTime = metaTime(noon.Add(-time.Duration(rapid.IntRange(0, 5).Draw(t, "age")) * time.Second))
 				}
 				f.Outboxes[in.OutboxName] = ob
 			case 2:
@@ -410,7 +410,7 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 		before := obj.DeepCopy()
 		first := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, f.Now))
 		if diff := cmp.Diff(before, obj); diff != "" {
-			t.Fatalf("Next changed the item:\n%s", diff)
+			t.Fatalf("NextStatus modified the item:\n%s", diff)
 		}
 		f.Item = obj.DeepCopy()
 		f.Item.Status = first.Status
@@ -419,10 +419,10 @@ func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 			t.Fatalf("the second write differs from the first:\n%s", cmp.Diff(first.Status, second.Status))
 		}
 		if !second.ShouldWrite && !equality.Semantic.DeepEqual(second.Status, f.Item.Status) {
-			t.Fatalf("nothing to write, and yet another status:\n%s", cmp.Diff(f.Item.Status, second.Status))
+			t.Fatalf("a plan without a write has a different status:\n%s", cmp.Diff(f.Item.Status, second.Status))
 		}
 		if second.ShouldWrite != first.ShouldWrite && !first.ShouldWrite {
-			t.Fatal("a pass that wrote nothing is followed by one that writes, at the same time")
+			t.Fatal("the second reconcile writes although the first did not")
 		}
 	})
 }
@@ -437,10 +437,10 @@ func TestNotificationsStayBounded(t *testing.T) {
 		end      func(*world)
 		bound    int
 	}{
-		"delivered":                {"p0", func(w *world) { w.finishAll(v1alpha1.OutboxSent) }, 6},
-		"held":                     {"p0", func(w *world) { w.finishAll(v1alpha1.OutboxHeld) }, 6},
-		"the provider never comes": {"never", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 1)},
-		"the provider hangs":       {"p0", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 2)},
+		"delivered":               {"p0", func(w *world) { w.finishAll(v1alpha1.OutboxSent) }, 6},
+		"held":                    {"p0", func(w *world) { w.finishAll(v1alpha1.OutboxHeld) }, 6},
+		"the provider is missing": {"never", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 1)},
+		"the provider hangs":      {"p0", func(*world) {}, 3 * (intent.MaxOccurrencesBehind + 2)},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -448,19 +448,19 @@ func TestNotificationsStayBounded(t *testing.T) {
 			obj := wrappers.MakeWorkItem("renew", "ops").Notify(tc.provider).Escalate(0, tc.provider).Escalate(time.Minute, tc.provider).Obj()
 			w := newWorld(obj, "p0")
 			most := 0
-			look := func() {
+			reconcileBoth := func() {
 				w.dispatch()
 				w.reconcile(t)
 				most = max(most, len(w.item.Status.Notifications))
 			}
 			for range rounds {
-				w.item.Spec.DueTime = stampOf(w.now.Add(-time.Hour))
-				look()
+				w.item.Spec.DueTime = metaTime(w.now.Add(-time.Hour))
+				reconcileBoth()
 				w.now = w.now.Add(2 * time.Second)
 				tc.end(w)
-				look()
-				w.item.Spec.DueTime = stampOf(w.now.Add(time.Hour))
-				look()
+				reconcileBoth()
+				w.item.Spec.DueTime = metaTime(w.now.Add(time.Hour))
+				reconcileBoth()
 				w.collect()
 			}
 			if w.item.Status.Occurrence != rounds {
@@ -502,9 +502,9 @@ func TestCloseResultsAreBatched(t *testing.T) {
 		w.now = w.now.Add(50 * time.Millisecond)
 	}
 	if writes != 1 {
-		t.Errorf("%d writes for eight ends within half a second, want one", writes)
+		t.Errorf("%d writes for eight results within half a second, want one", writes)
 	}
-	if got := summary(w.item.Status)["Notified"]; got != "True AllSent" {
+	if got := summarizeConditions(w.item.Status)["Notified"]; got != "True AllSent" {
 		t.Errorf("Notified is %s", got)
 	}
 }

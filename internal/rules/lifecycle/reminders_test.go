@@ -34,7 +34,7 @@ func upcomingWorld(notify string) *world {
 
 // due, state and retitled are spec changes.
 func due(n int) func(*v1alpha1.WorkItemSpec) {
-	return func(s *v1alpha1.WorkItemSpec) { s.DueTime = stampOf(minute(n * day)) }
+	return func(s *v1alpha1.WorkItemSpec) { s.DueTime = metaTime(minute(n * day)) }
 }
 
 func state(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItemSpec) {
@@ -51,8 +51,8 @@ func (w *world) runDay(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec))
 	w.item.Generation++
 	change(&w.item.Spec)
 	var out []string
-	said, _ := w.runUntilIdle(t)
-	for _, m := range said {
+	notified, _ := w.runUntilIdle(t)
+	for _, m := range notified {
 		out = append(out, m.provider+": "+m.what)
 	}
 	w.collect()
@@ -63,34 +63,34 @@ func (w *world) runDay(t *testing.T, n int, change func(*v1alpha1.WorkItemSpec))
 func checkSent(t *testing.T, got []string, want ...string) {
 	t.Helper()
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
-		t.Errorf("people hear (-want +got):\n%s", diff)
+		t.Errorf("notifications (-want +got):\n%s", diff)
 	}
 }
 
 func TestReminder_NotRepeatedWhenDueTimeIsRestored(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
-		away, back func(*v1alpha1.WorkItemSpec)
-		said       []string
+		change, undo func(*v1alpha1.WorkItemSpec)
+		notified     []string
 		// next is the next reminder.
 		next string
 	}{
-		"moved":       {away: due(41), back: due(40), next: "Reminder-1440:1"},
-		"a slip":      {away: due(11), back: due(40), said: []string{"team: Overdue:1"}, next: "Reminder-1440:2"},
-		"no due time": {away: func(s *v1alpha1.WorkItemSpec) { s.DueTime = nil }, back: due(40), next: "Reminder-1440:1"},
-		"completed":   {away: state(v1alpha1.StateCompleted), back: state(v1alpha1.StateActive), next: "Reminder-1440:1"},
-		"put off": {
-			away: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = stampOf(minute(50 * day)) },
-			back: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = nil }, next: "Reminder-1440:1",
+		"moved":               {change: due(41), undo: due(40), next: "Reminder-1440:1"},
+		"moved into the past": {change: due(11), undo: due(40), notified: []string{"team: Overdue:1"}, next: "Reminder-1440:2"},
+		"no due time":         {change: func(s *v1alpha1.WorkItemSpec) { s.DueTime = nil }, undo: due(40), next: "Reminder-1440:1"},
+		"completed":           {change: state(v1alpha1.StateCompleted), undo: state(v1alpha1.StateActive), next: "Reminder-1440:1"},
+		"snoozed": {
+			change: func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = metaTime(minute(50 * day)) },
+			undo:   func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = nil }, next: "Reminder-1440:1",
 		},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := remindedWorld(t, "team")
-			checkSent(t, w.runDay(t, 13, c.away), c.said...)
+			checkSent(t, w.runDay(t, 13, c.change), c.notified...)
 			checkSent(t, w.runDay(t, 14, retitled))
-			checkSent(t, w.runDay(t, 15, c.back))
+			checkSent(t, w.runDay(t, 15, c.undo))
 			checkSent(t, w.runDay(t, 39, retitled), "team: "+c.next)
 		})
 	}

@@ -25,14 +25,14 @@ func TestRepeated_MissedRepeatsAreCombined(t *testing.T) {
 // alert again, whether or not the provider gets Cleared notifications.
 func TestRepeated_OpensIncidentAfterAcknowledgementEnds(t *testing.T) {
 	t.Parallel()
-	for name, hearing := range map[string]intent.Capabilities{"hears of the end": pagerCapabilities, "does not": neverResolvedIncident} {
+	for name, capabilities := range map[string]intent.Capabilities{"gets Cleared": pagerCapabilities, "does not get Cleared": neverResolvedIncident} {
 		w := upcomingWorld(pager)
-		w.capabilities[pager] = hearing
+		w.capabilities[pager] = capabilities
 		w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
 		checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
 		checkSent(t, w.runDay(t, 41, retitled))
 		checkSent(t, w.runDay(t, 42, func(s *v1alpha1.WorkItemSpec) {
-			s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: stampOf(minute(44 * day))}
+			s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: metaTime(minute(44 * day))}
 		}), pager+": Acknowledged-1:1")
 		checkSent(t, w.runDay(t, 43, retitled))
 		checkSent(t, w.runDay(t, 44, retitled), pager+": Repeated-1:1")
@@ -51,15 +51,15 @@ func TestRepeated_OpensIncidentIfNoneWasDelivered(t *testing.T) {
 		reason     string
 		want       int
 	}{
-		"it rings":                             {v1alpha1.TransitionOverdue, v1alpha1.NotificationSent, "", 0},
-		"it is going to ring":                  {v1alpha1.TransitionOverdue, v1alpha1.NotificationPending, "", 0},
-		"a person decides whether it rings":    {v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld, v1alpha1.ReasonAmbiguousOutcome, 0},
-		"a person decided that it need not":    {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonAbandoned, 0},
-		"it is told after all":                 {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 0},
-		"the pager was away for a whole day":   {v1alpha1.TransitionOverdue, v1alpha1.NotificationDeadLettered, v1alpha1.ReasonDeadlineExceeded, 1},
-		"an attempt that may not have arrived": {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp, 1},
-		"the step was deleted before it rang":  {v1alpha1.TransitionEscalated, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 1},
-		"it rang for a reminder alone":         {v1alpha1.TransitionReminder, v1alpha1.NotificationSent, "", 1},
+		"incident is open":                       {v1alpha1.TransitionOverdue, v1alpha1.NotificationSent, "", 0},
+		"incident is pending":                    {v1alpha1.TransitionOverdue, v1alpha1.NotificationPending, "", 0},
+		"incident is held for a manual decision": {v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld, v1alpha1.ReasonAmbiguousOutcome, 0},
+		"incident was abandoned":                 {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonAbandoned, 0},
+		"incident will be revived":               {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 0},
+		"incident was dead-lettered":             {v1alpha1.TransitionOverdue, v1alpha1.NotificationDeadLettered, v1alpha1.ReasonDeadlineExceeded, 1},
+		"incident may not have been delivered":   {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp, 1},
+		"step was deleted before delivery":       {v1alpha1.TransitionEscalated, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 1},
+		"only a reminder opened an incident":     {v1alpha1.TransitionReminder, v1alpha1.NotificationSent, "", 1},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -71,7 +71,7 @@ func TestRepeated_OpensIncidentIfNoneWasDelivered(t *testing.T) {
 			in.Transition, in.Phase, in.Reason = tc.transition, tc.phase, tc.reason
 			w.now = minute(41 * day)
 			if fired := w.decide().Fired; len(fired) != tc.want {
-				t.Errorf("%d repetitions, want %d: %+v", len(fired), tc.want, fired)
+				t.Errorf("%d repeats, want %d: %+v", len(fired), tc.want, fired)
 			}
 		})
 	}

@@ -24,8 +24,8 @@ import (
 )
 
 var (
-	yearItems = flag.Int("year.items", 30, "how many items live through a year")
-	yearSeed  = flag.Uint64("year.seed", 0, "the seed of the first item; 0 draws one")
+	yearItems = flag.Int("year.items", 30, "number of items to simulate for a year")
+	yearSeed  = flag.Uint64("year.seed", 0, "seed of the first item; 0 picks a random seed")
 )
 
 // year is the length of a simulated year in minutes.
@@ -42,19 +42,19 @@ func TestYearMatchesReferenceModel(t *testing.T) {
 	messages := 0
 	for i := range *yearItems {
 		seed := first + uint64(i)
-		want, got, story := simulateYear(t, rand.New(rand.NewPCG(seed, 0)))
+		want, got, history := simulateYear(t, rand.New(rand.NewPCG(seed, 0)))
 		messages += len(want)
-		if diff := cmp.Diff(lines(want), lines(got)); diff != "" {
-			t.Fatalf("item with -year.seed=%d -year.items=1 (-want +got):\n%s\nwhat people wanted:\n%s", seed, diff, strings.Join(story, "\n"))
+		if diff := cmp.Diff(formatDeliveries(want), formatDeliveries(got)); diff != "" {
+			t.Fatalf("item with -year.seed=%d -year.items=1 (-want +got):\n%s\nspec history:\n%s", seed, diff, strings.Join(history, "\n"))
 		}
 	}
 	t.Logf("%d items from -year.seed=%d on: %d messages", *yearItems, first, messages)
 	if messages == 0 {
-		t.Error("nobody was told anything")
+		t.Error("no notification was sent")
 	}
 }
 
-func lines(delivered []delivery) []string {
+func formatDeliveries(delivered []delivery) []string {
 	var out []string
 	for _, m := range delivered {
 		out = append(out, m.String())
@@ -64,7 +64,7 @@ func lines(delivered []delivery) []string {
 }
 
 // simulateYear simulates one item with both the rules and the reference model.
-func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, story []string) {
+func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, history []string) {
 	t.Helper()
 	p := &model{modelSpec: randomSpec(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
 	usual := p.due
@@ -80,7 +80,7 @@ func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, story []s
 		downFrom = rnd.IntN(year)
 		downUntil = downFrom + rnd.IntN(40*1440)
 	}
-	wake := 0
+	requeueAt := 0
 	for now := range year {
 		hasActed := len(actionTimes) > 0 && actionTimes[0] == now
 		if hasActed {
@@ -89,14 +89,14 @@ func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, story []s
 		}
 		if now == 0 || hasActed {
 			applySpec(w.item, &p.modelSpec)
-			story = append(story, delivery{minute: now, what: fmt.Sprintf("%+v", p.modelSpec)}.String())
-			wake = now
+			history = append(history, delivery{minute: now, what: fmt.Sprintf("%+v", p.modelSpec)}.String())
+			requeueAt = now
 		}
 		if now >= downFrom && now < downUntil {
 			continue
 		}
 		p.evaluate(now)
-		if (wake >= 0 && now >= wake) || now == downUntil {
+		if (requeueAt >= 0 && now >= requeueAt) || now == downUntil {
 			w.now = minute(now)
 			delivered, next := w.runUntilIdle(t)
 			for _, m := range delivered {
@@ -104,13 +104,13 @@ func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, story []s
 				got = append(got, m)
 			}
 			w.collect()
-			wake = -1
+			requeueAt = -1
 			if !next.IsZero() {
-				wake = int(next.Sub(minute(0)) / time.Minute)
+				requeueAt = int(next.Sub(minute(0)) / time.Minute)
 			}
 		}
 	}
-	return p.sent, got, append(story, fmt.Sprintf("the operator was away from day %d to day %d", downFrom/1440, downUntil/1440))
+	return p.sent, got, append(history, fmt.Sprintf("the operator was down from day %d to day %d", downFrom/1440, downUntil/1440))
 }
 
 func minute(n int) time.Time {
@@ -263,7 +263,7 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 			w.now = w.reportAt // Within the same minute.
 		}
 	}
-	t.Fatalf("the passes at %s do not end: %+v\n%s", w.now, w.item.Status, cmp.Diff(before.Status, w.item.Status))
+	t.Fatalf("reconciling at %s does not converge: %+v\n%s", w.now, w.item.Status, cmp.Diff(before.Status, w.item.Status))
 	return nil, next
 }
 

@@ -38,7 +38,7 @@ func reconciled(t *testing.T, obj *v1alpha1.WorkItem, f lifecycle.Facts) *v1alph
 	return out
 }
 
-func names(st v1alpha1.WorkItemStatus) []string {
+func describeIntents(st v1alpha1.WorkItemStatus) []string {
 	var out []string
 	for _, in := range st.Notifications {
 		out = append(out, string(in.Transition)+"/"+in.ProviderName+"/"+string(in.Phase))
@@ -74,10 +74,10 @@ func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
 	if !st.TransitionTime.Time.Equal(noon) || !st.OverdueTime.Time.Equal(noon.Add(-time.Hour)) {
-		t.Errorf("transition at %s of a due time %s", st.TransitionTime, st.OverdueTime)
+		t.Errorf("transitionTime %s, overdueTime %s", st.TransitionTime, st.OverdueTime)
 	}
 	if len(obj.Status.Notifications) > 0 {
-		t.Error("Next changed the item")
+		t.Error("NextStatus modified the item")
 	}
 }
 
@@ -86,11 +86,11 @@ func TestI2_NoTransitionNoIntent(t *testing.T) {
 	t.Parallel()
 	quiet := wrappers.MakeWorkItem("quiet", "ops").Due(noon).Obj()
 	if got := reconciled(t, quiet, lifecycle.Facts{}).Status; got.Phase != v1alpha1.PhaseOverdue || len(got.Notifications) > 0 {
-		t.Errorf("got %s with %v", got.Phase, names(got))
+		t.Errorf("got %s with %v", got.Phase, describeIntents(got))
 	}
 	obj := item().Due(noon.Add(time.Hour)).Escalate(0, "pager").Obj()
 	if got := reconciled(t, obj, lifecycle.Facts{}).Status; len(got.Notifications) > 0 {
-		t.Errorf("an item that is not due has %v", names(got))
+		t.Errorf("an item that is not due has %v", describeIntents(got))
 	}
 }
 
@@ -102,7 +102,7 @@ func TestIntentsAreFixedByTheTransition(t *testing.T) {
 	obj.Status.NotifyOccurrence = 0
 	obj.Spec.Notify = targets("mail", "late")
 	got := reconciled(t, obj, lifecycle.Facts{})
-	if diff := cmp.Diff([]string{"Overdue/hook/Recorded", "Overdue/mail/Recorded"}, names(got.Status)); diff != "" {
+	if diff := cmp.Diff([]string{"Overdue/hook/Recorded", "Overdue/mail/Recorded"}, describeIntents(got.Status)); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
 }
@@ -118,31 +118,31 @@ func TestResultsAreReported(t *testing.T) {
 		wantAt     time.Time
 		want       []string
 	}{
-		"an outbox that exists is nothing to write about": {
+		"creating an outbox needs no write": {
 			hook: outboxOf(base, hook), mail: outboxOf(base, mail).Phase(v1alpha1.OutboxPending),
 			want: []string{"Overdue/hook/Recorded", "Overdue/mail/Recorded"},
 		},
-		"an end waits for others that are open, for a second after the one that it is stamped with": {
+		"a result is batched while other notifications are pending": {
 			hook: outboxOf(base, hook).Finished(v1alpha1.OutboxSent, noon), mail: outboxOf(base, mail),
 			wantAt: noon.Add(2 * time.Second),
 			want:   []string{"Overdue/hook/Recorded", "Overdue/mail/Recorded"},
 		},
-		"an end is reported when its time is over, together with what else there is": {
+		"a result is reported after the batching delay, with other changes": {
 			hook: outboxOf(base, hook).Finished(v1alpha1.OutboxSent, noon.Add(-2*time.Second)), mail: outboxOf(base, mail),
 			wantWrite: true,
 			want:      []string{"Overdue/hook/Sent", "Overdue/mail/Pending"},
 		},
-		"the oldest end decides when": {
+		"the oldest result determines the report time": {
 			hook:   outboxOf(base, hook).Finished(v1alpha1.OutboxSent, noon.Add(-300*time.Millisecond)),
 			wantAt: noon.Add(1700 * time.Millisecond),
 			want:   []string{"Overdue/hook/Recorded", "Overdue/mail/Recorded"},
 		},
-		"the last end is reported at once": {
+		"the last result is reported immediately": {
 			hook: outboxOf(base, hook).Finished(v1alpha1.OutboxSent, noon), mail: outboxOf(base, mail).Finished(v1alpha1.OutboxHeld, noon),
 			wantWrite: true,
 			want:      []string{"Overdue/hook/Sent", "Overdue/mail/Held"},
 		},
-		"an end whose time is not known is reported with the last one": {
+		"a result without a finish time is reported with the last one": {
 			hook: outboxOf(base, hook).Phase(v1alpha1.OutboxDeadLettered), mail: outboxOf(base, mail).Phase(v1alpha1.OutboxSuperseded),
 			wantWrite: true,
 			want:      []string{"Overdue/hook/DeadLettered", "Overdue/mail/Superseded"},
@@ -161,7 +161,7 @@ func TestResultsAreReported(t *testing.T) {
 			if plan.ShouldWrite != tc.wantWrite || !plan.ReportAt.Equal(tc.wantAt) {
 				t.Errorf("got write %t, report at %s; want %t, %s", plan.ShouldWrite, plan.ReportAt, tc.wantWrite, tc.wantAt)
 			}
-			if diff := cmp.Diff(tc.want, names(plan.Status)); diff != "" {
+			if diff := cmp.Diff(tc.want, describeIntents(plan.Status)); diff != "" {
 				t.Errorf("intents (-want +got):\n%s", diff)
 			}
 		})
@@ -170,9 +170,9 @@ func TestResultsAreReported(t *testing.T) {
 
 // reconcileUntilWrite reconciles at each time that the previous plan requests. It returns the item after the first write, or nil
 // if there is none within the limit.
-func reconcileUntilWrite(obj *v1alpha1.WorkItem, f lifecycle.Facts, passes int) *v1alpha1.WorkItem {
+func reconcileUntilWrite(obj *v1alpha1.WorkItem, f lifecycle.Facts, limit int) *v1alpha1.WorkItem {
 	now := noon
-	for range passes {
+	for range limit {
 		f.Item, f.Now = obj, now
 		plan := lifecycle.NextStatus(f, lifecycle.Evaluate(obj, nil, now))
 		if plan.ShouldWrite {
@@ -200,9 +200,9 @@ func TestReplayIsReportedAndNotPolled(t *testing.T) {
 	}}
 	after := reconcileUntilWrite(base, f, 5)
 	if after == nil {
-		t.Fatal("five passes, each at the time that the one before asked for, did not report the replay")
+		t.Fatal("the replay was not reported within five requeues")
 	}
-	if diff := cmp.Diff([]string{"Overdue/hook/Pending"}, names(after.Status)); diff != "" {
+	if diff := cmp.Diff([]string{"Overdue/hook/Pending"}, describeIntents(after.Status)); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
 }
@@ -217,7 +217,7 @@ func TestFutureFinishedTimeDoesNotDelayReport(t *testing.T) {
 		mail.OutboxName: outboxOf(base, mail).Obj(),
 	}}
 	if after := reconcileUntilWrite(base, f, 5); after == nil {
-		t.Error("five passes, each at the time that the one before asked for, did not report the end")
+		t.Error("the result was not reported within five requeues")
 	}
 }
 
@@ -230,10 +230,10 @@ func TestFinishedIntentRecordsReason(t *testing.T) {
 		want   string
 	}{
 		"Sent needs no reason": {outboxOf(base, in).Finished(v1alpha1.OutboxSent, noon).Delivered(metav1.ConditionTrue, v1alpha1.ReasonSent), ""},
-		"a person's word is one": {
+		"MarkedSent is recorded": {
 			outboxOf(base, in).Finished(v1alpha1.OutboxSent, noon).Delivered(metav1.ConditionTrue, v1alpha1.ReasonMarkedSent), v1alpha1.ReasonMarkedSent,
 		},
-		"a dead letter says why": {
+		"a dead letter records its reason": {
 			outboxOf(base, in).Finished(v1alpha1.OutboxDeadLettered, noon).Delivered(metav1.ConditionFalse, v1alpha1.ReasonDeadlineExceeded), v1alpha1.ReasonDeadlineExceeded,
 		},
 		"no condition, no reason": {outboxOf(base, in).Finished(v1alpha1.OutboxHeld, noon), ""},
@@ -260,14 +260,14 @@ func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 		want   string
 		listed bool
 	}{
-		"completed":           {item().Due(noon).State(v1alpha1.StateCompleted).Occurrence(1), true, v1alpha1.NotificationRecorded, "Superseded/WorkItemCompleted", true},
-		"cancelled":           {item().Due(noon).State(v1alpha1.StateCancelled).Occurrence(1), true, v1alpha1.NotificationPending, "Superseded/WorkItemCancelled", true},
-		"not looked for":      {item().Due(noon).State(v1alpha1.StateCompleted).Occurrence(1), false, v1alpha1.NotificationRecorded, "Recorded/WorkItemCompleted", true},
-		"ended before":        {item().Due(noon).State(v1alpha1.StateCompleted).Occurrence(1), true, v1alpha1.NotificationHeld, "Held/", false},
-		"still overdue":       {item().Due(noon).Phase(v1alpha1.PhaseOverdue).Occurrence(1), true, v1alpha1.NotificationRecorded, "Recorded/", false},
-		"open again":          {item().Phase(v1alpha1.PhaseOpen).Occurrence(1), true, v1alpha1.NotificationRecorded, "Recorded/", false},
-		"7 occurrences since": {item().Phase(v1alpha1.PhaseOpen).Occurrence(8), true, v1alpha1.NotificationRecorded, "Recorded/", false},
-		"8 occurrences since": {item().Phase(v1alpha1.PhaseOpen).Occurrence(9), true, v1alpha1.NotificationRecorded, "Superseded/Overtaken", true},
+		"completed":             {item().Due(noon).State(v1alpha1.StateCompleted).Occurrence(1), true, v1alpha1.NotificationRecorded, "Superseded/WorkItemCompleted", true},
+		"cancelled":             {item().Due(noon).State(v1alpha1.StateCancelled).Occurrence(1), true, v1alpha1.NotificationPending, "Superseded/WorkItemCancelled", true},
+		"absence not confirmed": {item().Due(noon).State(v1alpha1.StateCompleted).Occurrence(1), false, v1alpha1.NotificationRecorded, "Recorded/WorkItemCompleted", true},
+		"already finished":      {item().Due(noon).State(v1alpha1.StateCompleted).Occurrence(1), true, v1alpha1.NotificationHeld, "Held/", false},
+		"still overdue":         {item().Due(noon).Phase(v1alpha1.PhaseOverdue).Occurrence(1), true, v1alpha1.NotificationRecorded, "Recorded/", false},
+		"open again":            {item().Phase(v1alpha1.PhaseOpen).Occurrence(1), true, v1alpha1.NotificationRecorded, "Recorded/", false},
+		"7 occurrences since":   {item().Phase(v1alpha1.PhaseOpen).Occurrence(8), true, v1alpha1.NotificationRecorded, "Recorded/", false},
+		"8 occurrences since":   {item().Phase(v1alpha1.PhaseOpen).Occurrence(9), true, v1alpha1.NotificationRecorded, "Superseded/Overtaken", true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -278,7 +278,7 @@ func TestI9_UnneededIntentsEndAsSuperseded(t *testing.T) {
 			f := lifecycle.Facts{Item: obj, Now: noon, AbsentOutboxes: map[string]bool{name: tc.absent}}
 			d := lifecycle.Evaluate(obj, nil, noon)
 			if got := len(lifecycle.FindUnverified(obj, d)) == 1; got != tc.listed {
-				t.Errorf("listed as unneeded: %t, want %t", got, tc.listed)
+				t.Errorf("listed as unverified: %t, want %t", got, tc.listed)
 			}
 			in := lifecycle.NextStatus(f, d).Status.Notifications[0]
 			if got := string(in.Phase) + "/" + in.Reason; got != tc.want {
@@ -294,13 +294,13 @@ func TestI3_NameConflictIsReportedAndStaysPending(t *testing.T) {
 	base := reconciled(t, item().Due(noon).Obj(), lifecycle.Facts{})
 	name := base.Status.Notifications[0].OutboxName
 	got := reconciled(t, base, lifecycle.Facts{NameConflicts: map[string]bool{name: true}})
-	if diff := cmp.Diff([]string{"Overdue/hook/Recorded"}, names(got.Status)); diff != "" {
+	if diff := cmp.Diff([]string{"Overdue/hook/Recorded"}, describeIntents(got.Status)); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)
 	}
 	gone := reconciled(t, got, lifecycle.Facts{})
 	for _, c := range gone.Status.Conditions {
 		if c.Type == v1alpha1.ConditionStalled {
-			t.Error("still Stalled when the squatter is gone")
+			t.Error("still Stalled after the conflicting object is deleted")
 		}
 	}
 }
@@ -311,13 +311,13 @@ func TestEditedStatusStaysWritable(t *testing.T) {
 	t.Parallel()
 	base := reconciled(t, item().Due(noon.Add(-time.Hour)).Escalate(time.Minute, "pager").Obj(), lifecycle.Facts{})
 	cases := map[string]func(*v1alpha1.WorkItemStatus){
-		"the level is lowered":       func(st *v1alpha1.WorkItemStatus) { st.EscalationLevel = 0 },
-		"the occurrence is lowered":  func(st *v1alpha1.WorkItemStatus) { st.Phase, st.Occurrence = v1alpha1.PhaseOpen, 0 },
-		"the counters are missing":   func(st *v1alpha1.WorkItemStatus) { *st = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue} },
-		"the whole status is gone":   func(st *v1alpha1.WorkItemStatus) { *st = v1alpha1.WorkItemStatus{} },
-		"the conditions are gone":    func(st *v1alpha1.WorkItemStatus) { st.Conditions = nil },
-		"the missed time is missing": func(st *v1alpha1.WorkItemStatus) { st.OverdueTime = nil },
-		"the intents are gone":       func(st *v1alpha1.WorkItemStatus) { st.Notifications = nil },
+		"the level is lowered":      func(st *v1alpha1.WorkItemStatus) { st.EscalationLevel = 0 },
+		"the occurrence is lowered": func(st *v1alpha1.WorkItemStatus) { st.Phase, st.Occurrence = v1alpha1.PhaseOpen, 0 },
+		"the counters are missing":  func(st *v1alpha1.WorkItemStatus) { *st = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue} },
+		"the whole status is gone":  func(st *v1alpha1.WorkItemStatus) { *st = v1alpha1.WorkItemStatus{} },
+		"the conditions are gone":   func(st *v1alpha1.WorkItemStatus) { st.Conditions = nil },
+		"overdueTime is missing":    func(st *v1alpha1.WorkItemStatus) { st.OverdueTime = nil },
+		"the intents are gone":      func(st *v1alpha1.WorkItemStatus) { st.Notifications = nil },
 	}
 	for name, edit := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -332,7 +332,7 @@ func TestEditedStatusStaysWritable(t *testing.T) {
 				}
 				seen[in.OutboxName] = true
 				if in.Occurrence < 1 {
-					t.Errorf("the intent %s is of occurrence %d", in.OutboxName, in.Occurrence)
+					t.Errorf("intent %s has occurrence %d", in.OutboxName, in.Occurrence)
 				}
 			}
 			if got.Phase != v1alpha1.PhaseOverdue || got.OverdueTime == nil {
@@ -361,7 +361,7 @@ func TestWithdrawnIntentsAreNotRevived(t *testing.T) {
 			t.Errorf("%s, then active: %+v", state, former)
 		}
 		if len(base.Status.Notifications) != 2 || base.Status.Notifications[1].Occurrence != 2 || intent.IsTerminalReason(base.Status.Notifications[1].Reason) {
-			t.Errorf("%s, then active: %v", state, names(base.Status))
+			t.Errorf("%s, then active: %v", state, describeIntents(base.Status))
 		}
 		f.Outboxes, f.AbsentOutboxes = nil, map[string]bool{former.OutboxName: true}
 		gone := reconciled(t, base, f).Status.Notifications[0]

@@ -51,8 +51,8 @@ func (w *world) send(provider string) {
 	}
 }
 
-// settle runs both controllers until each has observed the other's writes.
-func (w *world) settle(t *testing.T) {
+// converge runs both controllers until each has observed the other's writes.
+func (w *world) converge(t *testing.T) {
 	t.Helper()
 	for range 3 {
 		w.reconcile(t)
@@ -73,13 +73,13 @@ func TestSnoozeDoesNotAdvanceDueTime(t *testing.T) {
 	t.Parallel()
 	due := noon.Add(24 * time.Hour)
 	obj := item().Due(due).Phase(v1alpha1.PhaseOpen).Obj()
-	obj.Spec.SnoozedUntil = stampOf(noon.Add(time.Minute))
+	obj.Spec.SnoozedUntil = metaTime(noon.Add(time.Minute))
 	if d := lifecycle.Evaluate(obj, nil, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.Equal(due) {
 		t.Errorf("due at %s, snoozed for a minute: %s, next check %s", due, d.Phase, d.NextCheck)
 	}
 	obj.Spec.DueTime = nil
 	if d := lifecycle.Evaluate(obj, nil, noon.Add(time.Hour)); d.Phase != v1alpha1.PhaseOpen || !d.NextCheck.IsZero() {
-		t.Errorf("a snooze without a due time makes a deadline: %s, next check %s", d.Phase, d.NextCheck)
+		t.Errorf("a snooze without a due time sets a deadline: %s, next check %s", d.Phase, d.NextCheck)
 	}
 }
 
@@ -87,18 +87,18 @@ func TestNotifyChangesApplyWhileOverdue(t *testing.T) {
 	t.Parallel()
 	w := overdueWorld(t)
 	w.send("a")
-	w.settle(t)
+	w.converge(t)
 	w.item.Spec.Notify = targets("c")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded NoLongerNotified", "c": "Open"})
 	w.send("c")
-	w.settle(t)
-	if got := summary(w.item.Status)["Notified"]; got != "True AllSent" {
-		t.Errorf("everybody who is named was told, and Notified is %s", got)
+	w.converge(t)
+	if got := summarizeConditions(w.item.Status)["Notified"]; got != "True AllSent" {
+		t.Errorf("all listed providers were notified, but Notified is %s", got)
 	}
 
 	w.item.Spec.Notify = targets("b", "c")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Open", "c": "Sent"})
 }
 
@@ -123,7 +123,7 @@ func (w *world) recordRejection(provider string) {
 		ob = ob.DeepCopy()
 		var start outbox.RunningAttempt
 		ob.Status, start = outbox.BeginAttempt(ob, to, nil, "a", w.now)
-		ob.Status = outbox.RecordOutcome(ob, to, start, outcome.NotSent(outcome.ReasonConnectionRefused, "nobody listens"), w.now, w.now)
+		ob.Status = outbox.RecordOutcome(ob, to, start, outcome.NotSent(outcome.ReasonConnectionRefused, "connection refused"), w.now, w.now)
 		w.outboxes[name] = ob
 	}
 }
@@ -135,13 +135,13 @@ func TestRejectedNotificationIsRevived(t *testing.T) {
 		stop, resume func(*world)
 		reason       string
 	}{
-		"somebody had it for an hour": {
+		"acknowledged for an hour": {
 			func(w *world) {
-				w.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Until: stampOf(w.now.Add(time.Hour))}
+				w.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Until: metaTime(w.now.Add(time.Hour))}
 			},
 			func(w *world) { w.now = w.now.Add(time.Hour) }, v1alpha1.ReasonLapsed,
 		},
-		"the provider is named again": {
+		"the provider is listed again": {
 			func(w *world) { w.item.Spec.Escalations[0].Notify = targets("lead") },
 			func(w *world) { w.item.Spec.Escalations[0].Notify = targets("boss") }, v1alpha1.ReasonNoLongerNotified,
 		},
@@ -153,21 +153,21 @@ func TestRejectedNotificationIsRevived(t *testing.T) {
 			w.reconcile(t)
 			w.recordRejection("boss")
 			tc.stop(w)
-			w.settle(t)
+			w.converge(t)
 			if got := w.phases()["boss"]; got != "Superseded "+tc.reason {
-				t.Errorf("the notification of the boss is %s, want it superseded as %s", got, tc.reason)
+				t.Errorf("the notification for boss is %s, want it superseded as %s", got, tc.reason)
 			}
 			if w.collect(); len(w.outboxes) != 1 {
-				t.Error("the outbox is collected, and another one would send other bytes under its key")
+				t.Error("the outbox was collected, so a new one could send a different payload with its key")
 			}
 			tc.resume(w)
-			w.settle(t)
+			w.converge(t)
 			if got := w.phases()["boss"]; got != "Open" {
-				t.Errorf("the notification of the boss is %s, want it to be sent after all", got)
+				t.Errorf("the notification for boss is %s, want it revived", got)
 			}
 			for _, ob := range w.outboxes {
 				if ob.Spec.ProviderName == "boss" && (ob.Status.Attempts != 1 || ob.Status.RetryStartTime != nil) {
-					t.Errorf("%d attempts, and the time for retries counts since %s", ob.Status.Attempts, ob.Status.RetryStartTime)
+					t.Errorf("%d attempts, retryStartTime %s", ob.Status.Attempts, ob.Status.RetryStartTime)
 				}
 			}
 		})
@@ -181,7 +181,7 @@ func TestAttemptWithoutLeaderIsRecorded(t *testing.T) {
 	w := overdueWorld(t)
 	w.send("a")
 	w.item.Spec.Notify = targets("a")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded NoLongerNotified"})
 
 	w.item.Spec.Notify = targets("a", "b")
@@ -191,15 +191,15 @@ func TestAttemptWithoutLeaderIsRecorded(t *testing.T) {
 	w.dispatch()
 	w.collect()
 	if len(w.outboxes) != 1 {
-		t.Errorf("%d outboxes are left, want that of b, of which the attempt is not reported", len(w.outboxes))
+		t.Errorf("%d outboxes are left, want only b's, whose attempt is not reported", len(w.outboxes))
 	}
-	w.settle(t)
+	w.converge(t)
 	w.collect()
 	if len(w.outboxes) != 0 {
-		t.Errorf("%d outboxes are left although all is reported", len(w.outboxes))
+		t.Errorf("%d outboxes are left although all results are reported", len(w.outboxes))
 	}
 	w.item.Spec.Notify = targets("a", "b")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded GivenUp"})
 }
 
@@ -217,10 +217,10 @@ func TestCollectedOutboxIsRecreatedUnlessAttempted(t *testing.T) {
 		}
 		w.send("a")
 		w.item.Spec.Notify = targets("a")
-		w.settle(t)
+		w.converge(t)
 		w.collect()
 		w.item.Spec.Notify = targets("a", "b")
-		w.settle(t)
+		w.converge(t)
 		want := "Open"
 		if tried > 0 {
 			want = "Superseded GivenUp"
@@ -239,9 +239,9 @@ func TestPossiblyDeliveredOutboxIsNotRevived(t *testing.T) {
 		w.outboxes[name] = ob
 	}
 	w.item.Spec.Notify = targets("a")
-	w.settle(t)
+	w.converge(t)
 	w.item.Spec.Notify = targets("a", "b")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Superseded GivenUp"})
 }
 
@@ -260,7 +260,7 @@ func TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles(t *testing.T
 		w.dispatch()
 		w.item.Spec.Notify = targets("a", "b")
 		w.dispatch()
-		w.settle(t)
+		w.converge(t)
 		checkPhases(t, w, map[string]string{"a": "Open", "b": want})
 	}
 }
@@ -271,7 +271,7 @@ func TestUpgradeSendsNoNotifications(t *testing.T) {
 	w := overdueWorld(t)
 	w.item.Status.NotifyOccurrence = 0
 	w.item.Spec.Notify = targets("c")
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
 }
 
@@ -279,24 +279,24 @@ func TestSnoozeSuppressesNotifications(t *testing.T) {
 	t.Parallel()
 	w := overdueWorld(t)
 	w.send("a")
-	w.settle(t)
+	w.converge(t)
 	until := w.now.Add(time.Hour).Truncate(time.Second)
-	w.item.Spec.SnoozedUntil = stampOf(until)
-	w.settle(t)
+	w.item.Spec.SnoozedUntil = metaTime(until)
+	w.converge(t)
 	if w.item.Status.Phase != v1alpha1.PhaseOpen {
 		t.Errorf("a snoozed item is %s", w.item.Status.Phase)
 	}
 	checkPhases(t, w, map[string]string{"a": "Sent", "b": "Superseded Snoozed"})
 
 	w.now = until
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
 	if st := w.item.Status; st.Occurrence != 2 || !st.OverdueTime.Time.Equal(until) {
 		t.Errorf("the snooze is over: occurrence %d, overdue since %s", st.Occurrence, st.OverdueTime)
 	}
 	for _, ob := range w.outboxes {
 		if ob.Spec.Occurrence == 1 && ob.Spec.ProviderName == "b" && !apiutil.IsFinished(&ob.Status) {
-			t.Error("b hears of both occurrences")
+			t.Error("b is notified of both occurrences")
 		}
 	}
 	// A clock that is behind does not restart the snooze.
@@ -310,13 +310,13 @@ func TestSnoozeSuppressesNotifications(t *testing.T) {
 func TestUndoneSnoozeRevivesNotification(t *testing.T) {
 	t.Parallel()
 	w := overdueWorld(t)
-	w.item.Spec.SnoozedUntil = stampOf(w.now.Add(time.Hour))
+	w.item.Spec.SnoozedUntil = metaTime(w.now.Add(time.Hour))
 	w.dispatch()
 	w.item.Spec.SnoozedUntil = nil
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "b": "Open"})
 	if w.item.Status.Occurrence != 1 {
-		t.Errorf("occurrence %d, want the first one to go on", w.item.Status.Occurrence)
+		t.Errorf("occurrence %d, want 1", w.item.Status.Occurrence)
 	}
 }
 
@@ -331,13 +331,13 @@ func TestUndoneCompletionRevivesNotification(t *testing.T) {
 		w.item.Spec.State = state
 		w.dispatch()
 		w.item.Spec.State = v1alpha1.StateActive
-		w.settle(t)
+		w.converge(t)
 		checkPhases(t, w, map[string]string{"a": "Superseded " + reason, "b": "Superseded GivenUp"})
 		w.now = w.now.Add(30 * time.Second)
-		w.settle(t)
+		w.converge(t)
 		checkPhases(t, w, map[string]string{"a": "Open", "b": "Superseded GivenUp"})
 		if w.item.Status.Occurrence != 1 {
-			t.Errorf("occurrence %d, want the first one to go on", w.item.Status.Occurrence)
+			t.Errorf("occurrence %d, want 1", w.item.Status.Occurrence)
 		}
 	}
 }
@@ -348,11 +348,11 @@ func TestCompletionReasonIsKeptAfterAttempt(t *testing.T) {
 	w := overdueWorld(t)
 	w.recordAmbiguous("b")
 	w.item.Spec.State = v1alpha1.StateCompleted
-	w.settle(t)
+	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Superseded WorkItemCompleted", "b": "Superseded WorkItemCompleted"})
 	w.collect()
 	if len(w.outboxes) != 0 {
-		t.Errorf("%d outboxes are left although all is reported", len(w.outboxes))
+		t.Errorf("%d outboxes are left although all results are reported", len(w.outboxes))
 	}
 }
 
@@ -364,12 +364,12 @@ func TestCompletionAppliesToItsDueTime(t *testing.T) {
 		due        time.Time
 		want       v1alpha1.WorkItemPhase
 	}{
-		"the same due time":           {&v1alpha1.Completion{DueTime: stampOf(due)}, due, v1alpha1.PhaseCompleted},
-		"an earlier due time":         {&v1alpha1.Completion{DueTime: stampOf(due)}, due.Add(-time.Hour), v1alpha1.PhaseCompleted},
-		"a later one is a new duty":   {&v1alpha1.Completion{DueTime: stampOf(due)}, next, v1alpha1.PhaseOpen},
-		"a later one that has passed": {&v1alpha1.Completion{DueTime: stampOf(due)}, noon.Add(-time.Minute), v1alpha1.PhaseOverdue},
-		"state alone":                 {nil, next, v1alpha1.PhaseCompleted},
-		"evidence without a due time": {&v1alpha1.Completion{By: "ada"}, next, v1alpha1.PhaseCompleted},
+		"the same due time":                 {&v1alpha1.Completion{DueTime: metaTime(due)}, due, v1alpha1.PhaseCompleted},
+		"an earlier due time":               {&v1alpha1.Completion{DueTime: metaTime(due)}, due.Add(-time.Hour), v1alpha1.PhaseCompleted},
+		"a later due time reopens the item": {&v1alpha1.Completion{DueTime: metaTime(due)}, next, v1alpha1.PhaseOpen},
+		"a later due time that has passed":  {&v1alpha1.Completion{DueTime: metaTime(due)}, noon.Add(-time.Minute), v1alpha1.PhaseOverdue},
+		"state without a completion":        {nil, next, v1alpha1.PhaseCompleted},
+		"completion without a due time":     {&v1alpha1.Completion{By: "ada"}, next, v1alpha1.PhaseCompleted},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -37,9 +37,9 @@ func failInARow(provider *v1alpha1.NotificationProvider, res outcome.Result, n i
 // before the retry deadline, even after a restart, which loses the streak.
 func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 	t.Parallel()
-	provider := hook().Retry(time.Hour, time.Second, time.Minute).Obj()
+	provider := makeProvider().Retry(time.Hour, time.Second, time.Minute).Obj()
 	provider.Spec.SharedWith = &v1alpha1.Sharing{}
-	item, _, _ := pair(provider)
+	item, _, _ := newItemAndOutbox(provider)
 	for name, tc := range map[string]struct {
 		rejected   int
 		prior      providerhealth.PriorRejection
@@ -47,14 +47,14 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 		after      time.Duration
 		want       outbox.Action
 	}{
-		"the first, alone":               {1, providerhealth.PriorNone, false, 5 * time.Second, outbox.Finish},
-		"the first, others followed":     {1, providerhealth.PriorNone, true, 5 * time.Second, outbox.Attempt},
-		"the third, before its backoff":  {3, providerhealth.PriorNone, false, 0, outbox.Wait},
-		"the third":                      {3, providerhealth.PriorNone, false, time.Minute, outbox.Attempt},
-		"again after a restart":          {1, providerhealth.PriorUnresolved, false, time.Minute, outbox.Attempt},
-		"the third, beyond the deadline": {3, providerhealth.PriorNone, true, time.Hour, outbox.Finish},
+		"first rejection only":                {1, providerhealth.PriorNone, false, 5 * time.Second, outbox.Finish},
+		"first rejection, then others":        {1, providerhealth.PriorNone, true, 5 * time.Second, outbox.Attempt},
+		"third rejection, during backoff":     {3, providerhealth.PriorNone, false, 0, outbox.Wait},
+		"third rejection, after backoff":      {3, providerhealth.PriorNone, false, time.Minute, outbox.Attempt},
+		"rejected again after a restart":      {1, providerhealth.PriorUnresolved, false, time.Minute, outbox.Attempt},
+		"third rejection, after the deadline": {3, providerhealth.PriorNone, true, time.Hour, outbox.Finish},
 	} {
-		ob, start := running(provider, 1)
+		ob, start := startAttempts(provider, 1)
 		res, pause := failInARow(provider, httpcall.FromStatus(400), tc.rejected, tc.prior)
 		ob.Status = outbox.RecordOutcome(ob, provider, start, res, noon, noon)
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, RejectsAll: tc.rejectsAll, Now: noon.Add(tc.after)})
@@ -67,10 +67,10 @@ func TestSharedProviderRetriesTheRejectionsOfOneTenant(t *testing.T) {
 // A notification that waits for a fix of the provider stays pending, and its deadline is paused.
 func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
+	provider := makeProvider().Obj()
 	for name, res := range map[string]outcome.Result{"rejected": httpcall.FromStatus(400), "timed out": timedOut} {
-		item, _, _ := pair(provider)
-		ob, start := running(provider, 1)
+		item, _, _ := newItemAndOutbox(provider)
+		ob, start := startAttempts(provider, 1)
 		recorded, pause := failInARow(provider, res, 3, providerhealth.PriorNone)
 		ob.Status = outbox.RecordOutcome(ob, provider, start, recorded, noon, noon)
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon.Add(time.Second)})
@@ -84,10 +84,10 @@ func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 // meanwhile, the notification is sent after the fix, like the later ones.
 func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 	t.Parallel()
-	provider := corrected(noon.Add(-time.Hour), time.Time{})
-	item, _, _ := pair(provider)
+	provider := providerChangedAt(noon.Add(-time.Hour), time.Time{})
+	item, _, _ := newItemAndOutbox(provider)
 	for _, status := range []int{400, 413, 422} {
-		ob, start := running(provider, 1)
+		ob, start := startAttempts(provider, 1)
 		first, _ := failInARow(provider, httpcall.FromStatus(status), 1, providerhealth.PriorNone)
 		ob.Status = outbox.RecordOutcome(ob, provider, start, first, noon, noon)
 		decide := func(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause, after time.Duration) outbox.Decision {
@@ -98,7 +98,7 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 		}
 		d := decide(ob, provider, nil, 5*time.Second)
 		st := outbox.RecordFinish(ob, provider, nil, d, noon)
-		if d.Action != outbox.Finish || st.Phase != v1alpha1.OutboxDeadLettered || delivered(st) != "False "+ob.Status.LastAttempt.Reason ||
+		if d.Action != outbox.Finish || st.Phase != v1alpha1.OutboxDeadLettered || deliveredSummary(st) != "False "+ob.Status.LastAttempt.Reason ||
 			st.Conditions[0].Message != ob.Status.Conditions[0].Message {
 			t.Errorf("%d: then %+v and %+v, want a dead letter with the response", status, d, st)
 		}
@@ -109,7 +109,7 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 			t.Fatalf("%d: with a provider that rejects all %+v, want to wait for it", status, d)
 		}
 		ob.Status = outbox.RecordBlocked(ob, provider, d, noon.Add(time.Second))
-		if d := decide(ob, corrected(noon.Add(-time.Hour), noon.Add(time.Minute)), nil, time.Minute); d.Action != outbox.Attempt {
+		if d := decide(ob, providerChangedAt(noon.Add(-time.Hour), noon.Add(time.Minute)), nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: after the fix %+v, want to send", status, d)
 		}
 		// Another notification was accepted, so this one gets one more attempt.
@@ -132,8 +132,8 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 // A conflict for a key that the provider may know from an earlier attempt is not the provider's fault.
 func TestKeyConflictOnARetryIsDeadLettered(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	ob, start := running(provider, 2)
+	provider := makeProvider().Obj()
+	ob, start := startAttempts(provider, 2)
 	if st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(422), noon, noon); st.Phase != v1alpha1.OutboxDeadLettered {
 		t.Errorf("the outbox is %+v, want a dead letter", st)
 	}
@@ -142,8 +142,8 @@ func TestKeyConflictOnARetryIsDeadLettered(t *testing.T) {
 // A receiver that processes requests but responds too late gets few duplicates.
 func TestRetriesAfterTimeoutsBackOff(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	item, _, ob := pair(provider)
+	provider := makeProvider().Obj()
+	item, _, ob := newItemAndOutbox(provider)
 	now, attempts := noon, 0
 	for now.Before(noon.Add(time.Hour)) {
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now})
@@ -166,7 +166,7 @@ func TestProbeChoosesTheLeastRecentlyAttempted(t *testing.T) {
 	t.Parallel()
 	tried := func(name string, ago time.Duration) *v1alpha1.NotificationOutbox {
 		ob := wrappers.MakeOutbox(name, "ops").Attempts(1, noon.Add(-ago)).LastAttempt("a", v1alpha1.OutcomeRejected, outcome.ReasonRefused).Obj()
-		ob.Status.LastAttempt.StartTime = stampOf(noon.Add(-ago))
+		ob.Status.LastAttempt.StartTime = metaTime(noon.Add(-ago))
 		return ob
 	}
 	last, earlier, never := tried("last", time.Minute), tried("earlier", time.Hour), wrappers.MakeOutbox("never", "ops").Obj()
@@ -179,7 +179,7 @@ func TestProbeChoosesTheLeastRecentlyAttempted(t *testing.T) {
 			list = append(list, *ob)
 		}
 		skip := func(ob *v1alpha1.NotificationOutbox) bool { return strings.Contains(skipped, ob.Name) }
-		if next := outbox.ChooseProbe(list, hook().Obj(), noon, skip); next != nil {
+		if next := outbox.ChooseProbe(list, makeProvider().Obj(), noon, skip); next != nil {
 			return next.Name
 		}
 		return ""

@@ -19,26 +19,26 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// scene holds the inputs of a decision, for a test case to modify.
-type scene struct {
+// fixture holds the inputs of a decision, for a test case to modify.
+type fixture struct {
 	item     *v1alpha1.WorkItem
 	outbox   *wrappers.Outbox
 	provider *v1alpha1.NotificationProvider
 	facts    outbox.Facts
 }
 
-func newScene() *scene {
-	provider := hook().Obj()
-	item, _, ob := pair(provider)
-	return &scene{item: item, outbox: wrappers.OutboxFrom(ob), provider: provider, facts: outbox.Facts{Now: noon}}
+func newFixture() *fixture {
+	provider := makeProvider().Obj()
+	item, _, ob := newItemAndOutbox(provider)
+	return &fixture{item: item, outbox: wrappers.OutboxFrom(ob), provider: provider, facts: outbox.Facts{Now: noon}}
 }
 
-func (s *scene) decide() outbox.Decision {
+func (s *fixture) decide() outbox.Decision {
 	s.facts.Outbox, s.facts.Item, s.facts.Provider = s.outbox.Obj(), s.item, s.provider
 	return outbox.Decide(s.facts)
 }
 
-func parkedPause(reason string, until *metav1.Time) *v1alpha1.ProviderPause {
+func newPause(reason string, until *metav1.Time) *v1alpha1.ProviderPause {
 	return &v1alpha1.ProviderPause{Reason: reason, Until: until, Generation: 1}
 }
 
@@ -46,146 +46,146 @@ func parkedPause(reason string, until *metav1.Time) *v1alpha1.ProviderPause {
 func TestDecide(t *testing.T) {
 	t.Parallel()
 	in := func(d time.Duration) time.Time { return noon.Add(d) }
-	end := func(phase v1alpha1.OutboxPhase, reason string) outbox.Decision {
+	finish := func(phase v1alpha1.OutboxPhase, reason string) outbox.Decision {
 		return outbox.Decision{Action: outbox.Finish, Phase: phase, Reason: reason}
 	}
-	held := func(reason string) outbox.Decision { return outbox.Decision{Action: outbox.Block, Reason: reason} }
-	superseded := func(reason string) outbox.Decision { return end(v1alpha1.OutboxSuperseded, reason) }
-	retried := func(s *scene, reason string, next time.Time) {
+	blocked := func(reason string) outbox.Decision { return outbox.Decision{Action: outbox.Block, Reason: reason} }
+	superseded := func(reason string) outbox.Decision { return finish(v1alpha1.OutboxSuperseded, reason) }
+	retried := func(s *fixture, reason string, next time.Time) {
 		s.outbox.Attempts(3, in(-time.Hour)).LastAttempt("a", v1alpha1.OutcomeRejected, reason).NextAttempt(next).Phase(v1alpha1.OutboxPending)
 	}
 	cases := map[string]struct {
-		change func(*scene)
+		change func(*fixture)
 		want   outbox.Decision
 	}{
-		"a new outbox is sent": {func(*scene) {}, outbox.Decision{Action: outbox.Attempt}},
-		"an outbox that goes is left alone": {
-			func(s *scene) { s.outbox.Deleting(noon).Decision("Replay", "why", "") }, outbox.Decision{Action: outbox.Ignore},
+		"a new outbox is sent": {func(*fixture) {}, outbox.Decision{Action: outbox.Attempt}},
+		"a terminating outbox is ignored": {
+			func(s *fixture) { s.outbox.Deleting(noon).Decision("Replay", "why", "") }, outbox.Decision{Action: outbox.Ignore},
 		},
-		"a person's decision comes before all else": {
-			func(s *scene) {
+		"a manual decision takes precedence": {
+			func(s *fixture) {
 				s.outbox.Decision("Abandon", "why", "me").Finished(v1alpha1.OutboxHeld, noon)
 				s.item = nil
 			},
 			outbox.Decision{Action: outbox.ApplyDecision},
 		},
 
-		"I5: Sent is never sent": {func(s *scene) {
+		"I5: a Sent outbox is not sent again": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, noon)
 			s.item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
 		}, outbox.Decision{Action: outbox.Wait, At: in(time.Hour)}},
-		"an end that is not reported keeps the outbox": {
-			func(s *scene) { s.outbox.Finished(v1alpha1.OutboxSent, in(-10000*time.Hour)) }, outbox.Decision{Action: outbox.Ignore},
+		"a finished outbox is kept until it is reported": {
+			func(s *fixture) { s.outbox.Finished(v1alpha1.OutboxSent, in(-10000*time.Hour)) }, outbox.Decision{Action: outbox.Ignore},
 		},
-		"what is held is kept for ever": {
-			func(s *scene) { s.outbox.Finished(v1alpha1.OutboxHeld, in(-10000*time.Hour)); s.item = nil },
+		"a Held outbox is kept indefinitely": {
+			func(s *fixture) { s.outbox.Finished(v1alpha1.OutboxHeld, in(-10000*time.Hour)); s.item = nil },
 			// A provider change does not enqueue the outbox, but may change its guarantee.
 			outbox.Decision{Action: outbox.Wait, At: in(time.Hour)},
 		},
-		"an old replica that takes a new duty for done is not undone at once": {func(s *scene) {
+		"superseding by an older replica is not reverted immediately": {func(s *fixture) {
 			ob := s.outbox.Obj()
 			ob.Status = outbox.RecordFinish(ob, nil, nil, superseded(v1alpha1.ReasonWorkItemCompleted), in(-10*time.Second))
 			s.outbox = wrappers.OutboxFrom(ob)
 		}, outbox.Decision{Action: outbox.Wait, At: in(20 * time.Second)}},
-		"an end without a time is kept": {
-			func(s *scene) { s.outbox.Phase(v1alpha1.OutboxSent); s.item = nil }, outbox.Decision{Action: outbox.Ignore},
+		"a finished outbox without a finish time is kept": {
+			func(s *fixture) { s.outbox.Phase(v1alpha1.OutboxSent); s.item = nil }, outbox.Decision{Action: outbox.Ignore},
 		},
-		"the API server is asked before anything is collected": {func(s *scene) {
+		"collection requires a live read": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-168*time.Hour))
 			s.item.Status.Notifications = nil
 		}, outbox.Decision{Action: outbox.Confirm}},
-		"an end that is reported is collected when its time is up": {func(s *scene) {
+		"a reported outbox is collected after its TTL": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxDeadLettered, in(-168*time.Hour))
 			s.item.Status.Notifications[0].Phase = v1alpha1.NotificationDeadLettered
 			s.facts.IsItemLive = true
 		}, outbox.Decision{Action: outbox.Collect, At: noon}},
-		"without its item an outbox is collected when its time is up": {func(s *scene) {
+		"an orphaned outbox is collected after its TTL": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-169*time.Hour))
 			s.item, s.facts.IsItemLive = nil, true
 		}, outbox.Decision{Action: outbox.Collect, At: in(-time.Hour)}},
-		"a time to live below the floor counts as the floor": {func(s *scene) {
+		"a TTL below the minimum is raised to the minimum": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-time.Minute))
-			s.provider = hook().TTL(time.Second).Obj()
+			s.provider = makeProvider().TTL(time.Second).Obj()
 			s.item = nil
 		}, outbox.Decision{Action: outbox.Wait, At: in(9 * time.Minute)}},
-		"without its provider an outbox is kept a week": {func(s *scene) {
+		"an outbox without a provider is kept for a week": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, noon)
 			s.item, s.provider = nil, nil
 		}, outbox.Decision{Action: outbox.Wait, At: in(time.Hour)}},
 
-		"I2: an object that contradicts itself is never sent": {
-			func(s *scene) {
+		"I2: an outbox with a wrong digest is never sent": {
+			func(s *fixture) {
 				ob := s.outbox.Obj()
 				ob.Spec.PayloadDigest = apiutil.Digest("other")
 				s.outbox = wrappers.OutboxFrom(ob)
-			}, held(v1alpha1.ReasonNotRequested),
+			}, blocked(v1alpha1.ReasonNotRequested),
 		},
-		"I2: an outbox whose item is not in the cache is not judged by the cache": {
-			func(s *scene) { s.item = nil }, outbox.Decision{Action: outbox.Confirm},
+		"I2: an item missing from the cache requires a live read": {
+			func(s *fixture) { s.item = nil }, outbox.Decision{Action: outbox.Confirm},
 		},
-		"an outbox whose item is gone ends": {
-			func(s *scene) { s.item, s.facts.IsItemLive = nil, true }, superseded(v1alpha1.ReasonWorkItemGone),
+		"an outbox of a deleted item is superseded": {
+			func(s *fixture) { s.item, s.facts.IsItemLive = nil, true }, superseded(v1alpha1.ReasonWorkItemGone),
 		},
 		"I2: an outbox without an intent in the cache is not sent": {
-			func(s *scene) { s.item.Status.Notifications = nil }, outbox.Decision{Action: outbox.Confirm},
+			func(s *fixture) { s.item.Status.Notifications = nil }, outbox.Decision{Action: outbox.Confirm},
 		},
-		"I2: an outbox without an intent is never sent, and says so": {
-			func(s *scene) { s.item.Status.Notifications, s.facts.IsItemLive = nil, true }, held(v1alpha1.ReasonNotRequested),
+		"I2: an outbox without an intent is blocked as NotRequested": {
+			func(s *fixture) { s.item.Status.Notifications, s.facts.IsItemLive = nil, true }, blocked(v1alpha1.ReasonNotRequested),
 		},
-		"an outbox made after its intent was reported and gone ends": {
-			func(s *scene) {
+		"an outbox created after its intent was pruned is superseded": {
+			func(s *fixture) {
 				s.item.Status.Notifications, s.facts.IsItemLive = nil, true
 				s.item.Status.Occurrence++
 			}, superseded(v1alpha1.ReasonOvertaken),
 		},
-		"nor does a lost claim, which may have been made to end it": {
-			func(s *scene) {
+		"a lost claim does not replace a pruned intent": {
+			func(s *fixture) {
 				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost)
 				s.item.Status.Occurrence, s.item.Status.Notifications, s.facts.IsItemLive = 3, nil, true
 			}, superseded(v1alpha1.ReasonOvertaken),
 		},
-		"I2: an intent with another key does not vouch": {
-			func(s *scene) { s.item.Status.Notifications[0].IdempotencyKey, s.facts.IsItemLive = "other", true }, held(v1alpha1.ReasonNotRequested),
+		"I2: an intent with another key does not match": {
+			func(s *fixture) { s.item.Status.Notifications[0].IdempotencyKey, s.facts.IsItemLive = "other", true }, blocked(v1alpha1.ReasonNotRequested),
 		},
 		"once attempted, an outbox needs no intent": {
-			func(s *scene) {
+			func(s *fixture) {
 				s.item.Status.Notifications = nil
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 
-		"an outbox whose item goes ends": {
-			func(s *scene) { s.item = wrappersDeleting(s.item) }, superseded(v1alpha1.ReasonWorkItemGone),
+		"an outbox of a terminating item is superseded": {
+			func(s *fixture) { s.item = withDeletionTimestamp(s.item) }, superseded(v1alpha1.ReasonWorkItemGone),
 		},
 		"completed before the first attempt": {
-			func(s *scene) { s.item.Spec.State, s.provider = v1alpha1.StateCompleted, nil }, superseded(v1alpha1.ReasonWorkItemCompleted),
+			func(s *fixture) { s.item.Spec.State, s.provider = v1alpha1.StateCompleted, nil }, superseded(v1alpha1.ReasonWorkItemCompleted),
 		},
 		"completed after a failed attempt": {
-			func(s *scene) {
+			func(s *fixture) {
 				s.item.Spec.State = v1alpha1.StateCompleted
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
 			}, superseded(v1alpha1.ReasonWorkItemCompleted),
 		},
 		"cancelled": {
-			func(s *scene) { s.item.Spec.State = v1alpha1.StateCancelled }, superseded(v1alpha1.ReasonWorkItemCancelled),
+			func(s *fixture) { s.item.Spec.State = v1alpha1.StateCancelled }, superseded(v1alpha1.ReasonWorkItemCancelled),
 		},
-		"withdrawn, and active again before that was committed": {
-			func(s *scene) { s.item.Status.Notifications[0].Reason = v1alpha1.ReasonWorkItemCompleted }, outbox.Decision{Action: outbox.Attempt},
+		"withdrawn, and reactivated before the commit": {
+			func(s *fixture) { s.item.Status.Notifications[0].Reason = v1alpha1.ReasonWorkItemCompleted }, outbox.Decision{Action: outbox.Attempt},
 		},
-		"withdrawn, and active again": {
-			func(s *scene) {
+		"withdrawn, and reactivated": {
+			func(s *fixture) {
 				s.item.Status.Notifications[0].Reason = v1alpha1.ReasonWorkItemCompleted
 				s.item.Status.Phase = v1alpha1.PhaseCompleted
 			}, superseded(v1alpha1.ReasonWorkItemCompleted),
 		},
-		"withdrawn, and overdue anew": {
-			func(s *scene) {
+		"withdrawn, and overdue again": {
+			func(s *fixture) {
 				s.item.Status.Notifications[0].Reason = v1alpha1.ReasonWorkItemCancelled
 				s.item.Status.Occurrence++
 			}, superseded(v1alpha1.ReasonWorkItemCancelled),
 		},
-		"withdrawn, and replayed since": {
-			func(s *scene) {
+		"withdrawn, then replayed": {
+			func(s *fixture) {
 				s.item.Status.Notifications[0].Reason = v1alpha1.ReasonWorkItemCompleted
 				s.item.Status.Occurrence++
 				ob := s.outbox.Obj()
@@ -194,175 +194,175 @@ func TestDecide(t *testing.T) {
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
 		"7 occurrences later it is still sent": {
-			func(s *scene) { s.item.Status.Occurrence = 9 }, outbox.Decision{Action: outbox.Attempt},
+			func(s *fixture) { s.item.Status.Occurrence = 9 }, outbox.Decision{Action: outbox.Attempt},
 		},
-		"8 occurrences later nobody cares": {
-			func(s *scene) { s.item.Status.Occurrence, s.provider = 10, nil }, superseded(v1alpha1.ReasonOvertaken),
+		"8 occurrences later it is superseded": {
+			func(s *fixture) { s.item.Status.Occurrence, s.provider = 10, nil }, superseded(v1alpha1.ReasonOvertaken),
 		},
 
-		"without a provider": {func(s *scene) { s.provider = nil }, held(v1alpha1.ReasonProviderNotFound)},
+		"without a provider": {func(s *fixture) { s.provider = nil }, blocked(v1alpha1.ReasonProviderNotFound)},
 		"with a suspended provider": {
-			func(s *scene) { s.provider = hook().Suspend().Obj() }, held(v1alpha1.ReasonProviderSuspended),
+			func(s *fixture) { s.provider = makeProvider().Suspend().Obj() }, blocked(v1alpha1.ReasonProviderSuspended),
 		},
-		"suspended time is no time towards the deadline": {
-			func(s *scene) {
-				s.provider = hook().Suspend().Obj()
+		"suspended time does not count towards the deadline": {
+			func(s *fixture) {
+				s.provider = makeProvider().Suspend().Obj()
 				s.outbox.Attempts(1, in(-1000*time.Hour))
-			}, held(v1alpha1.ReasonProviderSuspended),
+			}, blocked(v1alpha1.ReasonProviderSuspended),
 		},
 		"with a provider of another type": {
-			func(s *scene) { s.provider = hook().Type("Slack").Obj() }, held(v1alpha1.ReasonFormatMismatch),
+			func(s *fixture) { s.provider = makeProvider().Type("Slack").Obj() }, blocked(v1alpha1.ReasonFormatMismatch),
 		},
 		"with a provider that lacks its Secret": {
-			func(s *scene) {
-				s.provider = hook().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "waiting").Obj()
-			}, held(v1alpha1.ReasonSecretNotFound),
+			func(s *fixture) {
+				s.provider = makeProvider().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "waiting").Obj()
+			}, blocked(v1alpha1.ReasonSecretNotFound),
 		},
-		"a condition of an older generation says nothing": {
-			func(s *scene) {
-				s.provider = hook().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "waiting").Generation(2).Obj()
+		"a condition of an older generation is ignored": {
+			func(s *fixture) {
+				s.provider = makeProvider().Ready(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound, "waiting").Generation(2).Obj()
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
-		"not Ready for another reason is the pause's business": {
-			func(s *scene) {
-				s.provider = hook().Ready(metav1.ConditionFalse, outcome.ReasonUnauthorized, "401").Obj()
+		"not Ready for another reason does not block without a pause": {
+			func(s *fixture) {
+				s.provider = makeProvider().Ready(metav1.ConditionFalse, outcome.ReasonUnauthorized, "401").Obj()
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
-		"with a provider that others have found parked": {
-			func(s *scene) { s.facts.Pause = parkedPause(outcome.ReasonUnauthorized, stampOf(in(time.Minute))) },
+		"with a provider paused by another outbox": {
+			func(s *fixture) { s.facts.Pause = newPause(outcome.ReasonUnauthorized, metaTime(in(time.Minute))) },
 			outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
 		},
-		"with a provider that this outbox has found parked": {
-			func(s *scene) {
-				s.facts.Pause = parkedPause(outcome.ReasonForbidden, stampOf(in(time.Minute)))
+		"with a provider paused by this outbox": {
+			func(s *fixture) {
+				s.facts.Pause = newPause(outcome.ReasonForbidden, metaTime(in(time.Minute)))
 				retried(s, outcome.ReasonForbidden, in(10*time.Minute))
 				s.outbox.Excused(0, &noon)
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute)},
 		},
-		"the same, but the time counts since another one probed it": {
-			func(s *scene) {
-				s.facts.Pause = parkedPause(outcome.ReasonForbidden, stampOf(in(time.Minute)))
+		"with a provider paused by this outbox while its deadline is running": {
+			func(s *fixture) {
+				s.facts.Pause = newPause(outcome.ReasonForbidden, metaTime(in(time.Minute)))
 				retried(s, outcome.ReasonForbidden, in(10*time.Minute))
 			}, outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
 		},
-		"with a provider whose endpoint is gone, time changes nothing": {
-			func(s *scene) {
-				s.facts.Pause = parkedPause(outcome.ReasonEndpointGone, nil)
+		"a gone endpoint schedules no retry": {
+			func(s *fixture) {
+				s.facts.Pause = newPause(outcome.ReasonEndpointGone, nil)
 				retried(s, outcome.ReasonEndpointGone, in(10*time.Minute))
 				s.outbox.Excused(0, &noon)
 			}, outbox.Decision{Action: outbox.Wait},
 		},
-		"parked is not too late": {
-			func(s *scene) {
-				s.facts.Pause = parkedPause(outcome.ReasonEndpointNotFound, stampOf(in(time.Minute)))
+		"the deadline does not expire while the provider is paused": {
+			func(s *fixture) {
+				s.facts.Pause = newPause(outcome.ReasonEndpointNotFound, metaTime(in(time.Minute)))
 				s.outbox.Attempts(3, in(-1000*time.Hour)).LastAttempt("a", v1alpha1.OutcomeRejected, outcome.ReasonEndpointNotFound).
 					Excused(0, &noon)
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute)},
 		},
-		"what parked the provider goes as soon as the provider does": {
-			func(s *scene) {
+		"the outbox that paused the provider is sent when the pause ends": {
+			func(s *fixture) {
 				retried(s, outcome.ReasonUnauthorized, in(10*time.Minute))
 				s.outbox.Excused(0, &noon)
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
-		"what was refused for a fault of its own waits alone": {
-			func(s *scene) { retried(s, outcome.ReasonUnauthorized, in(10*time.Minute)) },
+		"an outbox rejected through its own fault waits for its backoff": {
+			func(s *fixture) { retried(s, outcome.ReasonUnauthorized, in(10*time.Minute)) },
 			outbox.Decision{Action: outbox.Wait, At: in(10 * time.Minute), CountsTowardsDeadline: true},
 		},
 
-		"I12: an attempt of which nobody knows is held": {
-			func(s *scene) {
-				s.provider = hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+		"I12: an attempt with an unknown outcome is held": {
+			func(s *fixture) {
+				s.provider = makeProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost)
-			}, end(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome),
+			}, finish(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome),
 		},
-		"I12: held comes before dead": {
-			func(s *scene) {
-				s.provider = hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+		"I12: Held takes precedence over DeadLettered": {
+			func(s *fixture) {
+				s.provider = makeProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 				s.outbox.Attempts(1, in(-1000*time.Hour)).LastAttempt("a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost)
-			}, end(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome),
+			}, finish(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome),
 		},
 		"I12: a replay is sent": {
-			func(s *scene) {
-				s.provider = hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+			func(s *fixture) {
+				s.provider = makeProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, outcome.ReasonTimeout).NextAttempt(noon).Phase(v1alpha1.OutboxPending)
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
-		"I12: with the policy Retry an attempt of which nobody knows is repeated": {
-			func(s *scene) {
+		"I12: with policy Retry an attempt with an unknown outcome is retried": {
+			func(s *fixture) {
 				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost)
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
 		"when the deadline passes": {
-			func(s *scene) { s.outbox.Attempts(9, in(-24*time.Hour)) }, end(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded),
+			func(s *fixture) { s.outbox.Attempts(9, in(-24*time.Hour)) }, finish(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded),
 		},
-		"a moment before the deadline passes": {
-			func(s *scene) { s.outbox.Attempts(9, in(-24*time.Hour+time.Nanosecond)) }, outbox.Decision{Action: outbox.Attempt},
+		"just before the deadline": {
+			func(s *fixture) { s.outbox.Attempts(9, in(-24*time.Hour+time.Nanosecond)) }, outbox.Decision{Action: outbox.Attempt},
 		},
-		"what was excused moves the deadline": {
-			func(s *scene) { s.outbox.Attempts(9, in(-24*time.Hour)).Excused(60, nil) }, outbox.Decision{Action: outbox.Attempt},
+		"paused time extends the deadline": {
+			func(s *fixture) { s.outbox.Attempts(9, in(-24*time.Hour)).Excused(60, nil) }, outbox.Decision{Action: outbox.Attempt},
 		},
 		"an unattempted outbox has no deadline": {
-			func(s *scene) {
+			func(s *fixture) {
 				since := in(-1000 * time.Hour)
 				s.outbox.Excused(5, &since)
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
 
 		"before the next attempt": {
-			func(s *scene) { retried(s, outcome.ReasonUnavailable, in(time.Minute)) }, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
+			func(s *fixture) { retried(s, outcome.ReasonUnavailable, in(time.Minute)) }, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 		"at the next attempt": {
-			func(s *scene) { retried(s, outcome.ReasonUnavailable, noon) }, outbox.Decision{Action: outbox.Attempt},
+			func(s *fixture) { retried(s, outcome.ReasonUnavailable, noon) }, outbox.Decision{Action: outbox.Attempt},
 		},
-		"a pause of the provider holds for all": {
-			func(s *scene) { s.facts.Pause = parkedPause(outcome.ReasonRateLimited, stampOf(in(7*time.Second))) },
+		"a provider pause applies to every outbox": {
+			func(s *fixture) { s.facts.Pause = newPause(outcome.ReasonRateLimited, metaTime(in(7*time.Second))) },
 			outbox.Decision{Action: outbox.Wait, At: in(7 * time.Second), CountsTowardsDeadline: true},
 		},
 		"the later of pause and next attempt": {
-			func(s *scene) {
-				s.facts.Pause = parkedPause(outcome.ReasonRateLimited, stampOf(in(7*time.Second)))
+			func(s *fixture) {
+				s.facts.Pause = newPause(outcome.ReasonRateLimited, metaTime(in(7*time.Second)))
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
-		"not beyond the deadline": {
-			func(s *scene) {
+		"the wait is capped at the deadline": {
+			func(s *fixture) {
 				retried(s, outcome.ReasonUnavailable, in(time.Hour))
-				s.provider = hook().Retry(61*time.Minute, time.Second, time.Minute).Obj()
+				s.provider = makeProvider().Retry(61*time.Minute, time.Second, time.Minute).Obj()
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
-		"not beyond the window of the provider's keys": {
-			func(s *scene) {
+		"the wait is capped at the idempotency window": {
+			func(s *fixture) {
 				retried(s, outcome.ReasonUnavailable, in(time.Hour))
-				s.provider = hook().Keyed(90 * time.Minute).Obj()
+				s.provider = makeProvider().Keyed(90 * time.Minute).Obj()
 			}, outbox.Decision{Action: outbox.Wait, At: in(30 * time.Minute), CountsTowardsDeadline: true},
 		},
-		"a window that has ended is waited for no more": {
-			func(s *scene) {
+		"an expired idempotency window does not cap the wait": {
+			func(s *fixture) {
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
-				s.provider = hook().Keyed(30 * time.Minute).Obj()
+				s.provider = makeProvider().Keyed(30 * time.Minute).Obj()
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newScene()
+			s := newFixture()
 			tc.change(s)
 			got := s.decide()
 			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(outbox.Decision{}, "Message")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
 			if (got.Action == outbox.Block) != (got.Message.String() != "") {
-				t.Errorf("%+v: a message goes with what is held up, and with nothing else", got)
+				t.Errorf("%+v: want a message if and only if the action is Block", got)
 			}
 		})
 	}
 }
 
-func wrappersDeleting(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+func withDeletionTimestamp(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	out := item.DeepCopy()
-	out.DeletionTimestamp = stampOf(noon)
+	out.DeletionTimestamp = metaTime(noon)
 	return out
 }
 
@@ -396,7 +396,7 @@ func TestReplay_LeavesNoIncidentOpen(t *testing.T) {
 	ob.Status = v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending, Decision: &v1alpha1.Decision{Action: v1alpha1.DecisionReplay}}
 	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: pager, Now: noon}
 	if got := outbox.Decide(f); got.Action != outbox.Attempt {
-		t.Errorf("while it holds: %+v", got)
+		t.Errorf("while the reminder applies: %+v", got)
 	}
 	item.Spec.DueTime = &metav1.Time{Time: noon.Add(48 * time.Hour)}
 	if got := outbox.Decide(f); got.Action != outbox.Finish || got.Reason != v1alpha1.ReasonLapsed {

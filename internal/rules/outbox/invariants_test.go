@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// claimTime is the duration of a claim in the simulation.
-const claimTime = time.Minute
+// claimDuration is the duration of a claim in the simulation.
+const claimDuration = time.Minute
 
 // request is a request in flight.
 type request struct {
@@ -28,8 +28,8 @@ type request struct {
 	base    *v1alpha1.NotificationOutbox
 }
 
-// life simulates one outbox, its claim, and dispatcher processes that crash.
-type life struct {
+// simulation simulates one outbox, its claim, and dispatcher processes that crash.
+type simulation struct {
 	now      time.Time
 	item     *v1alpha1.WorkItem
 	provider *v1alpha1.NotificationProvider
@@ -43,27 +43,27 @@ type life struct {
 
 	inFlight map[string]*request
 	process  int
-	// calls counts all requests, and first is the time of the first. unclear is true if the last one may have been
-	// accepted and there has been no replay since.
-	calls   int32
-	first   time.Time
-	unclear bool
+	// requests counts all requests, and first is the time of the first. isAmbiguous is true if the last one may have been accepted and
+	// there has been no replay since.
+	requests    int32
+	first       time.Time
+	isAmbiguous bool
 }
 
-func (l *life) self(i int) string { return fmt.Sprintf("p%d-%d", i, l.process) }
+func (l *simulation) self(i int) string { return fmt.Sprintf("p%d-%d", i, l.process) }
 
-func (l *life) decide(ob *v1alpha1.NotificationOutbox) outbox.Decision {
+func (l *simulation) decide(ob *v1alpha1.NotificationOutbox) outbox.Decision {
 	return outbox.Decide(outbox.Facts{Outbox: ob, Item: l.item, Provider: l.provider, Now: l.now, IsItemLive: true})
 }
 
-func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
+func (l *simulation) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 	t.Helper()
 	before := &l.outbox.Status
 	if st.Attempts < before.Attempts {
-		t.Fatalf("attempts fall from %d to %d", before.Attempts, st.Attempts)
+		t.Fatalf("attempts decreased from %d to %d", before.Attempts, st.Attempts)
 	}
-	if st.Attempts > l.calls {
-		t.Fatalf("I8: %d attempts are recorded, %d calls were made", st.Attempts, l.calls)
+	if st.Attempts > l.requests {
+		t.Fatalf("I8: %d attempts are recorded, but %d requests were sent", st.Attempts, l.requests)
 	}
 	if final := before.Phase; (final == v1alpha1.OutboxSent || final == v1alpha1.OutboxSuperseded) && st.Phase != final {
 		t.Fatalf("%s becomes %s", final, st.Phase)
@@ -75,7 +75,7 @@ func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 		t.Fatalf("phase %s, finished %s, next %s", st.Phase, st.FinishedTime, st.NextAttemptTime)
 	}
 	if st.FirstAttemptTime != nil && !st.FirstAttemptTime.Time.Equal(l.first.Truncate(time.Second)) {
-		t.Fatalf("I11: the first attempt is said to be at %s, and was at %s", st.FirstAttemptTime, l.first)
+		t.Fatalf("I11: firstAttemptTime is %s, want %s", st.FirstAttemptTime, l.first)
 	}
 	l.outbox = l.outbox.DeepCopy()
 	l.outbox.Status = *st.DeepCopy()
@@ -83,29 +83,29 @@ func (l *life) write(t *rapid.T, st v1alpha1.NotificationOutboxStatus) {
 }
 
 // acquire claims the outbox. ok is false if another process may hold the claim.
-func (l *life) acquire(self string) (lost *outbox.LostAttempt, created, ok bool) {
+func (l *simulation) acquire(self string) (lost *outbox.LostAttempt, created, ok bool) {
 	last := l.outbox.Status.LastAttempt
-	settled := last != nil && last.Holder == self && last.Outcome == v1alpha1.OutcomeRejected
+	wasRejected := last != nil && last.Holder == self && last.Outcome == v1alpha1.OutcomeRejected
 	switch {
 	case l.holder == "":
 		created = true
-	case l.holder == self && settled:
-		l.ends = l.now.Add(claimTime)
+	case l.holder == self && wasRejected:
+		l.ends = l.now.Add(claimDuration)
 		return nil, false, true
 	case l.now.Before(l.ends):
 		return nil, false, false
 	default:
-		lost = &outbox.LostAttempt{Holder: l.holder, Since: stampOf(l.acquired)}
+		lost = &outbox.LostAttempt{Holder: l.holder, Since: metaTime(l.acquired)}
 	}
-	l.holder, l.acquired, l.ends = self, l.now, l.now.Add(claimTime)
+	l.holder, l.acquired, l.ends = self, l.now, l.now.Add(claimDuration)
 	return lost, created, true
 }
 
 // reconcile simulates one reconcile by one process.
-func (l *life) reconcile(t *rapid.T, self string) {
+func (l *simulation) reconcile(t *rapid.T, self string) {
 	d := l.decide(l.outbox)
 	if apiutil.IsFinished(&l.outbox.Status) && d.Action != outbox.Wait && d.Action != outbox.Ignore && d.Action != outbox.Collect {
-		t.Fatalf("I5: %s and yet %+v", l.outbox.Status.Phase, d)
+		t.Fatalf("I5: phase is %s, but the decision is %+v", l.outbox.Status.Phase, d)
 	}
 	switch d.Action {
 	case outbox.Ignore, outbox.Wait, outbox.Collect, outbox.Confirm, outbox.ApplyDecision, outbox.Revive:
@@ -124,15 +124,15 @@ func (l *life) reconcile(t *rapid.T, self string) {
 }
 
 // finishIfStillDue decides again under the claim, and finishes the outbox if the decision stands.
-func (l *life) finishIfStillDue(t *rapid.T, lost *outbox.LostAttempt) {
-	judged := l.outbox.DeepCopy()
-	judged.Status = outbox.RecordLostAttempt(l.outbox, lost)
-	if d := l.decide(judged); d.Action == outbox.Finish {
+func (l *simulation) finishIfStillDue(t *rapid.T, lost *outbox.LostAttempt) {
+	withLost := l.outbox.DeepCopy()
+	withLost.Status = outbox.RecordLostAttempt(l.outbox, lost)
+	if d := l.decide(withLost); d.Action == outbox.Finish {
 		l.write(t, outbox.RecordFinish(l.outbox, l.provider, lost, d, l.now))
 	}
 }
 
-func (l *life) attempt(t *rapid.T, self string) {
+func (l *simulation) attempt(t *rapid.T, self string) {
 	if l.inFlight[self] != nil {
 		return
 	}
@@ -142,9 +142,9 @@ func (l *life) attempt(t *rapid.T, self string) {
 	}
 	start := outbox.RunningAttempt{Number: 1, Holder: self, At: l.now}
 	if !created {
-		judged := l.outbox.DeepCopy()
-		judged.Status = outbox.RecordLostAttempt(l.outbox, lost)
-		switch d := l.decide(judged); {
+		withLost := l.outbox.DeepCopy()
+		withLost.Status = outbox.RecordLostAttempt(l.outbox, lost)
+		switch d := l.decide(withLost); {
 		case d.Action == outbox.Finish:
 			l.write(t, outbox.RecordFinish(l.outbox, l.provider, lost, d, l.now))
 			return
@@ -153,29 +153,29 @@ func (l *life) attempt(t *rapid.T, self string) {
 		}
 		var st v1alpha1.NotificationOutboxStatus
 		st, start = outbox.BeginAttempt(l.outbox, l.provider, lost, self, l.now)
-		l.calls++ // The write and the request are one step here.
+		l.requests++ // The write and the request are one step here.
 		l.write(t, st)
 	} else {
-		l.calls++
+		l.requests++
 		l.first = l.now
 	}
-	if start.Number != l.calls {
-		t.Fatalf("I8: call %d is attempt %d", l.calls, start.Number)
+	if start.Number != l.requests {
+		t.Fatalf("I8: request %d is recorded as attempt %d", l.requests, start.Number)
 	}
-	if l.unclear && l.provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold {
-		t.Fatal("I12: a call after an ambiguous one that a person has not judged")
+	if l.isAmbiguous && l.provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold {
+		t.Fatal("I12: request after an ambiguous outcome without a manual decision")
 	}
 	for other := range l.inFlight {
 		if l.now.Before(l.inFlight[other].ends) {
-			t.Fatalf("I5: %s calls while %s holds the claim", self, other)
+			t.Fatalf("I5: %s sends while %s holds the claim", self, other)
 		}
 	}
 	l.inFlight[self] = &request{start: start, version: l.version, ends: l.ends, base: l.outbox}
-	l.unclear = true // Until its outcome is known.
+	l.isAmbiguous = true // Until its outcome is known.
 }
 
 // recordResponse records the outcome of a request, unless another process has taken over.
-func (l *life) recordResponse(t *rapid.T, self string, res outcome.Result) {
+func (l *simulation) recordResponse(t *rapid.T, self string, res outcome.Result) {
 	c := l.inFlight[self]
 	delete(l.inFlight, self)
 	if c.version != l.version {
@@ -183,35 +183,35 @@ func (l *life) recordResponse(t *rapid.T, self string, res outcome.Result) {
 			return // I6: too late, nothing is written.
 		}
 	}
-	if c.start.Number != l.calls {
-		t.Fatalf("I6: attempt %d is recorded after attempt %d was begun", c.start.Number, l.calls)
+	if c.start.Number != l.requests {
+		t.Fatalf("I6: attempt %d is recorded after attempt %d started", c.start.Number, l.requests)
 	}
 	st := outbox.RecordOutcome(l.outbox, l.provider, c.start, res, l.now, c.ends)
 	if res.Class == outcome.Ambiguous && st.NextAttemptTime != nil && st.NextAttemptTime.Time.Before(c.ends) {
-		t.Fatalf("I12: the next attempt is at %s, the claim ends at %s", st.NextAttemptTime, c.ends)
+		t.Fatalf("I12: the next attempt is at %s, but the claim expires at %s", st.NextAttemptTime, c.ends)
 	}
 	if st.NextAttemptTime != nil && st.NextAttemptTime.Time.Before(l.now) {
-		t.Fatalf("the next attempt is at %s, it is %s", st.NextAttemptTime, l.now)
+		t.Fatalf("the next attempt at %s is before the current time %s", st.NextAttemptTime, l.now)
 	}
 	l.write(t, st)
-	l.unclear = res.Class == outcome.Ambiguous
+	l.isAmbiguous = res.Class == outcome.Ambiguous
 }
 
 func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 	t.Parallel()
-	answers := []outcome.Result{
+	responses := []outcome.Result{
 		httpcall.FromStatus(204), httpcall.FromStatus(400), httpcall.FromStatus(422), httpcall.FromStatus(401),
 		httpcall.FromStatus(410), httpcall.FromStatus(429), httpcall.FromStatus(503), httpcall.FromStatus(500),
 		httpcall.FromStatus(409), outcome.NoResponse(outcome.ReasonTimeout, "late"), outcome.NotSent(outcome.ReasonConnectionRefused, "no"),
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		provider := hook().Keyed(time.Hour).Retry(2*time.Hour, time.Second, time.Minute)
+		provider := makeProvider().Keyed(time.Hour).Retry(2*time.Hour, time.Second, time.Minute)
 		if rapid.Bool().Draw(t, "hold") {
 			provider.OnAmbiguous(v1alpha1.AmbiguousHold)
 		}
-		l := &life{now: noon, provider: provider.Obj(), inFlight: map[string]*request{}}
-		l.item, _, l.outbox = pair(l.provider)
-		someone := func(t *rapid.T) string { return l.self(rapid.IntRange(0, 2).Draw(t, "process")) }
+		l := &simulation{now: noon, provider: provider.Obj(), inFlight: map[string]*request{}}
+		l.item, _, l.outbox = newItemAndOutbox(l.provider)
+		randomProcess := func(t *rapid.T) string { return l.self(rapid.IntRange(0, 2).Draw(t, "process")) }
 		running := func(t *rapid.T) string {
 			var out []string
 			for i := range 3 {
@@ -222,15 +222,15 @@ func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 				}
 			}
 			if len(out) == 0 {
-				t.Skip("no call is under way")
+				t.Skip("no request in flight")
 			}
-			return rapid.SampledFrom(out).Draw(t, "caller")
+			return rapid.SampledFrom(out).Draw(t, "sender")
 		}
 		t.Repeat(map[string]func(*rapid.T){
-			"reconcile": func(t *rapid.T) { l.reconcile(t, someone(t)) },
-			"again":     func(t *rapid.T) { l.reconcile(t, someone(t)) },
-			"answer":    func(t *rapid.T) { l.recordResponse(t, running(t), rapid.SampledFrom(answers).Draw(t, "answer")) },
-			"moments": func(t *rapid.T) {
+			"reconcile":       func(t *rapid.T) { l.reconcile(t, randomProcess(t)) },
+			"reconcile again": func(t *rapid.T) { l.reconcile(t, randomProcess(t)) },
+			"respond":         func(t *rapid.T) { l.recordResponse(t, running(t), rapid.SampledFrom(responses).Draw(t, "response")) },
+			"advance clock": func(t *rapid.T) {
 				l.now = l.now.Add(time.Duration(rapid.IntRange(1, 90_000).Draw(t, "ms")) * time.Millisecond)
 			},
 			"crash": func(t *rapid.T) {
@@ -239,7 +239,7 @@ func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 			},
 			"renew": func(t *rapid.T) {
 				if c := l.inFlight[running(t)]; c.start.Holder == l.holder && l.now.Before(l.ends) {
-					l.ends = l.now.Add(claimTime)
+					l.ends = l.now.Add(claimDuration)
 					c.ends = l.ends
 				}
 			},
@@ -249,20 +249,20 @@ func TestOutboxInvariantsUnderRandomEvents(t *testing.T) {
 					l.item.Spec.State = v1alpha1.StateCompleted
 				}
 			},
-			"a person decides": func(t *rapid.T) {
-				asked := v1alpha1.Decision{Action: rapid.SampledFrom([]v1alpha1.DecisionAction{v1alpha1.DecisionReplay, v1alpha1.DecisionReplay, v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}).Draw(t, "action"), Reason: "why", By: "me"}
-				if verdict, _ := outbox.ValidateDecision(l.outbox, asked); verdict != outbox.DecisionValid {
+			"manual decision": func(t *rapid.T) {
+				decision := v1alpha1.Decision{Action: rapid.SampledFrom([]v1alpha1.DecisionAction{v1alpha1.DecisionReplay, v1alpha1.DecisionReplay, v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon}).Draw(t, "action"), Reason: "why", By: "me"}
+				if validity, _ := outbox.ValidateDecision(l.outbox, decision); validity != outbox.DecisionValid {
 					return
 				}
 				var lost *outbox.LostAttempt
-				if outbox.NeedsClaim(l.outbox, asked) {
+				if outbox.NeedsClaim(l.outbox, decision) {
 					var ok bool
-					if lost, _, ok = l.acquire(someone(t)); !ok {
+					if lost, _, ok = l.acquire(randomProcess(t)); !ok {
 						return
 					}
 				}
-				l.write(t, outbox.RecordDecision(l.outbox, l.provider, lost, asked, l.now))
-				l.unclear = false
+				l.write(t, outbox.RecordDecision(l.outbox, l.provider, lost, decision, l.now))
+				l.isAmbiguous = false
 			},
 		})
 	})

@@ -31,10 +31,10 @@ func TestReadDecision(t *testing.T) {
 		outbox *v1alpha1.NotificationOutbox
 		want   v1alpha1.Decision
 	}{
-		"who, when and why":          {wrappers.MakeOutbox("o", "ops").Decision("Replay", " fixed the firewall\n", " jane ").Obj(), v1alpha1.Decision{Action: "Replay", Reason: "fixed the firewall", By: "jane"}},
-		"whoever set the annotation": {managed, v1alpha1.Decision{Action: "Replay", Reason: "why", By: "kubectl-annotate"}},
-		"nobody knows":               {wrappers.MakeOutbox("o", "ops").Decision("Nonsense", "", "").Obj(), v1alpha1.Decision{Action: "Nonsense", By: "unknown"}},
-		"clipped": {
+		"all annotations set":                  {wrappers.MakeOutbox("o", "ops").Decision("Replay", " fixed the firewall\n", " jane ").Obj(), v1alpha1.Decision{Action: "Replay", Reason: "fixed the firewall", By: "jane"}},
+		"author defaults to the field manager": {managed, v1alpha1.Decision{Action: "Replay", Reason: "why", By: "kubectl-annotate"}},
+		"unknown author":                       {wrappers.MakeOutbox("o", "ops").Decision("Nonsense", "", "").Obj(), v1alpha1.Decision{Action: "Nonsense", By: "unknown"}},
+		"truncated": {
 			wrappers.MakeOutbox("o", "ops").Decision("Abandon", strings.Repeat("r", 5000), strings.Repeat("b", 5000)).Obj(),
 			v1alpha1.Decision{Action: "Abandon", Reason: strings.Repeat("r", 1024), By: strings.Repeat("b", 253)},
 		},
@@ -43,7 +43,7 @@ func TestReadDecision(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if diff := cmp.Diff(tc.want, outbox.ReadDecision(tc.outbox)); diff != "" {
-				t.Errorf("asked (-want +got):\n%s", diff)
+				t.Errorf("decision (-want +got):\n%s", diff)
 			}
 		})
 	}
@@ -60,15 +60,15 @@ func TestValidateDecision(t *testing.T) {
 		"Nonsense":                {n, n, n, n, n, n},
 		"replay":                  {n, n, n, n, n, n},
 	}
-	for action, verdicts := range want {
+	for action, validities := range want {
 		for i, phase := range phases {
 			ob := wrappers.MakeOutbox("o", "ops").Phase(phase).Obj()
 			got, why := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, Reason: "why", By: "me"})
-			if got != verdicts[i] || (why != "") != (got == outbox.DecisionInvalid) {
-				t.Errorf("%s of %q: verdict %d (%q), want %d", action, phase, got, why, verdicts[i])
+			if got != validities[i] || (why != "") != (got == outbox.DecisionInvalid) {
+				t.Errorf("%s of %q: validity %d (%q), want %d", action, phase, got, why, validities[i])
 			}
 			if got, _ := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, By: "me"}); got != outbox.DecisionInvalid {
-				t.Errorf("%s of %q without a reason: verdict %d", action, phase, got)
+				t.Errorf("%s of %q without a reason: validity %d", action, phase, got)
 			}
 		}
 	}
@@ -77,34 +77,34 @@ func TestValidateDecision(t *testing.T) {
 		v1alpha1.DecisionReplay: v1alpha1.OutboxPending, v1alpha1.DecisionMarkSent: v1alpha1.OutboxSent, v1alpha1.DecisionAbandon: v1alpha1.OutboxSuperseded,
 	} {
 		ob := wrappers.MakeOutbox("o", "ops").Phase(phase).Obj()
-		ob.Status.Decision = &v1alpha1.Decision{Action: action, Reason: "why", Time: stampOf(noon)}
+		ob.Status.Decision = &v1alpha1.Decision{Action: action, Reason: "why", Time: metaTime(noon)}
 		if phase == v1alpha1.OutboxPending {
-			ob.Status.NextAttemptTime = stampOf(noon)
+			ob.Status.NextAttemptTime = metaTime(noon)
 		}
 		if got, _ := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, Reason: "why"}); got != outbox.DecisionApplied {
-			t.Errorf("%s once more: verdict %d, want Done", action, got)
+			t.Errorf("%s repeated: validity %d, want DecisionApplied", action, got)
 		}
 		if got, _ := outbox.ValidateDecision(ob, v1alpha1.Decision{Action: action, Reason: "another"}); got != outbox.DecisionInvalid {
-			t.Errorf("%s for another reason: verdict %d, want Refuse", action, got)
+			t.Errorf("%s with another reason: validity %d, want DecisionInvalid", action, got)
 		}
 	}
 }
 
 // A replay skips the backoff of a pending outbox, and can do so again after each attempt.
-func TestAReplayEndsABackoff(t *testing.T) {
+func TestReplaySkipsTheBackoff(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	item, _, _ := pair(provider)
-	asked := v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
-	ob, start := running(provider, 1)
+	provider := makeProvider().Obj()
+	item, _, _ := newItemAndOutbox(provider)
+	decision := v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
+	ob, start := startAttempts(provider, 1)
 	for n := int32(1); n <= 2; n++ {
 		ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(429), noon, noon)
-		if got, why := outbox.ValidateDecision(ob, asked); got != outbox.DecisionValid {
-			t.Fatalf("replay %d: verdict %d (%s), want to carry it out", n, got, why)
+		if got, why := outbox.ValidateDecision(ob, decision); got != outbox.DecisionValid {
+			t.Fatalf("replay %d: validity %d (%s), want DecisionValid", n, got, why)
 		}
-		ob.Status = outbox.RecordDecision(ob, provider, nil, asked, noon)
-		if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionApplied {
-			t.Errorf("replay %d once more: verdict %d, want Done", n, got)
+		ob.Status = outbox.RecordDecision(ob, provider, nil, decision, noon)
+		if got, _ := outbox.ValidateDecision(ob, decision); got != outbox.DecisionApplied {
+			t.Errorf("replay %d repeated: validity %d, want DecisionApplied", n, got)
 		}
 		if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon}); d.Action != outbox.Attempt {
 			t.Errorf("after replay %d: %+v, want to send", n, d)
@@ -112,37 +112,37 @@ func TestAReplayEndsABackoff(t *testing.T) {
 		ob.Status, start = outbox.BeginAttempt(ob, provider, nil, "a", noon)
 	}
 	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(200), noon, noon)
-	if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionApplied {
-		t.Errorf("a replay that was sent, once more: verdict %d, want Done", got)
+	if got, _ := outbox.ValidateDecision(ob, decision); got != outbox.DecisionApplied {
+		t.Errorf("replay repeated after sending: validity %d, want DecisionApplied", got)
 	}
 }
 
 // A replay probes a paused provider once; a later pause applies again. It never overrides Retry-After.
 func TestReplayProbesPausedProvider(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	item, _, ob := pair(provider)
-	asked := v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
-	if got, _ := outbox.ValidateDecision(ob, asked); got != outbox.DecisionInvalid {
-		t.Errorf("a replay of what nobody has held up: verdict %d, want to refuse it", got)
+	provider := makeProvider().Obj()
+	item, _, ob := newItemAndOutbox(provider)
+	decision := v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}
+	if got, _ := outbox.ValidateDecision(ob, decision); got != outbox.DecisionInvalid {
+		t.Errorf("replay of an outbox that is not blocked: validity %d, want DecisionInvalid", got)
 	}
 	decide := func(pause *v1alpha1.ProviderPause) outbox.Decision {
 		return outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon})
 	}
 	before := wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(-time.Minute))
 	ob.Status = outbox.RecordBlocked(ob, provider, decide(before), noon)
-	if got, why := outbox.ValidateDecision(ob, asked); got != outbox.DecisionValid {
-		t.Fatalf("verdict %d (%s), want to carry it out", got, why)
+	if got, why := outbox.ValidateDecision(ob, decision); got != outbox.DecisionValid {
+		t.Fatalf("validity %d (%s), want DecisionValid", got, why)
 	}
-	ob.Status = outbox.RecordDecision(ob, provider, nil, asked, noon)
+	ob.Status = outbox.RecordDecision(ob, provider, nil, decision, noon)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
 		want  outbox.Action
 	}{
-		"parked before": {before, outbox.Attempt},
-		"parked since":  {wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
-		"gone":          {wrappers.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
-		"a limit":       {wrappers.PauseAfter(httpcall.FromResponse(429, time.Minute), provider, "", noon), outbox.Wait},
+		"paused before the replay": {before, outbox.Attempt},
+		"paused after the replay":  {wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
+		"endpoint gone":            {wrappers.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
+		"rate limited":             {wrappers.PauseAfter(httpcall.FromResponse(429, time.Minute), provider, "", noon), outbox.Wait},
 	} {
 		if d := decide(tc.pause); d.Action != tc.want {
 			t.Errorf("%s: %+v, want action %d", name, d, tc.want)
@@ -154,22 +154,22 @@ func TestReplayProbesPausedProvider(t *testing.T) {
 // otherwise an ambiguous outcome would wait for the claim to expire twice.
 func TestNeedsClaim(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	inFlight, start := running(provider, 2)
-	unclear := inFlight.DeepCopy()
-	unclear.Status = outbox.RecordOutcome(inFlight, provider, start, httpcall.FromStatus(500), noon, noon)
+	provider := makeProvider().Obj()
+	inFlight, start := startAttempts(provider, 2)
+	ambiguous := inFlight.DeepCopy()
+	ambiguous.Status = outbox.RecordOutcome(inFlight, provider, start, httpcall.FromStatus(500), noon, noon)
 	held := wrappers.MakeOutbox("o", "ops").Phase(v1alpha1.OutboxHeld).Obj()
 	for name, tc := range map[string]struct {
 		outbox *v1alpha1.NotificationOutbox
 		action v1alpha1.DecisionAction
 		want   bool
 	}{
-		"replay of a call in flight":  {inFlight, v1alpha1.DecisionReplay, true},
-		"replay of an unclear one":    {unclear, v1alpha1.DecisionReplay, false},
-		"an end of an unclear one":    {unclear, v1alpha1.DecisionMarkSent, true},
-		"replay of what is not tried": {wrappers.MakeOutbox("o", "ops").Obj(), v1alpha1.DecisionReplay, true},
-		"replay of what is held":      {held, v1alpha1.DecisionReplay, false},
-		"an end of what is held":      {held, v1alpha1.DecisionAbandon, false},
+		"replay during a request":             {inFlight, v1alpha1.DecisionReplay, true},
+		"replay after an ambiguous outcome":   {ambiguous, v1alpha1.DecisionReplay, false},
+		"MarkSent after an ambiguous outcome": {ambiguous, v1alpha1.DecisionMarkSent, true},
+		"replay before the first attempt":     {wrappers.MakeOutbox("o", "ops").Obj(), v1alpha1.DecisionReplay, true},
+		"replay of a Held outbox":             {held, v1alpha1.DecisionReplay, false},
+		"Abandon of a Held outbox":            {held, v1alpha1.DecisionAbandon, false},
 	} {
 		if got := outbox.NeedsClaim(tc.outbox, v1alpha1.Decision{Action: tc.action}); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)
@@ -181,9 +181,9 @@ func TestNeedsClaim(t *testing.T) {
 // idempotency window.
 func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 	t.Parallel()
-	provider := hook().Keyed(time.Hour).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
-	item, _, _ := pair(provider)
-	ob, start := running(provider, 3)
+	provider := makeProvider().Keyed(time.Hour).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+	item, _, _ := newItemAndOutbox(provider)
+	ob, start := startAttempts(provider, 3)
 	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
 	spec := ob.Spec
 	if ob.Status.Phase != v1alpha1.OutboxHeld {
@@ -195,13 +195,13 @@ func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 	if diff := cmp.Diff(spec, ob.Spec); diff != "" {
 		t.Errorf("the spec changed:\n%s", diff)
 	}
-	if st.Phase != v1alpha1.OutboxPending || st.Attempts != 3 || st.FinishedTime != nil || delivered(st) != "False Replayed" || len(st.History) != 3 {
+	if st.Phase != v1alpha1.OutboxPending || st.Attempts != 3 || st.FinishedTime != nil || deliveredSummary(st) != "False Replayed" || len(st.History) != 3 {
 		t.Errorf("after the replay: %+v", st)
 	}
 	if !st.FirstAttemptTime.Time.Equal(noon) || st.Guarantee != v1alpha1.GuaranteeAtLeastOnce {
 		t.Errorf("I11: first attempt %s, guarantee %s: the provider has forgotten the key", st.FirstAttemptTime, st.Guarantee)
 	}
-	if diff := cmp.Diff(&v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me", Time: stampOf(now)}, st.Decision); diff != "" {
+	if diff := cmp.Diff(&v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me", Time: metaTime(now)}, st.Decision); diff != "" {
 		t.Errorf("decision (-want +got):\n%s", diff)
 	}
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now}); d.Action != outbox.Attempt {
@@ -221,9 +221,9 @@ func TestReplayKeepsKeyAndAttempts(t *testing.T) {
 // A replay survives being blocked: onAmbiguous: Hold does not hold it again before it is sent.
 func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	t.Parallel()
-	provider := hook().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
-	item, _, _ := pair(provider)
-	ob, start := running(provider, 1)
+	provider := makeProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+	item, _, _ := newItemAndOutbox(provider)
+	ob, start := startAttempts(provider, 1)
 	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
 	ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
 	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
@@ -235,8 +235,8 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 
 func TestManualDecisionFinishesOutbox(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	lost := &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}
+	provider := makeProvider().Obj()
+	lost := &outbox.LostAttempt{Holder: "b", Since: metaTime(noon)}
 	for action, want := range map[v1alpha1.DecisionAction]struct {
 		phase     v1alpha1.OutboxPhase
 		delivered string
@@ -246,16 +246,16 @@ func TestManualDecisionFinishesOutbox(t *testing.T) {
 		v1alpha1.DecisionAbandon:  {v1alpha1.OutboxSuperseded, "False Abandoned", false},
 	} {
 		for _, p := range []*v1alpha1.NotificationProvider{provider, nil} {
-			_, _, ob := pair(provider)
+			_, _, ob := newItemAndOutbox(provider)
 			st := outbox.RecordDecision(ob, p, lost, v1alpha1.Decision{Action: action, Reason: "why", By: "me"}, noon.Add(time.Hour))
-			if st.Phase != want.phase || delivered(st) != want.delivered || (st.SentTime != nil) != want.sent || st.FinishedTime == nil || st.NextAttemptTime != nil {
+			if st.Phase != want.phase || deliveredSummary(st) != want.delivered || (st.SentTime != nil) != want.sent || st.FinishedTime == nil || st.NextAttemptTime != nil {
 				t.Errorf("%s: %+v", action, st)
 			}
 			if st.Attempts != 1 || st.LastAttempt.Reason != v1alpha1.ReasonHolderLost {
-				t.Errorf("%s: what the lost holder did is not counted: %+v", action, st.LastAttempt)
+				t.Errorf("%s: the lost attempt is not counted: %+v", action, st.LastAttempt)
 			}
 			if msg := st.Conditions[0].Message; !strings.Contains(msg, "me") || !strings.Contains(msg, "why") {
-				t.Errorf("%s: message %q names neither who nor why", action, msg)
+				t.Errorf("%s: message %q lacks the author or the reason", action, msg)
 			}
 		}
 	}

@@ -20,10 +20,10 @@ import (
 // noon is the default time of a decision in these tests.
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-func stampOf(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
+func metaTime(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
 
-// pair returns an item in its second occurrence, with its intent and outbox.
-func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox) {
+// newItemAndOutbox returns an item in its second occurrence, with its intent and outbox.
+func newItemAndOutbox(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-time.Hour)).Notify("hook").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(2).OverdueTime(noon.Add(-time.Hour)).Obj()
 	in := intent.New(intent.Identity{
@@ -33,7 +33,7 @@ func pair(provider *v1alpha1.NotificationProvider) (*v1alpha1.WorkItem, *v1alpha
 	return item, &in, wrappers.OutboxFrom(wrappers.Desired(item, &in, provider)).Obj()
 }
 
-func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
+func makeProvider() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
 // I3: an object with an outbox's name is accepted only if the operator could have created it.
 func TestI3_MatchesIntent(t *testing.T) {
@@ -43,19 +43,19 @@ func TestI3_MatchesIntent(t *testing.T) {
 		want   bool
 	}{
 		"the outbox of the intent": {func(*v1alpha1.WorkItem, *v1alpha1.Intent, *v1alpha1.NotificationOutbox) {}, true},
-		"the item has changed since": {func(i *v1alpha1.WorkItem, _ *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) {
+		"the item changed later": {func(i *v1alpha1.WorkItem, _ *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) {
 			i.Spec.Title, i.Generation = "Another", 9
 		}, true},
-		"a status makes no difference": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
+		"status is ignored": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
 			o.Status.Phase = v1alpha1.OutboxHeld
 		}, true},
-		"of an item of another UID": {func(i *v1alpha1.WorkItem, _ *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) {
+		"different item UID": {func(i *v1alpha1.WorkItem, _ *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) {
 			i.UID = wrappers.UID("other")
 		}, false},
-		"of another intent": {func(_ *v1alpha1.WorkItem, in *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) {
+		"different intent": {func(_ *v1alpha1.WorkItem, in *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) {
 			in.IdempotencyKey += "x"
 		}, false},
-		"under another name": {func(_ *v1alpha1.WorkItem, in *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) { in.OutboxName += "x" }, false},
+		"different name": {func(_ *v1alpha1.WorkItem, in *v1alpha1.Intent, _ *v1alpha1.NotificationOutbox) { in.OutboxName += "x" }, false},
 		"without an owner": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
 			o.OwnerReferences = nil
 		}, false},
@@ -78,20 +78,20 @@ func TestI3_MatchesIntent(t *testing.T) {
 		"with another reference": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
 			o.Spec.WorkItemRef.UID = wrappers.UID("other")
 		}, false},
-		"with bytes that do not match their digest": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
+		"payload does not match its digest": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
 			o.Spec.Payload.Body += " "
 		}, false},
-		"with a digest of nothing": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
+		"empty digest": {func(_ *v1alpha1.WorkItem, _ *v1alpha1.Intent, o *v1alpha1.NotificationOutbox) {
 			o.Spec.PayloadDigest = ""
 		}, false},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			item, in, ob := pair(hook().Obj())
+			item, in, ob := newItemAndOutbox(makeProvider().Obj())
 			tc.change(item, in, ob)
 			if got := outbox.MatchesIntent(ob, item, in); got != tc.want {
-				t.Errorf("genuine: %t, want %t", got, tc.want)
+				t.Errorf("MatchesIntent: %t, want %t", got, tc.want)
 			}
 		})
 	}
@@ -100,12 +100,12 @@ func TestI3_MatchesIntent(t *testing.T) {
 // The name is set by the client, and all fields that validation requires are present.
 func TestNewOutboxHasFixedName(t *testing.T) {
 	t.Parallel()
-	item, in, ob := pair(hook().Obj())
+	item, in, ob := newItemAndOutbox(makeProvider().Obj())
 	if ob.GenerateName != "" || ob.Name != in.OutboxName || ob.Namespace != item.Namespace {
 		t.Errorf("name %q, generateName %q in %q", ob.Name, ob.GenerateName, ob.Namespace)
 	}
 	if id, want := intent.IdentityOf(ob), wrappers.IdentityOf(item, in); id != want {
-		t.Errorf("the outbox is of %+v, its intent of %+v", id, want)
+		t.Errorf("outbox identity %+v, intent identity %+v", id, want)
 	}
 	if !regexp.MustCompile(`^sha256:[0-9a-f]{64}$`).MatchString(ob.Spec.PayloadDigest) {
 		t.Errorf("digest %s", ob.Spec.PayloadDigest)
@@ -118,7 +118,7 @@ func TestNewOutboxHasFixedName(t *testing.T) {
 // Earlier versions stored the transition time only in the body.
 func TestTransitionTime(t *testing.T) {
 	t.Parallel()
-	item, in, ob := pair(hook().Obj())
+	item, in, ob := newItemAndOutbox(makeProvider().Obj())
 	old := ob.DeepCopy()
 	old.Spec.TransitionTime = nil
 	for name, ob := range map[string]*v1alpha1.NotificationOutbox{"in the spec": ob, "in the body": old} {
@@ -126,16 +126,16 @@ func TestTransitionTime(t *testing.T) {
 			t.Errorf("%s: %s, %t", name, at, ok)
 		}
 		if !outbox.MatchesIntent(ob, item, in) {
-			t.Errorf("%s: the outbox looks foreign", name)
+			t.Errorf("%s: the outbox does not match its intent", name)
 		}
 	}
 	mail := ob.DeepCopy()
 	mail.Spec.Payload.Body = "no JSON"
 	if at, ok := outbox.TransitionTime(mail); !ok || !at.Equal(noon) {
-		t.Errorf("with a body of another form: %s, %t", at, ok)
+		t.Errorf("with a non-JSON body: %s, %t", at, ok)
 	}
 	old.Spec.Payload.Body = "no JSON"
 	if _, ok := outbox.TransitionTime(old); ok {
-		t.Error("a time is known from nowhere")
+		t.Error("got a time although neither the spec nor the body has one")
 	}
 }

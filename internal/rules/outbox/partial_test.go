@@ -79,7 +79,7 @@ func TestProgressHidesTheAddressesOfASharedProvider(t *testing.T) {
 	}
 }
 
-func TestAPartiallyDeliveredClearedDoesNotKeepOutboxes(t *testing.T) {
+func TestPartiallyDeliveredClearedDoesNotBlockCollection(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientRejected).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
 	f := outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook"), IsItemLive: true, Now: noon.AddDate(1, 0, 0)}

@@ -21,12 +21,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// night simulates, minute by minute, an item whose providers have quiet hours from 20:00 to 07:00.
-type night struct {
+// quietSimulation simulates, minute by minute, an item whose providers have quiet hours from 20:00 to 07:00.
+type quietSimulation struct {
 	t         *testing.T
 	item      *v1alpha1.WorkItem
 	providers map[string]*v1alpha1.NotificationProvider
-	boxes     []*v1alpha1.NotificationOutbox
+	outboxes  []*v1alpha1.NotificationOutbox
 	// responses are the status codes that each provider returns before it accepts everything.
 	responses map[string][]int
 	// delivered lists each delivered notification with its provider and time.
@@ -37,9 +37,9 @@ type night struct {
 
 var evening = time.Date(2026, 12, 1, 18, 0, 0, 0, time.UTC)
 
-func newNight(t *testing.T, providers ...*v1alpha1.NotificationProvider) *night {
+func newQuietSimulation(t *testing.T, providers ...*v1alpha1.NotificationProvider) *quietSimulation {
 	t.Helper()
-	n := &night{
+	n := &quietSimulation{
 		t: t, providers: map[string]*v1alpha1.NotificationProvider{}, responses: map[string][]int{}, writes: map[string]int{},
 		item: wrappers.MakeWorkItem("renew", "ops").Due(evening).Phase(v1alpha1.PhaseOverdue).Occurrence(1).OverdueTime(evening).Obj(),
 	}
@@ -50,7 +50,7 @@ func newNight(t *testing.T, providers ...*v1alpha1.NotificationProvider) *night 
 }
 
 // fire commits a transition with an intent for each provider.
-func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32, providers ...string) {
+func (n *quietSimulation) fire(now time.Time, transition v1alpha1.Transition, level int32, providers ...string) {
 	for _, name := range providers {
 		detail := ""
 		if transition == v1alpha1.TransitionRepeated || transition == v1alpha1.TransitionCleared {
@@ -60,13 +60,13 @@ func (n *night) fire(now time.Time, transition v1alpha1.Transition, level int32,
 			WorkItemName: n.item.Name, WorkItemUID: n.item.UID, Transition: transition, Level: level, Detail: detail, Occurrence: 1, Provider: name,
 		}, now)
 		n.item.Status.Notifications = append(n.item.Status.Notifications, in)
-		n.boxes = append(n.boxes, wrappers.Desired(n.item, &in, n.providers[name]))
+		n.outboxes = append(n.outboxes, wrappers.Desired(n.item, &in, n.providers[name]))
 	}
 }
 
 // reconcile reconciles each outbox once, newest first.
-func (n *night) reconcile(now time.Time) {
-	for _, ob := range slices.Backward(n.boxes) {
+func (n *quietSimulation) reconcile(now time.Time) {
+	for _, ob := range slices.Backward(n.outboxes) {
 		p := n.providers[ob.Spec.ProviderName]
 		f := outbox.Facts{Outbox: ob, Item: n.item, IsItemLive: true, Provider: p, Now: now}
 		f.Quiet = outbox.QuietHours(n.item, p, func(name string) *v1alpha1.NotificationProvider { return n.providers[name] })
@@ -82,11 +82,11 @@ func (n *night) reconcile(now time.Time) {
 			st, start := outbox.BeginAttempt(ob, p, nil, "a", now)
 			ob.Status = st
 			ob.Status = outbox.RecordOutcome(ob, p, start, res, now, now)
-			words := p.Name + " hears " + string(ob.Spec.Transition)
+			message := p.Name + " receives " + string(ob.Spec.Transition)
 			if res.Class != outcome.Accepted {
-				words = p.Name + " fails"
+				message = p.Name + " fails"
 			}
-			n.delivered = append(n.delivered, now.Format("15:04 ")+words)
+			n.delivered = append(n.delivered, now.Format("15:04 ")+message)
 		case outbox.Block:
 			if st := outbox.RecordBlocked(ob, p, d, now); !cmp.Equal(st, ob.Status) {
 				ob.Status = st
@@ -102,7 +102,7 @@ func (n *night) reconcile(now time.Time) {
 	}
 }
 
-func (n *night) until(end time.Time, events map[string]func(now time.Time)) {
+func (n *quietSimulation) until(end time.Time, events map[string]func(now time.Time)) {
 	for now := evening; !now.After(end); now = now.Add(time.Minute) {
 		if event := events[now.Format("15:04")]; event != nil {
 			event(now)
@@ -111,103 +111,103 @@ func (n *night) until(end time.Time, events map[string]func(now time.Time)) {
 	}
 }
 
-func quietly(name string, changes ...wrappers.ProviderChange) *v1alpha1.NotificationProvider {
+func quietProvider(name string, changes ...wrappers.ProviderChange) *v1alpha1.NotificationProvider {
 	return wrappers.MakeProvider(name, "ops").With(wrappers.Quiet("20:00", "07:00")).With(changes...).Obj()
 }
 
 func TestQuietHours(t *testing.T) {
 	t.Parallel()
 	type events = map[string]func(time.Time)
-	loud := func(name string) *v1alpha1.NotificationProvider { return wrappers.MakeProvider(name, "ops").Obj() }
+	plainProvider := func(name string) *v1alpha1.NotificationProvider { return wrappers.MakeProvider(name, "ops").Obj() }
 	for name, tc := range map[string]struct {
 		providers []*v1alpha1.NotificationProvider
-		events    func(*night) events
+		events    func(*quietSimulation) events
 		want      string
 	}{
-		"before them it is sent at once": {
-			[]*v1alpha1.NotificationProvider{quietly("team")},
-			func(n *night) events {
+		"sent immediately before quiet hours": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team")},
+			func(n *quietSimulation) events {
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
-			}, "19:59 team hears Overdue",
+			}, "19:59 team receives Overdue",
 		},
-		"the boss keeps the distance to the team": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), quietly("boss"), quietly("chief")},
-			func(n *night) events {
+		"escalations keep their delay after quiet hours": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), quietProvider("boss"), quietProvider("chief")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss") },
 					"23:30": func(now time.Time) { n.fire(now, "Escalated", 2, "chief") },
 				}
-			}, "07:00 team hears Overdue, 09:00 boss hears Escalated, 09:30 chief hears Escalated",
+			}, "07:00 team receives Overdue, 09:00 boss receives Escalated, 09:30 chief receives Escalated",
 		},
-		"a boss without quiet hours is not delayed": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), loud("boss")},
-			func(n *night) events {
+		"an escalation without quiet hours is not delayed": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), plainProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss") },
 				}
-			}, "23:00 boss hears Escalated, 07:00 team hears Overdue",
+			}, "23:00 boss receives Escalated, 07:00 team receives Overdue",
 		},
-		"a team without quiet hours had its time": {
-			[]*v1alpha1.NotificationProvider{loud("team"), quietly("boss")},
-			func(n *night) events {
+		"a first notification sent on time adds no delay": {
+			[]*v1alpha1.NotificationProvider{plainProvider("team"), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss") },
 				}
-			}, "21:00 team hears Overdue, 07:00 boss hears Escalated",
+			}, "21:00 team receives Overdue, 07:00 boss receives Escalated",
 		},
-		"a team that is never told delays nobody": {
-			[]*v1alpha1.NotificationProvider{quietly("team", wrappers.Quiet("00:00", "24:00")), quietly("boss")},
-			func(n *night) events {
+		"a permanently quiet provider does not delay escalations": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team", wrappers.Quiet("00:00", "24:00")), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss") },
 				}
-			}, "07:00 boss hears Escalated",
+			}, "07:00 boss receives Escalated",
 		},
-		"a step after the quiet hours keeps it, too": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), quietly("boss")},
-			func(n *night) events {
+		"an escalation after quiet hours also keeps its delay": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"06:30": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"07:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss") },
 				}
-			}, "07:00 team hears Overdue, 07:30 boss hears Escalated",
+			}, "07:00 team receives Overdue, 07:30 boss receives Escalated",
 		},
-		"nobody waits for news whose turn comes later": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), quietly("boss")},
-			func(n *night) events {
+		"a notification does not wait for a newer one that is due later": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"06:30": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"07:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss", "team") },
 				}
-			}, "07:00 team hears Overdue, 07:30 team hears Escalated, 07:30 boss hears Escalated",
+			}, "07:00 team receives Overdue, 07:30 team receives Escalated, 07:30 boss receives Escalated",
 		},
-		"each hears once, the newest": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), quietly("boss")},
-			func(n *night) events {
+		"each provider gets only the newest notification": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss", "team") },
 				}
-			}, "07:00 team hears Escalated, 09:00 boss hears Escalated",
+			}, "07:00 team receives Escalated, 09:00 boss receives Escalated",
 		},
-		"a repetition does not overtake the step before": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), quietly("boss")},
-			func(n *night) events {
+		"a repeat is not sent before the preceding step": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"22:00": func(now time.Time) { n.fire(now, "Repeated", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss") },
 					"08:00": func(now time.Time) { n.fire(now, "Repeated", 0, "boss") },
 				}
-			}, "07:00 team hears Repeated, 09:00 boss hears Repeated",
+			}, "07:00 team receives Repeated, 09:00 boss receives Repeated",
 		},
-		"a repetition that somebody's answer stops makes nothing needless": {
-			[]*v1alpha1.NotificationProvider{quietly("team")},
-			func(n *night) events {
+		"a repeat suppressed by an acknowledgement supersedes nothing": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"22:00": func(now time.Time) { n.fire(now, "Repeated", 0, "team") },
@@ -215,21 +215,21 @@ func TestQuietHours(t *testing.T) {
 						n.item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
 					},
 				}
-			}, "07:00 team hears Overdue",
+			}, "07:00 team receives Overdue",
 		},
-		"a newer one that is refused makes nothing needless": {
-			[]*v1alpha1.NotificationProvider{quietly("team")},
-			func(n *night) events {
+		"a rejected newer notification supersedes nothing": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team")},
+			func(n *quietSimulation) events {
 				n.responses["team"] = []int{400}
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) { n.fire(now, "Escalated", 1, "team") },
 				}
-			}, "07:00 team fails, 07:00 team hears Overdue",
+			}, "07:00 team fails, 07:00 team receives Overdue",
 		},
-		"what makes a notification needless must be sent itself": {
-			[]*v1alpha1.NotificationProvider{quietly("team")},
-			func(n *night) events {
+		"a withdrawn newer notification supersedes nothing": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"23:00": func(now time.Time) {
@@ -238,61 +238,61 @@ func TestQuietHours(t *testing.T) {
 						n.item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "team"}}
 					},
 				}
-			}, "07:00 team hears Overdue",
+			}, "07:00 team receives Overdue",
 		},
-		"without quiet hours each hears everything": {
-			[]*v1alpha1.NotificationProvider{loud("team")},
-			func(n *night) events {
+		"without quiet hours every notification is sent": {
+			[]*v1alpha1.NotificationProvider{plainProvider("team")},
+			func(n *quietSimulation) events {
 				return events{"21:00": func(now time.Time) {
 					n.fire(now, "Overdue", 0, "team")
 					n.fire(now, "Escalated", 1, "team")
 				}}
-			}, "21:00 team hears Escalated, 21:00 team hears Overdue",
+			}, "21:00 team receives Escalated, 21:00 team receives Overdue",
 		},
-		"Cleared keeps none": {
-			[]*v1alpha1.NotificationProvider{quietly("team")},
-			func(n *night) events {
+		"Cleared ignores quiet hours": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team")},
+			func(n *quietSimulation) events {
 				return events{"21:00": func(now time.Time) { n.fire(now, "Cleared", 0, "team") }}
-			}, "21:00 team hears Cleared",
+			}, "21:00 team receives Cleared",
 		},
-		"an attempt in doubt goes on": {
-			[]*v1alpha1.NotificationProvider{quietly("team")},
-			func(n *night) events {
+		"an ambiguous attempt is retried during quiet hours": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team")},
+			func(n *quietSimulation) events {
 				n.responses["team"] = []int{500, 500}
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
-			}, "19:59 team fails, 20:00 team fails, 20:01 team hears Overdue",
+			}, "19:59 team fails, 20:00 team fails, 20:01 team receives Overdue",
 		},
-		"but not longer than the provider knows its key": {
-			[]*v1alpha1.NotificationProvider{quietly("team", func(p *v1alpha1.NotificationProvider) {
+		"an ambiguous attempt is retried only within the idempotency window": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team", func(p *v1alpha1.NotificationProvider) {
 				p.Spec.Idempotency = wrappers.MakeProvider("x", "x").Keyed(90 * time.Second).Obj().Spec.Idempotency
 			})},
-			func(n *night) events {
+			func(n *quietSimulation) events {
 				n.responses["team"] = []int{500, 500}
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
-			}, "19:59 team fails, 20:00 team fails, 07:00 team hears Overdue",
+			}, "19:59 team fails, 20:00 team fails, 07:00 team receives Overdue",
 		},
-		"a refused attempt waits, and loses no time": {
-			[]*v1alpha1.NotificationProvider{quietly("team", wrappers.Retry(3*time.Minute, time.Second, time.Minute))},
-			func(n *night) events {
+		"a rejected attempt waits with its deadline paused": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team", wrappers.Retry(3*time.Minute, time.Second, time.Minute))},
+			func(n *quietSimulation) events {
 				n.responses["team"] = []int{429, 429}
 				return events{"19:59": func(now time.Time) { n.fire(now, "Overdue", 0, "team") }}
-			}, "19:59 team fails, 07:00 team fails, 07:01 team hears Overdue",
+			}, "19:59 team fails, 07:00 team fails, 07:01 team receives Overdue",
 		},
-		"what changes in the provider counts at once": {
-			[]*v1alpha1.NotificationProvider{quietly("team"), quietly("boss")},
-			func(n *night) events {
+		"provider changes apply immediately": {
+			[]*v1alpha1.NotificationProvider{quietProvider("team"), quietProvider("boss")},
+			func(n *quietSimulation) events {
 				return events{
 					"21:00": func(now time.Time) { n.fire(now, "Overdue", 0, "team") },
 					"22:00": func(now time.Time) { n.fire(now, "Escalated", 1, "boss", "team") },
 					"23:00": func(time.Time) { n.providers["team"].Spec.Quiet = nil },
 					"01:00": func(time.Time) { wrappers.Quiet("20:00", "02:00")(n.providers["boss"]) },
 				}
-			}, "23:00 team hears Escalated, 02:00 boss hears Escalated",
+			}, "23:00 team receives Escalated, 02:00 boss receives Escalated",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			n := newNight(t, tc.providers...)
+			n := newQuietSimulation(t, tc.providers...)
 			n.until(evening.Add(17*time.Hour), tc.events(n))
 			if got := strings.Join(n.delivered, ", "); got != tc.want {
 				t.Errorf("%s\nwant %s", got, tc.want)
@@ -309,17 +309,17 @@ func TestQuietHours(t *testing.T) {
 func TestQuietHours_MessageShowsEndTime(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		quiet wrappers.ProviderChange
-		until time.Time
-		words string
+		quiet   wrappers.ProviderChange
+		until   time.Time
+		message string
 	}{
-		"a night":  {wrappers.Quiet("11:00", "13:00"), noon.Add(time.Hour), "quiet hours delay it until 2026-12-01T13:00:00Z"},
-		"for ever": {wrappers.Quiet("00:00", "24:00"), time.Time{}, "never end"},
+		"one period": {wrappers.Quiet("11:00", "13:00"), noon.Add(time.Hour), "quiet hours delay it until 2026-12-01T13:00:00Z"},
+		"permanent":  {wrappers.Quiet("00:00", "24:00"), time.Time{}, "never end"},
 	} {
-		s := newScene()
-		s.provider = hook().With(tc.quiet).Obj()
+		s := newFixture()
+		s.provider = makeProvider().With(tc.quiet).Obj()
 		d := s.decide()
-		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message.String(), tc.words) {
+		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message.String(), tc.message) {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

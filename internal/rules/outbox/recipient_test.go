@@ -17,22 +17,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// addressed returns the facts for an item assigned to payments, for which the provider has a channel.
-func addressed() outbox.Facts {
+// assignedFacts returns the facts for an item assigned to payments, for which the provider has a channel.
+func assignedFacts() outbox.Facts {
 	provider := wrappers.MakeProvider("ops", "default").Obj()
 	provider.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments", "ada": "U1"}
-	item, _, ob := pair(provider)
+	item, _, ob := newItemAndOutbox(provider)
 	item.Spec.Assignee = "payments"
 	return outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon}
 }
 
-// gone returns the result for a channel that does not exist.
-func gone(apart bool) outcome.Result {
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, Message: "channel_not_found", IsRecipientSpecific: apart}
+// channelNotFound returns the result for a channel that does not exist.
+func channelNotFound(isRecipientSpecific bool) outcome.Result {
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonEndpointNotFound, Message: "channel_not_found", IsRecipientSpecific: isRecipientSpecific}
 }
 
-// attempt records an attempt and returns its result after rerouting.
-func attempt(f *outbox.Facts, res outcome.Result) outcome.Result {
+// recordAttempt records an attempt and returns its result after rerouting.
+func recordAttempt(f *outbox.Facts, res outcome.Result) outcome.Result {
 	to := outbox.CurrentRecipient(*f)
 	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, nil, "a", f.Now)
 	f.Outbox.Status, start.Recipient = st, to
@@ -41,9 +41,9 @@ func attempt(f *outbox.Facts, res outcome.Result) outcome.Result {
 	return res
 }
 
-func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
+func TestRecipientIsResolvedForEachAttempt(t *testing.T) {
 	t.Parallel()
-	f := addressed()
+	f := assignedFacts()
 	expect := func(when string, want v1alpha1.Recipient) {
 		t.Helper()
 		if got := outbox.CurrentRecipient(f); got != want {
@@ -54,14 +54,14 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 	f.Item.Spec.Assignee = "ada"
 	expect("with another assignee", "U1")
 	f.Item.Spec.Assignee = "Ada"
-	expect("with one who is not listed", "")
+	expect("with an unlisted assignee", "")
 	f.Item.Spec.Assignee = "payments"
 
 	// An ambiguous attempt is retried with the same recipient.
-	attempt(&f, outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true})
+	recordAttempt(&f, outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true})
 	expect("after a timeout", "#payments")
-	res := attempt(&f, gone(true))
-	expect("after a refusal", "")
+	res := recordAttempt(&f, channelNotFound(true))
+	expect("after a rejection", "")
 	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Correct spec.recipients of the provider ops, or the service: channel_not_found") {
 		t.Errorf("got %+v", res)
 	}
@@ -70,17 +70,17 @@ func TestTheRecipientIsLookedUpWithEachAttempt(t *testing.T) {
 		t.Errorf("the notification or the provider is at fault: %+v", st)
 	}
 	f.Provider.Spec.Recipients["payments"] = "#money"
-	expect("after a correction", "#money")
+	expect("after a configuration change", "#money")
 }
 
 func TestOnlyPermanentRecipientRejectionIsRerouted(t *testing.T) {
 	t.Parallel()
 	for name, res := range map[string]outcome.Result{
-		"the usual recipient": gone(false),
-		"not now":             {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable, IsRecipientSpecific: true},
-		"in doubt":            {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true},
+		"default recipient":   channelNotFound(false),
+		"temporary rejection": {Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnavailable, IsRecipientSpecific: true},
+		"ambiguous outcome":   {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true},
 	} {
-		f := addressed()
+		f := assignedFacts()
 		if got := outbox.RerouteRejection(res, "#payments", f.Item, f.Provider); !reflect.DeepEqual(got, res) {
 			t.Errorf("%s: got %+v", name, got)
 		}
@@ -91,19 +91,19 @@ func TestOnlyPermanentRecipientRejectionIsRerouted(t *testing.T) {
 func TestDeliveredTo(t *testing.T) {
 	t.Parallel()
 	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
-	f := addressed()
-	attempt(&f, accepted)
+	f := assignedFacts()
+	recordAttempt(&f, accepted)
 	if got := outbox.DeliveredTo(f.Outbox); got != "#payments" {
 		t.Errorf("got %q", got)
 	}
-	f = addressed()
-	attempt(&f, gone(true))
-	attempt(&f, accepted)
+	f = assignedFacts()
+	recordAttempt(&f, channelNotFound(true))
+	recordAttempt(&f, accepted)
 	if got := outbox.DeliveredTo(f.Outbox); got != "" {
-		t.Errorf("got %q after a refusal", got)
+		t.Errorf("got %q after a rejection", got)
 	}
 	// The process crashed during the first attempt.
-	f = addressed()
+	f = assignedFacts()
 	f.Outbox.Status = outbox.RecordFinish(f.Outbox, f.Provider, &outbox.LostAttempt{Holder: "b", Recipient: "#payments"}, outbox.Decision{Phase: v1alpha1.OutboxHeld}, noon)
 	if got := outbox.DeliveredTo(f.Outbox); got != "#payments" {
 		t.Errorf("got %q after a crash", got)

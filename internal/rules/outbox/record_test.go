@@ -25,9 +25,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// running returns an outbox whose n-th attempt was started by "a" at noon.
-func running(provider *v1alpha1.NotificationProvider, n int) (*v1alpha1.NotificationOutbox, outbox.RunningAttempt) {
-	_, _, ob := pair(provider)
+// startAttempts returns an outbox whose n-th attempt was started by "a" at noon.
+func startAttempts(provider *v1alpha1.NotificationProvider, n int) (*v1alpha1.NotificationOutbox, outbox.RunningAttempt) {
+	_, _, ob := newItemAndOutbox(provider)
 	var start outbox.RunningAttempt
 	for i := range n {
 		if i > 0 {
@@ -38,7 +38,7 @@ func running(provider *v1alpha1.NotificationProvider, n int) (*v1alpha1.Notifica
 	return ob, start
 }
 
-func delivered(st v1alpha1.NotificationOutboxStatus) string {
+func deliveredSummary(st v1alpha1.NotificationOutboxStatus) string {
 	c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered)
 	if c == nil {
 		return ""
@@ -58,10 +58,10 @@ func TestRecordOutcome(t *testing.T) {
 	claimEnds := noon.Add(time.Minute)
 	with := httpcall.FromResponse
 	type want struct {
-		phase                v1alpha1.OutboxPhase
-		delivered            string
-		soonest, latest      float64 // of the next attempt, in seconds from noon
-		sent, ended, excused bool
+		phase               v1alpha1.OutboxPhase
+		delivered           string
+		soonest, latest     float64 // of the next attempt, in seconds from noon
+		sent, ended, paused bool
 	}
 	pending := v1alpha1.OutboxPending
 	cases := map[string]struct {
@@ -69,23 +69,23 @@ func TestRecordOutcome(t *testing.T) {
 		hold bool
 		want want
 	}{
-		"2xx":                  {res: with(202, 0), want: want{phase: v1alpha1.OutboxSent, delivered: "True Sent", sent: true, ended: true}},
-		"2xx under Hold":       {res: with(200, 0), hold: true, want: want{phase: v1alpha1.OutboxSent, delivered: "True Sent", sent: true, ended: true}},
-		"400":                  {res: with(400, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False Refused", ended: true}},
-		"302 parks":            {res: with(302, 0), want: want{phase: pending, delivered: "False Redirected", soonest: 600, latest: 600, excused: true}},
-		"422":                  {res: with(422, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
-		"422 under Hold":       {res: with(422, 0), hold: true, want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
-		"503 with a wish":      {res: with(503, 7*time.Second), want: want{phase: pending, delivered: "False Unavailable", soonest: 7, latest: 7}},
-		"429 with a wish":      {res: with(429, 7*time.Second), want: want{phase: pending, delivered: "False RateLimited", soonest: 7, latest: 7}},
-		"429 with one too far": {res: with(429, httpcall.MaxRetryAfter), want: want{phase: pending, delivered: "False RateLimited", soonest: 600, latest: 600}},
-		"429, negative":        {res: with(429, -time.Hour), want: want{phase: pending, delivered: "False RateLimited", soonest: 1, latest: 2}},
+		"2xx":                            {res: with(202, 0), want: want{phase: v1alpha1.OutboxSent, delivered: "True Sent", sent: true, ended: true}},
+		"2xx under Hold":                 {res: with(200, 0), hold: true, want: want{phase: v1alpha1.OutboxSent, delivered: "True Sent", sent: true, ended: true}},
+		"400":                            {res: with(400, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False Refused", ended: true}},
+		"302 pauses":                     {res: with(302, 0), want: want{phase: pending, delivered: "False Redirected", soonest: 600, latest: 600, paused: true}},
+		"422":                            {res: with(422, 0), want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
+		"422 under Hold":                 {res: with(422, 0), hold: true, want: want{phase: v1alpha1.OutboxDeadLettered, delivered: "False IdempotencyKeyConflict", ended: true}},
+		"503 with Retry-After":           {res: with(503, 7*time.Second), want: want{phase: pending, delivered: "False Unavailable", soonest: 7, latest: 7}},
+		"429 with Retry-After":           {res: with(429, 7*time.Second), want: want{phase: pending, delivered: "False RateLimited", soonest: 7, latest: 7}},
+		"429 with excessive Retry-After": {res: with(429, httpcall.MaxRetryAfter), want: want{phase: pending, delivered: "False RateLimited", soonest: 600, latest: 600}},
+		"429 with negative Retry-After":  {res: with(429, -time.Hour), want: want{phase: pending, delivered: "False RateLimited", soonest: 1, latest: 2}},
 		"I12: 500 waits for the claim": {
 			res: with(500, 0), want: want{phase: pending, delivered: "False ServerError", soonest: 60, latest: 60},
 		},
-		"500 with a wish": {
+		"502 with Retry-After": {
 			res: with(502, time.Second), want: want{phase: pending, delivered: "False ServerError", soonest: 60, latest: 60},
 		},
-		"503 without a wish": {
+		"503 without Retry-After": {
 			res: with(503, 0), want: want{phase: pending, delivered: "False Unavailable", soonest: 60, latest: 60},
 		},
 		"409 waits for the claim": {
@@ -94,21 +94,21 @@ func TestRecordOutcome(t *testing.T) {
 		"I12: 500 under Hold":     {res: with(500, 0), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
 		"I12: timeout under Hold": {res: outcome.NoResponse(outcome.ReasonTimeout, "late"), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
 		"503 under Hold":          {res: with(503, 0), hold: true, want: want{phase: v1alpha1.OutboxHeld, delivered: "False AmbiguousOutcome", ended: true}},
-		"a wish under Hold":       {res: with(503, 7*time.Second), hold: true, want: want{phase: pending, delivered: "False Unavailable", soonest: 7, latest: 7}},
-		"never reached, under Hold": {
+		"Retry-After under Hold":  {res: with(503, 7*time.Second), hold: true, want: want{phase: pending, delivered: "False Unavailable", soonest: 7, latest: 7}},
+		"not sent, under Hold": {
 			res: outcome.NotSent(outcome.ReasonConnectionRefused, "no"), hold: true, want: want{phase: pending, delivered: "False ConnectionRefused", soonest: 1, latest: 2},
 		},
-		"401 parks":                        {res: with(401, 0), want: want{phase: pending, delivered: "False Unauthorized", soonest: 600, latest: 600, excused: true}},
-		"403 parks":                        {res: with(403, 0), hold: true, want: want{phase: pending, delivered: "False Forbidden", soonest: 600, latest: 600, excused: true}},
-		"404 parks":                        {res: with(404, 3*time.Second), want: want{phase: pending, delivered: "False EndpointNotFound", soonest: 600, latest: 600, excused: true}},
-		"410 parks until the spec changes": {res: with(410, 0), want: want{phase: pending, delivered: "False EndpointGone", excused: true}},
+		"401 pauses":                        {res: with(401, 0), want: want{phase: pending, delivered: "False Unauthorized", soonest: 600, latest: 600, paused: true}},
+		"403 pauses":                        {res: with(403, 0), hold: true, want: want{phase: pending, delivered: "False Forbidden", soonest: 600, latest: 600, paused: true}},
+		"404 pauses":                        {res: with(404, 3*time.Second), want: want{phase: pending, delivered: "False EndpointNotFound", soonest: 600, latest: 600, paused: true}},
+		"410 pauses until the spec changes": {res: with(410, 0), want: want{phase: pending, delivered: "False EndpointGone", paused: true}},
 	}
 	for name, tc := range cases {
 		for _, attempt := range []int{1, 2} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				provider := hook().Obj()
-				ob, start := running(provider, attempt)
+				provider := makeProvider().Obj()
+				ob, start := startAttempts(provider, attempt)
 				wanted := tc.want
 				if attempt == 2 && wanted.latest == 2 {
 					wanted.latest = 4 // The ceiling doubles.
@@ -119,11 +119,11 @@ func TestRecordOutcome(t *testing.T) {
 				before := ob.DeepCopy()
 				st := outbox.RecordOutcome(ob, provider, start, tc.res, noon, claimEnds)
 				if diff := cmp.Diff(before, ob); diff != "" {
-					t.Errorf("Settle changed the outbox:\n%s", diff)
+					t.Errorf("RecordOutcome modified its argument:\n%s", diff)
 				}
 				got := want{
-					phase: st.Phase, delivered: delivered(st), soonest: wanted.soonest, latest: wanted.latest,
-					sent: st.SentTime != nil, ended: st.FinishedTime != nil, excused: st.ExcusedSince != nil,
+					phase: st.Phase, delivered: deliveredSummary(st), soonest: wanted.soonest, latest: wanted.latest,
+					sent: st.SentTime != nil, ended: st.FinishedTime != nil, paused: st.ExcusedSince != nil,
 				}
 				if diff := cmp.Diff(wanted, got, cmp.AllowUnexported(want{})); diff != "" {
 					t.Errorf("status (-want +got):\n%s", diff)
@@ -147,8 +147,8 @@ func TestRecordOutcome(t *testing.T) {
 // the delay still grows.
 func TestRetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 	t.Parallel()
-	provider := hook().Retry(24*time.Hour, 30*time.Second, 10*time.Minute).Obj()
-	ob, start := running(provider, 1)
+	provider := makeProvider().Retry(24*time.Hour, 30*time.Second, 10*time.Minute).Obj()
+	ob, start := startAttempts(provider, 1)
 	res := httpcall.FromResponse(503, time.Second)
 	st := outbox.RecordOutcome(ob, provider, start, res, noon, noon.Add(time.Minute))
 	if next := secondsUntil(st.NextAttemptTime); next < 30 {
@@ -159,12 +159,12 @@ func TestRetryAfterDoesNotShortenTheBackoff(t *testing.T) {
 // I12: whatever the backoff, the attempt after an ambiguous one waits until the claim expires, rounded up to seconds.
 func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
+	provider := makeProvider().Obj()
 	for _, ends := range []time.Duration{-time.Hour, 0, time.Nanosecond, 1500 * time.Millisecond, time.Minute + time.Millisecond, time.Hour} {
-		ob, start := running(provider, 1)
+		ob, start := startAttempts(provider, 1)
 		st := outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon.Add(ends))
 		if st.NextAttemptTime.Time.Before(noon.Add(ends)) || st.NextAttemptTime.Time.Before(noon.Add(time.Second)) {
-			t.Errorf("next attempt at %s, the claim ends %s after noon", st.NextAttemptTime, ends)
+			t.Errorf("next attempt at %s, but the claim expires %s after noon", st.NextAttemptTime, ends)
 		}
 		if st.NextAttemptTime.Nanosecond() != 0 {
 			t.Errorf("the API keeps whole seconds, not %s", st.NextAttemptTime.Format(time.RFC3339Nano))
@@ -175,11 +175,11 @@ func TestI12_AmbiguousWaitsForTheClaim(t *testing.T) {
 // Strings are truncated to the limits of the CRD and remain valid UTF-8. An invalid HTTP status is omitted.
 func TestRecordOutcomeRespectsSchemaLimits(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	for _, words := range []string{strings.Repeat("€", 5000), strings.Repeat("x", 5000), ""} {
+	provider := makeProvider().Obj()
+	for _, message := range []string{strings.Repeat("€", 5000), strings.Repeat("x", 5000), ""} {
 		for _, status := range []int{-1, 0, 7, 99, 1000, 1 << 40} {
-			ob, start := running(provider, 1)
-			res := outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "R" + strings.Repeat("r", 300), Message: words, HTTPStatus: status}
+			ob, start := startAttempts(provider, 1)
+			res := outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "R" + strings.Repeat("r", 300), Message: message, HTTPStatus: status}
 			st := outbox.RecordOutcome(ob, provider, start, res, noon, noon)
 			last := st.LastAttempt
 			if len(last.Reason) > 128 || utf8.RuneCountInString(last.Message) > 2048 || !utf8.ValidString(last.Message) || last.HTTPStatus != 0 {
@@ -194,8 +194,8 @@ func TestRecordOutcomeRespectsSchemaLimits(t *testing.T) {
 
 func TestHistoryKeepsTheLastTen(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	ob, start := running(provider, 25)
+	provider := makeProvider().Obj()
+	ob, start := startAttempts(provider, 25)
 	st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(204), noon, noon)
 	var numbers []int32
 	for _, a := range st.History {
@@ -210,10 +210,10 @@ func TestHistoryKeepsTheLastTen(t *testing.T) {
 }
 
 // I8: an attempt is counted before its request. The Lease counts the first one.
-func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
+func TestI8_AttemptIsCountedBeforeTheRequest(t *testing.T) {
 	t.Parallel()
-	provider := hook().Keyed(time.Hour).Obj()
-	_, _, fresh := pair(provider)
+	provider := makeProvider().Keyed(time.Hour).Obj()
+	_, _, fresh := newItemAndOutbox(provider)
 	since := noon.Add(-2 * time.Minute)
 	cases := map[string]struct {
 		before  func(*v1alpha1.NotificationOutboxStatus)
@@ -222,23 +222,23 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 		history []string
 		first   time.Time
 	}{
-		"nothing was there": {number: 1, first: noon},
-		"a Lease was the only record of the first": {
-			lost: &outbox.LostAttempt{Holder: "b", Since: stampOf(since)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
+		"no earlier attempt": {number: 1, first: noon},
+		"first attempt recorded only in the Lease": {
+			lost: &outbox.LostAttempt{Holder: "b", Since: metaTime(since)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
 		},
-		"the first was recorded as begun": {
+		"first attempt recorded as started": {
 			before: func(st *v1alpha1.NotificationOutboxStatus) {
-				st.Attempts, st.FirstAttemptTime, st.RetryStartTime = 1, stampOf(since), stampOf(since)
+				st.Attempts, st.FirstAttemptTime, st.RetryStartTime = 1, metaTime(since), metaTime(since)
 				st.LastAttempt = &v1alpha1.Attempt{Number: 1, Holder: "b"}
 			},
-			lost: &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
+			lost: &outbox.LostAttempt{Holder: "b", Since: metaTime(noon)}, number: 2, history: []string{"1 b Ambiguous HolderLost"}, first: since,
 		},
-		"the last has an outcome": {
+		"last attempt has an outcome": {
 			before: func(st *v1alpha1.NotificationOutboxStatus) {
-				st.Attempts, st.FirstAttemptTime, st.RetryStartTime = 4, stampOf(since), stampOf(since)
+				st.Attempts, st.FirstAttemptTime, st.RetryStartTime = 4, metaTime(since), metaTime(since)
 				st.LastAttempt = &v1alpha1.Attempt{Number: 4, Holder: "b", Outcome: v1alpha1.OutcomeRejected}
 			},
-			lost: &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)}, number: 5, first: since,
+			lost: &outbox.LostAttempt{Holder: "b", Since: metaTime(noon)}, number: 5, first: since,
 		},
 	}
 	for name, tc := range cases {
@@ -262,8 +262,8 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 			if st.LastAttempt.Outcome != "" || st.LastAttempt.Holder != "me" || st.NextAttemptTime != nil {
 				t.Errorf("last attempt %+v, next %s", st.LastAttempt, st.NextAttemptTime)
 			}
-			if !st.FirstAttemptTime.Time.Equal(tc.first) || st.Guarantee != v1alpha1.GuaranteeEffectivelyOnce || delivered(st) != "False AttemptRunning" {
-				t.Errorf("first attempt %s, guarantee %s, %s", st.FirstAttemptTime, st.Guarantee, delivered(st))
+			if !st.FirstAttemptTime.Time.Equal(tc.first) || st.Guarantee != v1alpha1.GuaranteeEffectivelyOnce || deliveredSummary(st) != "False AttemptRunning" {
+				t.Errorf("first attempt %s, guarantee %s, %s", st.FirstAttemptTime, st.Guarantee, deliveredSummary(st))
 			}
 		})
 	}
@@ -273,24 +273,24 @@ func TestI8_BeginCountsBeforeTheCall(t *testing.T) {
 // Lease records it. The deadline is then paused until the takeover, because the outbox may have been blocked again.
 func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
+	provider := makeProvider().Obj()
 	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}
 	long := noon.Add(-30 * 24 * time.Hour)
 	claimed := noon.Add(-time.Minute)
-	lost := &outbox.LostAttempt{Holder: "b", Since: stampOf(claimed)}
+	lost := &outbox.LostAttempt{Holder: "b", Since: metaTime(claimed)}
 	limit := claimed.Add(24 * time.Hour)
 	for name, begin := range map[string]func(*v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus{
-		"when it is put down as lost": func(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
+		"when it is recorded as lost": func(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 			return outbox.RecordLostAttempt(ob, lost)
 		},
-		"when the next is begun": func(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
+		"when the next attempt starts": func(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 			st, _ := outbox.BeginAttempt(ob, provider, lost, "me", noon)
 			return st
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, _, ob := pair(provider)
+			_, _, ob := newItemAndOutbox(provider)
 			ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
 			st := begin(ob)
 			at, ok := outbox.RetryDeadline(&st, provider.Spec.Retry, noon)
@@ -300,7 +300,7 @@ func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 		})
 	}
 	// The same sequence without a crash, for comparison.
-	_, _, ob := pair(provider)
+	_, _, ob := newItemAndOutbox(provider)
 	ob.Status = outbox.RecordBlocked(ob, provider, suspended, long)
 	st := outbox.RecordOutcome(ob, provider, outbox.RunningAttempt{Number: 1, Holder: "b", At: claimed}, httpcall.FromStatus(503), claimed, claimed)
 	if at, ok := outbox.RetryDeadline(&st, provider.Spec.Retry, noon); !ok || !at.Equal(limit) {
@@ -312,15 +312,15 @@ func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 // afterwards, whether or not it was blocked before that attempt.
 func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
+	provider := makeProvider().Obj()
 	suspended := outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}
 	for _, since := range []time.Duration{-time.Hour, time.Minute} {
-		item, _, ob := pair(provider)
+		item, _, ob := newItemAndOutbox(provider)
 		ob.Status = outbox.RecordBlocked(ob, provider, suspended, noon.Add(since))
-		ob.Status = outbox.RecordLostAttempt(ob, &outbox.LostAttempt{Holder: "b", Since: stampOf(noon)})
+		ob.Status = outbox.RecordLostAttempt(ob, &outbox.LostAttempt{Holder: "b", Since: metaTime(noon)})
 		got := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon.Add(25 * time.Hour), IsItemLive: true})
 		if got.Action != outbox.Attempt {
-			t.Errorf("held up %s after the attempt: %+v", since, got)
+			t.Errorf("blocked %s after the attempt: %+v", since, got)
 		}
 	}
 }
@@ -328,43 +328,43 @@ func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 // Time spent without a Secret or with a paused provider is added to the deadline exactly once.
 func TestPausedTimeAccumulates(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	ob, start := running(provider, 1)
+	provider := makeProvider().Obj()
+	ob, start := startAttempts(provider, 1)
 	at := func(d time.Duration) time.Time { return noon.Add(d) }
 	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(401), at(time.Minute), at(time.Minute))
 	ob.Status, start = outbox.BeginAttempt(ob, provider, nil, "a", at(11*time.Minute))
 	if ob.Status.ExcusedSeconds != 600 || ob.Status.ExcusedSince != nil {
-		t.Errorf("excused %d s since %s, want 600", ob.Status.ExcusedSeconds, ob.Status.ExcusedSince)
+		t.Errorf("deadline paused for %d s since %s, want 600", ob.Status.ExcusedSeconds, ob.Status.ExcusedSince)
 	}
 	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(503), at(12*time.Minute), at(12*time.Minute))
 	ob.Status = outbox.RecordBlocked(ob, nil, outbox.Decision{Reason: v1alpha1.ReasonProviderNotFound, Message: conditions.Message{"gone"}}, at(20*time.Minute))
 	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, at(25*time.Minute))
 	ob.Status, _ = outbox.BeginAttempt(ob, provider, nil, "a", at(30*time.Minute))
 	if ob.Status.ExcusedSeconds != 1200 {
-		t.Errorf("excused %d s, want 1200", ob.Status.ExcusedSeconds)
+		t.Errorf("deadline paused for %d s, want 1200", ob.Status.ExcusedSeconds)
 	}
 }
 
 // I10: a blocked outbox is written once.
 func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 	t.Parallel()
-	provider := hook().Keyed(time.Hour).Obj()
-	for reason, wantExcused := range map[string]bool{
+	provider := makeProvider().Keyed(time.Hour).Obj()
+	for reason, wantPaused := range map[string]bool{
 		v1alpha1.ReasonProviderSuspended: true, v1alpha1.ReasonProviderNotFound: true, v1alpha1.ReasonSecretNotFound: true,
 		v1alpha1.ReasonProviderNotReady: true, v1alpha1.ReasonFormatMismatch: true,
 		v1alpha1.ReasonClaimRefused: false, v1alpha1.ReasonNotRequested: false,
 	} {
-		_, _, ob := pair(provider)
+		_, _, ob := newItemAndOutbox(provider)
 		d := outbox.Decision{Action: outbox.Block, Reason: reason, Message: conditions.Message{"words"}}
 		ob.Status = outbox.RecordBlocked(ob, provider, d, noon)
 		if again := outbox.RecordBlocked(ob, provider, d, noon.Add(time.Minute)); !equality.Semantic.DeepEqual(again, ob.Status) {
 			t.Errorf("%s is recorded twice:\n%s", reason, cmp.Diff(ob.Status, again))
 		}
-		if got := ob.Status.ExcusedSince != nil; got != wantExcused {
-			t.Errorf("%s excuses: %t, want %t", reason, got, wantExcused)
+		if got := ob.Status.ExcusedSince != nil; got != wantPaused {
+			t.Errorf("%s pauses the deadline: %t, want %t", reason, got, wantPaused)
 		}
-		if delivered(ob.Status) != "False "+reason || ob.Status.Attempts != 0 {
-			t.Errorf("%s after %d attempts", delivered(ob.Status), ob.Status.Attempts)
+		if deliveredSummary(ob.Status) != "False "+reason || ob.Status.Attempts != 0 {
+			t.Errorf("%s after %d attempts", deliveredSummary(ob.Status), ob.Status.Attempts)
 		}
 		if got := ob.Status.Phase; (got == "") != (reason == v1alpha1.ReasonNotRequested) {
 			t.Errorf("%s: phase %q", reason, got)
@@ -375,24 +375,24 @@ func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 // I9: finishing without an attempt always records a reason, and counts a lost attempt.
 func TestI9_FinishRecordsReason(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
+	provider := makeProvider().Obj()
 	for reason, phase := range map[string]v1alpha1.OutboxPhase{
 		v1alpha1.ReasonDeadlineExceeded: v1alpha1.OutboxDeadLettered, v1alpha1.ReasonAmbiguousOutcome: v1alpha1.OutboxHeld,
 		v1alpha1.ReasonWorkItemCompleted: v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemCancelled: v1alpha1.OutboxSuperseded,
 		v1alpha1.ReasonWorkItemGone: v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken: v1alpha1.OutboxSuperseded,
 	} {
-		ob, _ := running(provider, 2)
+		ob, _ := startAttempts(provider, 2)
 		since := noon
-		ob.Status.ExcusedSince = stampOf(since)
+		ob.Status.ExcusedSince = metaTime(since)
 		st := outbox.RecordFinish(ob, provider, nil, outbox.Decision{Phase: phase, Reason: reason}, noon.Add(time.Second))
-		if st.Phase != phase || delivered(st) != "False "+reason || st.Conditions[0].Message == "" || st.FinishedTime == nil || st.NextAttemptTime != nil || st.ExcusedSince != nil {
+		if st.Phase != phase || deliveredSummary(st) != "False "+reason || st.Conditions[0].Message == "" || st.FinishedTime == nil || st.NextAttemptTime != nil || st.ExcusedSince != nil {
 			t.Errorf("%s: %+v", reason, st)
 		}
 		if st.LastAttempt.Outcome != v1alpha1.OutcomeAmbiguous || st.Attempts != 2 {
 			t.Errorf("%s: the attempt that was running is %+v", reason, st.LastAttempt)
 		}
 	}
-	_, _, ob := pair(provider)
+	_, _, ob := newItemAndOutbox(provider)
 	st := outbox.RecordFinish(ob, provider, &outbox.LostAttempt{Holder: strings.Repeat("h", 300)}, outbox.Decision{Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonOvertaken}, noon)
 	if st.Attempts != 1 || len(st.LastAttempt.Holder) > 253 {
 		t.Errorf("%d attempts by a holder of %d bytes", st.Attempts, len(st.LastAttempt.Holder))
@@ -419,26 +419,26 @@ func TestI6_StateOfAttempt(t *testing.T) {
 		start  outbox.RunningAttempt
 		want   outbox.AttemptState
 	}{
-		"the first leaves no trace":                {v1alpha1.NotificationOutboxStatus{}, first, outbox.StillRunning},
-		"the first, while something held it up":    {v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending}, first, outbox.StillRunning},
-		"a later one that is begun":                {attempt(2, "a", "", ""), second, outbox.StillRunning},
-		"its own outcome is recorded":              {attempt(2, "a", v1alpha1.OutcomeRejected, "x"), second, outbox.AlreadyRecorded},
-		"its own success is recorded":              {ended(attempt(1, "a", v1alpha1.OutcomeAccepted, "x"), v1alpha1.OutboxSent), first, outbox.AlreadyRecorded},
-		"another has begun the next":               {attempt(2, "b", "", ""), first, outbox.TooLate},
-		"another has settled the next":             {attempt(2, "b", v1alpha1.OutcomeAccepted, "x"), first, outbox.TooLate},
-		"the same number, another":                 {attempt(2, "a2", "", ""), second, outbox.TooLate},
-		"put down as lost":                         {attempt(2, "a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost), second, outbox.TooLate},
-		"put down as lost and held":                {ended(attempt(1, "a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost), v1alpha1.OutboxHeld), first, outbox.TooLate},
-		"ended before the first was recorded":      {v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxSuperseded}, first, outbox.TooLate},
-		"ended while a later one ran":              {ended(attempt(2, "a", "", ""), v1alpha1.OutboxSuperseded), second, outbox.TooLate},
-		"a later one of which there is no trace":   {v1alpha1.NotificationOutboxStatus{}, second, outbox.TooLate},
-		"the first, although attempts are counted": {attempt(1, "b", "", ""), first, outbox.TooLate},
+		"first attempt, empty status":                    {v1alpha1.NotificationOutboxStatus{}, first, outbox.StillRunning},
+		"first attempt, outbox was blocked":              {v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending}, first, outbox.StillRunning},
+		"later attempt, started":                         {attempt(2, "a", "", ""), second, outbox.StillRunning},
+		"own outcome recorded":                           {attempt(2, "a", v1alpha1.OutcomeRejected, "x"), second, outbox.AlreadyRecorded},
+		"own success recorded":                           {ended(attempt(1, "a", v1alpha1.OutcomeAccepted, "x"), v1alpha1.OutboxSent), first, outbox.AlreadyRecorded},
+		"another holder started the next attempt":        {attempt(2, "b", "", ""), first, outbox.TooLate},
+		"another holder finished the next attempt":       {attempt(2, "b", v1alpha1.OutcomeAccepted, "x"), first, outbox.TooLate},
+		"same number, another holder":                    {attempt(2, "a2", "", ""), second, outbox.TooLate},
+		"recorded as lost":                               {attempt(2, "a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost), second, outbox.TooLate},
+		"recorded as lost and held":                      {ended(attempt(1, "a", v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost), v1alpha1.OutboxHeld), first, outbox.TooLate},
+		"finished before the first attempt was recorded": {v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxSuperseded}, first, outbox.TooLate},
+		"finished during a later attempt":                {ended(attempt(2, "a", "", ""), v1alpha1.OutboxSuperseded), second, outbox.TooLate},
+		"later attempt, empty status":                    {v1alpha1.NotificationOutboxStatus{}, second, outbox.TooLate},
+		"first attempt, recorded for another holder":     {attempt(1, "b", "", ""), first, outbox.TooLate},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if got := outbox.StateOfAttempt(&v1alpha1.NotificationOutbox{Status: tc.status}, tc.start); got != tc.want {
-				t.Errorf("position %d, want %d", got, tc.want)
+				t.Errorf("state %d, want %d", got, tc.want)
 			}
 		})
 	}
@@ -447,19 +447,19 @@ func TestI6_StateOfAttempt(t *testing.T) {
 // I10: the TTL starts when the result becomes visible.
 func TestI10_TTLStartsWhenResultIsRecorded(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
+	provider := makeProvider().Obj()
 	later := noon.Add(time.Hour) // The API server was unavailable.
 	for name, tc := range map[string]struct {
 		status int
 		ends   bool
-	}{"an end": {200, true}, "a retry": {503, false}} {
+	}{"finished": {200, true}, "retried": {503, false}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			ob, start := running(provider, 1)
+			ob, start := startAttempts(provider, 1)
 			st := outbox.RestampFinish(outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(tc.status), noon, noon), later)
 			switch {
 			case !tc.ends && st.FinishedTime != nil:
-				t.Errorf("it has ended at %s", st.FinishedTime)
+				t.Errorf("finishedTime is %s, want none", st.FinishedTime)
 			case tc.ends && (!st.FinishedTime.Time.Equal(later) || !st.SentTime.Time.Equal(noon)):
 				t.Errorf("finished at %s, sent at %s", st.FinishedTime, st.SentTime)
 			}
@@ -476,12 +476,12 @@ func TestMayHaveArrivedCountsDroppedHistory(t *testing.T) {
 		counted bool
 		want    bool
 	}{
-		"refused": {httpcall.FromStatus(429), true, false},
-		"unclear": {httpcall.FromStatus(502), true, true},
-		"unknown": {httpcall.FromStatus(429), false, true},
+		"rejected":  {httpcall.FromStatus(429), true, false},
+		"ambiguous": {httpcall.FromStatus(502), true, true},
+		"unknown":   {httpcall.FromStatus(429), false, true},
 	} {
-		provider := hook().Obj()
-		ob, start := running(provider, 1)
+		provider := makeProvider().Obj()
+		ob, start := startAttempts(provider, 1)
 		for i := range outbox.MaxHistory + 3 {
 			res := httpcall.FromStatus(429)
 			if i == 0 {

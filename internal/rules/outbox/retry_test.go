@@ -20,13 +20,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
-func policyOf(deadline, initial, longest time.Duration) v1alpha1.RetryPolicy {
+func newRetryPolicy(deadline, initial, longest time.Duration) v1alpha1.RetryPolicy {
 	return v1alpha1.RetryPolicy{
 		Deadline: metav1.Duration{Duration: deadline}, InitialBackoff: metav1.Duration{Duration: initial}, MaxBackoff: metav1.Duration{Duration: longest},
 	}
 }
 
-var defaults = policyOf(24*time.Hour, time.Second, 10*time.Minute)
+var defaults = newRetryPolicy(24*time.Hour, time.Second, 10*time.Minute)
 
 // The backoff is deterministic and stays between the initial and the maximum backoff.
 func TestBackoffIsBounded(t *testing.T) {
@@ -36,11 +36,11 @@ func TestBackoffIsBounded(t *testing.T) {
 		high := time.Duration(rapid.Int64Range(int64(low), int64(87600*time.Hour)).Draw(t, "longest"))
 		key := rapid.String().Draw(t, "key")
 		attempt := rapid.OneOf(rapid.Int32Range(1, 70), rapid.Int32Min(1), rapid.Just(int32(math.MaxInt32))).Draw(t, "attempt")
-		got := outbox.Backoff(policyOf(high, low, high), key, attempt)
+		got := outbox.Backoff(newRetryPolicy(high, low, high), key, attempt)
 		if got < low || got > high {
 			t.Fatalf("%s is not between %s and %s", got, low, high)
 		}
-		if again := outbox.Backoff(policyOf(high, low, high), key, attempt); again != got {
+		if again := outbox.Backoff(newRetryPolicy(high, low, high), key, attempt); again != got {
 			t.Fatalf("%s, then %s", got, again)
 		}
 	})
@@ -63,12 +63,12 @@ func TestBackoffDoublesItsCeiling(t *testing.T) {
 		attempt int32
 		want    time.Duration
 	}{
-		"no room for jitter":          {policyOf(time.Hour, time.Minute, time.Minute), 5, time.Minute},
-		"the last attempt there is":   {policyOf(time.Hour, time.Minute, time.Minute), math.MaxInt32, time.Minute},
-		"initial above longest":       {policyOf(time.Hour, time.Hour, time.Minute), 1, time.Minute},
-		"no policy at all":            {v1alpha1.RetryPolicy{}, 3, 0},
-		"an attempt that there is no": {policyOf(time.Hour, time.Second, time.Minute), 0, time.Second},
-		"a negative attempt":          {policyOf(time.Hour, time.Second, time.Minute), -7, time.Second},
+		"no room for jitter":     {newRetryPolicy(time.Hour, time.Minute, time.Minute), 5, time.Minute},
+		"maximum attempt number": {newRetryPolicy(time.Hour, time.Minute, time.Minute), math.MaxInt32, time.Minute},
+		"initial above maximum":  {newRetryPolicy(time.Hour, time.Hour, time.Minute), 1, time.Minute},
+		"empty policy":           {v1alpha1.RetryPolicy{}, 3, 0},
+		"attempt zero":           {newRetryPolicy(time.Hour, time.Second, time.Minute), 0, time.Second},
+		"negative attempt":       {newRetryPolicy(time.Hour, time.Second, time.Minute), -7, time.Second},
 	} {
 		if got := outbox.Backoff(tc.policy, "key", tc.attempt); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
@@ -86,7 +86,7 @@ func TestBackoffSpreads(t *testing.T) {
 		}
 		for second, n := range buckets {
 			if n > 50 {
-				t.Errorf("attempt %d: %d of 1000 come back in second %s, want at most 50", attempt, n, second)
+				t.Errorf("attempt %d: %d of 1000 are retried in second %s, want at most 50", attempt, n, second)
 			}
 		}
 	}
@@ -99,7 +99,7 @@ func TestBackoffSpreads(t *testing.T) {
 			tenths[min(int(10*(got-time.Second)/span), 9)]++
 		}
 		if least, most := slices.Min(tenths), slices.Max(tenths); least < 60 || most > 150 {
-			t.Errorf("attempt %d: tenths of the span get %v", attempt, tenths)
+			t.Errorf("attempt %d: the deciles have %v retries", attempt, tenths)
 		}
 	}
 	// The jitter also varies between the attempts of one notification.
@@ -108,15 +108,15 @@ func TestBackoffSpreads(t *testing.T) {
 		same[outbox.Backoff(defaults, "key", attempt).Seconds()] = true
 	}
 	if len(same) < 20 {
-		t.Errorf("twenty attempts have %d pauses", len(same))
+		t.Errorf("twenty attempts have %d distinct delays", len(same))
 	}
 }
 
 // With the default policy, a two-hour outage does not dead-letter the outbox, and attempts follow the backoff.
-func TestTwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
+func TestTwoHourOutageDoesNotDeadLetter(t *testing.T) {
 	t.Parallel()
-	provider := hook().Obj()
-	item, _, ob := pair(provider)
+	provider := makeProvider().Obj()
+	item, _, ob := newItemAndOutbox(provider)
 	now, attempts := noon, 0
 	for now.Before(noon.Add(2 * time.Hour)) {
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: now})
@@ -145,11 +145,11 @@ func TestTwoHoursOfOutageAreNoDeadLetter(t *testing.T) {
 
 func TestRetryAfterIsObeyedWithinReason(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct{ wish, want time.Duration }{
-		"none": {0, 0}, "seven seconds": {7 * time.Second, 7 * time.Second}, "for ever": {math.MaxInt64, 10 * time.Minute},
-		"the longest": {10 * time.Minute, 10 * time.Minute}, "negative": {-time.Hour, 0}, "most negative": {math.MinInt64, 0},
+	for name, tc := range map[string]struct{ retryAfter, want time.Duration }{
+		"none": {0, 0}, "seven seconds": {7 * time.Second, 7 * time.Second}, "unbounded": {math.MaxInt64, 10 * time.Minute},
+		"maximum": {10 * time.Minute, 10 * time.Minute}, "negative": {-time.Hour, 0}, "most negative": {math.MinInt64, 0},
 	} {
-		if got := ratelimit.RetryAfter(defaults, tc.wish); got != tc.want {
+		if got := ratelimit.RetryAfter(defaults, tc.retryAfter); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
 		}
 	}
@@ -157,17 +157,17 @@ func TestRetryAfterIsObeyedWithinReason(t *testing.T) {
 
 func TestDeadlineExcludesPausedTime(t *testing.T) {
 	t.Parallel()
-	ago := func(d time.Duration) *metav1.Time { return stampOf(noon.Add(-d)) }
+	ago := func(d time.Duration) *metav1.Time { return metaTime(noon.Add(-d)) }
 	for name, tc := range map[string]struct {
 		st     v1alpha1.NotificationOutboxStatus
 		want   time.Time
 		wantOK bool
 	}{
-		"nothing counts before the first attempt": {st: v1alpha1.NotificationOutboxStatus{ExcusedSeconds: 9, ExcusedSince: ago(time.Hour)}},
-		"from the first attempt":                  {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(time.Hour)}, want: noon.Add(23 * time.Hour), wantOK: true},
-		"without what was excused":                {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(2 * time.Hour), ExcusedSeconds: 1800}, want: noon.Add(22*time.Hour + 30*time.Minute), wantOK: true},
-		"without what is being excused":           {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(2 * time.Hour), ExcusedSeconds: 60, ExcusedSince: ago(time.Hour)}, want: noon.Add(23*time.Hour + time.Minute), wantOK: true},
-		"a clock behind takes nothing away":       {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(2 * time.Hour), ExcusedSince: ago(-time.Hour)}, want: noon.Add(22 * time.Hour), wantOK: true},
+		"no deadline before the first attempt":     {st: v1alpha1.NotificationOutboxStatus{ExcusedSeconds: 9, ExcusedSince: ago(time.Hour)}},
+		"from the first attempt":                   {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(time.Hour)}, want: noon.Add(23 * time.Hour), wantOK: true},
+		"excludes past pauses":                     {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(2 * time.Hour), ExcusedSeconds: 1800}, want: noon.Add(22*time.Hour + 30*time.Minute), wantOK: true},
+		"excludes the current pause":               {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(2 * time.Hour), ExcusedSeconds: 60, ExcusedSince: ago(time.Hour)}, want: noon.Add(23*time.Hour + time.Minute), wantOK: true},
+		"clock skew does not shorten the deadline": {st: v1alpha1.NotificationOutboxStatus{RetryStartTime: ago(2 * time.Hour), ExcusedSince: ago(-time.Hour)}, want: noon.Add(22 * time.Hour), wantOK: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -182,30 +182,30 @@ func TestDeadlineExcludesPausedTime(t *testing.T) {
 // I11: EffectivelyOnce requires idempotency keys, and lasts for the window from the first attempt.
 func TestI11_GuaranteeHoldsWithinTheWindow(t *testing.T) {
 	t.Parallel()
-	first := stampOf(noon)
+	first := metaTime(noon)
 	for name, tc := range map[string]struct {
 		provider *v1alpha1.NotificationProvider
 		first    *metav1.Time
 		now      time.Time
 		want     v1alpha1.Guarantee
 	}{
-		"no provider":                {nil, nil, noon, v1alpha1.GuaranteeAtLeastOnce},
-		"no keys":                    {hook().Obj(), nil, noon, v1alpha1.GuaranteeAtLeastOnce},
-		"keys, before any attempt":   {hook().Keyed(time.Hour).Obj(), nil, noon, v1alpha1.GuaranteeEffectivelyOnce},
-		"within the window":          {hook().Keyed(time.Hour).Obj(), first, noon.Add(time.Hour - time.Nanosecond), v1alpha1.GuaranteeEffectivelyOnce},
-		"when the window ends":       {hook().Keyed(time.Hour).Obj(), first, noon.Add(time.Hour), v1alpha1.GuaranteeAtLeastOnce},
-		"long after":                 {hook().Keyed(time.Hour).Obj(), first, noon.Add(1000 * time.Hour), v1alpha1.GuaranteeAtLeastOnce},
-		"no keys within some window": {hook().Obj(), first, noon, v1alpha1.GuaranteeAtLeastOnce},
+		"no provider":               {nil, nil, noon, v1alpha1.GuaranteeAtLeastOnce},
+		"no keys":                   {makeProvider().Obj(), nil, noon, v1alpha1.GuaranteeAtLeastOnce},
+		"keys, before any attempt":  {makeProvider().Keyed(time.Hour).Obj(), nil, noon, v1alpha1.GuaranteeEffectivelyOnce},
+		"within the window":         {makeProvider().Keyed(time.Hour).Obj(), first, noon.Add(time.Hour - time.Nanosecond), v1alpha1.GuaranteeEffectivelyOnce},
+		"when the window ends":      {makeProvider().Keyed(time.Hour).Obj(), first, noon.Add(time.Hour), v1alpha1.GuaranteeAtLeastOnce},
+		"long after":                {makeProvider().Keyed(time.Hour).Obj(), first, noon.Add(1000 * time.Hour), v1alpha1.GuaranteeAtLeastOnce},
+		"no keys, after an attempt": {makeProvider().Obj(), first, noon, v1alpha1.GuaranteeAtLeastOnce},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			st := &v1alpha1.NotificationOutboxStatus{FirstAttemptTime: tc.first, RetryStartTime: stampOf(tc.now)}
+			st := &v1alpha1.NotificationOutboxStatus{FirstAttemptTime: tc.first, RetryStartTime: metaTime(tc.now)}
 			if got := outbox.GuaranteeNow(st, tc.provider, tc.now); got != tc.want {
 				t.Errorf("%s, want %s", got, tc.want)
 			}
 		})
 	}
-	if got := outbox.ProviderGuarantee(hook().Keyed(time.Hour).Obj()); got != v1alpha1.GuaranteeEffectivelyOnce {
+	if got := outbox.ProviderGuarantee(makeProvider().Keyed(time.Hour).Obj()); got != v1alpha1.GuaranteeEffectivelyOnce {
 		t.Errorf("a provider that keeps keys gives %s", got)
 	}
 }
@@ -213,22 +213,22 @@ func TestI11_GuaranteeHoldsWithinTheWindow(t *testing.T) {
 // I11: if the response comes after the window, the provider may already have forgotten the key.
 func TestI11_ResponseAfterWindowIsNotEffectivelyOnce(t *testing.T) {
 	t.Parallel()
-	provider := hook().Keyed(time.Hour).Obj()
+	provider := makeProvider().Keyed(time.Hour).Obj()
 	for name, tc := range map[string]struct {
-		answered time.Time
-		want     v1alpha1.Guarantee
+		responseTime time.Time
+		want         v1alpha1.Guarantee
 	}{
-		"answered within the window":     {noon.Add(time.Hour - time.Second), v1alpha1.GuaranteeEffectivelyOnce},
-		"answered when the window ended": {noon.Add(time.Hour), v1alpha1.GuaranteeAtLeastOnce},
+		"response within the window":        {noon.Add(time.Hour - time.Second), v1alpha1.GuaranteeEffectivelyOnce},
+		"response at the end of the window": {noon.Add(time.Hour), v1alpha1.GuaranteeAtLeastOnce},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, _, ob := pair(provider)
+			_, _, ob := newItemAndOutbox(provider)
 			ob.Status = v1alpha1.NotificationOutboxStatus{
-				Phase: v1alpha1.OutboxPending, Attempts: 2, FirstAttemptTime: stampOf(noon), RetryStartTime: stampOf(noon),
+				Phase: v1alpha1.OutboxPending, Attempts: 2, FirstAttemptTime: metaTime(noon), RetryStartTime: metaTime(noon),
 			}
 			start := outbox.RunningAttempt{Number: 2, Holder: "a", At: noon.Add(time.Hour - time.Minute)}
-			st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(200), tc.answered, tc.answered)
+			st := outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(200), tc.responseTime, tc.responseTime)
 			if st.Phase != v1alpha1.OutboxSent || st.Guarantee != tc.want {
 				t.Errorf("%s as %s, want Sent as %s", st.Phase, st.Guarantee, tc.want)
 			}
@@ -237,13 +237,13 @@ func TestI11_ResponseAfterWindowIsNotEffectivelyOnce(t *testing.T) {
 }
 
 // I11: the outbox is requeued at the end of the window to refresh its guarantee.
-func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
+func TestI11_GuaranteeIsRefreshed(t *testing.T) {
 	t.Parallel()
-	provider := hook().Keyed(time.Hour).Obj()
-	item, _, ob := pair(provider)
+	provider := makeProvider().Keyed(time.Hour).Obj()
+	item, _, ob := newItemAndOutbox(provider)
 	ob.Status = v1alpha1.NotificationOutboxStatus{
-		Phase: v1alpha1.OutboxPending, Attempts: 1, FirstAttemptTime: stampOf(noon), RetryStartTime: stampOf(noon),
-		NextAttemptTime: stampOf(noon.Add(2 * time.Hour)), Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
+		Phase: v1alpha1.OutboxPending, Attempts: 1, FirstAttemptTime: metaTime(noon), RetryStartTime: metaTime(noon),
+		NextAttemptTime: metaTime(noon.Add(2 * time.Hour)), Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
 		LastAttempt: &v1alpha1.Attempt{Number: 1, Outcome: v1alpha1.OutcomeRejected, Reason: outcome.ReasonUnavailable},
 	}
 	d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon})
@@ -258,7 +258,7 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 		t.Errorf("changed %t, guarantee %s", changed, st.Guarantee)
 	}
 	if ob.Status.Guarantee != v1alpha1.GuaranteeEffectivelyOnce {
-		t.Error("Refreshed changed the outbox")
+		t.Error("RefreshGuarantee modified its argument")
 	}
 	ob.Status = st
 	d = outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: d.At})
@@ -284,31 +284,31 @@ func TestI11_TheGuaranteeShownIsRefreshed(t *testing.T) {
 // The retry deadline resumes when the outbox only waits for its backoff, and keeps the earlier extension.
 func TestResumeDeadline(t *testing.T) {
 	t.Parallel()
-	_, _, ob := pair(hook().Obj())
+	_, _, ob := newItemAndOutbox(makeProvider().Obj())
 	if _, changed := outbox.ResumeDeadline(ob, noon); changed {
-		t.Error("resumed what was not excused")
+		t.Error("resumed a deadline that was not paused")
 	}
-	ob.Status.ExcusedSince = stampOf(noon.Add(-time.Hour))
+	ob.Status.ExcusedSince = metaTime(noon.Add(-time.Hour))
 	if _, changed := outbox.ResumeDeadline(ob, noon); changed {
-		t.Error("resumed before the first attempt: nothing counts yet")
+		t.Error("resumed before the first attempt, when there is no deadline")
 	}
-	ob.Status.RetryStartTime, ob.Status.ExcusedSeconds = stampOf(noon.Add(-2*time.Hour)), 60
+	ob.Status.RetryStartTime, ob.Status.ExcusedSeconds = metaTime(noon.Add(-2*time.Hour)), 60
 	st, changed := outbox.ResumeDeadline(ob, noon)
 	if !changed || st.ExcusedSince != nil || st.ExcusedSeconds != 3660 {
-		t.Errorf("changed %t, excused %d s since %s", changed, st.ExcusedSeconds, st.ExcusedSince)
+		t.Errorf("changed %t, paused for %d s since %s", changed, st.ExcusedSeconds, st.ExcusedSince)
 	}
 	if ob.Status.ExcusedSince == nil {
-		t.Error("Resumed changed the outbox")
+		t.Error("ResumeDeadline modified its argument")
 	}
 }
 
 // I11: the guarantee of a Held outbox is refreshed too, because the user's decision depends on it.
 func TestI11_HeldIsRefreshed(t *testing.T) {
 	t.Parallel()
-	provider := hook().Keyed(time.Hour).Obj()
-	item, _, ob := pair(provider)
+	provider := makeProvider().Keyed(time.Hour).Obj()
+	item, _, ob := newItemAndOutbox(provider)
 	ob.Status = v1alpha1.NotificationOutboxStatus{
-		Phase: v1alpha1.OutboxHeld, FinishedTime: stampOf(noon), FirstAttemptTime: stampOf(noon), Attempts: 1, Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
+		Phase: v1alpha1.OutboxHeld, FinishedTime: metaTime(noon), FirstAttemptTime: metaTime(noon), Attempts: 1, Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
 	}
 	d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon})
 	if d.Action != outbox.Wait || !d.At.Equal(noon.Add(time.Hour)) {

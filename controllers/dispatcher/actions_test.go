@@ -36,7 +36,7 @@ func TestI10_CollectionWaitsUntilAllReplicasSawTheReport(t *testing.T) {
 	}
 	api := fake.NewClientBuilder().WithScheme(scheme).WithObjects(item, ob).Build()
 	r := New(Options{Client: api, API: api, Clock: clk, Identity: "a", Pauses: providerstate.NewStore(), Providers: sharing.New(api, nil, nil)})
-	pass := func() (left time.Duration, there bool) {
+	reconcile := func() (left time.Duration, exists bool) {
 		t.Helper()
 		key := client.ObjectKeyFromObject(ob)
 		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})
@@ -49,15 +49,15 @@ func TestI10_CollectionWaitsUntilAllReplicasSawTheReport(t *testing.T) {
 		}
 		return result.RequeueAfter, !apierrors.IsNotFound(err)
 	}
-	if left, there := pass(); left != collectAfter || !there {
-		t.Fatalf("when the report is first seen: there %t, again after %s, want after %s", there, left, collectAfter)
+	if left, exists := reconcile(); left != collectAfter || !exists {
+		t.Fatalf("when the report is first seen: exists %t, requeue after %s, want %s", exists, left, collectAfter)
 	}
 	clk.Step(collectAfter - time.Second)
-	if left, there := pass(); left != time.Second || !there {
-		t.Fatalf("a second too early: there %t, again after %s", there, left)
+	if left, exists := reconcile(); left != time.Second || !exists {
+		t.Fatalf("a second too early: exists %t, requeue after %s", exists, left)
 	}
 	clk.Step(time.Second)
-	if _, there := pass(); there {
-		t.Error("it is not collected")
+	if _, exists := reconcile(); exists {
+		t.Error("the outbox was not collected")
 	}
 }

@@ -40,10 +40,10 @@ type fakeCluster struct {
 	fault *fault
 }
 
-// fault is a request that fails with errUnavailable. If carriedOut is set, only its response is lost.
+// fault is a request that fails with errUnavailable. If isApplied is set, only its response is lost.
 type fault struct {
-	request    request
-	carriedOut bool
+	request   request
+	isApplied bool
 }
 
 type request int
@@ -54,17 +54,17 @@ const (
 	writeOutbox
 )
 
-var errUnavailable = errors.New("the API server is away")
+var errUnavailable = errors.New("the API server is unavailable")
 
 // injectFault runs a request, or fails it if a fault matches.
-func (w *fakeCluster) injectFault(kind request, carryOut func() error) error {
+func (w *fakeCluster) injectFault(kind request, send func() error) error {
 	f := w.fault
 	if f == nil || f.request != kind {
-		return carryOut()
+		return send()
 	}
 	w.fault = nil
-	if f.carriedOut {
-		return errors.Join(errUnavailable, carryOut())
+	if f.isApplied {
+		return errors.Join(errUnavailable, send())
 	}
 	return errUnavailable
 }
@@ -139,14 +139,14 @@ func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		fault *fault
-		// counted is true if a status write counts the attempt, and ends if the outbox is claimed to finish it.
-		counted, ends bool
+		// counted is true if a status write counts the attempt. finishes is true if the outbox is claimed to finish it.
+		counted, finishes bool
 	}{
-		"the answer to the claim is lost": {fault: &fault{createLease, true}},
-		"the outbox cannot be read":       {fault: &fault{readOutbox, false}},
-		"the answer to the count is lost": {fault: &fault{writeOutbox, true}, counted: true},
-		"its end cannot be confirmed":     {fault: &fault{readOutbox, false}, ends: true},
-		"it does not end after all":       {ends: true},
+		"the response to the claim is lost":        {fault: &fault{createLease, true}},
+		"the outbox cannot be read":                {fault: &fault{readOutbox, false}},
+		"the response to the status write is lost": {fault: &fault{writeOutbox, true}, counted: true},
+		"the read before finishing fails":          {fault: &fault{readOutbox, false}, finishes: true},
+		"the decision to finish is outdated":       {finishes: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -162,29 +162,29 @@ func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 				}
 				w.fault = tc.fault
 				act := first.attempt
-				if tc.ends {
+				if tc.finishes {
 					act = func(ctx context.Context, f outbox.Facts) error {
 						return first.finish(ctx, f, outbox.Decision{Action: outbox.Finish, Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonWorkItemCompleted})
 					}
 				}
 				if err := act(t.Context(), f); err == nil || w.fault != nil {
-					t.Fatalf("the first process: %v; the fault was not met: %t", err, w.fault != nil)
+					t.Fatalf("first replica: %v; fault not triggered: %t", err, w.fault != nil)
 				}
 				stop(t, first)
 
 				next := w.newReplica("next")
 				if job, err := next.prepareAttempt(t.Context(), w.facts(t, next), nil); job != nil || !errors.As(err, &requeueError{}) {
-					t.Fatalf("the claim of the first process is not waited out: %v, %v", job, err)
+					t.Fatalf("did not wait for the first replica's claim to expire: %v, %v", job, err)
 				}
 				time.Sleep(time.Minute)
 				job, err := next.prepareAttempt(t.Context(), w.facts(t, next), nil)
 				st := w.facts(t, next).Outbox.Status
 				if err != nil || job == nil {
-					t.Fatalf("the next process does not call: %v; the outbox is %s after %d attempts", err, st.Phase, st.Attempts)
+					t.Fatalf("the next replica does not send: %v; the outbox is %s after %d attempts", err, st.Phase, st.Attempts)
 				}
 				for _, a := range st.History {
 					if a.Outcome == v1alpha1.OutcomeAmbiguous {
-						t.Errorf("an attempt is taken for lost: %+v", a)
+						t.Errorf("an attempt is recorded as lost: %+v", a)
 					}
 				}
 			})
@@ -206,7 +206,7 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 		r.observeLease(claim.New(ob, "first", time.Minute, time.Now()), true)
 		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key})
 		if err != nil || result.RequeueAfter == 0 {
-			t.Errorf("without the outbox: %+v, %v; the Lease would be remembered for ever", result, err)
+			t.Errorf("without the outbox: %+v, %v; the Lease would be tracked forever", result, err)
 		}
 		ob.ResourceVersion = ""
 		if err := w.Create(t.Context(), ob); err != nil {
@@ -214,7 +214,7 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 		}
 		r.freshness.observeEvent(ob.Namespace, time.Now())
 		if job, err := r.prepareAttempt(t.Context(), w.facts(t, r), nil); job != nil || !errors.Is(err, requeueError{time.Minute}) {
-			t.Errorf("the Lease is not waited out: %+v, %v", job, err)
+			t.Errorf("did not wait for the Lease to expire: %+v, %v", job, err)
 		}
 
 		if err := w.Delete(t.Context(), ob); err != nil {
@@ -222,7 +222,7 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 		}
 		time.Sleep(result.RequeueAfter)
 		if result, err = r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key}); err != nil || result.RequeueAfter != 0 || len(r.tracker.records) > 0 {
-			t.Errorf("later: %+v, %v; remembered: %d", result, err, len(r.tracker.records))
+			t.Errorf("later: %+v, %v; %d records tracked", result, err, len(r.tracker.records))
 		}
 	})
 }

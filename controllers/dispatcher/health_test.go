@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// openBreaker records as many failed requests as open the circuit breaker.
+// openBreaker records enough failed requests to open the circuit breaker.
 func openBreaker(r *Reconciler, f outbox.Facts) {
 	for range providerhealth.BreakerThreshold {
 		r.observeResult(&job{outbox: f.Outbox, provider: f.Provider, admitted: time.Now()}, httpcall.FromStatus(500), time.Now())

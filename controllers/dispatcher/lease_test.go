@@ -22,8 +22,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// claimsOf returns the claims of one of several replicas.
-func claimsOf(api client.Client, clk clock.WithTicker, self string) *claims {
+// newClaims returns the claims of one of several replicas.
+func newClaims(api client.Client, clk clock.WithTicker, self string) *claims {
 	return &claims{client: api, api: api, clock: clk, self: self, tracker: newTracker()}
 }
 
@@ -38,11 +38,11 @@ func TestI5_ExistingLeaseIsNotAcquired(t *testing.T) {
 	}
 	cached := fake.NewClientBuilder().WithInterceptorFuncs(unseen).Build()
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
-	won, err := claimsOf(cached, clk, "first").acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
+	won, err := newClaims(cached, clk, "first").acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || won == nil || !won.created {
 		t.Fatalf("the first: got %+v, %v", won, err)
 	}
-	lost, err := claimsOf(cached, clk, "second").acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
+	lost, err := newClaims(cached, clk, "second").acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if lost != nil || !errors.Is(err, requeueError{leaseRetry}) {
 		t.Errorf("the second: got %+v, %v", lost, err)
 	}
@@ -56,7 +56,7 @@ func TestI8_InterruptedTakeoverKeepsTheLostAttempt(t *testing.T) {
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
 	api := fake.NewClientBuilder().Build()
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
-	dead, alive := claimsOf(api, clk, "dead"), claimsOf(api, clk, "alive")
+	dead, alive := newClaims(api, clk, "dead"), newClaims(api, clk, "alive")
 	if held, err := dead.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil); err != nil || held == nil || !held.created {
 		t.Fatalf("got %+v, %v", held, err)
 	}
@@ -75,7 +75,7 @@ func TestI8_InterruptedTakeoverKeepsTheLostAttempt(t *testing.T) {
 	}
 	st := outbox.RecordLostAttempt(ob, again.lost)
 	if st.Attempts != 1 || st.LastAttempt == nil || st.LastAttempt.Outcome != v1alpha1.OutcomeAmbiguous {
-		t.Errorf("the attempt of the dead holder is forgotten: %d attempts, lost %+v", st.Attempts, again.lost)
+		t.Errorf("the attempt of the crashed holder is not recorded: %d attempts, lost %+v", st.Attempts, again.lost)
 	}
 }
 
@@ -85,7 +85,7 @@ func TestI8_RecreatedLeaseKeepsTheLostAttempt(t *testing.T) {
 	clk := clocktesting.NewFakeClock(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
 	api := fake.NewClientBuilder().Build()
 	ob := wrappers.MakeOutbox("o", "ops").Obj()
-	dead, alive := claimsOf(api, clk, "dead"), claimsOf(api, clk, "alive")
+	dead, alive := newClaims(api, clk, "dead"), newClaims(api, clk, "alive")
 	held, err := dead.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 	if err != nil || held == nil {
 		t.Fatalf("got %+v, %v", held, err)
@@ -100,7 +100,7 @@ func TestI8_RecreatedLeaseKeepsTheLostAttempt(t *testing.T) {
 	for _, try := range []string{"first", "after the next request has failed"} {
 		held, err := alive.acquire(t.Context(), ob, time.Minute, ownRequests{areSettled: true}, nil)
 		if err != nil || held == nil || held.created || held.lost == nil {
-			t.Errorf("%s: got %+v, %v, want a claim that knows of the lost attempt", try, held, err)
+			t.Errorf("%s: got %+v, %v, want a claim with the lost attempt", try, held, err)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func TestNewOutboxesAreDistributedAmongReplicas(t *testing.T) {
 			seen[rank] = true
 		}
 		if len(seen) != len(replicas) {
-			t.Fatalf("of outbox %d the replicas have the ranks %v", n, seen)
+			t.Fatalf("outbox %d has the replica ranks %v", n, seen)
 		}
 	}
 	for name, n := range first {
@@ -57,11 +57,11 @@ func TestYieldToPeersExpires(t *testing.T) {
 	t.Parallel()
 	var known record
 	if wait := known.remainingYield(0, noon); wait != 0 {
-		t.Errorf("the first is to wait %s", wait)
+		t.Errorf("rank 0 waits %s, want 0", wait)
 	}
 	for after, want := range []time.Duration{2 * yieldPerRank, yieldPerRank, 0} {
 		if wait := known.remainingYield(2, noon.Add(time.Duration(after)*yieldPerRank)); wait != want {
-			t.Errorf("the third is to wait %s, want %s", wait, want)
+			t.Errorf("rank 2 waits %s, want %s", wait, want)
 		}
 	}
 }
@@ -69,7 +69,7 @@ func TestYieldToPeersExpires(t *testing.T) {
 func TestUnresponsivePeersAreDropped(t *testing.T) {
 	t.Parallel()
 	if rank := newPeers("a").rank("x", noon); rank != 0 {
-		t.Errorf("alone one has rank %d", rank)
+		t.Errorf("a single replica has rank %d", rank)
 	}
 	p := newKnownPeers("a", "b")[0]
 	mine, theirs := types.UID(""), types.UID("")
@@ -82,19 +82,19 @@ func TestUnresponsivePeersAreDropped(t *testing.T) {
 	}
 	p.dropUnresponsive(theirs, noon.Add(peerBusyTimeout))
 	if p.rank(theirs, noon.Add(peerBusyTimeout)) != 1 {
-		t.Errorf("who claimed a moment ago is taken to be gone")
+		t.Errorf("a peer that claimed recently was dropped")
 	}
 	later := noon.Add(peerBusyTimeout + time.Millisecond)
 	p.dropUnresponsive(mine, later)
 	p.dropUnresponsive(theirs, later)
 	if rank := p.rank(theirs, later); rank != 0 {
-		t.Errorf("behind one that is gone one has rank %d", rank)
+		t.Errorf("rank %d after the other peer was dropped", rank)
 	}
 	p.observeClaim("b", later)
 	if p.rank(theirs, later) != 1 {
-		t.Errorf("who claims again does not count again")
+		t.Errorf("a dropped peer that claims again is not counted")
 	}
 	if p.rank(theirs, later.Add(peerTTL+1)) != 0 {
-		t.Errorf("a replica is counted on %s after its last claim", peerTTL+1)
+		t.Errorf("a peer is still counted %s after its last claim", peerTTL+1)
 	}
 }

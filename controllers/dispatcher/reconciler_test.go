@@ -26,7 +26,7 @@ func TestRequeueDelayIsCapped(t *testing.T) {
 	now := time.Now()
 	for until, want := range map[time.Duration]time.Duration{8 * time.Hour: time.Hour, time.Minute: time.Minute, -time.Minute: time.Millisecond} {
 		if got := requeueAt(now.Add(until), now); !errors.Is(got, requeueError{want}) {
-			t.Errorf("for what is due in %s it sleeps for %s, want %s", until, got, want)
+			t.Errorf("due in %s: requeued after %s, want %s", until, got, want)
 		}
 	}
 }

@@ -16,11 +16,11 @@ func TestEscalationEnqueuesTheOutboxes(t *testing.T) {
 	t.Parallel()
 	before := wrappers.MakeWorkItem("renew", "ops").Occurrence(1).Level(1).Obj()
 	if affectsOutboxes.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: before.DeepCopy()}) {
-		t.Error("a change of nothing wakes the outboxes")
+		t.Error("an update without changes enqueues the outboxes")
 	}
 	after := before.DeepCopy()
 	after.Status.EscalationLevel = 2
 	if !affectsOutboxes.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}) {
-		t.Error("a step fired, and no outbox is looked at")
+		t.Error("an escalation does not enqueue the outboxes")
 	}
 }

@@ -22,9 +22,9 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 		occurrence int32
 		want       string
 	}{
-		"the same occurrence":     {"C1/1.2", 1, "C1/1.2"},
-		"a service without one":   {"", 1, ""},
-		"the occurrence after it": {"C1/1.2", 2, ""},
+		"the same occurrence": {"C1/1.2", 1, "C1/1.2"},
+		"no receipt":          {"", 1, ""},
+		"the next occurrence": {"C1/1.2", 2, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -54,12 +54,12 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 }
 
 // Messages about one item may have gone to several recipients, each with its own thread.
-func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
+func TestThread_MatchesTheRecipient(t *testing.T) {
 	t.Parallel()
 	w := newFakeCluster(t)
 	r := w.newReplica("a")
 	f := w.facts(t, r)
-	tell := func(to v1alpha1.Recipient, receipt string) {
+	deliver := func(to v1alpha1.Recipient, receipt string) {
 		t.Helper()
 		accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Receipt: receipt}
 		f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, Holder: "a", Recipient: to, At: f.Now}, accepted, f.Now, f.Now)
@@ -76,12 +76,12 @@ func TestThread_IsThatOfTheSameRecipient(t *testing.T) {
 		f.Item.Status.Notifications = append(f.Item.Status.Notifications, in)
 		f.Outbox = wrappers.Desired(f.Item, &in, f.Provider)
 	}
-	tell("", "C1/3.4")
+	deliver("", "C1/3.4")
 	escalate(1)
 	if err := w.Create(t.Context(), f.Outbox); err != nil {
 		t.Fatal(err)
 	}
-	tell("#payments", "C9/1.2/#payments")
+	deliver("#payments", "C9/1.2/#payments")
 	escalate(2)
 	for to, want := range map[v1alpha1.Recipient]string{"": "C1/3.4", "#payments": "C9/1.2/#payments", "U0614TZR7": "C1/3.4"} {
 		if got := r.findThread(t.Context(), f, to); got != want {

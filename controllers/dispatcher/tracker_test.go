@@ -13,38 +13,42 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// calledOnce records the request of a first attempt.
-func calledOnce(known *record) { known.lastSentAttempt = 1 }
+// markSent records the request of a first attempt.
+func markSent(known *record) { known.lastSentAttempt = 1 }
 
 func TestTrackerKeepsOneRecordPerOutbox(t *testing.T) {
 	t.Parallel()
 	ob := wrappers.MakeOutbox("report", "ops").Obj()
-	again := ob.DeepCopy()
-	again.UID = "another"
+	recreated := ob.DeepCopy()
+	recreated.UID = "another"
 	lease := wrappers.MakeLease("report", "ops").Obj()
 	for name, tc := range map[string]struct {
 		steps func(*tracker)
-		ask   *v1alpha1.NotificationOutbox
+		query *v1alpha1.NotificationOutbox
 		want  record
 	}{
-		"nothing was noted": {func(*tracker) {}, ob, record{}},
-		"it is remembered":  {func(m *tracker) { m.observeOutbox(ob); m.update(ob, calledOnce); m.observeOutbox(ob) }, ob, record{uid: ob.UID, lastSentAttempt: 1}},
-		"it is gone":        {func(m *tracker) { m.update(ob, calledOnce); m.forget(client.ObjectKeyFromObject(ob), noon) }, ob, record{}},
-		"another one has its name": {
-			func(m *tracker) { m.update(ob, calledOnce); m.observeOutbox(again); m.update(again, func(*record) {}) }, again, record{uid: again.UID},
-		},
-		"a call for the one before begins after that": {
+		"no record":               {func(*tracker) {}, ob, record{}},
+		"the record is kept":      {func(m *tracker) { m.observeOutbox(ob); m.update(ob, markSent); m.observeOutbox(ob) }, ob, record{uid: ob.UID, lastSentAttempt: 1}},
+		"the record is forgotten": {func(m *tracker) { m.update(ob, markSent); m.forget(client.ObjectKeyFromObject(ob), noon) }, ob, record{}},
+		"recreated with the same name": {
 			func(m *tracker) {
-				m.update(ob, calledOnce)
-				m.observeOutbox(again)
-				m.update(ob, calledOnce)
-				m.update(again, calledOnce)
-			}, again, record{uid: again.UID, lastSentAttempt: 1},
+				m.update(ob, markSent)
+				m.observeOutbox(recreated)
+				m.update(recreated, func(*record) {})
+			}, recreated, record{uid: recreated.UID},
 		},
-		"a call for the one before says nothing of it": {func(m *tracker) { m.update(again, func(*record) {}); m.update(ob, calledOnce) }, again, record{uid: again.UID}},
-		"and nothing of it is told of the one before":  {func(m *tracker) { m.update(again, calledOnce) }, ob, record{}},
+		"late update for the old outbox": {
+			func(m *tracker) {
+				m.update(ob, markSent)
+				m.observeOutbox(recreated)
+				m.update(ob, markSent)
+				m.update(recreated, markSent)
+			}, recreated, record{uid: recreated.UID, lastSentAttempt: 1},
+		},
+		"an update for the old outbox is ignored":    {func(m *tracker) { m.update(recreated, func(*record) {}); m.update(ob, markSent) }, recreated, record{uid: recreated.UID}},
+		"the old outbox does not get the new record": {func(m *tracker) { m.update(recreated, markSent) }, ob, record{}},
 		"its Lease was seen first": {
-			func(m *tracker) { m.observeLease(lease, noon); m.observeOutbox(ob); m.update(ob, calledOnce) }, ob,
+			func(m *tracker) { m.observeLease(lease, noon); m.observeOutbox(ob); m.update(ob, markSent) }, ob,
 			record{uid: ob.UID, lastSentAttempt: 1, lease: observedLease{uid: lease.UID, version: lease.ResourceVersion, at: noon}},
 		},
 	} {
@@ -52,10 +56,10 @@ func TestTrackerKeepsOneRecordPerOutbox(t *testing.T) {
 			t.Parallel()
 			m := newTracker()
 			tc.steps(m)
-			got := m.get(tc.ask)
+			got := m.get(tc.query)
 			got.lease = observedLease{uid: got.lease.uid, version: got.lease.version, at: got.lease.at}
 			if got != tc.want {
-				t.Errorf("remembered %+v, want %+v", got, tc.want)
+				t.Errorf("got %+v, want %+v", got, tc.want)
 			}
 		})
 	}
@@ -72,7 +76,7 @@ func TestTrackerIsSafeForConcurrentUse(t *testing.T) {
 			for range 100 {
 				m.observeOutbox(ob)
 				m.observeLease(lease, noon)
-				m.update(ob, calledOnce)
+				m.update(ob, markSent)
 				m.get(ob)
 				m.forget(client.ObjectKeyFromObject(ob), noon)
 			}

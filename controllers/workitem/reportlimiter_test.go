@@ -14,7 +14,7 @@ func TestReportLimiterLimitsConcurrencyAndSpacesRetries(t *testing.T) {
 	r := &reportLimiter{}
 	for range maxConcurrentReports {
 		if wait := r.tryAcquire(now); wait != 0 {
-			t.Fatalf("a free place has to be waited for: %s", wait)
+			t.Fatalf("got a wait of %s although a slot is free", wait)
 		}
 	}
 	// Each deferred report is retried slightly later than the previous one.
@@ -29,6 +29,6 @@ func TestReportLimiterLimitsConcurrencyAndSpacesRetries(t *testing.T) {
 	}
 	r.release()
 	if wait := r.tryAcquire(later); wait != 0 {
-		t.Errorf("a place that was given back is not free: %s", wait)
+		t.Errorf("got a wait of %s after a slot was released", wait)
 	}
 }

@@ -37,7 +37,7 @@ func (b *fixture) listEnqueued() []string {
 func (b *fixture) mustStart(p *Slot) {
 	b.t.Helper()
 	if !p.Wait(b.t.Context()) {
-		b.t.Fatal("the call is not to be made")
+		b.t.Fatal("Wait returned false, want the request to start")
 	}
 }
 
@@ -51,24 +51,24 @@ func TestQueueOrder(t *testing.T) {
 	for _, c := range []Candidate{
 		{Key: newKey("new"), Since: noon.Add(time.Second)},
 		{Key: newKey("old"), Since: noon},
-		{Key: newKey("refused"), Since: noon.Add(-time.Hour), WasRejected: true},
+		{Key: newKey("rejected"), Since: noon.Add(-time.Hour), WasRejected: true},
 		{Key: newKey("critical"), Since: noon.Add(time.Hour), Urgency: kube.QueuePriority(v1alpha1.PriorityCritical)},
 		{Key: newKey("also old"), Since: noon},
 	} {
 		if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
-			t.Fatal("there is a second slot")
+			t.Fatal("acquired a second slot")
 		}
 	}
 	slot.Release(accepted)
 	// A new arrival does not overtake queued outboxes that sort before it.
 	if p, _ := b.Acquire(provider, Candidate{Key: newKey("latest"), Since: noon.Add(time.Minute)}, 1, time.Time{}); p != nil {
-		t.Error("the latest went first")
+		t.Error("the newest outbox overtook the queue")
 	}
 	for _, name := range []string{"critical", "old", "also old", "new", "latest"} {
 		b.EndReconcile(newKey(name))
 	}
-	if want := []string{"critical", "old", "also old", "new", "latest", "refused"}; !slices.Equal(b.listEnqueued()[:6], want) {
-		t.Errorf("woken %v, want %v", b.listEnqueued(), want)
+	if want := []string{"critical", "old", "also old", "new", "latest", "rejected"}; !slices.Equal(b.listEnqueued()[:6], want) {
+		t.Errorf("enqueued %v, want %v", b.listEnqueued(), want)
 	}
 }
 
@@ -79,41 +79,41 @@ func TestRequestsAreProbedAndSpacedAfter429(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newFixture(t)
 		provider := wrappers.MakeProvider("hook", "ops").Obj()
-		var calls []*Slot
+		var slots []*Slot
 		for n := range 7 {
-			calls = append(calls, b.mustAcquire(provider, fmt.Sprint("early ", n), 16))
+			slots = append(slots, b.mustAcquire(provider, fmt.Sprint("early ", n), 16))
 		}
-		for _, p := range calls[:6] {
+		for _, p := range slots[:6] {
 			b.mustStart(p)
 		}
-		for _, p := range calls[:5] {
+		for _, p := range slots[:5] {
 			p.Release(accepted)
 		}
-		calls[5].Release(rejectWithRetryAfter(429, time.Second))
-		if calls[6].Wait(t.Context()) {
-			t.Error("a call is made although the provider has just refused one")
+		slots[5].Release(rejectWithRetryAfter(429, time.Second))
+		if slots[6].Wait(t.Context()) {
+			t.Error("a request started right after a 429")
 		}
-		calls[6].Cancel()
+		slots[6].Cancel()
 		for n := range 20 {
 			b.mustWait(provider, fmt.Sprintf("late %02d", n), 16)
 		}
-		refused := time.Now()
+		throttledAt := time.Now()
 		time.Sleep(time.Second - time.Millisecond)
 		synctest.Wait()
 		if got := b.listEnqueued(); len(got) > 0 {
-			t.Fatalf("%v were woken before the time is over", got)
+			t.Fatalf("%v were enqueued before Retry-After had passed", got)
 		}
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
 		if got := b.listEnqueued(); !slices.Equal(got, []string{"late 00"}) {
-			t.Fatalf("woken %v, want one that probes", got)
+			t.Fatalf("enqueued %v, want a single probe", got)
 		}
 		probe := b.mustAcquire(provider, "late 00", 16)
 		b.mustWait(provider, "other", 16)
 		b.mustStart(probe)
 		probe.Release(accepted)
-		var made []time.Duration
-		for n := 1; len(made) < 10; n++ {
+		var started []time.Duration
+		for n := 1; len(started) < 10; n++ {
 			synctest.Wait()
 			for len(b.listEnqueued()) <= n {
 				time.Sleep(time.Millisecond)
@@ -121,12 +121,12 @@ func TestRequestsAreProbedAndSpacedAfter429(t *testing.T) {
 			}
 			p := b.mustAcquire(provider, b.listEnqueued()[n], 16)
 			b.mustStart(p)
-			made = append(made, time.Since(refused))
+			started = append(started, time.Since(throttledAt))
 			p.Release(accepted)
 		}
-		for n := 1; n < len(made); n++ {
-			if gap := made[n] - made[n-1]; gap < 150*time.Millisecond || gap > 250*time.Millisecond {
-				t.Errorf("call %d comes %s after the one before, where five a second were taken", n, gap)
+		for n := 1; n < len(started); n++ {
+			if gap := started[n] - started[n-1]; gap < 150*time.Millisecond || gap > 250*time.Millisecond {
+				t.Errorf("request %d started %s after the previous one, want about five a second", n, gap)
 			}
 		}
 	})
@@ -154,14 +154,14 @@ func TestWaitBlocksUntilTheScheduledTime(t *testing.T) {
 		early, enqueued := until("b"), time.Now()
 		b.mustStart(early)
 		if waited := time.Since(enqueued); waited < minLead-10*time.Millisecond || waited > minLead {
-			t.Errorf("a call that was prepared in time is made after %s, want %s", waited, minLead)
+			t.Errorf("a request that was prepared early started after %s, want %s", waited, minLead)
 		}
 		early.Release(accepted)
 		ctx, stop := context.WithCancel(t.Context())
 		stop()
 		next := until("c")
 		if next.Wait(ctx) {
-			t.Error("a call is made before its turn, by a process that stops")
+			t.Error("a request started early during shutdown")
 		}
 		next.Cancel()
 	})
@@ -177,10 +177,10 @@ func TestConfigurationChangeLiftsTheAdaptiveLimit(t *testing.T) {
 		b.mustStart(p)
 		p.Release(rejectWithRetryAfter(429, 5*time.Minute))
 		b.mustWait(provider.Obj(), "b", 16)
-		corrected := provider.Obj()
-		corrected.Status.Correction = &v1alpha1.ProviderCorrection{Time: &metav1.Time{Time: time.Now()}}
-		probe := b.mustAcquire(corrected, "b", 16)
-		b.mustWait(corrected, "c", 16)
+		changed := provider.Obj()
+		changed.Status.Correction = &v1alpha1.ProviderCorrection{Time: &metav1.Time{Time: time.Now()}}
+		probe := b.mustAcquire(changed, "b", 16)
+		b.mustWait(changed, "c", 16)
 		probe.Cancel()
 		other := provider.Generation(2).Obj()
 		b.mustAcquire(other, "b", 16)
@@ -200,19 +200,19 @@ func TestObservePause(t *testing.T) {
 		p.Release(rejectWithRetryAfter(429, time.Second))
 		pause := &v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited, Until: &metav1.Time{Time: time.Now().Add(1900 * time.Millisecond)}}
 		if b.ObservePause(provider, pause) != pause {
-			t.Error("a pause is over at once")
+			t.Error("the pause ended immediately")
 		}
 		time.Sleep(time.Second)
 		if b.ObservePause(provider, pause) != nil {
-			t.Error("a pause of a second is not over after one")
+			t.Error("a one-second pause has not ended after one second")
 		}
 		longer := pause.DeepCopy()
 		longer.Until.Time = longer.Until.Add(time.Second)
 		if b.ObservePause(provider, longer) != longer {
-			t.Error("a longer pause, of which another replica was told, is not obeyed")
+			t.Error("a longer pause from another replica is ignored")
 		}
 		if b.ObservePause(provider, nil) != nil {
-			t.Error("there is a pause where there is none")
+			t.Error("got a pause, want nil")
 		}
 
 		other := newFixture(t)

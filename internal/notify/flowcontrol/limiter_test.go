@@ -52,7 +52,7 @@ func (b *fixture) mustAcquire(provider *v1alpha1.NotificationProvider, name stri
 	b.t.Helper()
 	p, wait := b.Acquire(provider, Candidate{Key: newKey(name)}, limit, time.Time{})
 	if p == nil {
-		b.t.Fatalf("%s gets no slot, and is to wait %s", name, wait)
+		b.t.Fatalf("%s got no slot and a wait of %s", name, wait)
 	}
 	return p
 }
@@ -64,7 +64,7 @@ func (b *fixture) mustWait(provider *v1alpha1.NotificationProvider, name string,
 		b.t.Fatalf("%s gets a slot", name)
 	}
 	if wait <= 0 {
-		b.t.Fatalf("%s is to wait %s", name, wait)
+		b.t.Fatalf("%s got a wait of %s, want a positive one", name, wait)
 	}
 	return wait
 }
@@ -76,13 +76,13 @@ func TestLimiterEnforcesConcurrency(t *testing.T) {
 	first, second := b.mustAcquire(one, "a", 2), b.mustAcquire(one, "b", 2)
 	for _, name := range []string{"c", "d", "e", "c", "f"} {
 		if wait := b.mustWait(one, name, 2); wait != minPollInterval {
-			t.Errorf("%s is to wait %s, want %s", name, wait, minPollInterval)
+			t.Errorf("%s got a wait of %s, want %s", name, wait, minPollInterval)
 		}
 	}
 	b.mustAcquire(other, "x", 1) // One provider's requests do not block another's.
 	first.Release(accepted)
 	if want := []string{"c", "d"}; !slices.Equal(b.enqueued, want) {
-		t.Errorf("woken %v, want %v: those that have waited longest, each once", b.enqueued, want)
+		t.Errorf("enqueued %v, want %v: the oldest, each once", b.enqueued, want)
 	}
 	first.Release(accepted) // A slot is released only once.
 	first.Cancel()
@@ -90,7 +90,7 @@ func TestLimiterEnforcesConcurrency(t *testing.T) {
 	b.mustWait(one, "d", 2)
 	second.Cancel()
 	if want := []string{"c", "d", "d", "e"}; !slices.Equal(b.enqueued, want) {
-		t.Errorf("woken %v, want %v: who came too late for a slot keeps its place", b.enqueued, want)
+		t.Errorf("enqueued %v, want %v: an outbox that missed a slot keeps its position", b.enqueued, want)
 	}
 	b.mustAcquire(one, "d", 2)
 	b.mustWait(one, "e", 2)
@@ -112,7 +112,7 @@ func TestUnusedOfferGoesToTheNextOutbox(t *testing.T) {
 	b.EndReconcile(newKey("sent too"))
 	b.EndReconcile(newKey("sent too"))
 	if want := []string{"sent", "sent too", "c", "d"}; !slices.Equal(b.enqueued, want) {
-		t.Errorf("woken %v, want %v", b.enqueued, want)
+		t.Errorf("enqueued %v, want %v", b.enqueued, want)
 	}
 	b.mustAcquire(provider, "c", 1)
 	b.EndReconcile(newKey("c"))
@@ -129,14 +129,14 @@ func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 		first func(*fixture, *v1alpha1.NotificationProvider)
 		want  []string
 	}{
-		"taken": {func(b *fixture, provider *v1alpha1.NotificationProvider) {
+		"offer used": {func(b *fixture, provider *v1alpha1.NotificationProvider) {
 			if p, _ := b.Acquire(provider, urgent, 1, time.Time{}); p == nil {
 				b.t.Error("the first gets no slot")
 			} else {
 				p.Release(accepted)
 			}
 		}, []string{"urgent", "second", "second", "third"}},
-		"of no use": {func(b *fixture, _ *v1alpha1.NotificationProvider) {
+		"offer unused": {func(b *fixture, _ *v1alpha1.NotificationProvider) {
 			b.EndReconcile(urgent.Key)
 		}, []string{"urgent", "second", "second"}},
 	} {
@@ -147,7 +147,7 @@ func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 			slot := b.mustAcquire(provider, "a", 1)
 			for _, c := range []Candidate{second, urgent} {
 				if p, _ := b.Acquire(provider, c, 1, time.Time{}); p != nil {
-					t.Fatal("there is a second slot")
+					t.Fatal("acquired a second slot")
 				}
 			}
 			slot.Release(accepted)
@@ -158,7 +158,7 @@ func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 			}
 			tc.first(b, provider)
 			if !slices.Equal(b.listEnqueued(), tc.want) {
-				t.Errorf("woken %v, want %v", b.listEnqueued(), tc.want)
+				t.Errorf("enqueued %v, want %v", b.listEnqueued(), tc.want)
 			}
 			if p, _ := b.Acquire(provider, second, 1, time.Time{}); p == nil {
 				t.Error("the second gets no slot after the first")
@@ -171,15 +171,15 @@ func TestFreeSlotIsReservedForTheFirstOffer(t *testing.T) {
 func TestOfferFromARecreatedProviderIsDropped(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
-	old, anew := wrappers.MakeProvider("old", "ops").Obj(), wrappers.MakeProvider("anew", "ops").Obj()
-	first, second := b.mustAcquire(old, "a", 1), b.mustAcquire(anew, "b", 1)
+	old, recreated := wrappers.MakeProvider("old", "ops").Obj(), wrappers.MakeProvider("anew", "ops").Obj()
+	first, second := b.mustAcquire(old, "a", 1), b.mustAcquire(recreated, "b", 1)
 	b.mustWait(old, "c", 1)
-	b.mustWait(anew, "c", 1)
+	b.mustWait(recreated, "c", 1)
 	second.Release(accepted)
 	first.Release(accepted)
 	b.EndReconcile(newKey("c"))
-	if p, _ := b.Acquire(anew, Candidate{Key: newKey("late"), Since: time.Now()}, 1, time.Time{}); p == nil {
-		t.Error("a slot is kept for an outbox that had no use for it")
+	if p, _ := b.Acquire(recreated, Candidate{Key: newKey("late"), Since: time.Now()}, 1, time.Time{}); p == nil {
+		t.Error("a slot is still reserved for an outbox that did not use it")
 	}
 }
 
@@ -190,7 +190,7 @@ func TestLowerRankGoesFirst(t *testing.T) {
 	slot := b.mustAcquire(provider, "a", 1)
 	for n, rank := range []int{9, 2, 0, 1, 0} {
 		if p, _ := b.Acquire(provider, Candidate{Key: newKey(fmt.Sprintf("%d of %d", n, rank)), Rank: rank}, 1, time.Time{}); p != nil {
-			t.Fatal("there is a second slot")
+			t.Fatal("acquired a second slot")
 		}
 	}
 	slot.Release(accepted)
@@ -198,7 +198,7 @@ func TestLowerRankGoesFirst(t *testing.T) {
 		b.EndReconcile(newKey(name))
 	}
 	if want := []string{"2 of 0", "4 of 0", "3 of 1", "1 of 2", "0 of 9"}; !slices.Equal(b.enqueued, want) {
-		t.Errorf("woken %v, want %v", b.enqueued, want)
+		t.Errorf("enqueued %v, want %v", b.enqueued, want)
 	}
 }
 
@@ -210,7 +210,7 @@ func TestHigherRankDoesNotStarve(t *testing.T) {
 	slot := b.mustAcquire(provider, "a", 1)
 	left := Candidate{Key: newKey("left"), Rank: ranks}
 	if s, _ := b.Acquire(provider, left, 1, time.Time{}); s != nil {
-		t.Fatal("there is a second slot")
+		t.Fatal("acquired a second slot")
 	}
 	for n := range ranks * ranks {
 		b.mustWait(provider, fmt.Sprint(n, " first"), 1)
@@ -219,7 +219,7 @@ func TestHigherRankDoesNotStarve(t *testing.T) {
 		slot = b.mustAcquire(provider, "a", 1)
 	}
 	if !slices.Contains(b.enqueued, "left") {
-		t.Errorf("only %v were woken", b.enqueued)
+		t.Errorf("only %v were enqueued", b.enqueued)
 	}
 }
 
@@ -233,7 +233,7 @@ func TestPollIntervalGrowsWithTheQueue(t *testing.T) {
 		wait = b.mustWait(provider, fmt.Sprint(n), 1)
 	}
 	if wait != 100*time.Second {
-		t.Errorf("the last of %d is to wait %s", 100*PollsPerSecond, wait)
+		t.Errorf("the last of %d got a wait of %s", 100*PollsPerSecond, wait)
 	}
 }
 
@@ -254,7 +254,7 @@ func TestLimiterIsSafeForConcurrentUse(t *testing.T) {
 	wg.Wait()
 	for _, pl := range b.providers {
 		if pl.inFlight != 0 {
-			t.Errorf("%d calls are under way when all have ended", pl.inFlight)
+			t.Errorf("%d requests are in flight after all were released", pl.inFlight)
 		}
 	}
 }
@@ -278,7 +278,7 @@ func TestNamespacesTakeTurns(t *testing.T) {
 	}
 	for _, c := range waiting {
 		if s, _ := b.Acquire(provider, c, 1, time.Time{}); s != nil {
-			t.Fatalf("%s gets a slot that is taken", c.Key)
+			t.Fatalf("%s got a slot that is in use", c.Key)
 		}
 	}
 	pl := b.providers[provider.UID]
@@ -311,19 +311,19 @@ func TestNoNamespaceStarves(t *testing.T) {
 	var enqueued []types.NamespacedName
 	b.enqueue = func(key types.NamespacedName) { enqueued = append(enqueued, key) }
 	provider := wrappers.MakeProvider("pager", "platform").Obj()
-	calls := map[string]int{}
+	requests := map[string]int{}
 	var busy *Slot
-	ask := func(key types.NamespacedName) {
+	reconcile := func(key types.NamespacedName) {
 		if s, _ := b.Acquire(provider, Candidate{Key: key}, 1, time.Time{}); s != nil {
 			busy = s
-			calls[key.Namespace]++
+			requests[key.Namespace]++
 		}
 		b.EndReconcile(key)
 	}
 	const rounds, namespaces = 40, 4
 	for i := range rounds {
 		for n := range namespaces {
-			ask(types.NamespacedName{Namespace: fmt.Sprint("team-", n), Name: fmt.Sprint("item-", i)})
+			reconcile(types.NamespacedName{Namespace: fmt.Sprint("team-", n), Name: fmt.Sprint("item-", i)})
 		}
 	}
 	for range rounds {
@@ -331,12 +331,12 @@ func TestNoNamespaceStarves(t *testing.T) {
 		for len(enqueued) > 0 {
 			key := enqueued[0]
 			enqueued = enqueued[1:]
-			ask(key)
+			reconcile(key)
 		}
 	}
 	for n := range namespaces {
-		if name := fmt.Sprint("team-", n); calls[name] < rounds/namespaces-1 {
-			t.Errorf("%s had %d calls of %d: %v", name, calls[name], rounds, calls)
+		if name := fmt.Sprint("team-", n); requests[name] < rounds/namespaces-1 {
+			t.Errorf("%s had %d of %d requests: %v", name, requests[name], rounds, requests)
 		}
 	}
 }

@@ -34,19 +34,19 @@ type loadTest struct {
 	workers chan struct{}
 	mu      sync.Mutex
 	random  *rand.Rand
-	wakes   map[types.NamespacedName]chan struct{}
-	// calls has the names in the order of their requests, and delivered in the order of acceptance.
-	calls, delivered []string
+	signals map[types.NamespacedName]chan struct{}
+	// requests has the names in the order of their requests, and delivered in the order of acceptance.
+	requests, delivered []string
 }
 
 func newLoadTest(claim time.Duration, receive func(string, time.Time) outcome.Result) *loadTest {
 	r := &loadTest{
 		provider: wrappers.MakeProvider("hook", "ops").Obj(), receive: receive, claim: claim,
-		workers: make(chan struct{}, 16), random: rand.New(rand.NewPCG(1, 2)), wakes: map[types.NamespacedName]chan struct{}{},
+		workers: make(chan struct{}, 16), random: rand.New(rand.NewPCG(1, 2)), signals: map[types.NamespacedName]chan struct{}{},
 	}
 	r.Limiter = NewLimiter(clock.RealClock{}, func(key types.NamespacedName) {
 		select {
-		case r.wakes[key] <- struct{}{}:
+		case r.signals[key] <- struct{}{}:
 		default:
 		}
 	})
@@ -65,7 +65,7 @@ func (r *loadTest) sleepRandomly(d time.Duration) {
 func (r *loadTest) send(t *testing.T, candidates []Candidate) time.Duration {
 	t.Helper()
 	for _, c := range candidates {
-		r.wakes[c.Key] = make(chan struct{}, 1)
+		r.signals[c.Key] = make(chan struct{}, 1)
 	}
 	start := time.Now()
 	var all sync.WaitGroup
@@ -73,7 +73,7 @@ func (r *loadTest) send(t *testing.T, candidates []Candidate) time.Duration {
 		all.Go(func() {
 			for again, done := r.reconcile(t, c); !done; again, done = r.reconcile(t, c) {
 				select {
-				case <-r.wakes[c.Key]:
+				case <-r.signals[c.Key]:
 				case <-time.After(again):
 				}
 			}
@@ -104,7 +104,7 @@ func (r *loadTest) reconcile(t *testing.T, c Candidate) (again time.Duration, do
 	r.sleepRandomly(5 * time.Millisecond)
 	r.mu.Lock()
 	res := r.receive(c.Key.Name, time.Now())
-	r.calls = append(r.calls, c.Key.Name)
+	r.requests = append(r.requests, c.Key.Name)
 	if res.Class == outcome.Accepted {
 		r.delivered = append(r.delivered, c.Key.Name)
 	}
@@ -115,12 +115,12 @@ func (r *loadTest) reconcile(t *testing.T, c Candidate) (again time.Duration, do
 
 // perSecond returns a receiver that accepts n requests in any second and responds with 429 to the rest.
 func perSecond(n int) func(string, time.Time) outcome.Result {
-	var taken []time.Time
+	var acceptedAt []time.Time
 	return func(_ string, now time.Time) outcome.Result {
-		if len(taken) >= n && now.Sub(taken[len(taken)-n]) < time.Second {
+		if len(acceptedAt) >= n && now.Sub(acceptedAt[len(acceptedAt)-n]) < time.Second {
 			return rejectWithRetryAfter(429, time.Second)
 		}
-		taken = append(taken, now)
+		acceptedAt = append(acceptedAt, now)
 		return accepted
 	}
 }
@@ -147,17 +147,17 @@ func TestThroughputApproachesTheReceiversLimit(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				const all, rate = 300, 5
 				r := newLoadTest(claim, perSecond(rate))
-				part := all / r.send(t, backlog(all)).Seconds() / rate
-				refused := 100 * float64(len(r.calls)-all) / float64(len(r.calls))
+				utilization := all / r.send(t, backlog(all)).Seconds() / rate
+				throttled := 100 * float64(len(r.requests)-all) / float64(len(r.requests))
 				last := 0
-				for place, name := range r.delivered {
+				for position, name := range r.delivered {
 					if strings.HasPrefix(name, "critical") {
-						last = place
+						last = position
 					}
 				}
-				t.Logf("%.2f of the rate, %.1f %% refused, the last critical one at place %d", part, refused, last)
-				if part < least || refused > 5 || last > all/20+16 {
-					t.Errorf("%.2f of the rate, %.1f %% refused, the last critical one at place %d", part, refused, last)
+				t.Logf("%.2f of the rate, %.1f %% throttled, the last critical one at position %d", utilization, throttled, last)
+				if utilization < least || throttled > 5 || last > all/20+16 {
+					t.Errorf("%.2f of the rate, %.1f %% throttled, the last critical one at position %d", utilization, throttled, last)
 				}
 			})
 		})
@@ -177,8 +177,8 @@ func TestOneRetryAfterPerNotificationAddsLittleDelay(t *testing.T) {
 			}
 			return accepted
 		})
-		if took := r.send(t, backlog(all)); len(r.calls) != 2*all || took > 10*time.Second {
-			t.Errorf("%d calls in %s", len(r.calls), took)
+		if took := r.send(t, backlog(all)); len(r.requests) != 2*all || took > 10*time.Second {
+			t.Errorf("%d requests in %s", len(r.requests), took)
 		}
 	})
 }

@@ -34,7 +34,7 @@ func TestOnlyTheFirstOfTwoRacingReservationsIsGranted(t *testing.T) {
 			b.ObserveReservation(s.Reservation.ID, false)
 		}
 		if !first.Wait(t.Context()) || <-granted {
-			t.Error("want only the first request to be made")
+			t.Error("want only the first request to be sent")
 		}
 	})
 }

@@ -25,9 +25,9 @@ func newFailedOutbox(key string, generation int64) *v1alpha1.NotificationOutbox 
 
 func TestFirstExpressionFailureIsRecorded(t *testing.T) {
 	t.Parallel()
-	said := hook().Generation(2).Obj()
-	said.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionExpressionFailed, ObservedGeneration: 2}}
-	recreated := hook().Generation(2).Obj()
+	reported := makeProvider().Generation(2).Obj()
+	reported.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionExpressionFailed, ObservedGeneration: 2}}
+	recreated := makeProvider().Generation(2).Obj()
 	recreated.CreationTimestamp = metav1.Time{Time: noon.Add(time.Second)}
 	for name, tc := range map[string]struct {
 		provider *v1alpha1.NotificationProvider
@@ -35,32 +35,32 @@ func TestFirstExpressionFailureIsRecorded(t *testing.T) {
 		want     string
 		checks   int
 	}{
-		"the first one counts":        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2), newFailedOutbox("b", 2), newFailedOutbox("a", 2)}, "a", 1},
-		"of the present spec":         {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 1)}, "", 0},
-		"the cache has not caught up": {hook().Generation(1).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 1), newFailedOutbox("b", 2)}, "", 2},
-		"the status says it already":  {said, []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2)}, "", 0},
-		"none":                        {hook().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{{}}, "", 0},
-		"an earlier one of this name": {recreated, []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2)}, "", 0},
+		"the first failure is kept": {makeProvider().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2), newFailedOutbox("b", 2), newFailedOutbox("a", 2)}, "a", 1},
+		"an older generation":       {makeProvider().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 1)}, "", 0},
+		"stale provider cache":      {makeProvider().Generation(1).Obj(), []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 1), newFailedOutbox("b", 2)}, "", 2},
+		"already in the status":     {reported, []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2)}, "", 0},
+		"none":                      {makeProvider().Generation(2).Obj(), []*v1alpha1.NotificationOutbox{{}}, "", 0},
+		"a recreated provider":      {recreated, []*v1alpha1.NotificationOutbox{newFailedOutbox("a", 2)}, "", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			pauses := providerstate.NewStore()
+			store := providerstate.NewStore()
 			for _, ob := range tc.outboxes {
-				pauses.RecordExpressionFailure(tc.provider, ob)
+				store.RecordExpressionFailure(tc.provider, ob)
 			}
 			var want *providerstate.ExpressionFailure
 			if tc.want != "" {
 				want = &providerstate.ExpressionFailure{Key: tc.want, Error: "no such key"}
 			}
-			if diff := cmp.Diff(want, pauses.ExpressionFailure(tc.provider), cmpopts.IgnoreUnexported(providerstate.ExpressionFailure{})); diff != "" {
+			if diff := cmp.Diff(want, store.ExpressionFailure(tc.provider), cmpopts.IgnoreUnexported(providerstate.ExpressionFailure{})); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
-			if got := len(pauses.Changes()); got != tc.checks {
-				t.Errorf("the provider is looked at %d times, want %d", got, tc.checks)
+			if got := len(store.Changes()); got != tc.checks {
+				t.Errorf("the provider was enqueued %d times, want %d", got, tc.checks)
 			}
-			pauses.Forget(tc.provider.UID)
-			if got := pauses.ExpressionFailure(tc.provider); got != nil {
-				t.Errorf("it is not forgotten: %+v", got)
+			store.Forget(tc.provider.UID)
+			if got := store.ExpressionFailure(tc.provider); got != nil {
+				t.Errorf("the failure remains after Forget: %+v", got)
 			}
 		})
 	}

@@ -22,9 +22,9 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-func hook() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
+func makeProvider() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
 
-func pauseOf(reason string, generation int64, until time.Duration) *v1alpha1.ProviderPause {
+func newPause(reason string, generation int64, until time.Duration) *v1alpha1.ProviderPause {
 	p := &v1alpha1.ProviderPause{Reason: reason, Generation: generation}
 	if until != 0 {
 		p.Until = &metav1.Time{Time: noon.Add(until)}
@@ -34,60 +34,60 @@ func pauseOf(reason string, generation int64, until time.Duration) *v1alpha1.Pro
 
 func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 	t.Parallel()
-	learned, said := pauseOf(outcome.ReasonRateLimited, 1, time.Hour), pauseOf(outcome.ReasonUnavailable, 1, time.Minute)
-	old := hook().ResourceVersion("5").Pause(said).Obj()
-	written := hook().ResourceVersion("9").Pause(learned).Obj()
-	bare, parked := hook().ResourceVersion("5").Obj(), pauseOf(outcome.ReasonForbidden, 1, time.Minute)
-	parked.Since = &metav1.Time{Time: noon}
+	observed, stored := newPause(outcome.ReasonRateLimited, 1, time.Hour), newPause(outcome.ReasonUnavailable, 1, time.Minute)
+	old := makeProvider().ResourceVersion("5").Pause(stored).Obj()
+	written := makeProvider().ResourceVersion("9").Pause(observed).Obj()
+	bare, forbidden := makeProvider().ResourceVersion("5").Obj(), newPause(outcome.ReasonForbidden, 1, time.Minute)
+	forbidden.Since = &metav1.Time{Time: noon}
 	cases := map[string]struct {
-		steps func(*providerstate.Store)
-		look  *v1alpha1.NotificationProvider
-		want  string
+		steps    func(*providerstate.Store)
+		provider *v1alpha1.NotificationProvider
+		want     string
 	}{
-		"nothing learned, nothing said":    {func(*providerstate.Store) {}, hook().Obj(), ""},
-		"what the status says":             {func(*providerstate.Store) {}, old, outcome.ReasonUnavailable},
-		"what was learned":                 {func(p *providerstate.Store) { setPause(p, old, learned) }, old, outcome.ReasonRateLimited},
-		"written, and the cache is behind": {func(p *providerstate.Store) { setPause(p, old, learned); p.MarkWritten(written, learned) }, old, outcome.ReasonRateLimited},
-		"written, and the cache shows it":  {func(p *providerstate.Store) { setPause(p, old, learned); p.MarkWritten(written, learned) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonUnavailable},
-		"something else was written":       {func(p *providerstate.Store) { setPause(p, old, learned); p.MarkWritten(written, said) }, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
-		"learned anew since": {func(p *providerstate.Store) {
-			setPause(p, old, said)
-			p.MarkWritten(written, said)
-			setPause(p, old, learned)
-		}, hook().ResourceVersion("10").Pause(said).Obj(), outcome.ReasonRateLimited},
-		"the spec has changed": {func(p *providerstate.Store) { setPause(p, old, learned) }, hook().Generation(2).ResourceVersion("6").Obj(), ""},
-		"forgotten":            {func(p *providerstate.Store) { setPause(p, old, learned); p.Forget(old.UID) }, hook().Obj(), ""},
-		"the status says something that weighs more": {
-			func(p *providerstate.Store) { setPause(p, old, learned) },
-			hook().ResourceVersion("6").Pause(pauseOf(outcome.ReasonForbidden, 1, time.Minute)).Obj(), outcome.ReasonForbidden,
+		"no pause":                  {func(*providerstate.Store) {}, makeProvider().Obj(), ""},
+		"pause in the status":       {func(*providerstate.Store) {}, old, outcome.ReasonUnavailable},
+		"observed pause":            {func(p *providerstate.Store) { setPause(p, old, observed) }, old, outcome.ReasonRateLimited},
+		"written, cache is stale":   {func(p *providerstate.Store) { setPause(p, old, observed); p.MarkWritten(written, observed) }, old, outcome.ReasonRateLimited},
+		"written, cache is current": {func(p *providerstate.Store) { setPause(p, old, observed); p.MarkWritten(written, observed) }, makeProvider().ResourceVersion("10").Pause(stored).Obj(), outcome.ReasonUnavailable},
+		"another pause was written": {func(p *providerstate.Store) { setPause(p, old, observed); p.MarkWritten(written, stored) }, makeProvider().ResourceVersion("10").Pause(stored).Obj(), outcome.ReasonRateLimited},
+		"observed again after the write": {func(p *providerstate.Store) {
+			setPause(p, old, stored)
+			p.MarkWritten(written, stored)
+			setPause(p, old, observed)
+		}, makeProvider().ResourceVersion("10").Pause(stored).Obj(), outcome.ReasonRateLimited},
+		"the spec has changed": {func(p *providerstate.Store) { setPause(p, old, observed) }, makeProvider().Generation(2).ResourceVersion("6").Obj(), ""},
+		"forgotten":            {func(p *providerstate.Store) { setPause(p, old, observed); p.Forget(old.UID) }, makeProvider().Obj(), ""},
+		"the status has a stronger pause": {
+			func(p *providerstate.Store) { setPause(p, old, observed) },
+			makeProvider().ResourceVersion("6").Pause(newPause(outcome.ReasonForbidden, 1, time.Minute)).Obj(), outcome.ReasonForbidden,
 		},
-		"another replica's weighed more, and is over since": {
+		"another replica's stronger pause has ended": {
 			func(p *providerstate.Store) {
-				longer := pauseOf(outcome.ReasonForbidden, 1, time.Minute+time.Second)
-				setPause(p, bare, parked)
-				p.MarkWritten(hook().ResourceVersion("9").Pause(longer).Obj(), longer)
-			}, hook().ResourceVersion("10").Obj(), "",
+				longer := newPause(outcome.ReasonForbidden, 1, time.Minute+time.Second)
+				setPause(p, bare, forbidden)
+				p.MarkWritten(makeProvider().ResourceVersion("9").Pause(longer).Obj(), longer)
+			}, makeProvider().ResourceVersion("10").Obj(), "",
 		},
-		"an accepted call ends a parked one": {
-			func(p *providerstate.Store) { setPause(p, bare, parked); accept(p, bare, noon.Add(time.Second)) }, bare, "",
+		"an accepted request ends a configuration pause": {
+			func(p *providerstate.Store) { setPause(p, bare, forbidden); accept(p, bare, noon.Add(time.Second)) }, bare, "",
 		},
-		"not if it was begun before": {
-			func(p *providerstate.Store) { setPause(p, bare, parked); accept(p, bare, noon) }, bare, outcome.ReasonForbidden,
+		"an earlier accepted request does not end it": {
+			func(p *providerstate.Store) { setPause(p, bare, forbidden); accept(p, bare, noon) }, bare, outcome.ReasonForbidden,
 		},
-		"also one that only the status says": {
+		"an accepted request ends a pause from the status": {
 			func(p *providerstate.Store) {
-				accept(p, hook().ResourceVersion("5").Pause(parked).Obj(), noon.Add(time.Second))
+				accept(p, makeProvider().ResourceVersion("5").Pause(forbidden).Obj(), noon.Add(time.Second))
 			},
-			hook().ResourceVersion("5").Pause(parked).Obj(), "",
+			makeProvider().ResourceVersion("5").Pause(forbidden).Obj(), "",
 		},
-		"what is gone stays gone": {
+		"an accepted request does not end EndpointGone": {
 			func(p *providerstate.Store) {
-				setPause(p, bare, pauseOf(outcome.ReasonEndpointGone, 1, 0))
+				setPause(p, bare, newPause(outcome.ReasonEndpointGone, 1, 0))
 				accept(p, bare, noon.Add(time.Hour))
 			}, bare, outcome.ReasonEndpointGone,
 		},
-		"an accepted call ends no polite pause": {
-			func(p *providerstate.Store) { setPause(p, bare, learned); accept(p, bare, noon.Add(time.Second)) }, bare, outcome.ReasonRateLimited,
+		"an accepted request does not end a Retry-After pause": {
+			func(p *providerstate.Store) { setPause(p, bare, observed); accept(p, bare, noon.Add(time.Second)) }, bare, outcome.ReasonRateLimited,
 		},
 	}
 	for name, tc := range cases {
@@ -96,11 +96,11 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 			p := providerstate.NewStore()
 			tc.steps(p)
 			got := ""
-			if pause := p.LastPause(tc.look); pause != nil {
+			if pause := p.LastPause(tc.provider); pause != nil {
 				got = pause.Reason
 			}
 			if got != tc.want {
-				t.Errorf("known is %q, want %q", got, tc.want)
+				t.Errorf("pause reason %q, want %q", got, tc.want)
 			}
 		})
 	}
@@ -109,18 +109,18 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 // A request from before a spec change finishes after another request has paused the new spec.
 func TestResultOfAnOldSpecKeepsTheNewPause(t *testing.T) {
 	t.Parallel()
-	old, current := hook().ResourceVersion("5").Obj(), hook().Generation(2).ResourceVersion("6").Obj()
+	old, current := makeProvider().ResourceVersion("5").Obj(), makeProvider().Generation(2).ResourceVersion("6").Obj()
 	for name, late := range map[string]func(*providerstate.Store){
 		"it was accepted":     func(p *providerstate.Store) { accept(p, old, noon) },
-		"it was rate limited": func(p *providerstate.Store) { setPause(p, old, pauseOf(outcome.ReasonRateLimited, 1, time.Second)) },
+		"it was rate limited": func(p *providerstate.Store) { setPause(p, old, newPause(outcome.ReasonRateLimited, 1, time.Second)) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := providerstate.NewStore()
-			setPause(p, current, pauseOf(outcome.ReasonUnauthorized, 2, time.Minute))
+			setPause(p, current, newPause(outcome.ReasonUnauthorized, 2, time.Minute))
 			late(p)
 			if got := p.LastPause(current); got == nil || got.Reason != outcome.ReasonUnauthorized {
-				t.Errorf("in force is %+v, want Unauthorized", got)
+				t.Errorf("got pause %+v, want Unauthorized", got)
 			}
 		})
 	}
@@ -130,10 +130,10 @@ func TestChangesNeverBlock(t *testing.T) {
 	t.Parallel()
 	p := providerstate.NewStore()
 	for range 5000 {
-		setPause(p, hook().Obj(), pauseOf(outcome.ReasonForbidden, 1, time.Minute))
+		setPause(p, makeProvider().Obj(), newPause(outcome.ReasonForbidden, 1, time.Minute))
 	}
 	if e := <-p.Changes(); e.Object.Name != "hook" {
-		t.Errorf("changes tells of %q", e.Object.Name)
+		t.Errorf("got a change for %q, want hook", e.Object.Name)
 	}
 }
 
@@ -143,9 +143,9 @@ func TestStoreIsSafeForConcurrentUse(t *testing.T) {
 	var wg sync.WaitGroup
 	for range 8 {
 		wg.Go(func() {
-			provider := hook().ResourceVersion("5").Obj()
+			provider := makeProvider().ResourceVersion("5").Obj()
 			for range 100 {
-				pause := pauseOf(outcome.ReasonForbidden, 1, time.Minute)
+				pause := newPause(outcome.ReasonForbidden, 1, time.Minute)
 				setPause(p, provider, pause)
 				p.MarkWritten(provider, pause)
 				p.Admit(provider)

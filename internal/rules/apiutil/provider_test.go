@@ -30,22 +30,22 @@ func TestProviderKey(t *testing.T) {
 func TestIsSharedWith(t *testing.T) {
 	t.Parallel()
 	product := map[string]string{"tier": "product", "kubernetes.io/metadata.name": "team-a"}
-	must := func(key string, operator metav1.LabelSelectorOperator, values ...v1alpha1.LabelValue) *v1alpha1.Selector {
+	requirement := func(key string, operator metav1.LabelSelectorOperator, values ...v1alpha1.LabelValue) *v1alpha1.Selector {
 		return &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: key, Operator: operator, Values: values}}}
 	}
 	for name, tc := range map[string]struct {
 		selector *v1alpha1.Selector
 		want     bool
 	}{
-		"with nobody":                       {nil, false},
-		"by a selector that lost its label": {&v1alpha1.Selector{}, false},
-		"by an empty map":                   {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{}}, false},
-		"by a label":                        {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "product"}}, true},
-		"by another value":                  {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "test"}}, false},
-		"with all namespaces":               {must("kubernetes.io/metadata.name", metav1.LabelSelectorOpExists), true},
-		"with all but some":                 {must("tier", metav1.LabelSelectorOpNotIn, "test"), true},
-		"with a namespace by its name":      {must("kubernetes.io/metadata.name", metav1.LabelSelectorOpIn, "team-b", "team-a"), true},
-		"by a key that cannot be":           {must("no key", metav1.LabelSelectorOpDoesNotExist), false},
+		"with no namespace":            {nil, false},
+		"by an empty selector":         {&v1alpha1.Selector{}, false},
+		"by an empty map":              {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{}}, false},
+		"by a label":                   {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "product"}}, true},
+		"by another value":             {&v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "test"}}, false},
+		"with all namespaces":          {requirement("kubernetes.io/metadata.name", metav1.LabelSelectorOpExists), true},
+		"with all but some":            {requirement("tier", metav1.LabelSelectorOpNotIn, "test"), true},
+		"with a namespace by its name": {requirement("kubernetes.io/metadata.name", metav1.LabelSelectorOpIn, "team-b", "team-a"), true},
+		"by an invalid key":            {requirement("no key", metav1.LabelSelectorOpDoesNotExist), false},
 	} {
 		p := wrappers.MakeProvider("pager", "platform").Obj()
 		if tc.selector != nil {

@@ -18,7 +18,7 @@ import (
 var (
 	noon  = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	ours  = wrappers.UID("outbox")
-	other = wrappers.UID("an outbox of an earlier life")
+	other = wrappers.UID("earlier outbox")
 )
 
 // selfID is this process, and previousSelfID an earlier process on the same host.
@@ -38,53 +38,53 @@ func TestDecide(t *testing.T) {
 	create, renew, takeOver := claim.Decision{Action: claim.Create}, claim.Decision{Action: claim.Renew}, claim.Decision{Action: claim.TakeOver}
 	wait := func(d time.Duration) claim.Decision { return claim.Decision{Action: claim.Wait, After: d} }
 	cases := map[string]struct {
-		lease   *wrappers.Lease
-		settled bool
-		self    string
-		watched time.Duration
-		want    claim.Decision
+		lease    *wrappers.Lease
+		canRenew bool
+		self     string
+		observed time.Duration
+		want     claim.Decision
 	}{
-		"without a Lease it is created":                    {want: create},
-		"also after a rejection":                           {settled: true, want: create},
-		"somebody's claim is waited for":                   {lease: leaseHeldBy(otherID), want: wait(leaseDuration)},
-		"for as long as it was not watched":                {lease: leaseHeldBy(otherID), watched: 29 * time.Second, want: wait(time.Second)},
-		"unchanged for its duration, it is over":           {lease: leaseHeldBy(otherID), watched: leaseDuration, want: takeOver},
-		"and long after that":                              {lease: leaseHeldBy(otherID), watched: 10000 * time.Hour, want: takeOver},
-		"settled says nothing about somebody else's":       {lease: leaseHeldBy(otherID), settled: true, want: wait(leaseDuration)},
-		"I12: our own is waited for, unless it is settled": {lease: leaseHeldBy(selfID), want: wait(leaseDuration)},
-		"our own is renewed after a definite rejection":    {lease: leaseHeldBy(selfID), settled: true, want: renew},
-		"our own is renewed also when it has run out":      {lease: leaseHeldBy(selfID), settled: true, watched: time.Hour, want: renew},
-		"the same host, another start":                     {lease: leaseHeldBy(previousSelfID), settled: true, want: wait(leaseDuration)},
-		"an empty holder is nobody":                        {lease: leaseHeldBy(""), settled: true, self: "-", want: wait(leaseDuration)},
-		"no holder is nobody": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), settled: true, self: "-", want: wait(leaseDuration),
+		"no Lease":                                        {want: create},
+		"no Lease, after a rejection":                     {canRenew: true, want: create},
+		"another holder's claim is waited for":            {lease: leaseHeldBy(otherID), want: wait(leaseDuration)},
+		"waits for the remaining duration":                {lease: leaseHeldBy(otherID), observed: 29 * time.Second, want: wait(time.Second)},
+		"expires when unchanged for its duration":         {lease: leaseHeldBy(otherID), observed: leaseDuration, want: takeOver},
+		"expired long ago":                                {lease: leaseHeldBy(otherID), observed: 10000 * time.Hour, want: takeOver},
+		"CanRenew does not apply to another holder":       {lease: leaseHeldBy(otherID), canRenew: true, want: wait(leaseDuration)},
+		"I12: own claim is waited for without CanRenew":   {lease: leaseHeldBy(selfID), want: wait(leaseDuration)},
+		"own claim is renewed after a definite rejection": {lease: leaseHeldBy(selfID), canRenew: true, want: renew},
+		"own claim is renewed even after it expired":      {lease: leaseHeldBy(selfID), canRenew: true, observed: time.Hour, want: renew},
+		"earlier process on the same host":                {lease: leaseHeldBy(previousSelfID), canRenew: true, want: wait(leaseDuration)},
+		"empty holder does not match an empty identity":   {lease: leaseHeldBy(""), canRenew: true, self: "-", want: wait(leaseDuration)},
+		"missing holder does not match an empty identity": {
+			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), canRenew: true, self: "-", want: wait(leaseDuration),
 		},
-		"a released Lease is waited out all the same": {lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), watched: leaseDuration, want: takeOver},
-		"a Lease of another outbox of the same name is no claim of ours": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID).Seconds(30), settled: true, want: wait(leaseDuration),
+		"a released Lease is taken over when it expires": {lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Seconds(30), observed: leaseDuration, want: takeOver},
+		"a Lease of an earlier outbox is not renewed": {
+			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID).Seconds(30), canRenew: true, want: wait(leaseDuration),
 		},
-		"and is waited out": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID).Seconds(30), watched: leaseDuration, want: takeOver,
+		"a Lease of an earlier outbox is taken over when it expires": {
+			lease: wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID).Seconds(30), observed: leaseDuration, want: takeOver,
 		},
-		"an owner of another kind with our UID is no claim": {
-			lease: wrappers.MakeLease("o", "ops").OwnerKind("Pod", ours).Holder(selfID).Seconds(30), settled: true, want: wait(leaseDuration),
+		"an owner of another kind with the same UID is not a claim": {
+			lease: wrappers.MakeLease("o", "ops").OwnerKind("Pod", ours).Holder(selfID).Seconds(30), canRenew: true, want: wait(leaseDuration),
 		},
-		"a Lease without a duration holds for the provider's": {
-			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(otherID), watched: 59 * time.Second, want: wait(time.Second),
+		"missing duration falls back to leaseDuration": {
+			lease: wrappers.MakeLease("o", "ops").Owner("o", ours).Holder(otherID), observed: 59 * time.Second, want: wait(time.Second),
 		},
-		"so does one of zero seconds":       {lease: leaseHeldBy(otherID).Seconds(0), watched: 59 * time.Second, want: wait(time.Second)},
-		"and one of less than nothing":      {lease: leaseHeldBy(otherID).Seconds(-5), watched: 59 * time.Second, want: wait(time.Second)},
-		"the longest that admission allows": {lease: leaseHeldBy(otherID).Seconds(3600), watched: 59 * time.Minute, want: wait(time.Minute)},
-		"and one beyond that":               {lease: leaseHeldBy(otherID).Seconds(2147483647), watched: 59 * time.Second, want: wait(time.Second)},
+		"zero duration falls back":      {lease: leaseHeldBy(otherID).Seconds(0), observed: 59 * time.Second, want: wait(time.Second)},
+		"negative duration falls back":  {lease: leaseHeldBy(otherID).Seconds(-5), observed: 59 * time.Second, want: wait(time.Second)},
+		"maximum duration":              {lease: leaseHeldBy(otherID).Seconds(3600), observed: 59 * time.Minute, want: wait(time.Minute)},
+		"excessive duration falls back": {lease: leaseHeldBy(otherID).Seconds(2147483647), observed: 59 * time.Second, want: wait(time.Second)},
 	}
 	for name, tc := range cases {
 		// I7: the holder's clock has no influence on the decision.
 		for skew, renewed := range map[string]*time.Time{
-			"its clock is right": new(noon), "its clock is 10 min behind": new(noon.Add(-10 * time.Minute)), "its clock is 10 min ahead": new(noon.Add(10 * time.Minute)), "it has none": nil,
+			"no skew": new(noon), "clock 10 min behind": new(noon.Add(-10 * time.Minute)), "clock 10 min ahead": new(noon.Add(10 * time.Minute)), "no timestamps": nil,
 		} {
 			t.Run(name+"/"+skew, func(t *testing.T) {
 				t.Parallel()
-				f := claim.Facts{Self: selfID, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(tc.watched), CanRenew: tc.settled}
+				f := claim.Facts{Self: selfID, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(tc.observed), CanRenew: tc.canRenew}
 				if tc.self == "-" {
 					f.Self = ""
 				}
@@ -120,15 +120,15 @@ func TestHeldBy(t *testing.T) {
 		self  string
 		want  bool
 	}{
-		"ours":                        {leaseHeldBy(selfID), selfID, true},
-		"somebody's":                  {leaseHeldBy(otherID), selfID, false},
-		"our host's, another start":   {leaseHeldBy(previousSelfID), selfID, false},
-		"our name is a prefix of it":  {leaseHeldBy(selfID + "x"), selfID, false},
-		"empty and empty":             {leaseHeldBy(""), "", false},
-		"missing and empty":           {wrappers.MakeLease("o", "ops").Owner("o", ours), "", false},
-		"of an outbox of another UID": {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID), selfID, false},
-		"of nobody":                   {wrappers.MakeLease("o", "ops").Holder(selfID), selfID, false},
-		"one of two owners":           {wrappers.MakeLease("o", "ops").OwnerKind("Pod", other).Owner("o", ours).Holder(selfID), selfID, true},
+		"this process":                       {leaseHeldBy(selfID), selfID, true},
+		"another process":                    {leaseHeldBy(otherID), selfID, false},
+		"earlier process on the same host":   {leaseHeldBy(previousSelfID), selfID, false},
+		"identity is a prefix of the holder": {leaseHeldBy(selfID + "x"), selfID, false},
+		"empty holder and identity":          {leaseHeldBy(""), "", false},
+		"missing holder, empty identity":     {wrappers.MakeLease("o", "ops").Owner("o", ours), "", false},
+		"owned by another outbox":            {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(selfID), selfID, false},
+		"no owner":                           {wrappers.MakeLease("o", "ops").Holder(selfID), selfID, false},
+		"one of two owners":                  {wrappers.MakeLease("o", "ops").OwnerKind("Pod", other).Owner("o", ours).Holder(selfID), selfID, true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -157,22 +157,22 @@ func TestLeaseConstructors(t *testing.T) {
 		t.Errorf("created (-want +got):\n%s", diff)
 	}
 	if created.GenerateName != "" || !claim.IsHeldBy(created, selfID, ours) {
-		t.Error("a created Lease is not its creator's")
+		t.Error("a new Lease is not held by its creator")
 	}
 	renewed := claim.Renewed(created, time.Minute, later)
 	if !renewed.Spec.RenewTime.Time.Equal(later) || !renewed.Spec.AcquireTime.Time.Equal(noon) || *renewed.Spec.LeaseDurationSeconds != 60 || *renewed.Spec.LeaseTransitions != 0 {
 		t.Errorf("renewed: %+v", renewed.Spec)
 	}
 	if !created.Spec.RenewTime.Time.Equal(noon) {
-		t.Error("Renewed changed the Lease that it was given")
+		t.Error("Renewed modified its argument")
 	}
 	for name, tc := range map[string]struct {
 		from *wrappers.Lease
 		want int32
 	}{
-		"from somebody":        {leaseHeldBy(otherID).Transitions(4), 5},
-		"from ourselves":       {leaseHeldBy(selfID).Transitions(4), 4},
-		"from nobody":          {leaseHeldBy("").Transitions(0), 1},
+		"from another holder":  {leaseHeldBy(otherID).Transitions(4), 5},
+		"from the same holder": {leaseHeldBy(selfID).Transitions(4), 4},
+		"from an empty holder": {leaseHeldBy("").Transitions(0), 1},
 		"without a count":      {leaseHeldBy(otherID), 1},
 		"of an earlier outbox": {wrappers.MakeLease("o", "ops").Owner("o", other).Holder(otherID), 1},
 		"without a label":      {leaseHeldBy(otherID), 1},
@@ -194,7 +194,7 @@ func TestLeaseConstructors(t *testing.T) {
 			t.Errorf("%s: an earlier outbox still owns it", name)
 		}
 		if diff := cmp.Diff(before, from); diff != "" {
-			t.Errorf("%s: TakenOver changed the Lease that it was given:\n%s", name, diff)
+			t.Errorf("%s: TakenOver modified its argument:\n%s", name, diff)
 		}
 	}
 }
@@ -236,18 +236,18 @@ func TestI6_SlowSuccessfulRenewalDoesNotExtendTrust(t *testing.T) {
 	t.Parallel()
 	for _, slow := range []time.Duration{0, time.Second, 20 * time.Second, time.Hour} {
 		sent := noon
-		answered := sent.Add(slow)
+		responded := sent.Add(slow)
 		term := claim.NewTerm(sent, leaseDuration)
 		if want := sent.Add(24 * time.Second); !term.TrustedUntil().Equal(want) {
-			t.Errorf("an answer after %s is trusted until %s, want %s", slow, term.TrustedUntil(), want)
+			t.Errorf("a response after %s is trusted until %s, want %s", slow, term.TrustedUntil(), want)
 		}
-		if slow >= 24*time.Second && term.IsTrusted(answered) {
+		if slow >= 24*time.Second && term.IsTrusted(responded) {
 			t.Errorf("a claim whose request took %s is trusted", slow)
 		}
 		// No process can observe the write before it was sent.
 		d := claim.Decide(claim.Facts{Lease: leaseHeldBy(selfID).Obj(), Self: otherID, OutboxUID: ours, Duration: leaseDuration, ObservedAt: sent, Now: term.TrustedUntil()})
 		if d.Action != claim.Wait || d.After != term.Margin() {
-			t.Errorf("when the trust ends another decides %+v, want to wait for the margin", d)
+			t.Errorf("at the end of the term another process decides %+v, want to wait for the margin", d)
 		}
 	}
 }
@@ -256,33 +256,33 @@ func FuzzDecide(f *testing.F) {
 	f.Add(selfID, selfID, int32(30), int64(0), int64(60), true, true)
 	f.Add("", "", int32(0), int64(31), int64(-1), true, false)
 	f.Add(otherID, selfID, int32(-2147483648), int64(1<<40), int64(1<<40), false, true)
-	f.Fuzz(func(t *testing.T, holder, self string, seconds int32, watchedSeconds, renewedSeconds int64, settled, owned bool) {
-		watched := time.Duration(watchedSeconds%(1<<31)) * time.Second
+	f.Fuzz(func(t *testing.T, holder, self string, seconds int32, observedSeconds, renewedSeconds int64, canRenew, owned bool) {
+		observed := time.Duration(observedSeconds%(1<<31)) * time.Second
 		b := wrappers.MakeLease("o", "ops").Holder(holder).Seconds(seconds).Renewed(noon.Add(time.Duration(renewedSeconds%(1<<31)) * time.Second))
 		if owned {
 			b.Owner("o", ours)
 		}
-		facts := claim.Facts{Lease: b.Obj(), Self: self, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(watched), CanRenew: settled}
+		facts := claim.Facts{Lease: b.Obj(), Self: self, OutboxUID: ours, Duration: time.Minute, ObservedAt: noon, Now: noon.Add(observed), CanRenew: canRenew}
 		got := claim.Decide(facts)
-		holds := time.Minute
+		duration := time.Minute
 		if seconds > 0 && seconds <= 3600 {
-			holds = time.Duration(seconds) * time.Second
+			duration = time.Duration(seconds) * time.Second
 		}
-		mine := settled && owned && self != "" && holder == self
+		isOwn := canRenew && owned && self != "" && holder == self
 		switch got.Action {
 		case claim.Create:
-			t.Errorf("creates what exists")
+			t.Errorf("got Create for an existing Lease")
 		case claim.Renew:
-			if !mine {
-				t.Errorf("renews a claim of %q (owned: %t, settled: %t) as %q", holder, owned, settled, self)
+			if !isOwn {
+				t.Errorf("renews a claim of %q (owned: %t, canRenew: %t) as %q", holder, owned, canRenew, self)
 			}
 		case claim.TakeOver:
-			if watched < holds {
-				t.Errorf("takes over after %s of %s", watched, holds)
+			if observed < duration {
+				t.Errorf("takes over after %s of %s", observed, duration)
 			}
 		case claim.Wait:
-			if mine || got.After <= 0 || got.After != holds-watched {
-				t.Errorf("waits %s after %s of %s", got.After, watched, holds)
+			if isOwn || got.After <= 0 || got.After != duration-observed {
+				t.Errorf("waits %s after %s of %s", got.After, observed, duration)
 			}
 		}
 		facts.Lease.Spec.RenewTime, facts.Lease.Spec.AcquireTime, facts.Lease.Spec.LeaseTransitions = nil, nil, nil

@@ -47,13 +47,13 @@ func (s *store) update(lease *coordinationv1.Lease) bool {
 
 // process competes for the claim. Its wall clock is off by skew, and its monotonic clock has its own epoch.
 type process struct {
-	self    string
-	skew    time.Duration
-	cache   *coordinationv1.Lease
-	seenRV  string
-	seenAt  time.Time
-	settled bool
-	term    *claim.Term
+	self     string
+	skew     time.Duration
+	cache    *coordinationv1.Lease
+	seenRV   string
+	seenAt   time.Time
+	canRenew bool
+	term     *claim.Term
 	// request is an in-flight write, which reaches the store later or never.
 	request func()
 }
@@ -63,7 +63,7 @@ type process struct {
 func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		const promised = 10 * time.Second
+		const duration = 10 * time.Second
 		now := noon // True time.
 		s := &store{}
 		ob := wrappers.MakeOutbox("o", "ops").Obj()
@@ -74,18 +74,18 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 			})
 		}
 		local := func(p *process) time.Time { return now.Add(p.skew) }
-		look := func(p *process) {
+		refreshCache := func(p *process) {
 			p.cache = s.lease.DeepCopy()
 			if p.cache != nil && p.cache.ResourceVersion != p.seenRV {
 				p.seenRV, p.seenAt = p.cache.ResourceVersion, local(p)
 			}
 		}
-		send := func(p *process, write func() bool, settled bool) {
+		send := func(p *process, write func() bool, canRenew bool) {
 			start := local(p)
-			term := claim.NewTerm(start, promised)
+			term := claim.NewTerm(start, duration)
 			p.request = func() {
 				if write() {
-					p.term, p.settled = &term, settled
+					p.term, p.canRenew = &term, canRenew
 				}
 			}
 		}
@@ -95,18 +95,18 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 			}
 			cached := p.cache
 			d := claim.Decide(claim.Facts{
-				Lease: cached, Self: p.self, OutboxUID: ob.UID, Duration: promised,
-				ObservedAt: p.seenAt, Now: local(p), CanRenew: p.settled,
+				Lease: cached, Self: p.self, OutboxUID: ob.UID, Duration: duration,
+				ObservedAt: p.seenAt, Now: local(p), CanRenew: p.canRenew,
 			})
 			switch d.Action {
 			case claim.Create:
-				lease := claim.New(ob, p.self, promised, local(p))
+				lease := claim.New(ob, p.self, duration, local(p))
 				send(p, func() bool { return s.create(lease) }, false)
 			case claim.Renew:
-				lease := claim.Renewed(cached, promised, local(p))
+				lease := claim.Renewed(cached, duration, local(p))
 				send(p, func() bool { return s.update(lease) }, false)
 			case claim.TakeOver:
-				lease := claim.TakenOver(cached, ob, p.self, promised, local(p))
+				lease := claim.TakenOver(cached, ob, p.self, duration, local(p))
 				send(p, func() bool { return s.update(lease) }, false)
 			case claim.Wait:
 				if d.After <= 0 {
@@ -114,7 +114,7 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 				}
 			}
 		}
-		one := func(t *rapid.T) *process { return rapid.SampledFrom(processes).Draw(t, "process") }
+		randomProcess := func(t *rapid.T) *process { return rapid.SampledFrom(processes).Draw(t, "process") }
 		t.Repeat(map[string]func(*rapid.T){
 			"": func(t *rapid.T) {
 				var holders []string
@@ -130,41 +130,41 @@ func TestI7_NoTwoHoldersTrustTheirTerm(t *testing.T) {
 			"time": func(t *rapid.T) {
 				now = now.Add(time.Duration(rapid.IntRange(1, 4000).Draw(t, "ms")) * time.Millisecond)
 			},
-			"more": func(t *rapid.T) { now = now.Add(time.Duration(rapid.IntRange(1, 12).Draw(t, "s")) * time.Second) },
-			"look": func(t *rapid.T) { look(one(t)) },
+			"long time":     func(t *rapid.T) { now = now.Add(time.Duration(rapid.IntRange(1, 12).Draw(t, "s")) * time.Second) },
+			"refresh cache": func(t *rapid.T) { refreshCache(randomProcess(t)) },
 			"claim": func(t *rapid.T) {
-				p := one(t)
-				look(p)
+				p := randomProcess(t)
+				refreshCache(p)
 				decide(p)
 			},
-			"claim with an old cache": func(t *rapid.T) { decide(one(t)) },
+			"claim with a stale cache": func(t *rapid.T) { decide(randomProcess(t)) },
 			"a request arrives": func(t *rapid.T) {
-				p := one(t)
+				p := randomProcess(t)
 				if p.request != nil {
 					p.request()
 					p.request = nil
 				}
 			},
-			"a request is lost": func(t *rapid.T) { one(t).request = nil },
+			"a request is lost": func(t *rapid.T) { randomProcess(t).request = nil },
 			"renew": func(t *rapid.T) {
-				p := one(t)
+				p := randomProcess(t)
 				if p.request != nil || p.term == nil || !p.term.IsTrusted(local(p)) {
 					t.Skip("nothing to renew")
 				}
-				look(p)
+				refreshCache(p)
 				if !claim.IsHeldBy(p.cache, p.self, ob.UID) {
-					t.Fatalf("I6: %s trusts a claim that is %q's", p.self, *p.cache.Spec.HolderIdentity)
+					t.Fatalf("I6: %s trusts a claim held by %q", p.self, *p.cache.Spec.HolderIdentity)
 				}
-				lease := claim.Renewed(p.cache, promised, local(p))
+				lease := claim.Renewed(p.cache, duration, local(p))
 				send(p, func() bool { return s.update(lease) }, false)
 			},
-			"a definite no": func(t *rapid.T) {
-				if p := one(t); p.term != nil && p.term.IsTrusted(local(p)) {
-					p.term, p.settled = nil, true
+			"definite rejection": func(t *rapid.T) {
+				if p := randomProcess(t); p.term != nil && p.term.IsTrusted(local(p)) {
+					p.term, p.canRenew = nil, true
 				}
 			},
-			"an old process starts anew": func(t *rapid.T) {
-				p := one(t)
+			"process restarts": func(t *rapid.T) {
+				p := randomProcess(t)
 				*p = process{self: p.self + "'", skew: p.skew}
 			},
 		})

@@ -46,7 +46,7 @@ func fullTemplate(spec *v1alpha1.WorkItemSourceSpec) {
 	}
 }
 
-func TestAMovedItemEqualsANewOne(t *testing.T) {
+func TestMovedItemEqualsANewOne(t *testing.T) {
 	t.Parallel()
 	src := newSource("object.status.notAfter", fullTemplate)
 	for field, value := range reflect.ValueOf(src.Spec.Template.Spec).Fields() {
@@ -75,7 +75,7 @@ func TestFieldsThatAUserRemovedStayRemoved(t *testing.T) {
 	}
 }
 
-func TestAFailingExpressionKeepsTheLastValue(t *testing.T) {
+func TestFailingExpressionKeepsTheLastValue(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = "object.spec.dnsNames[0]" }))
 	object := newCertificate()
@@ -87,7 +87,7 @@ func TestAFailingExpressionKeepsTheLastValue(t *testing.T) {
 	}
 }
 
-func TestAWithdrawnItemRemembersItsDate(t *testing.T) {
+func TestWithdrawnItemKeepsItsDate(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter"))
 	original := newItem(t, s, march)
@@ -104,7 +104,7 @@ func TestAWithdrawnItemRemembersItsDate(t *testing.T) {
 	}
 }
 
-func TestAnAcknowledgementCarriesOverOnlyToTheSameDeadline(t *testing.T) {
+func TestAcknowledgementCarriesOverOnlyToTheSameDeadline(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter"))
 	for name, tc := range map[string]struct {
@@ -128,7 +128,7 @@ func TestAnAcknowledgementCarriesOverOnlyToTheSameDeadline(t *testing.T) {
 	}
 }
 
-func TestAWithdrawnItemIsKeptForADay(t *testing.T) {
+func TestWithdrawnItemIsKeptForADay(t *testing.T) {
 	t.Parallel()
 	s, start := mustCompile(t, newSource("object.status.notAfter")), metav1.Now()
 	items := []*v1alpha1.WorkItem{newItem(t, s, march, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &start}))}
@@ -140,7 +140,7 @@ func TestAWithdrawnItemIsKeptForADay(t *testing.T) {
 	}
 }
 
-func TestACarriedAcknowledgementEndsWhenTheDateMoves(t *testing.T) {
+func TestCarriedAcknowledgementEndsWhenTheDateMoves(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter"))
 	item := newItem(t, s, march)
@@ -154,7 +154,7 @@ func TestACarriedAcknowledgementEndsWhenTheDateMoves(t *testing.T) {
 	}
 }
 
-func TestATypoInATextExpressionKeepsTheValue(t *testing.T) {
+func TestTypoInATextExpressionKeepsTheValue(t *testing.T) {
 	t.Parallel()
 	withAssignee := func(expression string) *datesource.Source {
 		return mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.AssigneeExpression = expression }))
@@ -175,7 +175,7 @@ func TestATypoInATextExpressionKeepsTheValue(t *testing.T) {
 	}
 }
 
-func TestAnUpgradeIsNotMistakenForATypo(t *testing.T) {
+func TestUpgradeIsNotMistakenForATypo(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter"))
 	item := newItem(t, s, march)
@@ -200,7 +200,7 @@ func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 	}
 }
 
-func TestAWrongResourceDoesNotDeleteItemsAtOnce(t *testing.T) {
+func TestWrongResourceDoesNotDeleteItemsImmediately(t *testing.T) {
 	t.Parallel()
 	correct, now := mustCompile(t, newSource("object.status.notAfter")), metav1.Now()
 	wrong := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) { spec.Resource.Resource = "pods" }))

@@ -54,15 +54,15 @@ func newCertificate() *datesource.Object {
 func TestDueTimeIsDerivedFromDate(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct{ date, at, zone, want string }{
-		"a text":                      {"object.status.notAfter", "", "", "2027-03-01T12:00:00Z"},
-		"a time":                      {"timestamp(object.status.notAfter) - duration('720h')", "", "", "2027-01-30T12:00:00Z"},
+		"a string":                    {"object.status.notAfter", "", "", "2027-03-01T12:00:00Z"},
+		"a timestamp":                 {"timestamp(object.status.notAfter) - duration('720h')", "", "", "2027-01-30T12:00:00Z"},
 		"a day":                       {"object.metadata.annotations['review']", "", "", "2027-03-01T00:00:00Z"},
 		"a day in a zone":             {"object.metadata.annotations['review']", "", "Europe/Berlin", "2027-02-28T23:00:00Z"},
-		"a day at nine":               {"object.metadata.annotations['review']", "09:00", "Europe/Berlin", "2027-03-01T08:00:00Z"},
-		"the last nine o'clock":       {"object.status.notAfter", "09:00", "Europe/Berlin", "2027-03-01T08:00:00Z"},
-		"that of the day before":      {"object.status.notAfter", "14:00", "Europe/Berlin", "2027-02-28T13:00:00Z"},
-		"the same time is not before": {"object.status.notAfter", "13:00", "Europe/Berlin", "2027-02-28T12:00:00Z"},
-		"the other side of midnight":  {"'2027-03-01T23:30:00Z'", "00:15", "Europe/Berlin", "2027-03-01T23:15:00Z"},
+		"a day with dueAt":            {"object.metadata.annotations['review']", "09:00", "Europe/Berlin", "2027-03-01T08:00:00Z"},
+		"dueAt on the same day":       {"object.status.notAfter", "09:00", "Europe/Berlin", "2027-03-01T08:00:00Z"},
+		"dueAt on the previous day":   {"object.status.notAfter", "14:00", "Europe/Berlin", "2027-02-28T13:00:00Z"},
+		"dueAt equal to the time":     {"object.status.notAfter", "13:00", "Europe/Berlin", "2027-02-28T12:00:00Z"},
+		"dueAt after local midnight":  {"'2027-03-01T23:30:00Z'", "00:15", "Europe/Berlin", "2027-03-01T23:15:00Z"},
 		"an hour that does not exist": {"'2027-03-28'", "02:30", "Europe/Berlin", "2027-03-28T01:30:00Z"},
 		"fractions of a second":       {"'2027-03-01T12:00:00.999Z'", "", "", "2027-03-01T12:00:00Z"},
 		"another offset":              {"'2027-03-01T12:00:00+05:30'", "", "", "2027-03-01T06:30:00Z"},
@@ -70,10 +70,10 @@ func TestDueTimeIsDerivedFromDate(t *testing.T) {
 		"a month name":                {"'15 Mar 2027'", "09:00", "Europe/Berlin", "2027-03-15T08:00:00Z"},
 		"the output of OpenSSL":       {"'Mar  1 17:00:00 2027 GMT'", "", "Europe/Berlin", "2027-03-01T17:00:00Z"},
 		"null":                        {"null", "", "", ""},
-		"an empty text":               {"object.metadata.annotations['empty']", "", "", ""},
-		"a field that is missing":     {"object.status.notAfterwards", "", "", ""},
-		"a part that is missing":      {"object.data.x.y", "", "", ""},
-		"a certificate that lives briefly": {
+		"an empty string":             {"object.metadata.annotations['empty']", "", "", ""},
+		"a missing field":             {"object.status.notAfterwards", "", "", ""},
+		"a missing parent field":      {"object.data.x.y", "", "", ""},
+		"a short-lived certificate": {
 			"timestamp(object.status.notAfter) - timestamp(object.status.notBefore) > duration('2400h') ? object.status.notAfter : null", "", "", "",
 		},
 	} {
@@ -247,11 +247,11 @@ func asWithdrawn(status v1alpha1.WorkItemStatus) func(*v1alpha1.WorkItem) {
 	}
 }
 
-func TestNext(t *testing.T) {
+func TestPlanSteps(t *testing.T) {
 	t.Parallel()
 	const first, second, third = "2027-03-01T12:00:00Z", "2027-06-01T12:00:00Z", "2027-09-01T12:00:00Z"
 	s := mustCompile(t, newSource("object.status.notAfter"))
-	heard := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled}
+	delivered := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled}
 	waiting := v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, Notifications: []v1alpha1.Intent{{Phase: v1alpha1.NotificationRecorded}}}
 	cleared := func(phase v1alpha1.NotificationPhase) v1alpha1.WorkItemStatus {
 		return v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, Notifications: []v1alpha1.Intent{
@@ -276,33 +276,33 @@ func TestNext(t *testing.T) {
 		// want describes the outcome for each item, and whether a new one is created.
 		want []string
 	}{
-		"a new date":                                {first, nil, []string{"new"}},
-		"a date that has its item":                  {first, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"-"}},
-		"a date that is done":                       {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-"}},
-		"a date that a person has cancelled":        {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCancelled))}, []string{"-"}},
-		"a date that moves":                         {second, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"Active " + second}},
-		"a date that moves after it was done":       {second, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-", "new"}},
-		"an answer for an earlier date":             {second, []*v1alpha1.WorkItem{newItem(t, s, first, reopened)}, []string{"Completed " + second}},
-		"the latest open item moves":                {third, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "Active " + third}},
-		"back to a date that is done":               {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted)), newItem(t, s, second)}, []string{"-", "Cancelled "}},
-		"an earlier item that was reopened":         {second, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "-"}},
-		"an object that is gone":                    {"", []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second, withState(v1alpha1.StateCompleted))}, []string{"Cancelled ", "-"}},
-		"not everybody has heard that it is gone":   {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(waiting))}, []string{"-"}},
-		"the operator has not seen that it is gone": {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue}))}, []string{"-"}},
-		"everybody has heard that it is gone":       {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(heard))}, []string{"deleted"}},
-		"an incident whose end is refused":          {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationDeadLettered)))}, []string{"-"}},
-		"an incident whose end a person decides on": {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationHeld)))}, []string{"-"}},
-		"an incident that has ended":                {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationSent)))}, []string{"deleted"}},
-		"an incident that a person has let go":      {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationSuperseded)))}, []string{"deleted"}},
-		"it comes back before that":                 {second, []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(waiting))}, []string{"Active " + second}},
-		"a person opens it again after it was gone": {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(heard), withState(v1alpha1.StateActive))}, []string{"-"}},
-		"completed after the date moved":            {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved)}, []string{"Completed " + first}},
-		"cancelled after the date moved":            {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCancelled), moved)}, []string{"-"}},
-		"completed after a reminder of it":          {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved, reminded)}, []string{"-"}},
-		"completed after it was overdue":            {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved, late)}, []string{"-"}},
-		"a restored object, which has another UID":  {first, []*v1alpha1.WorkItem{newItem(t, s, first, func(i *v1alpha1.WorkItem) { i.Labels[v1alpha1.LabelObjectUID] = "old" })}, []string{"Active " + first}},
-		"another due time for a date, as for dueAt": {first, []*v1alpha1.WorkItem{newItem(t, s, first, func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"Active " + first}},
-		"the same for an item that is done":         {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted), func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"-"}},
+		"a new date":                                  {first, nil, []string{"new"}},
+		"a date that has its item":                    {first, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"-"}},
+		"a completed item":                            {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-"}},
+		"an item that a user cancelled":               {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCancelled))}, []string{"-"}},
+		"a date that moves":                           {second, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"Active " + second}},
+		"a date that moves after completion":          {second, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-", "new"}},
+		"a completion for an earlier date":            {second, []*v1alpha1.WorkItem{newItem(t, s, first, reopened)}, []string{"Completed " + second}},
+		"the latest open item moves":                  {third, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "Active " + third}},
+		"a date that returns to a completed item":     {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted)), newItem(t, s, second)}, []string{"-", "Cancelled "}},
+		"an earlier item that was reopened":           {second, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "-"}},
+		"a deleted object":                            {"", []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second, withState(v1alpha1.StateCompleted))}, []string{"Cancelled ", "-"}},
+		"withdrawn, notifications pending":            {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(waiting))}, []string{"-"}},
+		"withdrawn, not yet reconciled":               {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOverdue}))}, []string{"-"}},
+		"withdrawn, notifications delivered":          {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(delivered))}, []string{"deleted"}},
+		"withdrawn, Cleared dead-lettered":            {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationDeadLettered)))}, []string{"-"}},
+		"withdrawn, Cleared held":                     {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationHeld)))}, []string{"-"}},
+		"withdrawn, Cleared sent":                     {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationSent)))}, []string{"deleted"}},
+		"withdrawn, Cleared abandoned":                {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(cleared(v1alpha1.NotificationSuperseded)))}, []string{"deleted"}},
+		"withdrawn, and the date returns":             {second, []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(waiting))}, []string{"Active " + second}},
+		"withdrawn, and reopened by a user":           {"", []*v1alpha1.WorkItem{newItem(t, s, first, asWithdrawn(delivered), withState(v1alpha1.StateActive))}, []string{"-"}},
+		"completed after the date moved":              {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved)}, []string{"Completed " + first}},
+		"cancelled after the date moved":              {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCancelled), moved)}, []string{"-"}},
+		"completed after a reminder for the new date": {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved, reminded)}, []string{"-"}},
+		"completed after it was overdue":              {second, []*v1alpha1.WorkItem{newItem(t, s, second, withState(v1alpha1.StateCompleted), moved, late)}, []string{"-"}},
+		"a restored object with a new UID":            {first, []*v1alpha1.WorkItem{newItem(t, s, first, func(i *v1alpha1.WorkItem) { i.Labels[v1alpha1.LabelObjectUID] = "old" })}, []string{"Active " + first}},
+		"due time differs for the same date":          {first, []*v1alpha1.WorkItem{newItem(t, s, first, func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"Active " + first}},
+		"due time differs on a completed item":        {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted), func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil })}, []string{"-"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -313,16 +313,16 @@ func TestNext(t *testing.T) {
 			steps := s.PlanSteps(newCertificate(), task, tc.items, time.Now())
 			var got []string
 			for _, item := range tc.items {
-				became := "-"
+				result := "-"
 				for _, change := range steps.Change {
 					if change.From == item {
-						became = string(change.To.Spec.State) + " " + change.To.Annotations[v1alpha1.AnnotationObjectDate]
+						result = string(change.To.Spec.State) + " " + change.To.Annotations[v1alpha1.AnnotationObjectDate]
 					}
 				}
 				if slices.Contains(steps.Delete, item) {
-					became = "deleted"
+					result = "deleted"
 				}
-				got = append(got, became)
+				got = append(got, result)
 			}
 			if steps.Create {
 				got = append(got, "new")

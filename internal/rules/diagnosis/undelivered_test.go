@@ -38,10 +38,10 @@ func TestDiagnose(t *testing.T) {
 	open := overdueItem(v1alpha1.NotificationPending)
 	outbox := func() *wrappers.Outbox { return outboxOf(open, open.Status.Notifications[0]) }
 	hook := func() *wrappers.Provider { return wrappers.MakeProvider("hook", "ops") }
-	refused := overdueItem(v1alpha1.NotificationRecorded)
-	refused.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue}}
-	taken := overdueItem(v1alpha1.NotificationDeadLettered)
-	taken.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
+	stalled := overdueItem(v1alpha1.NotificationRecorded)
+	stalled.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue}}
+	acknowledged := overdueItem(v1alpha1.NotificationDeadLettered)
+	acknowledged.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
 	repeated := overdueItem(v1alpha1.NotificationDeadLettered)
 	repeated.Status.Notifications = append(repeated.Status.Notifications, intentOf(repeated, v1alpha1.TransitionRepeated, "hook", v1alpha1.NotificationSent))
 	two := overdueItem(v1alpha1.NotificationPending)
@@ -65,26 +65,26 @@ func TestDiagnose(t *testing.T) {
 		provider *v1alpha1.NotificationProvider
 		want     diagnosis.Report
 	}{
-		"not due":                       {item: item().Due(now.Add(time.Second)).Phase(v1alpha1.PhaseOpen).Obj()},
-		"due, and nobody noticed":       {item: late, want: diagnosis.Report{Undelivered: diagnosis.ObstacleNotRecorded, Waits: wait(diagnosis.ObstacleNotRecorded)}},
-		"due, and nobody to notify":     {item: wrappers.MakeWorkItem("a", "ops").Due(noon).Phase(v1alpha1.PhaseOpen).Obj()},
-		"completed":                     {item: completed, outbox: outbox(), provider: hook().Obj()},
-		"sent":                          {item: overdueItem(v1alpha1.NotificationSent)},
-		"sent, but not reported yet":    {item: open, outbox: outbox().Phase(v1alpha1.OutboxSent), provider: hook().Obj()},
-		"given up":                      {item: overdueItem(v1alpha1.NotificationDeadLettered), want: diagnosis.Report{Undelivered: diagnosis.ObstacleDeadLettered}},
-		"given up, but somebody has it": {item: taken},
-		"given up, but told since":      {item: repeated},
-		"the worst obstacle counts":     {item: two, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleHeld, Waits: wait(diagnosis.ObstaclePending)}},
-		"no provider":                   {item: open, want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
-		"the provider is not shared":    {item: unshared, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
-		"no outbox is allowed":          {item: refused, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)}},
-		"no outbox yet":                 {item: open, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
-		"no attempt yet":                {item: open, outbox: outbox(), provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
+		"not due":                        {item: item().Due(now.Add(time.Second)).Phase(v1alpha1.PhaseOpen).Obj()},
+		"due, not reconciled yet":        {item: late, want: diagnosis.Report{Undelivered: diagnosis.ObstacleNotRecorded, Waits: wait(diagnosis.ObstacleNotRecorded)}},
+		"due, without providers":         {item: wrappers.MakeWorkItem("a", "ops").Due(noon).Phase(v1alpha1.PhaseOpen).Obj()},
+		"completed":                      {item: completed, outbox: outbox(), provider: hook().Obj()},
+		"sent":                           {item: overdueItem(v1alpha1.NotificationSent)},
+		"sent, but not reported yet":     {item: open, outbox: outbox().Phase(v1alpha1.OutboxSent), provider: hook().Obj()},
+		"dead-lettered":                  {item: overdueItem(v1alpha1.NotificationDeadLettered), want: diagnosis.Report{Undelivered: diagnosis.ObstacleDeadLettered}},
+		"dead-lettered, acknowledged":    {item: acknowledged},
+		"dead-lettered, notified since":  {item: repeated},
+		"the worst obstacle is reported": {item: two, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleHeld, Waits: wait(diagnosis.ObstaclePending)}},
+		"no provider":                    {item: open, want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
+		"the provider is not shared":     {item: unshared, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderNotFound, Waits: wait(diagnosis.ObstacleProviderNotFound)}},
+		"outbox creation is denied":      {item: stalled, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)}},
+		"no outbox yet":                  {item: open, provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
+		"no attempt yet":                 {item: open, outbox: outbox(), provider: hook().Obj(), want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)}},
 		"attempts fail": {
 			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Obj(),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
 		},
-		"the claim is refused": {
+		"the claim is denied": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused), provider: hook().Obj(),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstacleRefused, Waits: wait(diagnosis.ObstacleRefused)},
 		},
@@ -96,19 +96,19 @@ func TestDiagnose(t *testing.T) {
 			item: open, outbox: outbox().Attempts(2, noon), provider: hook().Suspend().Obj(),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstacleProviderSuspended, Waits: wait(diagnosis.ObstacleProviderSuspended)},
 		},
-		"it is quiet": {
+		"during quiet hours": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:06"),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstacleQuietHours, Waits: wait(diagnosis.ObstacleQuietHours)},
 		},
-		"it was quiet, and nobody has sent it since": {
+		"after quiet hours, not attempted yet": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
 		},
-		"it was quiet after an attempt, and nobody has repeated it since": {
+		"after quiet hours, not retried yet": {
 			item: open, outbox: outbox().Attempts(2, noon).Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: quietUntil("12:05"),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstacleAttemptFailed, Waits: wait(diagnosis.ObstacleAttemptFailed)},
 		},
-		"it was quiet, until somebody changed that": {
+		"quiet hours were removed": {
 			item: open, outbox: outbox().Delivered(metav1.ConditionFalse, v1alpha1.ReasonQuietHours), provider: hook().Obj(),
 			want: diagnosis.Report{Undelivered: diagnosis.ObstaclePending, Waits: wait(diagnosis.ObstaclePending)},
 		},
@@ -131,7 +131,7 @@ func TestDiagnose(t *testing.T) {
 	}
 }
 
-func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
+func TestReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
 	t.Parallel()
 	obj := overdueItem(v1alpha1.NotificationPending)
 	replayed := outboxOf(obj, obj.Status.Notifications[0]).Obj()
@@ -142,7 +142,7 @@ func TestAReplayedNotificationWaitsSinceItsReplay(t *testing.T) {
 		Provider: func(string) *v1alpha1.NotificationProvider { return wrappers.MakeProvider("hook", "ops").Obj() },
 	}, now)
 	if len(got.Waits) != 1 || !got.Waits[0].Since.Equal(at) {
-		t.Errorf("it waits %+v, want since %s", got.Waits, at)
+		t.Errorf("got waits %+v, want one since %s", got.Waits, at)
 	}
 }
 

@@ -86,28 +86,28 @@ func TestCompileErrorsHaveLocationAndHint(t *testing.T) {
 		result expression.Result
 		want   []string
 	}{
-		"a field that is not there":    {"'Due: ' +\n  event.data.titel", expression.Text, []string{"line 2, column 13: undefined field 'titel'", "event.data has namespace, name, uid, title"}},
-		"one of the event":             {"event.title", expression.Text, []string{"line 1, column 6: undefined field 'title'", "event has specversion, id"}},
-		"one of a link":                {"event.data.links[0].href", expression.Text, []string{"undefined field 'href'", "a link has title, url"}},
-		"a text without quotes":        {"Certificate expires", expression.Text, []string{"line 1, column 13: ", "a text stands in quotes"}},
-		"a word without quotes":        {"Expired", expression.Text, []string{"line 1, column 1: undeclared reference to 'Expired'", "a text stands in quotes"}},
-		"a template":                   {"{{ .Title }}", expression.Document, []string{"line 1, column ", "a text stands in quotes"}},
-		"an open quote":                {"'Due: + event.data.title", expression.Text, []string{"line 1, column 1: ", "a text ends with the quote"}},
-		"a line break in a text":       {"event.data.title + \" is\ndue\"", expression.Text, []string{"line 1, column 20: ", `write \n for a line break`}},
-		"nothing after an operator":    {"event.data.title +", expression.Text, []string{"line 1, column 19: Syntax error: mismatched input '<EOF>'; a text"}},
-		"a number beside a text":       {"'Step ' + event.data.escalationLevel", expression.Text, []string{"line 1, column 9: ", "string(…)"}},
-		"a function with another name": {"event.data.title.upper()", expression.Text, []string{"did you mean 'upperAscii'?"}},
-		"two types":                    {"event.subject == '' ? {'a': 1} : [1]", expression.Document, []string{"dyn(…)"}},
-		"brackets":                     {"event.data['title']", expression.Text, []string{"with dots"}},
-		"a number":                     {"event.data.occurrence", expression.Document, []string{"gives int", "string(…)"}},
-		"a map where words belong":     {"{'text': event.data.title}", expression.Text, []string{"gives map(string, string) and must give a string"}},
-		"too much to read":             {"'" + strings.Repeat("x", 4096) + "'", expression.Text, []string{"4096"}},
+		"unknown data field":      {"'Due: ' +\n  event.data.titel", expression.Text, []string{"line 2, column 13: undefined field 'titel'", "event.data has namespace, name, uid, title"}},
+		"unknown event field":     {"event.title", expression.Text, []string{"line 1, column 6: undefined field 'title'", "event has specversion, id"}},
+		"unknown link field":      {"event.data.links[0].href", expression.Text, []string{"undefined field 'href'", "a link has title, url"}},
+		"unquoted text":           {"Certificate expires", expression.Text, []string{"line 1, column 13: ", "a text stands in quotes"}},
+		"unquoted word":           {"Expired", expression.Text, []string{"line 1, column 1: undeclared reference to 'Expired'", "a text stands in quotes"}},
+		"a template":              {"{{ .Title }}", expression.Document, []string{"line 1, column ", "a text stands in quotes"}},
+		"unclosed quote":          {"'Due: + event.data.title", expression.Text, []string{"line 1, column 1: ", "a text ends with the quote"}},
+		"line break in a string":  {"event.data.title + \" is\ndue\"", expression.Text, []string{"line 1, column 20: ", `write \n for a line break`}},
+		"missing operand":         {"event.data.title +", expression.Text, []string{"line 1, column 19: Syntax error: mismatched input '<EOF>'; a text"}},
+		"string plus number":      {"'Step ' + event.data.escalationLevel", expression.Text, []string{"line 1, column 9: ", "string(…)"}},
+		"unknown function":        {"event.data.title.upper()", expression.Text, []string{"did you mean 'upperAscii'?"}},
+		"mismatched branch types": {"event.subject == '' ? {'a': 1} : [1]", expression.Document, []string{"dyn(…)"}},
+		"brackets":                {"event.data['title']", expression.Text, []string{"with dots"}},
+		"a number":                {"event.data.occurrence", expression.Document, []string{"gives int", "string(…)"}},
+		"map instead of a string": {"{'text': event.data.title}", expression.Text, []string{"gives map(string, string) and must give a string"}},
+		"source too long":         {"'" + strings.Repeat("x", 4096) + "'", expression.Text, []string{"4096"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, err := expression.Compile(tc.source, tc.result)
 			if err == nil {
-				t.Fatal("it compiles")
+				t.Fatal("want a compile error")
 			}
 			for _, want := range tc.want {
 				if !strings.Contains(err.Error(), want) {
@@ -115,7 +115,7 @@ func TestCompileErrorsHaveLocationAndHint(t *testing.T) {
 				}
 			}
 			if strings.Contains(err.Error(), "IDENTIFIER") {
-				t.Errorf("%q speaks to the parser's authors", err)
+				t.Errorf("%q exposes parser internals", err)
 			}
 		})
 	}

@@ -49,7 +49,7 @@ func TestI3_NameAndKeyAreDerived(t *testing.T) {
 		id := genIdentity(t)
 		name, key := id.Name(), id.Key()
 		if problems := validation.IsDNS1123Subdomain(name); len(problems) > 0 {
-			t.Fatalf("%q (%d bytes) is no name: %v", name, len(name), problems)
+			t.Fatalf("%q (%d bytes) is not a valid name: %v", name, len(name), problems)
 		}
 		if len(key) > 255 {
 			t.Fatalf("key of %d bytes", len(key))
@@ -96,12 +96,12 @@ func TestI3_NamesAndKeysAreDistinct(t *testing.T) {
 						if level > 0 {
 							id.Transition = v1alpha1.TransitionEscalated
 						}
-						if twin, taken := names[id.Name()]; taken {
-							t.Fatalf("%+v and %+v are both called %s", twin, id, id.Name())
+						if other, exists := names[id.Name()]; exists {
+							t.Fatalf("%+v and %+v share the name %s", other, id, id.Name())
 						}
 						names[id.Name()] = id
-						if twin, taken := keys[id.Key()]; taken && twin.WorkItemUID != id.WorkItemUID {
-							t.Fatalf("%+v and %+v share the key %s", twin, id, id.Key())
+						if other, exists := keys[id.Key()]; exists && other.WorkItemUID != id.WorkItemUID {
+							t.Fatalf("%+v and %+v share the key %s", other, id, id.Key())
 						}
 						keys[id.Key()] = id
 					}
@@ -150,7 +150,7 @@ func TestKeyHasNoTime(t *testing.T) {
 }
 
 // The longest key of a shared provider must fit every header and field that carries it.
-func TestTheLongestKeyOfASharedProvider(t *testing.T) {
+func TestLongestKeyOfASharedProvider(t *testing.T) {
 	t.Parallel()
 	label := "x23456789012345678901234567890123456789012345678901234567890123"
 	id := intent.Identity{

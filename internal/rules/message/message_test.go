@@ -24,7 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew")
+var update = flag.Bool("update", false, "update the golden files")
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
@@ -63,10 +63,10 @@ func renderAndDecode(t interface {
 	raw := render(item, in)
 	var b body
 	if err := json.Unmarshal([]byte(raw), &b); err != nil {
-		t.Fatalf("no JSON: %v\n%s", err, raw)
+		t.Fatalf("invalid JSON: %v\n%s", err, raw)
 	}
 	if !utf8.ValidString(raw) {
-		t.Fatalf("no UTF-8: %q", raw)
+		t.Fatalf("invalid UTF-8: %q", raw)
 	}
 	if strings.ContainsAny(raw, "\n\r\x00") {
 		t.Fatalf("a raw control character in %q", raw)
@@ -141,17 +141,17 @@ func TestRender_KeepsDueTimeAfterSnooze(t *testing.T) {
 func TestAnyTextIsValidJSON(t *testing.T) {
 	t.Parallel()
 	texts := map[string]string{
-		"quotes":            `say "hello" and \"goodbye\"`,
-		"braces":            `{{ .Title }} {{`,
-		"lines and tabs":    "one\ntwo\tthree\r\n",
-		"script":            `</script><!--&amp;`,
-		"emoji":             "👩‍👩‍👧 🏴‍☠️",
-		"right to left":     "\u202eשלום \u200fمرحبا",
-		"line separators":   "a\u2028b\u2029c",
-		"byte order mark":   "\ufefftext",
-		"backslashes":       `\\\u0041\`,
-		"a lone surrogate":  "\\ud800 and text",
-		"4096 of four byte": strings.Repeat("😀", 4096),
+		"quotes":               `say "hello" and \"goodbye\"`,
+		"braces":               `{{ .Title }} {{`,
+		"lines and tabs":       "one\ntwo\tthree\r\n",
+		"script":               `</script><!--&amp;`,
+		"emoji":                "👩‍👩‍👧 🏴‍☠️",
+		"right to left":        "\u202eשלום \u200fمرحبا",
+		"line separators":      "a\u2028b\u2029c",
+		"byte order mark":      "\ufefftext",
+		"backslashes":          `\\\u0041\`,
+		"a lone surrogate":     "\\ud800 and text",
+		"4096 four-byte runes": strings.Repeat("😀", 4096),
 	}
 	for name, text := range texts {
 		t.Run(name, func(t *testing.T) {
@@ -191,14 +191,14 @@ func TestRenderShortensTheDescription(t *testing.T) {
 			}
 			kept, ok := strings.CutSuffix(b.Data.Description, "…")
 			if !ok || !strings.HasPrefix(text, kept) {
-				t.Errorf("the description is not the beginning of what it was")
+				t.Errorf("the truncated description is not a prefix of the original")
 			}
 		})
 	}
 }
 
 // A title longer than admission allows cannot be made to fit, but must not cause a panic.
-func TestAHugeTitleDoesNotPanic(t *testing.T) {
+func TestHugeTitleDoesNotPanic(t *testing.T) {
 	t.Parallel()
 	for name, description := range map[string]string{"without a description": "", "with one": "short"} {
 		t.Run(name, func(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// later returns a response with a Retry-After of one minute.
-func later(status int) outcome.Result {
+// withRetryAfter returns a response with a Retry-After of one minute.
+func withRetryAfter(status int) outcome.Result {
 	res := httpcall.FromStatus(status)
 	res.Class, res.RetryAfter = outcome.Rejected, time.Minute
 	return res
@@ -24,27 +24,27 @@ func TestHealthOf(t *testing.T) {
 		res  outcome.Result
 		want outcome.Health
 	}{
-		"accepted":                  {httpcall.FromStatus(204), outcome.Reachable},
-		"refused":                   {httpcall.FromStatus(400), outcome.Reachable},
-		"wrong credentials":         {httpcall.FromStatus(401), outcome.Reachable},
-		"gone":                      {httpcall.FromStatus(410), outcome.Reachable},
-		"rate limited":              {httpcall.FromStatus(429), outcome.Reachable},
-		"in progress":               {httpcall.FromStatus(409), outcome.Reachable},
-		"key conflict":              {httpcall.FromStatus(422), outcome.Reachable},
-		"limited, for how long":     {later(429), outcome.Reachable},
-		"unavailable, for how long": {later(503), outcome.Inconclusive},
-		"the same in a history":     {outcome.Result{Class: outcome.Rejected, Reason: outcome.ReasonUnavailable, HTTPStatus: 503}, outcome.Inconclusive},
-		"unavailable":               {httpcall.FromStatus(503), outcome.Unreachable},
-		"server error":              {httpcall.FromStatus(500), outcome.Unreachable},
-		"timeout":                   {outcome.NoResponse(outcome.ReasonTimeout, "late"), outcome.Unreachable},
-		"refused connection":        {outcome.NotSent(outcome.ReasonConnectionRefused, "no"), outcome.Unreachable},
-		"no such host":              {outcome.NotSent(outcome.ReasonNameNotResolved, "no"), outcome.Unreachable},
-		"no trust":                  {outcome.NotSent(outcome.ReasonTLSFailed, "no"), outcome.Unreachable},
-		"cancelled":                 {outcome.NoResponse(outcome.ReasonCancelled, "stop"), outcome.Inconclusive},
-		"never begun":               {outcome.NotSent(outcome.ReasonCancelled, "stop"), outcome.Inconclusive},
-		"accepted by mail":          {outcome.Result{Class: outcome.Accepted, Reason: outcome.ReasonAccepted}, outcome.Reachable},
-		"refused by mail":           {outcome.Result{Class: outcome.Rejected, Reason: outcome.ReasonRefused}, outcome.Reachable},
-		"forbidden":                 {outcome.NotSent(outcome.ReasonAddressForbidden, "guard"), outcome.Inconclusive},
+		"accepted":                   {httpcall.FromStatus(204), outcome.Reachable},
+		"rejected":                   {httpcall.FromStatus(400), outcome.Reachable},
+		"wrong credentials":          {httpcall.FromStatus(401), outcome.Reachable},
+		"gone":                       {httpcall.FromStatus(410), outcome.Reachable},
+		"rate limited":               {httpcall.FromStatus(429), outcome.Reachable},
+		"in progress":                {httpcall.FromStatus(409), outcome.Reachable},
+		"key conflict":               {httpcall.FromStatus(422), outcome.Reachable},
+		"429 with Retry-After":       {withRetryAfter(429), outcome.Reachable},
+		"503 with Retry-After":       {withRetryAfter(503), outcome.Inconclusive},
+		"503 rejection from history": {outcome.Result{Class: outcome.Rejected, Reason: outcome.ReasonUnavailable, HTTPStatus: 503}, outcome.Inconclusive},
+		"unavailable":                {httpcall.FromStatus(503), outcome.Unreachable},
+		"server error":               {httpcall.FromStatus(500), outcome.Unreachable},
+		"timeout":                    {outcome.NoResponse(outcome.ReasonTimeout, "late"), outcome.Unreachable},
+		"connection refused":         {outcome.NotSent(outcome.ReasonConnectionRefused, "no"), outcome.Unreachable},
+		"no such host":               {outcome.NotSent(outcome.ReasonNameNotResolved, "no"), outcome.Unreachable},
+		"TLS failure":                {outcome.NotSent(outcome.ReasonTLSFailed, "no"), outcome.Unreachable},
+		"cancelled":                  {outcome.NoResponse(outcome.ReasonCancelled, "stop"), outcome.Inconclusive},
+		"cancelled before sending":   {outcome.NotSent(outcome.ReasonCancelled, "stop"), outcome.Inconclusive},
+		"accepted by SMTP":           {outcome.Result{Class: outcome.Accepted, Reason: outcome.ReasonAccepted}, outcome.Reachable},
+		"rejected by SMTP":           {outcome.Result{Class: outcome.Rejected, Reason: outcome.ReasonRefused}, outcome.Reachable},
+		"forbidden":                  {outcome.NotSent(outcome.ReasonAddressForbidden, "guard"), outcome.Inconclusive},
 	} {
 		if got := outcome.HealthOf(tc.res); got != tc.want {
 			t.Errorf("%s: %d, want %d", name, got, tc.want)
@@ -53,20 +53,20 @@ func TestHealthOf(t *testing.T) {
 }
 
 // Covers every HTTP status and every failure to get one.
-func TestHealthOfEveryWebhookCall(t *testing.T) {
+func TestHealthOfEveryHTTPResult(t *testing.T) {
 	t.Parallel()
 	for status := -1; status < 1100; status++ {
-		for _, pause := range []time.Duration{0, time.Minute} {
+		for _, retryAfter := range []time.Duration{0, time.Minute} {
 			want := outcome.Unreachable
 			switch {
-			case status == 503 && pause > 0:
+			case status == 503 && retryAfter > 0:
 				want = outcome.Inconclusive
-			case status == 408 && pause == 0:
+			case status == 408 && retryAfter == 0:
 			case status >= 200 && status < 500:
 				want = outcome.Reachable
 			}
-			if got := outcome.HealthOf(httpcall.FromResponse(status, pause)); got != want {
-				t.Errorf("status %d with a pause of %s: %d, want %d", status, pause, got, want)
+			if got := outcome.HealthOf(httpcall.FromResponse(status, retryAfter)); got != want {
+				t.Errorf("status %d with a pause of %s: %d, want %d", status, retryAfter, got, want)
 			}
 		}
 	}
@@ -81,10 +81,10 @@ func TestHealthOfEveryWebhookCall(t *testing.T) {
 			}
 		}
 	}
-	refused := outcome.NotSent(outcome.ReasonConnectionFailed, "")
-	refused.HTTPStatus = 407 // A proxy's response.
-	if got := outcome.HealthOf(refused); got != outcome.Reachable {
-		t.Errorf("refused by a proxy: %d, want %d", got, outcome.Reachable)
+	proxyRejection := outcome.NotSent(outcome.ReasonConnectionFailed, "")
+	proxyRejection.HTTPStatus = 407 // A proxy's response.
+	if got := outcome.HealthOf(proxyRejection); got != outcome.Reachable {
+		t.Errorf("rejected by a proxy: %d, want %d", got, outcome.Reachable)
 	}
 	if got := outcome.HealthOf(outcome.Unsendable("")); got != outcome.Inconclusive {
 		t.Errorf("a message that cannot be sent: %d, want %d", got, outcome.Inconclusive)

@@ -18,7 +18,7 @@ func TestResultsWithoutAResponse(t *testing.T) {
 			got:  outcome.NotSent(outcome.ReasonTLSFailed, "m"),
 			want: outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: "TLSFailed", Message: "m"},
 		},
-		"unanswered": {
+		"no response": {
 			got:  outcome.NoResponse(outcome.ReasonConnectionLost, "m"),
 			want: outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: "ConnectionLost", Message: "m"},
 		},

@@ -60,8 +60,8 @@ func TestPauseAfterResult(t *testing.T) {
 		now   time.Time
 		want  bool
 	}{
-		"none": {nil, noon, false}, "in force": {pause, noon, true}, "over": {pause, noon.Add(time.Second), false},
-		"of another spec": {&v1alpha1.ProviderPause{Generation: 2}, noon, false}, "without end": {&v1alpha1.ProviderPause{Generation: 3}, noon.Add(1e6 * time.Hour), true},
+		"none": {nil, noon, false}, "in force": {pause, noon, true}, "expired": {pause, noon.Add(time.Second), false},
+		"another generation": {&v1alpha1.ProviderPause{Generation: 2}, noon, false}, "indefinite": {&v1alpha1.ProviderPause{Generation: 3}, noon.Add(1e6 * time.Hour), true},
 	} {
 		if got := providerhealth.IsPauseInForce(tc.pause, provider, tc.now); got != tc.want {
 			t.Errorf("%s: in force %t, want %t", name, got, tc.want)
@@ -80,20 +80,20 @@ func TestStrongerPause(t *testing.T) {
 		return p
 	}
 	for name, tc := range map[string]struct{ strong, weak *v1alpha1.ProviderPause }{
-		"something before nothing":         {until(outcome.ReasonRateLimited, 1, time.Second), nil},
-		"the newer spec":                   {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonEndpointGone, 1, 0)},
-		"gone before misconfigured":        {until(outcome.ReasonEndpointGone, 1, 0), until(outcome.ReasonUnauthorized, 1, time.Hour)},
-		"misconfigured before limited":     {until(outcome.ReasonEndpointNotFound, 1, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
-		"of two of a kind the longer one":  {until(outcome.ReasonUnavailable, 1, time.Hour), until(outcome.ReasonRateLimited, 1, time.Minute)},
-		"of two faults the longer one":     {until(outcome.ReasonForbidden, 1, time.Hour), until(outcome.ReasonUnauthorized, 1, time.Minute)},
-		"nothing before nothing":           {nil, nil},
-		"a newer spec before a longer one": {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
+		"a pause over none":                    {until(outcome.ReasonRateLimited, 1, time.Second), nil},
+		"newer generation":                     {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonEndpointGone, 1, 0)},
+		"gone over misconfigured":              {until(outcome.ReasonEndpointGone, 1, 0), until(outcome.ReasonUnauthorized, 1, time.Hour)},
+		"misconfigured over rate limited":      {until(outcome.ReasonEndpointNotFound, 1, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
+		"longer of two Retry-After pauses":     {until(outcome.ReasonUnavailable, 1, time.Hour), until(outcome.ReasonRateLimited, 1, time.Minute)},
+		"longer of two configuration errors":   {until(outcome.ReasonForbidden, 1, time.Hour), until(outcome.ReasonUnauthorized, 1, time.Minute)},
+		"both nil":                             {nil, nil},
+		"newer generation over a longer pause": {until(outcome.ReasonRateLimited, 2, time.Second), until(outcome.ReasonRateLimited, 1, time.Hour)},
 	} {
 		if got := providerhealth.StrongerPause(tc.strong, tc.weak); got != tc.strong {
 			t.Errorf("%s: %+v", name, got)
 		}
 		if got := providerhealth.StrongerPause(tc.weak, tc.strong); got != tc.strong {
-			t.Errorf("%s, the other way round: %+v", name, got)
+			t.Errorf("%s, reversed: %+v", name, got)
 		}
 	}
 }
@@ -109,13 +109,13 @@ func TestClearsPause(t *testing.T) {
 		start time.Time
 		want  bool
 	}{
-		"none":                        {nil, noon, false},
-		"begun after it":              {paused, responded.Add(time.Second), true},
-		"begun long before it":        {paused, responded.Add(-time.Second), false},
-		"begun in the second of it":   {paused, responded.Add(-500 * time.Millisecond), false},
-		"requested by the provider":   {&v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited}, responded.Add(time.Hour), false},
-		"an endpoint that is gone":    {&v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}, responded.Add(time.Hour), false},
-		"one that does not say since": {&v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden}, noon, true},
+		"none":                       {nil, noon, false},
+		"started after the pause":    {paused, responded.Add(time.Second), true},
+		"started before the pause":   {paused, responded.Add(-time.Second), false},
+		"started in the same second": {paused, responded.Add(-500 * time.Millisecond), false},
+		"requested by the provider":  {&v1alpha1.ProviderPause{Reason: outcome.ReasonRateLimited}, responded.Add(time.Hour), false},
+		"an endpoint that is gone":   {&v1alpha1.ProviderPause{Reason: outcome.ReasonEndpointGone}, responded.Add(time.Hour), false},
+		"pause without a start time": {&v1alpha1.ProviderPause{Reason: outcome.ReasonForbidden}, noon, true},
 	} {
 		if got := providerhealth.ClearsPause(tc.pause, tc.start); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)

@@ -122,7 +122,7 @@ func run(t *testing.T, cases map[string]testCase) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &replica{provider: corrected(noon.Add(-time.Hour), time.Time{}), now: noon}
+			r := &replica{provider: providerChangedAt(noon.Add(-time.Hour), time.Time{}), now: noon}
 			for _, s := range tc.steps {
 				s(r)
 			}
@@ -253,16 +253,16 @@ func TestCircuitBreaker(t *testing.T) {
 		"late failure":                {[]step{trip, wait(5 * time.Second), responses(1, 500, admittedAtNoon)}, want{retry, paused, "", 10 * time.Second}},
 		"late success":                {[]step{trip, wait(time.Minute), responses(1, 200, admittedAtNoon)}, want{none, probing, "", 0}},
 		"late failures after closing": {[]step{trip, wait(time.Minute), responses(1, 200), responses(10, 500, admittedAtNoon)}, want{retry, healthy, "", 0}},
-		"unjudged does not count":     {[]step{cancelled, blocked, invalid}, want{retry, healthy, "", 0}},
-		"unjudged does not reset":     {[]step{responses(9, 500), cancelled, blocked, invalid, responses(1, 500)}, want{retry, paused, "", 15 * time.Second}},
-		"unjudged is not a probe":     {[]step{trip, wait(time.Minute), cancelled, blocked, invalid}, want{retry, probing, "", 0}},
+		"inconclusive does not count": {[]step{cancelled, blocked, invalid}, want{retry, healthy, "", 0}},
+		"inconclusive does not reset": {[]step{responses(9, 500), cancelled, blocked, invalid, responses(1, 500)}, want{retry, paused, "", 15 * time.Second}},
+		"inconclusive is not a probe": {[]step{trip, wait(time.Minute), cancelled, blocked, invalid}, want{retry, probing, "", 0}},
 	})
 }
 
 func TestConfigurationChangeResetsTheCounters(t *testing.T) {
 	t.Parallel()
 	run(t, map[string]testCase{
-		"an older replica drops the correction": {
+		"an older replica drops status.correction": {
 			[]step{changeSecret, responses(1, 200), dropCorrection, responses(10, 500)}, want{retry, paused, "", 15 * time.Second},
 		},
 		"spec closes the breaker":       {[]step{responses(10, 500), changeSpec}, want{retry, healthy, "", 0}},
@@ -278,7 +278,7 @@ func TestConfigurationChangeResetsTheCounters(t *testing.T) {
 
 func TestPriorRejectionAtASharedProviderNeedsAnAcceptedRequest(t *testing.T) {
 	t.Parallel()
-	r := &replica{provider: corrected(noon.Add(-time.Hour), time.Time{}), now: noon}
+	r := &replica{provider: providerChangedAt(noon.Add(-time.Hour), time.Time{}), now: noon}
 	share(r)
 	ob := r.newOutbox("ops")
 	ob.Status = outbox.RecordOutcome(ob, r.provider, outbox.RunningAttempt{Number: 1, At: noon}, httpcall.FromStatus(403), noon, noon)
@@ -305,18 +305,18 @@ func TestRejectionSignature(t *testing.T) {
 		attempt int32
 		want    string
 	}{
-		"accepted":                       {httpcall.FromStatus(200), 1, ""},
-		"400":                            {httpcall.FromStatus(400), 1, "Refused 400"},
-		"413":                            {httpcall.FromStatus(413), 3, "Refused 413"},
-		"403":                            {httpcall.FromStatus(403), 1, "Forbidden 403"},
-		"422 for a key that is new":      {httpcall.FromStatus(422), 1, "IdempotencyKeyConflict 422"},
-		"422 for a key that it may know": {httpcall.FromStatus(422), 2, ""},
-		"429":                            {httpcall.FromStatus(429), 1, ""},
-		"500":                            {httpcall.FromStatus(500), 1, ""},
-		"410":                            {httpcall.FromStatus(410), 1, "EndpointGone 410"},
-		"no answer in time":              {timeout, 1, "Timeout"},
-		"no connection in time":          {outcome.NotSent(outcome.ReasonTimeout, "x"), 1, ""},
-		"a message that cannot be sent":  {outcome.Unsendable("x"), 1, ""},
+		"accepted":                      {httpcall.FromStatus(200), 1, ""},
+		"400":                           {httpcall.FromStatus(400), 1, "Refused 400"},
+		"413":                           {httpcall.FromStatus(413), 3, "Refused 413"},
+		"403":                           {httpcall.FromStatus(403), 1, "Forbidden 403"},
+		"422 on the first attempt":      {httpcall.FromStatus(422), 1, "IdempotencyKeyConflict 422"},
+		"422 on a retry":                {httpcall.FromStatus(422), 2, ""},
+		"429":                           {httpcall.FromStatus(429), 1, ""},
+		"500":                           {httpcall.FromStatus(500), 1, ""},
+		"410":                           {httpcall.FromStatus(410), 1, "EndpointGone 410"},
+		"response timeout":              {timeout, 1, "Timeout"},
+		"connect timeout":               {outcome.NotSent(outcome.ReasonTimeout, "x"), 1, ""},
+		"a message that cannot be sent": {outcome.Unsendable("x"), 1, ""},
 	} {
 		if got := providerhealth.FailureSignature(tc.res, tc.attempt); got != tc.want {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)

@@ -31,31 +31,31 @@ func TestAt(t *testing.T) {
 		at     string
 		until  string // Empty if not quiet.
 	}{
-		"in the evening":                  {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-21T20:00:00+01:00", until: "2026-12-22T07:00:00+01:00"},
-		"after midnight":                  {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-22T06:59:59+01:00", until: "2026-12-22T07:00:00+01:00"},
-		"at its end":                      {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-22T07:00:00+01:00"},
-		"before it begins":                {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-21T19:59:59+01:00"},
-		"a night and a weekend are one":   {weekly: []v1alpha1.QuietTime{nights, weekends}, at: "2026-12-18T21:00:00+01:00", until: "2026-12-21T07:00:00+01:00"},
-		"a night that begins on a Friday": {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "07:00", Weekdays: []v1alpha1.Weekday{"Friday"}}}, at: "2026-12-19T03:00:00+01:00", until: "2026-12-19T07:00:00+01:00"},
-		"the night after it":              {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "07:00", Weekdays: []v1alpha1.Weekday{"Friday"}}}, at: "2026-12-19T21:00:00+01:00"},
-		"a date":                          {dates: []v1alpha1.QuietDate{"2026-12-25"}, at: "2026-12-25T00:00:00+01:00", until: "2026-12-26T00:00:00+01:00"},
-		"the evening before a date":       {dates: []v1alpha1.QuietDate{"2026-12-25"}, at: "2026-12-24T23:59:59+01:00"},
-		"a range of dates and a night":    {weekly: []v1alpha1.QuietTime{nights}, dates: []v1alpha1.QuietDate{"2026-12-24/2027-01-01"}, at: "2026-12-23T22:00:00+01:00", until: "2027-01-02T07:00:00+01:00"},
-		"the same time is a whole day":    {weekly: []v1alpha1.QuietTime{{From: "08:00", To: "08:00", Weekdays: []v1alpha1.Weekday{"Monday"}}}, at: "2026-12-22T07:00:00+01:00", until: "2026-12-22T08:00:00+01:00"},
-		"all days are for ever":           {weekly: []v1alpha1.QuietTime{{From: "00:00", To: "24:00"}}, at: "2026-12-22T07:00:00+01:00", until: never},
-		"day and night are for ever":      {weekly: []v1alpha1.QuietTime{nights, {From: "07:00", To: "20:00"}}, at: "2026-12-22T07:00:00+01:00", until: never},
-		"all dates are for ever":          {dates: []v1alpha1.QuietDate{"2026-01-01/9999-12-31"}, at: "2026-12-22T07:00:00+01:00", until: never},
-		"one free minute a week":          {weekly: []v1alpha1.QuietTime{{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"}}, {From: "00:01", To: "24:00", Weekdays: []v1alpha1.Weekday{"Sunday"}}}, at: "2026-12-22T07:00:00+01:00", until: "2026-12-27T00:00:00+01:00"},
-		"the last day of a leap year":     {weekly: []v1alpha1.QuietTime{nights}, at: "2040-12-31T21:00:00+01:00", until: "2041-01-01T07:00:00+01:00"},
+		"in the evening":                   {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-21T20:00:00+01:00", until: "2026-12-22T07:00:00+01:00"},
+		"after midnight":                   {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-22T06:59:59+01:00", until: "2026-12-22T07:00:00+01:00"},
+		"at its end":                       {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-22T07:00:00+01:00"},
+		"before it begins":                 {weekly: []v1alpha1.QuietTime{nights}, at: "2026-12-21T19:59:59+01:00"},
+		"a night and a weekend are merged": {weekly: []v1alpha1.QuietTime{nights, weekends}, at: "2026-12-18T21:00:00+01:00", until: "2026-12-21T07:00:00+01:00"},
+		"a night that begins on a Friday":  {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "07:00", Weekdays: []v1alpha1.Weekday{"Friday"}}}, at: "2026-12-19T03:00:00+01:00", until: "2026-12-19T07:00:00+01:00"},
+		"the night after it":               {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "07:00", Weekdays: []v1alpha1.Weekday{"Friday"}}}, at: "2026-12-19T21:00:00+01:00"},
+		"a date":                           {dates: []v1alpha1.QuietDate{"2026-12-25"}, at: "2026-12-25T00:00:00+01:00", until: "2026-12-26T00:00:00+01:00"},
+		"the evening before a date":        {dates: []v1alpha1.QuietDate{"2026-12-25"}, at: "2026-12-24T23:59:59+01:00"},
+		"a range of dates and a night":     {weekly: []v1alpha1.QuietTime{nights}, dates: []v1alpha1.QuietDate{"2026-12-24/2027-01-01"}, at: "2026-12-23T22:00:00+01:00", until: "2027-01-02T07:00:00+01:00"},
+		"equal times mean a whole day":     {weekly: []v1alpha1.QuietTime{{From: "08:00", To: "08:00", Weekdays: []v1alpha1.Weekday{"Monday"}}}, at: "2026-12-22T07:00:00+01:00", until: "2026-12-22T08:00:00+01:00"},
+		"every day never ends":             {weekly: []v1alpha1.QuietTime{{From: "00:00", To: "24:00"}}, at: "2026-12-22T07:00:00+01:00", until: never},
+		"day and night never end":          {weekly: []v1alpha1.QuietTime{nights, {From: "07:00", To: "20:00"}}, at: "2026-12-22T07:00:00+01:00", until: never},
+		"all dates never end":              {dates: []v1alpha1.QuietDate{"2026-01-01/9999-12-31"}, at: "2026-12-22T07:00:00+01:00", until: never},
+		"one free minute a week":           {weekly: []v1alpha1.QuietTime{{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"}}, {From: "00:01", To: "24:00", Weekdays: []v1alpha1.Weekday{"Sunday"}}}, at: "2026-12-22T07:00:00+01:00", until: "2026-12-27T00:00:00+01:00"},
+		"the last day of a leap year":      {weekly: []v1alpha1.QuietTime{nights}, at: "2040-12-31T21:00:00+01:00", until: "2041-01-01T07:00:00+01:00"},
 		// The clock goes from 02:00 to 03:00.
-		"the end is left out":       {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-03-29T01:30:00+01:00", until: "2026-03-29T03:00:00+02:00"},
-		"all of it is left out":     {weekly: []v1alpha1.QuietTime{{From: "02:00", To: "03:00"}}, at: "2026-03-29T03:00:00+02:00"},
-		"a night in which it jumps": {weekly: []v1alpha1.QuietTime{nights}, at: "2026-03-28T20:00:00+01:00", until: "2026-03-29T07:00:00+02:00"},
+		"DST skips the end":           {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-03-29T01:30:00+01:00", until: "2026-03-29T03:00:00+02:00"},
+		"DST skips the whole window":  {weekly: []v1alpha1.QuietTime{{From: "02:00", To: "03:00"}}, at: "2026-03-29T03:00:00+02:00"},
+		"DST starts during the night": {weekly: []v1alpha1.QuietTime{nights}, at: "2026-03-28T20:00:00+01:00", until: "2026-03-29T07:00:00+02:00"},
 		// The clock goes from 03:00 back to 02:00.
-		"an hour that comes twice":       {weekly: []v1alpha1.QuietTime{{From: "02:00", To: "03:00"}}, at: "2026-10-25T02:00:00+02:00", until: "2026-10-25T03:00:00+01:00"},
-		"a night in which it goes back":  {weekly: []v1alpha1.QuietTime{nights}, at: "2026-10-24T20:00:00+02:00", until: "2026-10-25T07:00:00+01:00"},
-		"an end that comes twice, first": {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-10-25T01:00:00+02:00", until: "2026-10-25T02:30:00+02:00"},
-		"and then again":                 {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-10-25T02:10:00+01:00", until: "2026-10-25T02:30:00+01:00"},
+		"DST repeats the whole window":     {weekly: []v1alpha1.QuietTime{{From: "02:00", To: "03:00"}}, at: "2026-10-25T02:00:00+02:00", until: "2026-10-25T03:00:00+01:00"},
+		"DST ends during the night":        {weekly: []v1alpha1.QuietTime{nights}, at: "2026-10-24T20:00:00+02:00", until: "2026-10-25T07:00:00+01:00"},
+		"DST repeats the end, first time":  {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-10-25T01:00:00+02:00", until: "2026-10-25T02:30:00+02:00"},
+		"DST repeats the end, second time": {weekly: []v1alpha1.QuietTime{{From: "20:00", To: "02:30"}}, at: "2026-10-25T02:10:00+01:00", until: "2026-10-25T02:30:00+01:00"},
 	} {
 		hours, err := quiethours.Parse(&v1alpha1.QuietHours{TimeZone: "Europe/Berlin", Weekly: tc.weekly, Dates: tc.dates})
 		if err != nil {
@@ -90,17 +90,17 @@ func TestParse_SuggestsAFix(t *testing.T) {
 		q    v1alpha1.QuietHours
 		want string
 	}{
-		"a town":          {v1alpha1.QuietHours{TimeZone: "Berlin"}, "write Europe/Berlin"},
-		"small letters":   {v1alpha1.QuietHours{TimeZone: "america/new_york"}, "write America/New_York"},
-		"small utc":       {v1alpha1.QuietHours{TimeZone: "utc"}, "write UTC"},
-		"an offset":       {v1alpha1.QuietHours{TimeZone: "UTC+2"}, "such as Europe/Berlin"},
-		"an odd name":     {v1alpha1.QuietHours{TimeZone: "/"}, "such as Europe/Berlin"},
-		"the machine's":   {v1alpha1.QuietHours{TimeZone: "Local"}, "such as Europe/Berlin"},
-		"also machine's":  {v1alpha1.QuietHours{TimeZone: "localtime"}, "such as Europe/Berlin"},
-		"none":            {v1alpha1.QuietHours{}, "such as Europe/Berlin"},
-		"no time of day":  {v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{{From: "8:00", To: "25:00"}}}, "write times of day such as 20:00"},
-		"no day":          {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "write a day such as 2026-12-25"},
-		"a range upwards": {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-02/2027-02-01"}}, "write a day such as 2026-12-25"},
+		"a city":         {v1alpha1.QuietHours{TimeZone: "Berlin"}, "write Europe/Berlin"},
+		"lower case":     {v1alpha1.QuietHours{TimeZone: "america/new_york"}, "write America/New_York"},
+		"lower-case utc": {v1alpha1.QuietHours{TimeZone: "utc"}, "write UTC"},
+		"an offset":      {v1alpha1.QuietHours{TimeZone: "UTC+2"}, "such as Europe/Berlin"},
+		"a slash":        {v1alpha1.QuietHours{TimeZone: "/"}, "such as Europe/Berlin"},
+		"Local":          {v1alpha1.QuietHours{TimeZone: "Local"}, "such as Europe/Berlin"},
+		"localtime":      {v1alpha1.QuietHours{TimeZone: "localtime"}, "such as Europe/Berlin"},
+		"empty":          {v1alpha1.QuietHours{}, "such as Europe/Berlin"},
+		"invalid time":   {v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{{From: "8:00", To: "25:00"}}}, "write times of day such as 20:00"},
+		"invalid day":    {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "write a day such as 2026-12-25"},
+		"reversed range": {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-02/2027-02-01"}}, "write a day such as 2026-12-25"},
 	} {
 		hours, err := quiethours.Parse(&tc.q)
 		if err == nil || !strings.Contains(err.Error(), tc.want) {
@@ -119,7 +119,7 @@ func TestParse_KeepsValidEntries(t *testing.T) {
 		TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{nights}, Dates: []v1alpha1.QuietDate{"2027-02-29", "2027-03-01"},
 	})
 	if err == nil {
-		t.Error("there is no error")
+		t.Error("want an error")
 	}
 	until, isQuiet := hours.At(time.Date(2027, 2, 28, 22, 0, 0, 0, time.UTC))
 	if want := time.Date(2027, 3, 2, 7, 0, 0, 0, time.UTC); !isQuiet || !until.Equal(want) {

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// limiter is a receiver with a limit.
+// limiter is a simulated receiver's rate or concurrency limit.
 type limiter interface {
 	take(now time.Time) bool
 	done()
@@ -23,34 +23,34 @@ type limiter interface {
 
 // fixedWindow accepts n requests in each second of its clock.
 type fixedWindow struct {
-	n, taken int
-	second   int64
+	n, accepted int
+	second      int64
 }
 
 func (f *fixedWindow) take(now time.Time) bool {
 	if now.Unix() != f.second {
-		f.second, f.taken = now.Unix(), 0
+		f.second, f.accepted = now.Unix(), 0
 	}
-	f.taken++
-	return f.taken <= f.n
+	f.accepted++
+	return f.accepted <= f.n
 }
 
 func (f *fixedWindow) done() {}
 
 // slidingWindow accepts n requests in any second.
 type slidingWindow struct {
-	n     int
-	taken []time.Time
+	n        int
+	accepted []time.Time
 }
 
 func (s *slidingWindow) take(now time.Time) bool {
-	for len(s.taken) > 0 && now.Sub(s.taken[0]) >= time.Second {
-		s.taken = s.taken[1:]
+	for len(s.accepted) > 0 && now.Sub(s.accepted[0]) >= time.Second {
+		s.accepted = s.accepted[1:]
 	}
-	if len(s.taken) == s.n {
+	if len(s.accepted) == s.n {
 		return false
 	}
-	s.taken = append(s.taken, now)
+	s.accepted = append(s.accepted, now)
 	return true
 }
 
@@ -74,10 +74,10 @@ func (b *tokenBucket) take(now time.Time) bool {
 
 func (b *tokenBucket) done() {}
 
-// atOnce handles n requests concurrently.
-type atOnce struct{ n, busy int }
+// concurrencyLimit handles n requests concurrently.
+type concurrencyLimit struct{ n, busy int }
 
-func (a *atOnce) take(time.Time) bool {
+func (a *concurrencyLimit) take(time.Time) bool {
 	if a.busy == a.n {
 		return false
 	}
@@ -85,36 +85,36 @@ func (a *atOnce) take(time.Time) bool {
 	return true
 }
 
-func (a *atOnce) done() { a.busy-- }
+func (a *concurrencyLimit) done() { a.busy-- }
 
-// flight is one simulated request.
-type flight struct {
-	by                       *sender
-	start, arrives, answered time.Time
-	arrived, taken           bool
+// request is one simulated request.
+type request struct {
+	by                        *sender
+	start, arrives, responded time.Time
+	arrived, accepted         bool
 }
 
 // sender is a replica that obeys an Adaptive.
 type sender struct {
 	ratelimit.Adaptive
 	inFlight int
-	probe    *flight
+	probe    *request
 }
 
-func (s *sender) may(now time.Time) bool {
+func (s *sender) canSend(now time.Time) bool {
 	return s.inFlight < 16 && !now.Before(s.Next()) && (!s.IsProbing() || s.probe == nil)
 }
 
 // world is a simulated receiver with the replicas that send to it.
 type world struct {
 	limiter
-	senders        []*sender
-	latency, work  time.Duration
-	flights        []*flight
-	waiting, taken int
-	refused        int
-	// busiest is the highest number of concurrent requests.
-	busiest int
+	senders           []*sender
+	latency, work     time.Duration
+	requests          []*request
+	waiting, accepted int
+	throttled         int
+	// maxInFlight is the highest number of concurrent requests.
+	maxInFlight int
 }
 
 // run sends n notifications and returns how long that took. They become due at 100 a second.
@@ -128,23 +128,23 @@ func (w *world) run(n int, seed uint64) time.Duration {
 		}
 		for i := range w.senders {
 			s := w.senders[(i+int(now.UnixMilli()))%len(w.senders)]
-			for w.waiting > 0 && s.may(now) {
-				w.call(s, now, time.Duration(random.Int64N(int64(10*time.Millisecond))))
+			for w.waiting > 0 && s.canSend(now) {
+				w.send(s, now, time.Duration(random.Int64N(int64(10*time.Millisecond))))
 			}
 		}
 		w.tick(now)
-		if w.taken == n {
+		if w.accepted == n {
 			return now.Sub(start)
 		}
 	}
 }
 
-func (w *world) call(s *sender, now time.Time, late time.Duration) {
-	f := &flight{by: s, start: now, arrives: now.Add(w.latency/2 + late)}
-	w.flights = append(w.flights, f)
+func (w *world) send(s *sender, now time.Time, late time.Duration) {
+	f := &request{by: s, start: now, arrives: now.Add(w.latency/2 + late)}
+	w.requests = append(w.requests, f)
 	w.waiting--
 	s.inFlight++
-	w.busiest = max(w.busiest, len(w.flights))
+	w.maxInFlight = max(w.maxInFlight, len(w.requests))
 	if s.IsProbing() {
 		s.probe = f
 	}
@@ -153,36 +153,36 @@ func (w *world) call(s *sender, now time.Time, late time.Duration) {
 
 // tick delivers the requests and responses that are due.
 func (w *world) tick(now time.Time) {
-	var left []*flight
-	for _, f := range w.flights {
+	var left []*request
+	for _, f := range w.requests {
 		if !f.arrived && !now.Before(f.arrives) {
-			f.arrived, f.taken = true, w.take(now)
-			f.answered = now.Add(w.latency / 2)
-			if f.taken {
-				f.answered = f.answered.Add(w.work)
+			f.arrived, f.accepted = true, w.take(now)
+			f.responded = now.Add(w.latency / 2)
+			if f.accepted {
+				f.responded = f.responded.Add(w.work)
 			}
 		}
-		if !f.arrived || now.Before(f.answered) {
+		if !f.arrived || now.Before(f.responded) {
 			left = append(left, f)
 			continue
 		}
 		w.end(f, now)
 	}
-	w.flights = left
+	w.requests = left
 }
 
-func (w *world) end(f *flight, now time.Time) {
+func (w *world) end(f *request, now time.Time) {
 	f.by.inFlight--
 	if f.by.probe == f {
 		f.by.probe = nil
 	}
-	if f.taken {
+	if f.accepted {
 		w.done()
-		w.taken++
+		w.accepted++
 		f.by.RecordResponse(f.start, now, true)
 		return
 	}
-	w.refused++
+	w.throttled++
 	w.waiting++
 	f.by.RecordThrottle(f.start, now, time.Second)
 	for _, s := range w.senders {
@@ -197,12 +197,12 @@ func TestAdaptiveFollowsTheReceiversRate(t *testing.T) {
 	sliding := func(n int) limiter { return &slidingWindow{n: n} }
 	bucket := func(n int) limiter { return &tokenBucket{rate: float64(n), burst: float64(n)} }
 	for _, tc := range []struct {
-		name           string
-		limiter        func(int) limiter
-		rate, n        int
-		latency        time.Duration
-		senders        int
-		least, refused float64
+		name             string
+		limiter          func(int) limiter
+		rate, n          int
+		latency          time.Duration
+		senders          int
+		least, throttled float64
 	}{
 		{"window", window, 5, 300, 20 * time.Millisecond, 1, 0.9, 0.05},
 		{"window", window, 5, 3000, 200 * time.Millisecond, 1, 0.9, 0.05},
@@ -226,11 +226,11 @@ func TestAdaptiveFollowsTheReceiversRate(t *testing.T) {
 					w.senders = append(w.senders, &sender{})
 				}
 				took := w.run(tc.n, seed)
-				part := float64(tc.n) / took.Seconds() / float64(tc.rate)
-				refused := float64(w.refused) / float64(w.refused+tc.n)
-				t.Logf("%.2f of the rate, %.1f %% refused", part, 100*refused)
-				if part < tc.least || refused > tc.refused {
-					t.Errorf("%.2f of what the receiver takes, with %.1f %% refused", part, 100*refused)
+				utilization := float64(tc.n) / took.Seconds() / float64(tc.rate)
+				throttled := float64(w.throttled) / float64(w.throttled+tc.n)
+				t.Logf("%.2f of the rate, %.1f %% throttled", utilization, 100*throttled)
+				if utilization < tc.least || throttled > tc.throttled {
+					t.Errorf("%.2f of the receiver's rate, with %.1f %% throttled", utilization, 100*throttled)
 				}
 			}
 		})
@@ -241,18 +241,18 @@ func TestAdaptiveFollowsTheReceiversRate(t *testing.T) {
 func TestAdaptiveFindsAConcurrencyLimit(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		n, atOnce, rate int
-		work            time.Duration
-		least           float64
+		n, concurrencyLimit, rate int
+		work                      time.Duration
+		least                     float64
 	}{{3000, 2, 5, 380 * time.Millisecond, 0.75}, {6000, 5, 41, 100 * time.Millisecond, 0.7}} {
-		t.Run(fmt.Sprintf("%d for %s", tc.atOnce, tc.work), func(t *testing.T) {
+		t.Run(fmt.Sprintf("%d for %s", tc.concurrencyLimit, tc.work), func(t *testing.T) {
 			t.Parallel()
-			w := &world{limiter: &atOnce{n: tc.atOnce}, latency: 20 * time.Millisecond, work: tc.work, senders: []*sender{{}}}
+			w := &world{limiter: &concurrencyLimit{n: tc.concurrencyLimit}, latency: 20 * time.Millisecond, work: tc.work, senders: []*sender{{}}}
 			took := w.run(tc.n, 1)
-			part, refused := float64(tc.n)/took.Seconds()/float64(tc.rate), float64(w.refused)/float64(w.refused+tc.n)
-			t.Logf("%.2f of the rate, %.1f %% refused", part, 100*refused)
-			if part < tc.least || refused > 0.05 {
-				t.Errorf("%.2f of what the receiver takes, with %.1f %% refused", part, 100*refused)
+			utilization, throttled := float64(tc.n)/took.Seconds()/float64(tc.rate), float64(w.throttled)/float64(w.throttled+tc.n)
+			t.Logf("%.2f of the rate, %.1f %% throttled", utilization, 100*throttled)
+			if utilization < tc.least || throttled > 0.05 {
+				t.Errorf("%.2f of the receiver's rate, with %.1f %% throttled", utilization, 100*throttled)
 			}
 		})
 	}
@@ -260,11 +260,11 @@ func TestAdaptiveFindsAConcurrencyLimit(t *testing.T) {
 
 func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 	t.Parallel()
-	w := &world{limiter: &atOnce{n: 1000}, latency: 200 * time.Millisecond, senders: []*sender{{}}}
+	w := &world{limiter: &concurrencyLimit{n: 1000}, latency: 200 * time.Millisecond, senders: []*sender{{}}}
 	took := w.run(1000, 1)
 	// They become due at 100 a second, but 16 concurrent requests of 200 ms each allow only 80.
-	if w.refused > 0 || w.busiest != 16 || took > 15*time.Second {
-		t.Errorf("%d refused, %d at once, %s", w.refused, w.busiest, took)
+	if w.throttled > 0 || w.maxInFlight != 16 || took > 15*time.Second {
+		t.Errorf("%d throttled, %d concurrent, %s", w.throttled, w.maxInFlight, took)
 	}
 	var p ratelimit.Adaptive
 	for range 1000 {
@@ -272,12 +272,12 @@ func TestAdaptiveDoesNotLimitWithout429(t *testing.T) {
 		p.RecordResponse(noon, noon, true)
 	}
 	if p.IsLimited() || p.IsProbing() || p.Next().After(noon) || p.Spacing(noon) != 0 {
-		t.Errorf("a limit without a refusal: %+v", p)
+		t.Errorf("limited without a 429: %+v", p)
 	}
 }
 
-// limited returns an Adaptive after five accepted requests and a 429 at noon.
-func limited() *ratelimit.Adaptive {
+// newLimited returns an Adaptive after five accepted requests and a 429 at noon.
+func newLimited() *ratelimit.Adaptive {
 	p := &ratelimit.Adaptive{}
 	for range 5 {
 		p.RecordStart(noon)
@@ -289,16 +289,16 @@ func limited() *ratelimit.Adaptive {
 
 func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 	t.Parallel()
-	p := limited()
+	p := newLimited()
 	p.RecordThrottle(noon, noon.Add(time.Millisecond), time.Second) // Requests of the same burst change nothing.
 	p.RecordResponse(noon, noon.Add(time.Millisecond), true)
 	if end := noon.Add(time.Second); !p.IsProbing() || !p.Next().Equal(end) || p.Throttles != 1 {
-		t.Fatalf("after a refusal: probing %t, next %s, %d refusals", p.IsProbing(), p.Next(), p.Throttles)
+		t.Fatalf("after a 429: probing %t, next %s, %d throttles", p.IsProbing(), p.Next(), p.Throttles)
 	}
 	probe := p.Next()
 	p.RecordThrottle(probe, probe, 3*time.Second)
 	if end := probe.Add(3 * time.Second); !p.IsProbing() || !p.Next().Equal(end) || p.Throttles != 2 {
-		t.Fatalf("after a refused probe: probing %t, next %s, %d refusals", p.IsProbing(), p.Next(), p.Throttles)
+		t.Fatalf("after a throttled probe: probing %t, next %s, %d throttles", p.IsProbing(), p.Next(), p.Throttles)
 	}
 	probe = p.Next()
 	p.RecordResponse(probe, probe, true)
@@ -307,7 +307,7 @@ func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 	}
 	p.RecordThrottle(noon, probe.Add(time.Millisecond), time.Second)
 	if p.IsProbing() {
-		t.Error("a call of before the probe says that there is a limit")
+		t.Error("a 429 for a request from before the probe restarts probing")
 	}
 }
 
@@ -315,9 +315,9 @@ func TestAdaptiveProbesBeforeResuming(t *testing.T) {
 // pause.
 func TestAdaptiveResumesSoonAfterALongHold(t *testing.T) {
 	t.Parallel()
-	for taken := range 3 {
+	for accepted := range 3 {
 		var p ratelimit.Adaptive
-		for range taken {
+		for range accepted {
 			p.RecordStart(noon)
 			p.RecordResponse(noon, noon, true)
 		}
@@ -329,7 +329,7 @@ func TestAdaptiveResumesSoonAfterALongHold(t *testing.T) {
 		for n := range 5 {
 			next := p.Next()
 			if gap := next.Sub(last); gap > 12*time.Second {
-				t.Errorf("with %d calls taken before, call %d after the probe waits %s", taken, n+1, gap)
+				t.Errorf("after %d accepted requests, request %d after the probe waits %s", accepted, n+1, gap)
 			}
 			p.RecordStart(next)
 			p.RecordResponse(next, next, true)
@@ -340,22 +340,22 @@ func TestAdaptiveResumesSoonAfterALongHold(t *testing.T) {
 
 func TestAdaptiveLimitExpires(t *testing.T) {
 	t.Parallel()
-	p := limited()
+	p := newLimited()
 	probe := p.Next()
 	p.RecordResponse(probe, probe, true)
 	p.RecordStart(probe.Add(9 * time.Minute))
 	if !p.IsLimited() {
-		t.Error("forgotten after nine minutes")
+		t.Error("the limit expired after nine minutes")
 	}
 	p.RecordStart(probe.Add(11 * time.Minute))
 	if p.IsLimited() {
-		t.Error("remembered after eleven minutes")
+		t.Error("the limit still applies after eleven minutes")
 	}
 }
 
 func TestAdaptiveHoldIsLiftedAndShared(t *testing.T) {
 	t.Parallel()
-	p := limited()
+	p := newLimited()
 	p.Lift(noon.Add(100 * time.Millisecond))
 	if !p.IsProbing() || p.Next().After(noon.Add(100*time.Millisecond)) {
 		t.Errorf("a lifted hold: probing %t, next %s", p.IsProbing(), p.Next())
@@ -363,28 +363,28 @@ func TestAdaptiveHoldIsLiftedAndShared(t *testing.T) {
 	var other ratelimit.Adaptive
 	other.RecordPeerThrottle(noon, noon) // It has already expired.
 	if other.IsLimited() {
-		t.Error("limited by a pause that is over")
+		t.Error("limited by an expired pause")
 	}
 	other.RecordPeerThrottle(noon, noon.Add(time.Minute))
 	other.RecordPeerThrottle(noon, noon.Add(time.Hour)) // It already has its own limit.
 	if !other.IsProbing() || !other.Next().Equal(noon.Add(time.Minute)) {
-		t.Errorf("what another process was told: probing %t, next %s", other.IsProbing(), other.Next())
+		t.Errorf("after a peer was throttled: probing %t, next %s", other.IsProbing(), other.Next())
 	}
 }
 
 func TestHoldAfter(t *testing.T) {
 	t.Parallel()
 	policy := wrappers.MakeProvider("hook", "ops").Retry(time.Hour, time.Second, time.Minute).Obj().Spec.Retry
-	answer := func(status int, after time.Duration) outcome.Result {
+	response := func(status int, after time.Duration) outcome.Result {
 		res := httpcall.FromStatus(status)
 		res.RetryAfter = after
 		return res
 	}
 	for want, res := range map[time.Duration]outcome.Result{
-		0:               answer(503, time.Minute),
-		time.Second:     answer(429, 0),
-		7 * time.Second: answer(429, 7*time.Second),
-		time.Minute:     answer(429, time.Hour),
+		0:               response(503, time.Minute),
+		time.Second:     response(429, 0),
+		7 * time.Second: response(429, 7*time.Second),
+		time.Minute:     response(429, time.Hour),
 	} {
 		if got := ratelimit.HoldAfter(policy, res); got != want {
 			t.Errorf("after %d with Retry-After %s: %s, want %s", res.HTTPStatus, res.RetryAfter, got, want)

@@ -69,7 +69,7 @@ func (f *simulation) run(from, until string) {
 	for now := mustParseTime(f.T, from); !now.IsZero() && !now.After(mustParseTime(f.T, until)); {
 		next := f.reconcile(now)
 		if !next.IsZero() && !next.After(now) {
-			f.Fatalf("at %s the next pass is at %s", now, next)
+			f.Fatalf("at %s the next reconcile is at %s", now, next)
 		}
 		now = next
 	}
@@ -78,10 +78,10 @@ func (f *simulation) run(from, until string) {
 func (f *simulation) expect(created, missed string) {
 	f.Helper()
 	if got := strings.Join(f.created, " "); got != created {
-		f.Errorf("there are items for\n%s\nwant\n%s", got, created)
+		f.Errorf("created\n%s\nwant\n%s", got, created)
 	}
 	if got := strings.Join(f.missed, " "); got != missed {
-		f.Errorf("missed are\n%s\nwant\n%s", got, missed)
+		f.Errorf("missed\n%s\nwant\n%s", got, missed)
 	}
 }
 
@@ -97,8 +97,8 @@ func TestDecide_CreatesItemsAtTheFirstReminder(t *testing.T) {
 	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 15 * *", "1d", "30d")
 	f.run("2026-12-20T12:00:00Z", "2026-12-20T12:00:00Z")
 	f.expect("2027-01-15T08:00:00Z", "") // Its first reminder has passed, but it is not due.
-	if wake := f.reconcile(mustParseTime(t, "2026-12-20T12:00:01Z")); !wake.Equal(mustParseTime(t, "2027-01-16T08:00:00Z")) {
-		t.Errorf("the next item is made at %s", wake)
+	if requeueAt := f.reconcile(mustParseTime(t, "2026-12-20T12:00:01Z")); !requeueAt.Equal(mustParseTime(t, "2027-01-16T08:00:00Z")) {
+		t.Errorf("the next item is created at %s", requeueAt)
 	}
 }
 
@@ -126,8 +126,8 @@ func TestDecide_SkipsDueTimesWhileSuspended(t *testing.T) {
 	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *", "1d")
 	f.run("2026-12-20T12:00:00Z", "2026-12-20T12:00:00Z") // The 21st.
 	f.Spec.Suspend = true
-	if wake := f.reconcile(mustParseTime(t, "2026-12-20T13:00:00Z")); !wake.IsZero() {
-		t.Errorf("a suspended schedule wakes at %s", wake)
+	if requeueAt := f.reconcile(mustParseTime(t, "2026-12-20T13:00:00Z")); !requeueAt.IsZero() {
+		t.Errorf("a suspended schedule is requeued at %s", requeueAt)
 	}
 	f.reconcile(mustParseTime(t, "2026-12-24T12:00:00Z"))
 	f.Spec.Suspend = false
@@ -200,10 +200,10 @@ func TestDecide_HandlesDSTAndAnOutageOverTwoYears(t *testing.T) {
 	}
 	for i, sunday := range sundays {
 		want := "T01:30:00Z"
-		switch moment := mustParseTime(t, sunday+"T12:00:00Z"); {
+		switch midday := mustParseTime(t, sunday+"T12:00:00Z"); {
 		case sunday == "2027-03-28" || sunday == "2028-03-26":
 			want = "T01:00:00Z"
-		case (moment.Month() >= 4 && moment.Month() < 10) || moment.Month() == 10 || (moment.Month() == 3 && moment.Day() > 28):
+		case (midday.Month() >= 4 && midday.Month() < 10) || midday.Month() == 10 || (midday.Month() == 3 && midday.Day() > 28):
 			want = "T00:30:00Z"
 		}
 		if got[i] != sunday+want {
@@ -212,7 +212,7 @@ func TestDecide_HandlesDSTAndAnOutageOverTwoYears(t *testing.T) {
 	}
 }
 
-func TestReached(t *testing.T) {
+func TestLastDueTimeAfter(t *testing.T) {
 	t.Parallel()
 	f := newSimulation(t, "2026-12-20T12:00:00Z", "0 9 * * *", "2d")
 	d, err := recurrence.Decide(f.WorkItemSchedule, mustParseTime(t, "2026-12-20T12:00:00Z"))
@@ -221,7 +221,7 @@ func TestReached(t *testing.T) {
 	}
 	for n, want := range []time.Time{{}, d.Due[0], d.Due[1]} {
 		if got, ok := d.LastDueTimeAfter(n); !ok || !got.Equal(want) {
-			t.Errorf("with %d of 2 the last one is %s, want %s", n, got, want)
+			t.Errorf("with %d of 2 items created, the last due time is %s, want %s", n, got, want)
 		}
 	}
 }

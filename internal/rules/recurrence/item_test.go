@@ -29,12 +29,12 @@ func TestItemName(t *testing.T) {
 		for _, each := range []string{"", strings.Repeat("x", 40), strings.Repeat("x", 39) + "y"} {
 			name := recurrence.ItemName(schedule, each, due)
 			if errs := validation.IsDNS1123Subdomain(name); len(errs) > 0 || names[name] {
-				t.Errorf("%s: taken %t, %v", name, names[name], errs)
+				t.Errorf("%s: duplicate %t, %v", name, names[name], errs)
 			}
 			names[name] = true
 			s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: schedule}}
 			if item := recurrence.NewItem(s, v1alpha1.ScheduledFor{Name: each}, due); !recurrence.BelongsToSchedule(s, item) {
-				t.Errorf("%s is not taken for an item of its schedule", name)
+				t.Errorf("%s is not recognized as an item of its schedule", name)
 			}
 		}
 		if errs := validation.IsValidLabelValue(recurrence.LabelValue(schedule)); len(errs) > 0 {
@@ -79,25 +79,25 @@ func TestExpiry_RequiresFinishedAndFullyDeliveredItem(t *testing.T) {
 	if got := recurrence.ExpiryTime(s, finished(func(*v1alpha1.WorkItem) {})); !got.Equal(ended.Add(28 * 24 * time.Hour)) {
 		t.Errorf("a completed item expires at %s", got)
 	}
-	for why, item := range map[string]*v1alpha1.WorkItem{
+	for name, item := range map[string]*v1alpha1.WorkItem{
 		"it is open":                finished(func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateActive }),
 		"it was reopened just now":  finished(func(i *v1alpha1.WorkItem) { i.Generation++ }),
-		"the operator has not seen": finished(func(i *v1alpha1.WorkItem) { i.Status.Phase = v1alpha1.PhaseOverdue }),
-		"somebody has yet to hear":  finished(func(i *v1alpha1.WorkItem) { i.Status.Notifications[0].Phase = v1alpha1.NotificationRecorded }),
+		"it is not reconciled yet":  finished(func(i *v1alpha1.WorkItem) { i.Status.Phase = v1alpha1.PhaseOverdue }),
+		"a notification is pending": finished(func(i *v1alpha1.WorkItem) { i.Status.Notifications[0].Phase = v1alpha1.NotificationRecorded }),
 		"an incident is still open": finished(func(i *v1alpha1.WorkItem) {
 			i.Status.Notifications = append(i.Status.Notifications, v1alpha1.Intent{Transition: v1alpha1.TransitionCleared, Phase: v1alpha1.NotificationDeadLettered})
 		}),
-		"it has no label":             finished(func(i *v1alpha1.WorkItem) { i.Labels = nil }),
-		"somebody has put a label on": finished(func(i *v1alpha1.WorkItem) { i.Name = "passport" }),
-		"its name is another's":       finished(func(i *v1alpha1.WorkItem) { i.Name = "audit-20270115t0800" }),
-		"its name has no time":        finished(func(i *v1alpha1.WorkItem) { i.Name = "review-20271315t0800" }),
-		"it is in another namespace":  finished(func(i *v1alpha1.WorkItem) { i.Namespace = "dev" }),
+		"it has no label":                finished(func(i *v1alpha1.WorkItem) { i.Labels = nil }),
+		"a user added the label":         finished(func(i *v1alpha1.WorkItem) { i.Name = "passport" }),
+		"it has another schedule's name": finished(func(i *v1alpha1.WorkItem) { i.Name = "audit-20270115t0800" }),
+		"its name has no time":           finished(func(i *v1alpha1.WorkItem) { i.Name = "review-20271315t0800" }),
+		"it is in another namespace":     finished(func(i *v1alpha1.WorkItem) { i.Namespace = "dev" }),
 		"its due time has moved": finished(func(i *v1alpha1.WorkItem) {
 			i.Spec.Completion = &v1alpha1.Completion{DueTime: &metav1.Time{Time: ended.Add(-time.Hour)}}
 		}),
 	} {
 		if got := recurrence.ExpiryTime(s, item); !got.IsZero() {
-			t.Errorf("%s, and it expires at %s", why, got)
+			t.Errorf("%s, and it expires at %s", name, got)
 		}
 	}
 	s.Spec.KeepFinished = ""

@@ -34,22 +34,22 @@ func mustParseTime(t *testing.T, text string) time.Time {
 
 func TestNext_HandlesDSTChanges(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ why, schedule, zone, after, want string }{
+	for _, c := range []struct{ name, schedule, zone, after, want string }{
 		{"winter", "0 9 15 1,4,7,10 *", "Europe/Berlin", "2026-12-24T00:00:00Z", "2027-01-15T08:00:00Z"},
 		{"summer", "0 9 15 1,4,7,10 *", "Europe/Berlin", "2027-01-15T08:00:00Z", "2027-04-15T07:00:00Z"},
 		{"02:30 does not exist", "30 2 * * *", "Europe/Berlin", "2027-03-27T12:00:00Z", "2027-03-28T01:00:00Z"},
-		{"and is one due time", "*/10 2 * * *", "Europe/Berlin", "2027-03-28T01:00:00Z", "2027-03-29T00:00:00Z"},
-		{"02:30 comes twice", "30 2 * * *", "Europe/Berlin", "2027-10-30T12:00:00Z", "2027-10-31T00:30:00Z"},
+		{"a skipped hour has one due time", "*/10 2 * * *", "Europe/Berlin", "2027-03-28T01:00:00Z", "2027-03-29T00:00:00Z"},
+		{"02:30 is repeated", "30 2 * * *", "Europe/Berlin", "2027-10-30T12:00:00Z", "2027-10-31T00:30:00Z"},
 		{"the second time does not count", "30 2 * * *", "Europe/Berlin", "2027-10-31T00:30:00Z", "2027-11-01T01:30:00Z"},
-		{"asked in between", "30 2 * * *", "Europe/Berlin", "2027-10-31T01:10:00Z", "2027-11-01T01:30:00Z"},
+		{"between the two instances", "30 2 * * *", "Europe/Berlin", "2027-10-31T01:10:00Z", "2027-11-01T01:30:00Z"},
 		{"a day that does not exist", "0 9 30 12 *", "Pacific/Apia", "2011-12-01T00:00:00Z", "2011-12-30T10:00:00Z"},
 		{"no midnight", "0 0 * * *", "Africa/Cairo", "2026-04-23T12:00:00Z", "2026-04-23T22:00:00Z"},
 		{"UTC without a zone", "0 9 * * 1", "", "2026-12-24T00:00:00Z", "2026-12-28T09:00:00Z"},
 		{"29 February", "0 9 29 2 *", "", "2024-03-01T00:00:00Z", "2028-02-29T09:00:00Z"},
-		{"a name for a month", "@monthly", "", "2026-12-24T00:00:00Z", "2027-01-01T00:00:00Z"},
+		{"a macro", "@monthly", "", "2026-12-24T00:00:00Z", "2027-01-01T00:00:00Z"},
 	} {
 		if got := mustParseRule(t, c.schedule, c.zone).Next(mustParseTime(t, c.after)); !got.Equal(mustParseTime(t, c.want)) {
-			t.Errorf("%s: %s in %s after %s: got %s, want %s", c.why, c.schedule, c.zone, c.after, got, c.want)
+			t.Errorf("%s: %s in %s after %s: got %s, want %s", c.name, c.schedule, c.zone, c.after, got, c.want)
 		}
 	}
 }
@@ -94,14 +94,14 @@ func listWallClockMinutes(zone *time.Location, from, until time.Time) []minute {
 	start := from.Add(-24 * time.Hour) // An offset change may have just occurred.
 	_, offset := start.In(zone).Zone()
 	latest := start.Add(time.Duration(offset) * time.Second)
-	shows := minute{fields: [5]int{latest.Minute(), latest.Hour(), latest.Day(), int(latest.Month()), int(latest.Weekday())}}
-	for shows.at = start; shows.at.Before(until); shows.at = shows.at.Add(time.Minute) {
-		_, offset := shows.at.In(zone).Zone()
-		for now := shows.at.Add(time.Duration(offset) * time.Second); latest.Before(now); {
+	current := minute{fields: [5]int{latest.Minute(), latest.Hour(), latest.Day(), int(latest.Month()), int(latest.Weekday())}}
+	for current.at = start; current.at.Before(until); current.at = current.at.Add(time.Minute) {
+		_, offset := current.at.In(zone).Zone()
+		for now := current.at.Add(time.Duration(offset) * time.Second); latest.Before(now); {
 			latest = latest.Add(time.Minute)
-			shows.tick(latest)
-			if !shows.at.Before(from) {
-				all = append(all, shows)
+			current.tick(latest)
+			if !current.at.Before(from) {
+				all = append(all, current)
 			}
 		}
 	}
@@ -158,11 +158,11 @@ func newCronMatcher(schedule string) func([5]int) bool {
 		}
 	}
 	eitherDay := !strings.HasPrefix(parts[2], "*") && !strings.HasPrefix(parts[4], "*")
-	return func(is [5]int) bool {
-		if !sets[0][is[0]] || !sets[1][is[1]] || !sets[3][is[3]] {
+	return func(fields [5]int) bool {
+		if !sets[0][fields[0]] || !sets[1][fields[1]] || !sets[3][fields[3]] {
 			return false
 		}
-		day, weekday := sets[2][is[2]], sets[4][is[4]]
+		day, weekday := sets[2][fields[2]], sets[4][fields[4]]
 		return (day && weekday) || (eitherDay && (day || weekday))
 	}
 }
@@ -211,7 +211,7 @@ func TestNext_MatchesBruteForce(t *testing.T) {
 					compared++
 				}
 				if next := r.Next(last); next.Before(until) {
-					t.Errorf("%s: %s is one too many", schedule, next)
+					t.Errorf("%s: unexpected due time %s", schedule, next)
 				}
 				if got := r.Latest(from.Add(-time.Minute), until.Add(-time.Minute)); !got.Equal(last) && !got.IsZero() {
 					t.Errorf("%s: the latest is %s, want %s", schedule, got, last)
@@ -238,7 +238,7 @@ func FuzzParse(f *testing.F) {
 		}
 		first := r.Next(now)
 		if !first.After(now) || !r.Next(first).After(first) {
-			t.Errorf("%q in %q goes back: %s", schedule, zone, first)
+			t.Errorf("%q in %q does not advance: %s", schedule, zone, first)
 		}
 		if got := fmt.Sprint(r.Latest(now, first)); got != fmt.Sprint(first) {
 			t.Errorf("%q in %q: the latest is %s, want %s", schedule, zone, got, first)

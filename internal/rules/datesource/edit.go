@@ -11,9 +11,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// CheckEdit detects a typo in an edited dueTimeExpression, which would otherwise withdraw every item. It returns
-// an ErrMissingField if objects with open items lack a field that the expression reads, and the expression has
-// not given a date for any such object. objectOf returns an item's object, or nil if it is gone.
+// CheckEdit detects a typo in an edited dueTimeExpression, which would otherwise withdraw every item. It returns an ErrMissingField if
+// objects with open items lack a field that the expression reads, and the expression has not returned a date for any such object.
+// objectOf returns an item's object, or nil if it was deleted.
 //
 // The evidence is in the items, so the result is the same after a restart or when the source is recreated.
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {

@@ -25,8 +25,8 @@ const (
 
 // environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind.
 //
-// Kubernetes' own libraries are built on another module path of cel-go and cannot be loaded here. The four
-// functions of theirs that help to extract a date are declared below.
+// The Kubernetes CEL libraries are built on another module path of cel-go and cannot be loaded here. The four of their functions that
+// help to extract a date are declared below.
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	list, twoStrings := []*cel.Type{cel.ListType(cel.DynType)}, []*cel.Type{cel.StringType, cel.StringType}
 	return cel.NewEnv(append(celrules.Functions(),

@@ -19,9 +19,9 @@ import (
 // lastApplied is the value of AnnotationLastApplied: the base of a three-way merge, as in kubectl apply. Unlike
 // managedFields, it shows that a user removed a field, and it survives any backup and restore.
 type lastApplied struct {
-	// DateExpression is the digest of the resource and the dueTimeExpression that gave the item's date.
+	// DateExpression is the digest of the resource and the dueTimeExpression that produced the item's date.
 	DateExpression string `json:"dateExpression"`
-	// TextExpressions is the digest of the other expressions, and Results has that of each result, by field.
+	// TextExpressions is the digest of the other expressions. Results holds the digest of each result, by field.
 	TextExpressions string            `json:"textExpressions"`
 	Results         map[string]string `json:"results,omitempty"`
 	// Fields has the digest of each non-empty field, as the source wrote it.
@@ -48,7 +48,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 		case isFailure(t.texts[name]):
 			// Keep the last good value.
 		case have == want && have != "":
-			applied.Fields[name] = want // A user who sets the source's value hands the field back.
+			applied.Fields[name] = want // Setting the source's value returns ownership to the source.
 		case have != applied.Fields[name]:
 			// A user changed it.
 		case reapply || (isRecorded && hasNewResult[name]): // The upgrade itself changes no spec.
@@ -60,7 +60,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 	}
 	maps.DeleteFunc(applied.Fields, func(_, digest string) bool { return digest == "" })
 	applied.DateExpression = s.dateDigest
-	encoded, _ := json.Marshal(applied) // It has only strings.
+	encoded, _ := json.Marshal(applied) // Encoding strings cannot fail.
 	item.Annotations[v1alpha1.AnnotationLastApplied] = string(encoded)
 	return isOutdated
 }

@@ -61,7 +61,7 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		case isWithdrawn(item):
 			s.planDeletion(&steps, item, o, now)
 		case wasWithdrawn(item):
-			to = handOverToUser(item)
+			to = releaseToUser(item)
 		case lifecycle.IsActive(item) && !isEarlier:
 			to = withdrawItem(item)
 		}
@@ -99,10 +99,10 @@ func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem 
 	return nil
 }
 
-// updateItem returns the current item as it should be. It never changes a user's actions.
+// updateItem returns the desired state of the current item. It never changes a user's actions.
 func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1alpha1.WorkItem, isOutdated bool) {
 	to = item.DeepCopy()
-	to.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has another one.
+	to.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has a new UID.
 	setDate(to, t.Date.String())
 	if !lifecycle.IsActive(item) && !isWithdrawn(item) {
 		return to, false

@@ -24,8 +24,8 @@ func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return to
 }
 
-// isWithdrawn is for items of a source. Unlike intent.IsWithdrawnBySource, it includes items that an earlier release
-// withdrew without setting AnnotationWithdrawnDate.
+// isWithdrawn reports whether an item of a source is withdrawn. Unlike intent.IsWithdrawnBySource, it includes items that an earlier
+// release withdrew without setting AnnotationWithdrawnDate.
 func isWithdrawn(item *v1alpha1.WorkItem) bool {
 	return item.Spec.State == v1alpha1.StateCancelled && !hasDate(item)
 }
@@ -35,9 +35,9 @@ func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 	return !hasDate(item) || item.Annotations[v1alpha1.AnnotationWithdrawnDate] != ""
 }
 
-// handOverToUser restores the date of a withdrawn item that a user has reopened or completed, so that a later
+// releaseToUser restores the date of a withdrawn item that a user has reopened or completed, so that a later
 // cancellation counts as the user's.
-func handOverToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+func releaseToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	to := item.DeepCopy()
 	if date := getItemDate(item); date != "" {
 		to.Annotations[v1alpha1.AnnotationObjectDate] = date

@@ -12,8 +12,8 @@ import (
 	"time"
 )
 
-// dayLayouts are tried after separators have become spaces. They include both orders of day and month, so
-// an ambiguous date gives two results. Two-digit years are left out: they fit any position.
+// dayLayouts are tried after separators have become spaces. They include both orders of day and month, so an ambiguous date gives two
+// results. Two-digit years are unsupported because they fit any position.
 var dayLayouts = []string{
 	"2006 1 2", "20060102", "2 1 2006", "1 2 2006",
 	"2 Jan 2006", "Jan 2 2006", "2006 Jan 2", "2Jan2006", "2 January 2006", "January 2 2006", "2006 January 2",

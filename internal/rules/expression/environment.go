@@ -78,11 +78,11 @@ func boundedReplace(args ...ref.Val) ref.Val {
 			count = int(limit)
 		}
 	}
-	issue := strings.Count(text, old)
+	matches := strings.Count(text, old)
 	if count >= 0 {
-		issue = min(issue, count)
+		matches = min(matches, count)
 	}
-	if len(text)+issue*(len(replacement)-len(old)) > maxSize {
+	if len(text)+matches*(len(replacement)-len(old)) > maxSize {
 		return newSizeLimitError()
 	}
 	return types.String(strings.Replace(text, old, replacement, count))

@@ -53,7 +53,7 @@ type Action struct {
 func (e Event) Notice() Notice {
 	if e.Text != "" {
 		headline, rest, _ := strings.Cut(strings.TrimSpace(e.Text), "\n")
-		return Notice{Headline: oneLine(headline), Description: strings.TrimSpace(rest), Links: e.links(), AnswerURL: e.Data.AnswerURL}
+		return Notice{Headline: collapseSpace(headline), Description: strings.TrimSpace(rest), Links: e.links(), AnswerURL: e.Data.AnswerURL}
 	}
 	if e.Type == TypeCleared {
 		return e.clearedNotice()
@@ -71,7 +71,7 @@ func (e Event) Notice() Notice {
 		snoozed = formatForDisplay(until.UTC())
 	}
 	for _, fact := range []Fact{
-		{"Snoozed until", snoozed}, {"Assignee", oneLine(e.Data.Assignee)}, {"Priority", e.Data.Priority}, {about, e.Data.Namespace + "/" + e.Data.Name},
+		{"Snoozed until", snoozed}, {"Assignee", collapseSpace(e.Data.Assignee)}, {"Priority", e.Data.Priority}, {about, e.Data.Namespace + "/" + e.Data.Name},
 	} {
 		if fact.Value != "" {
 			n.Facts = append(n.Facts, fact)
@@ -95,7 +95,7 @@ func (e Event) clearedNotice() Notice {
 		v1alpha1.ClearRescheduled: "Rescheduled: ", v1alpha1.ClearSnoozed: "Snoozed: ",
 	}
 	reason := v1alpha1.ClearReason(e.Data.Reason)
-	n := Notice{Headline: prefixes[reason] + oneLine(e.Data.Title), Facts: []Fact{{"Work item", e.Data.Namespace + "/" + e.Data.Name}}}
+	n := Notice{Headline: prefixes[reason] + collapseSpace(e.Data.Title), Facts: []Fact{{"Work item", e.Data.Namespace + "/" + e.Data.Name}}}
 	if due, err := time.Parse(time.RFC3339, e.Data.DueTime); err == nil && reason == v1alpha1.ClearRescheduled {
 		n.Due = due.UTC()
 	}
@@ -109,7 +109,7 @@ func (e Event) clearedNotice() Notice {
 func (e Event) links() []Link {
 	var links []Link
 	for _, link := range e.Data.Links {
-		link.Title = oneLine(link.Title)
+		link.Title = collapseSpace(link.Title)
 		if link.Title == "" {
 			link.Title = link.URL
 		}
@@ -119,7 +119,7 @@ func (e Event) links() []Link {
 }
 
 func (e Event) headline() string {
-	title := oneLine(e.Data.Title)
+	title := collapseSpace(e.Data.Title)
 	switch e.Type {
 	case TypeTest:
 		return title
@@ -145,5 +145,5 @@ func (n Notice) DueText() string {
 // formatForDisplay formats a time for display, including its time zone.
 func formatForDisplay(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
-// oneLine collapses white space, because titles may contain line breaks.
-func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
+// collapseSpace collapses white space, because titles may contain line breaks.
+func collapseSpace(s string) string { return strings.Join(strings.Fields(s), " ") }

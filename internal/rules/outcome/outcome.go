@@ -54,8 +54,7 @@ const (
 type Result struct {
 	Class  Class
 	Follow Follow
-	// Reason is one of the Reason constants of this package, in CamelCase and
-	// fit for a condition.
+	// Reason is one of the Reason constants of this package. It is valid as a condition reason.
 	Reason string
 	// HTTPStatus is the HTTP status exactly as it was received, which may be outside 100 to 599 if the server is
 	// broken. It is 0 if there was no HTTP response.

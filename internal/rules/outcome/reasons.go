@@ -38,11 +38,10 @@ const (
 	ReasonServerError = "ServerError"
 	// ReasonUnclearAnswer is a status that is not a final response, such as 101, 0 or 999.
 	ReasonUnclearAnswer = "UnclearAnswer"
-	// ReasonRecipientsDeferred means that some recipients have the message, and that the server
-	// reported a temporary failure for others.
+	// ReasonRecipientsDeferred means that the server accepted the message for some recipients and reported a temporary failure for
+	// others.
 	ReasonRecipientsDeferred = "RecipientsDeferred"
-	// ReasonPartiallyDelivered means that some recipients have the message, and that delivery to
-	// the others has failed permanently.
+	// ReasonPartiallyDelivered means that the message was delivered to some recipients and failed permanently for the others.
 	ReasonPartiallyDelivered = "PartiallyDelivered"
 	// ReasonTokenExpired means that the receiver rejected a cached OAuth2 token. The next attempt
 	// uses a new one.
@@ -75,13 +74,11 @@ const (
 	// ReasonNotProcessed means that the server received the request and reported that it did not process it: a refused
 	// HTTP/2 stream.
 	ReasonNotProcessed = "NotProcessed"
-	// ReasonAddressForbidden means that the host's address is one that
-	// providers may not reach.
+	// ReasonAddressForbidden means that the host resolves to a blocked address (SSRF protection).
 	ReasonAddressForbidden = "AddressForbidden"
 	// ReasonTokenUnavailable means that the OAuth2 token endpoint failed temporarily.
 	ReasonTokenUnavailable = "TokenUnavailable"
-	// ReasonKeyGone means that the credential no longer exists that was used for the earlier message to which this one
-	// refers.
+	// ReasonKeyGone means that this message refers to an earlier one whose credential no longer exists.
 	ReasonKeyGone = "KeyGone"
 	// ReasonInvalidMessage means that the message cannot be encoded as a request, for example because its key has
 	// characters that are invalid in a header.

@@ -23,7 +23,7 @@ type Recipient struct {
 	Message string
 }
 
-// IsPartial reports whether a reason means that some recipients have the message and others do not.
+// IsPartial reports whether a reason means that the message was delivered to only some recipients.
 func IsPartial(reason string) bool {
 	return reason == ReasonRecipientsDeferred || reason == ReasonPartiallyDelivered
 }

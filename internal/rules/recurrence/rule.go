@@ -49,7 +49,7 @@ func Parse(schedule, timeZone string) (Rule, error) {
 }
 
 // cronFields lists the cron fields and their allowed values, for error messages.
-var cronFields = [...]struct{ name, write string }{
+var cronFields = [...]struct{ name, allowed string }{
 	{"minute", "0 to 59"},
 	{"hour", "0 to 23"},
 	{"day of the month", "1 to 31"},
@@ -76,7 +76,7 @@ func parseCron(schedule string) (*cron.SpecSchedule, error) {
 		isolated := []string{"*", "*", "*", "*", "*"}
 		isolated[i] = part
 		if _, err := cron.ParseStandard(strings.Join(isolated, " ")); err != nil {
-			return nil, fmt.Errorf("schedule has %q as the %s: write %s; * is any, 1,4 is a list, 1-5 a range, */2 every second one", part, cronFields[i].name, cronFields[i].write)
+			return nil, fmt.Errorf("schedule has %q as the %s: write %s; * is any, 1,4 is a list, 1-5 a range, */2 every second one", part, cronFields[i].name, cronFields[i].allowed)
 		}
 	}
 	return nil, fmt.Errorf("schedule %q cannot be read: %w", schedule, err)

@@ -44,25 +44,25 @@ type benchCase struct {
 }
 
 var cases = []benchCase{
-	{"burst", burst},
-	{"steady", steady},
-	{"idle", idle},
-	{"sources", sources},
-	{"late", late},
-	{"mixed", mixed},
-	{"refusing", refusing},
-	{"limited", limited},
-	{"replicas", replicas},
-	{"neighbour", neighbour},
+	{"burst", benchBurst},
+	{"steady", benchSteady},
+	{"idle", benchIdle},
+	{"sources", benchSources},
+	{"late", benchLate},
+	{"mixed", benchMixed},
+	{"refusing", benchRefusing},
+	{"limited", benchLimited},
+	{"replicas", benchReplicas},
+	{"neighbour", benchNeighbour},
 }
 
 // burst compares a burst of due items with the floor, in pairs of runs; and with other
 // managers, if there are any.
-func burst(ctx context.Context, l *lab, s sizes, r *report) error {
+func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 	const name = "burst"
 	var floors, used []float64
-	results := map[string][]*measured{}
-	order := append([]string{theFloor, l.binary}, l.others...)
+	results := map[string][]*measurement{}
+	order := append([]string{floorBinary, l.binary}, l.others...)
 	for range s.pairs {
 		floor, runs, err := l.compare(ctx, order, s.burst)
 		if err != nil {
@@ -81,28 +81,28 @@ func burst(ctx context.Context, l *lab, s sizes, r *report) error {
 		figure{name, "floor: four writes and nothing else", median(floors), "items/s", ""},
 		figure{name, "floor: CPU of the API server", median(used), "s per 1,000", ""},
 	)
-	r.add(summary(name, results[l.binary])...)
+	r.add(summarizeRuns(name, results[l.binary])...)
 	for _, binary := range l.others {
-		r.add(summary(name+", "+filepath.Base(binary), results[binary])...)
+		r.add(summarizeRuns(name+", "+filepath.Base(binary), results[binary])...)
 	}
 	return nil
 }
 
 // theFloor stands for the floor among the binaries.
-const theFloor = ""
+const floorBinary = ""
 
 // compare measures the floor and some managers once, one after the other.
-func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRun, runs map[string]*measured, err error) {
-	runs = map[string]*measured{}
+func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRun, runs map[string]*measurement, err error) {
+	runs = map[string]*measurement{}
 	for _, binary := range order {
-		if binary == theFloor {
-			if floor, err = l.floor(ctx, n); err != nil {
+		if binary == floorBinary {
+			if floor, err = l.measureFloor(ctx, n); err != nil {
 				return floor, nil, err
 			}
 			l.logf("floor: %.0f items/s", floor.rate)
 			continue
 		}
-		result, err := l.deliver(ctx, binary, n)
+		result, err := l.measureBurst(ctx, binary, n)
 		if err != nil {
 			return floor, nil, err
 		}
@@ -113,8 +113,8 @@ func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRu
 }
 
 // deliver measures one burst with a manager of its own.
-func (l *lab) deliver(ctx context.Context, binary string, n int) (result *measured, err error) {
-	f, managers, provider, err := l.fleet(ctx, fleet{n: 1, binary: binary, path: pathPrompt})
+func (l *lab) measureBurst(ctx context.Context, binary string, n int) (result *measurement, err error) {
+	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 1, binary: binary, path: pathPrompt})
 	if err != nil {
 		return nil, err
 	}
@@ -123,12 +123,12 @@ func (l *lab) deliver(ctx context.Context, binary string, n int) (result *measur
 	if err != nil {
 		return nil, err
 	}
-	result.sizes, err = f.sizes(ctx)
+	result.sizes, err = f.objectSizes(ctx)
 	return result, err
 }
 
 // sizes are how many bytes the API server keeps of one delivery, for each kind.
-func (f *field) sizes(ctx context.Context) (map[string]int, error) {
+func (f *fixture) objectSizes(ctx context.Context) (map[string]int, error) {
 	out := map[string]int{}
 	for kind, group := range map[string]string{
 		"workitems": "workitem.dev/v1alpha1", "notificationoutboxes": "workitem.dev/v1alpha1", "leases": "coordination.k8s.io/v1",
@@ -144,7 +144,7 @@ func (f *field) sizes(ctx context.Context) (map[string]int, error) {
 }
 
 // summary are the figures of several runs of one manager.
-func summary(name string, runs []*measured) []figure {
+func summarizeRuns(name string, runs []*measurement) []figure {
 	var rates, settled, ratios []float64
 	duplicates, losses := 0, 0
 	for _, r := range runs {
@@ -162,16 +162,16 @@ func summary(name string, runs []*measured) []figure {
 	for _, kind := range slices.Sorted(maps.Keys(last.sizes)) {
 		out = append(out, figure{name, "size of one of the " + kind, float64(last.sizes[kind]), "bytes", ""})
 	}
-	return append(out, errorsIn(name, duplicates, losses)...)
+	return append(out, errorFigures(name, duplicates, losses)...)
 }
 
-func errorsIn(name string, duplicates, losses int) []figure {
+func errorFigures(name string, duplicates, losses int) []figure {
 	return []figure{{name, "duplicates", float64(duplicates), "", "<= 0"}, {name, "losses", float64(losses), "", "<= 0"}}
 }
 
 // costs are what one delivery took. The write that reports how it ended is the second one of
 // the item's status.
-func (r *measured) costs(name string) []figure {
+func (r *measurement) costs(name string) []figure {
 	n := float64(r.items)
 	// The API server renews a Lease of its own.
 	all := r.writes(func(what string) bool { return what != "PUT leases" })
@@ -190,7 +190,7 @@ func (r *measured) costs(name string) []figure {
 	return out
 }
 
-func (r *measured) reads() float64 {
+func (r *measurement) reads() float64 {
 	total := 0.0
 	for name, n := range r.requests {
 		if strings.HasPrefix(name, "GET ") || strings.HasPrefix(name, "LIST ") {
@@ -205,25 +205,25 @@ func (r *measured) reads() float64 {
 type floorRun struct{ rate, cpu float64 }
 
 // floor measures the floor once.
-func (l *lab) floor(ctx context.Context, n int) (r floorRun, err error) {
-	f, err := l.field(ctx)
+func (l *lab) measureFloor(ctx context.Context, n int) (r floorRun, err error) {
+	f, err := l.newFixture(ctx)
 	if err != nil {
 		return r, err
 	}
-	provider, err := f.provider(ctx, "prompt", l.receiver.base+pathPrompt)
+	provider, err := f.createProvider(ctx, "prompt", l.receiver.base+pathPrompt)
 	if err != nil {
 		return r, err
 	}
 	start := time.Now()
-	items, err := f.items(ctx, batch{name: "floor", n: n, due: start.Add(time.Hour), provider: provider.Name})
+	items, err := f.createItems(ctx, batch{name: "floor", n: n, due: start.Add(time.Hour), provider: provider.Name})
 	if err != nil {
 		return r, err
 	}
-	if err := f.open(ctx, items); err != nil {
+	if err := f.initStatus(ctx, items); err != nil {
 		return r, err
 	}
-	if l.each == 0 {
-		l.each = 2 * time.Since(start) / time.Duration(n) // A manager takes its share of the machine.
+	if l.setupPerItem == 0 {
+		l.setupPerItem = 2 * time.Since(start) / time.Duration(n) // A manager takes its share of the machine.
 	}
 	for _, item := range items {
 		item.Spec.DueTime.Time = time.Now() // Only for the rules; nobody writes a spec.
@@ -232,7 +232,7 @@ func (l *lab) floor(ctx context.Context, n int) (r floorRun, err error) {
 	if err != nil {
 		return r, err
 	}
-	if r.rate, err = f.writes(ctx, items, provider); err != nil {
+	if r.rate, err = f.measureWrites(ctx, items, provider); err != nil {
 		return r, err
 	}
 	after, err := f.scrapeServer(ctx)
@@ -242,7 +242,7 @@ func (l *lab) floor(ctx context.Context, n int) (r floorRun, err error) {
 }
 
 // fleet says which managers a new namespace gets, and where its provider leads.
-type fleet struct {
+type fleetOptions struct {
 	n      int
 	binary string
 	path   string
@@ -250,15 +250,15 @@ type fleet struct {
 }
 
 // fleet makes a namespace with a provider, and starts managers for it.
-func (l *lab) fleet(ctx context.Context, want fleet) (*field, []*manager, *v1alpha1.NotificationProvider, error) {
-	f, err := l.field(ctx)
+func (l *lab) startFleet(ctx context.Context, want fleetOptions) (*fixture, []*manager, *v1alpha1.NotificationProvider, error) {
+	f, err := l.newFixture(ctx)
 	if err != nil {
 		return nil, nil, nil, err
 	}
 	if want.binary != "" {
 		f.binary = want.binary
 	}
-	provider, err := f.provider(ctx, strings.Trim(want.path, "/"), l.receiver.base+want.path, want.change...)
+	provider, err := f.createProvider(ctx, strings.Trim(want.path, "/"), l.receiver.base+want.path, want.change...)
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -279,33 +279,33 @@ func (l *lab) fleet(ctx context.Context, want fleet) (*field, []*manager, *v1alp
 
 // steady makes items at half the rate of the burst, each due when it is made, and
 // measures how soon the call comes.
-func steady(ctx context.Context, l *lab, s sizes, r *report) error {
-	rate := r.ofBurst("delivered") / 2
+func benchSteady(ctx context.Context, l *lab, s sizes, r *report) error {
+	rate := r.burstFigure("delivered") / 2
 	if !(rate > 0) {
 		rate = 50
 	}
-	f, managers, provider, err := l.fleet(ctx, fleet{n: 1, path: pathPrompt})
+	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 1, path: pathPrompt})
 	if err != nil {
 		return err
 	}
-	if err := f.warm(ctx, managers, provider); err != nil {
+	if err := f.warmUp(ctx, managers, provider); err != nil {
 		return err
 	}
-	before, err := f.meter(ctx, managers)
+	before, err := f.readMeter(ctx, managers)
 	if err != nil {
 		return err
 	}
-	items, made, err := f.stream(ctx, provider.Name, rate, s.steady)
+	items, createdAt, err := f.streamItems(ctx, provider.Name, rate, s.steady)
 	if err != nil {
 		return err
 	}
-	result, err := f.follow(ctx, before, items, time.Now())
+	result, err := f.measureDelivery(ctx, before, items, time.Now())
 	if err != nil {
 		return err
 	}
 	var waits []float64
 	for key, at := range l.receiver.arrivals(keysOf(items)) {
-		waits = append(waits, float64(at.Sub(made[key]).Microseconds())/1000)
+		waits = append(waits, float64(at.Sub(createdAt[key]).Microseconds())/1000)
 	}
 	const name = "steady"
 	r.add(
@@ -313,33 +313,33 @@ func steady(ctx context.Context, l *lab, s sizes, r *report) error {
 		figure{name, "due to call, p50", quantile(waits, 0.5), "ms", ""},
 		figure{name, "due to call, p99", quantile(waits, 0.99), "ms", "<= 250"},
 	)
-	r.add(errorsIn(name, result.duplicates, result.losses)...)
+	r.add(errorFigures(name, result.duplicates, result.losses)...)
 	return nil
 }
 
 // warm has everything done once, so that no connection has to be made any more.
-func (f *field) warm(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider) error {
-	before, err := f.meter(ctx, managers)
+func (f *fixture) warmUp(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider) error {
+	before, err := f.readMeter(ctx, managers)
 	if err != nil {
 		return err
 	}
-	items, err := f.items(ctx, batch{name: "warm", n: makers, due: time.Now(), provider: provider.Name})
+	items, err := f.createItems(ctx, batch{name: "warm", n: createConcurrency, due: time.Now(), provider: provider.Name})
 	if err != nil {
 		return err
 	}
-	_, err = f.follow(ctx, before, items, time.Now())
+	_, err = f.measureDelivery(ctx, before, items, time.Now())
 	return err
 }
 
 // stream makes items that are due at once, evenly over a time, and notes when each was.
-func (f *field) stream(ctx context.Context, provider string, rate float64, d time.Duration) ([]*v1alpha1.WorkItem, map[string]time.Time, error) {
-	type one struct {
+func (f *fixture) streamItems(ctx context.Context, provider string, rate float64, d time.Duration) ([]*v1alpha1.WorkItem, map[string]time.Time, error) {
+	type creation struct {
 		item *v1alpha1.WorkItem
 		at   time.Time
 		err  error
 	}
 	n := int(rate * d.Seconds())
-	results := make(chan one, n)
+	results := make(chan creation, n)
 	start := time.Now()
 	for i := range n {
 		at := start.Add(time.Duration(float64(i) / rate * float64(time.Second)))
@@ -351,18 +351,18 @@ func (f *field) stream(ctx context.Context, provider string, rate float64, d tim
 		go func() {
 			item := newItem(f.namespace, fmt.Sprintf("steady-%06d", i), at, provider)
 			err := f.client.Create(ctx, item)
-			results <- one{item, time.Now(), err}
+			results <- creation{item, time.Now(), err}
 		}()
 	}
 	var items []*v1alpha1.WorkItem
-	made := map[string]time.Time{}
+	createdAt := map[string]time.Time{}
 	for range n {
 		got := <-results
 		if got.err != nil {
 			return nil, nil, fmt.Errorf("creating an item: %w", got.err)
 		}
 		items = append(items, got.item)
-		made[keyOf(got.item)] = got.at
+		createdAt[keyOf(got.item)] = got.at
 	}
-	return items, made, nil
+	return items, createdAt, nil
 }

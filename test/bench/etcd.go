@@ -21,22 +21,22 @@ import (
 )
 
 // atATime is how many objects are written to etcd in one transaction.
-const atATime = 100
+const txnSize = 100
 
 // pair is a key and a value of etcd, as its JSON gateway writes them.
-type pair struct {
+type keyValue struct {
 	Key   []byte `json:"key"`
 	Value []byte `json:"value,omitempty"`
 }
 
 // copies makes copies of an item, under other names and UIDs, right in etcd. What the API
 // server has stored of it is the model, so the copies are what it would have stored.
-func (f *field) copies(ctx context.Context, model *v1alpha1.WorkItem, from, to int) error {
+func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, from, to int) error {
 	prefix := "/registry/workitem.dev/workitems/" + f.namespace + "/"
 	var found struct {
-		Kvs []pair `json:"kvs"`
+		Kvs []keyValue `json:"kvs"`
 	}
-	if err := f.etcd(ctx, "range", pair{Key: []byte(prefix + model.Name)}, &found); err != nil {
+	if err := f.postToEtcd(ctx, "range", keyValue{Key: []byte(prefix + model.Name)}, &found); err != nil {
 		return err
 	}
 	if len(found.Kvs) != 1 {
@@ -45,24 +45,24 @@ func (f *field) copies(ctx context.Context, model *v1alpha1.WorkItem, from, to i
 	text, name := string(found.Kvs[0].Value), model.Name
 	for from < to {
 		type put struct {
-			Put pair `json:"requestPut"`
+			Put keyValue `json:"requestPut"`
 		}
 		var puts []put
-		for ; from < to && len(puts) < atATime; from++ {
+		for ; from < to && len(puts) < txnSize; from++ {
 			name = fmt.Sprintf("copy-%07d", from)
 			value := strings.NewReplacer(model.Name, name, string(model.UID), uuid.NewString()).Replace(text)
-			puts = append(puts, put{pair{Key: []byte(prefix + name), Value: []byte(value)}})
+			puts = append(puts, put{keyValue{Key: []byte(prefix + name), Value: []byte(value)}})
 		}
-		if err := f.etcd(ctx, "txn", map[string]any{"success": puts}, nil); err != nil {
+		if err := f.postToEtcd(ctx, "txn", map[string]any{"success": puts}, nil); err != nil {
 			return err
 		}
 	}
-	return f.cached(ctx, name)
+	return f.awaitWatchCache(ctx, name)
 }
 
 // cached waits until the API server has an item in its watch cache: how long it takes to
 // read what was written behind its back is not the manager's.
-func (f *field) cached(ctx context.Context, name string) error {
+func (f *fixture) awaitWatchCache(ctx context.Context, name string) error {
 	fromCache := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
 	return await(ctx, "the API server to see the items", func() (bool, error) {
 		err := f.client.Get(ctx, client.ObjectKey{Namespace: f.namespace, Name: name}, &v1alpha1.WorkItem{}, fromCache)
@@ -71,12 +71,12 @@ func (f *field) cached(ctx context.Context, name string) error {
 }
 
 // etcd asks etcd for something.
-func (f *field) etcd(ctx context.Context, what string, request, answer any) error {
+func (f *fixture) postToEtcd(ctx context.Context, method string, request, response any) error {
 	body, err := json.Marshal(request)
 	if err != nil {
 		return fmt.Errorf("encoding a request to etcd: %w", err)
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, f.plane.EtcdURL()+"/v3/kv/"+what, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, f.plane.EtcdURL()+"/v3/kv/"+method, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}
@@ -92,8 +92,8 @@ func (f *field) etcd(ctx context.Context, what string, request, answer any) erro
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("etcd answers %s: %s", resp.Status, text)
 	}
-	if answer == nil {
+	if response == nil {
 		return nil
 	}
-	return json.Unmarshal(text, answer)
+	return json.Unmarshal(text, response)
 }

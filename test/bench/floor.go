@@ -21,7 +21,7 @@ import (
 
 // atOnce is how many items the floor has under way: as many as the operator, which has 16
 // workers for items and 16 for outboxes.
-const atOnce = 32
+const floorConcurrency = 32
 
 // floorHolder is as long as the identity of a manager.
 const floorHolder = "a-machine-of-some-name_00000000-0000-0000-0000-000000000000"
@@ -29,12 +29,12 @@ const floorHolder = "a-machine-of-some-name_00000000-0000-0000-0000-000000000000
 // writes does the four writes of a delivery for each item, with the very objects that the
 // operator writes, and nothing else: no watch, no cache, no call, no Event, no report. It
 // returns how many items a second it does.
-func (f *field) writes(ctx context.Context, items []*v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) (float64, error) {
+func (f *fixture) measureWrites(ctx context.Context, items []*v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) (float64, error) {
 	start := time.Now()
 	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(atOnce)
+	group.SetLimit(floorConcurrency)
 	for _, item := range items {
-		group.Go(func() error { return f.fourWrites(ctx, item, provider) })
+		group.Go(func() error { return f.writeDelivery(ctx, item, provider) })
 	}
 	if err := group.Wait(); err != nil {
 		return 0, err
@@ -42,8 +42,8 @@ func (f *field) writes(ctx context.Context, items []*v1alpha1.WorkItem, provider
 	return float64(len(items)) / time.Since(start).Seconds(), nil
 }
 
-func (f *field) fourWrites(ctx context.Context, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) error {
-	if err := f.decide(ctx, item, time.Now()); err != nil {
+func (f *fixture) writeDelivery(ctx context.Context, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) error {
+	if err := f.updateStatus(ctx, item, time.Now()); err != nil {
 		return err
 	}
 	ob := wrappers.Desired(item, &item.Status.Notifications[0], provider)
@@ -63,7 +63,7 @@ func (f *field) fourWrites(ctx context.Context, item *v1alpha1.WorkItem, provide
 }
 
 // decide writes the status that an item has at a time.
-func (f *field) decide(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
+func (f *fixture) updateStatus(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
 	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
 	if err := f.client.Status().Update(ctx, item); err != nil {
 		return fmt.Errorf("writing the status of an item: %w", err)
@@ -72,11 +72,11 @@ func (f *field) decide(ctx context.Context, item *v1alpha1.WorkItem, now time.Ti
 }
 
 // open gives items the status that they have before they are due, as the operator does.
-func (f *field) open(ctx context.Context, items []*v1alpha1.WorkItem) error {
+func (f *fixture) initStatus(ctx context.Context, items []*v1alpha1.WorkItem) error {
 	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(makers)
+	group.SetLimit(createConcurrency)
 	for _, item := range items {
-		group.Go(func() error { return f.decide(ctx, item, time.Now()) })
+		group.Go(func() error { return f.updateStatus(ctx, item, time.Now()) })
 	}
 	return group.Wait()
 }

@@ -12,15 +12,15 @@ import (
 )
 
 // watched is how long an idle manager is watched.
-const watched = 20 * time.Second
+const idleWindow = 20 * time.Second
 
 // idle measures what items cost that are not due.
-func idle(ctx context.Context, l *lab, s sizes, r *report) error {
-	f, err := l.field(ctx)
+func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
+	f, err := l.newFixture(ctx)
 	if err != nil {
 		return err
 	}
-	provider, err := f.provider(ctx, "prompt", l.receiver.base+pathPrompt)
+	provider, err := f.createProvider(ctx, "prompt", l.receiver.base+pathPrompt)
 	if err != nil {
 		return err
 	}
@@ -28,26 +28,26 @@ func idle(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	if err := quiet(ctx, []*manager{m}, deliveredWithin); err != nil {
+	if err := awaitIdle(ctx, []*manager{m}, deliveryTimeout); err != nil {
 		return err
 	}
-	base, err := m.live(ctx)
+	base, err := m.liveHeap(ctx)
 	if err != nil {
 		return err
 	}
 	if err := m.Stop(); err != nil {
 		return err
 	}
-	made := 0
+	created := 0
 	for _, n := range s.idle {
-		if err := f.fill(ctx, made, n); err != nil {
+		if err := f.createIdleItems(ctx, created, n); err != nil {
 			return err
 		}
-		made = n
-		if m, err = f.restart(ctx, provider, n, r); err != nil {
+		created = n
+		if m, err = f.measureStartup(ctx, provider, n, r); err != nil {
 			return err
 		}
-		if err := m.rest(ctx, "idle", n, base, r); err != nil {
+		if err := m.measureIdle(ctx, "idle", n, base, r); err != nil {
 			return err
 		}
 		if err := m.Stop(); err != nil {
@@ -59,21 +59,21 @@ func idle(ctx context.Context, l *lab, s sizes, r *report) error {
 
 // fill makes items that are due in a year until there are n. Through the API server that
 // would take half an hour for the largest number.
-func (f *field) fill(ctx context.Context, from, n int) error {
+func (f *fixture) createIdleItems(ctx context.Context, from, n int) error {
 	due := time.Now().Add(365 * 24 * time.Hour)
-	model, err := f.items(ctx, batch{name: fmt.Sprintf("idle-%07d", from), n: 1, due: due, provider: "prompt"})
+	model, err := f.createItems(ctx, batch{name: fmt.Sprintf("idle-%07d", from), n: 1, due: due, provider: "prompt"})
 	if err != nil {
 		return err
 	}
-	if err := f.open(ctx, model); err != nil {
+	if err := f.initStatus(ctx, model); err != nil {
 		return err
 	}
-	return f.copies(ctx, model[0], from+1, n)
+	return f.cloneItem(ctx, model[0], from+1, n)
 }
 
 // restart starts a manager beside n idle items and one that is due.
-func (f *field) restart(ctx context.Context, provider *v1alpha1.NotificationProvider, n int, r *report) (*manager, error) {
-	items, err := f.items(ctx, batch{name: fmt.Sprintf("due-%d", n), n: 1, due: time.Now(), provider: provider.Name})
+func (f *fixture) measureStartup(ctx context.Context, provider *v1alpha1.NotificationProvider, n int, r *report) (*manager, error) {
+	items, err := f.createItems(ctx, batch{name: fmt.Sprintf("due-%d", n), n: 1, due: time.Now(), provider: provider.Name})
 	if err != nil {
 		return nil, err
 	}
@@ -81,22 +81,22 @@ func (f *field) restart(ctx context.Context, provider *v1alpha1.NotificationProv
 	if err != nil {
 		return nil, err
 	}
-	if err := f.called(ctx, items); err != nil {
+	if err := f.awaitDelivered(ctx, items); err != nil {
 		return nil, err
 	}
 	first := f.receiver.arrivals(keysOf(items))[keyOf(items[0])]
 	r.add(figure{"idle", fmt.Sprintf("start to first delivery, %d items", n), first.Sub(m.started).Seconds(), "s", "<= 30"})
-	return m, quiet(ctx, []*manager{m}, deliveredWithin)
+	return m, awaitIdle(ctx, []*manager{m}, deliveryTimeout)
 }
 
 // rest watches a manager that has nothing to do, beside n objects.
-func (m *manager) rest(ctx context.Context, name string, n int, base float64, r *report) error {
+func (m *manager) measureIdle(ctx context.Context, name string, n int, base float64, r *report) error {
 	before, err := m.scrape(ctx)
 	if err != nil {
 		return err
 	}
 	select {
-	case <-time.After(watched):
+	case <-time.After(idleWindow):
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
@@ -104,24 +104,24 @@ func (m *manager) rest(ctx context.Context, name string, n int, base float64, r 
 	if err != nil {
 		return err
 	}
-	live, err := m.live(ctx)
+	live, err := m.liveHeap(ctx)
 	if err != nil {
 		return err
 	}
 	// An object with a date costs its item and what is kept of itself.
-	most := map[string]string{"idle": "<= 2.5"}[name]
+	memoryTarget := map[string]string{"idle": "<= 2.5"}[name]
 	used := func(name string) float64 { return after.sum(name) - before.sum(name) }
 	r.add(
-		figure{name, fmt.Sprintf("requests in %s, %d items", watched, n), used("rest_client_requests_total"), "", "<= 0"},
-		figure{name, fmt.Sprintf("CPU in %s, %d items", watched, n), 1000 * used("process_cpu_seconds_total"), "ms", ""},
-		figure{name, fmt.Sprintf("memory per item above an empty manager's, %d items", n), (live - base) / float64(n) / 1024, "KiB", most},
+		figure{name, fmt.Sprintf("requests in %s, %d items", idleWindow, n), used("rest_client_requests_total"), "", "<= 0"},
+		figure{name, fmt.Sprintf("CPU in %s, %d items", idleWindow, n), 1000 * used("process_cpu_seconds_total"), "ms", ""},
+		figure{name, fmt.Sprintf("memory per item above an empty manager's, %d items", n), (live - base) / float64(n) / 1024, "KiB", memoryTarget},
 		figure{name, fmt.Sprintf("resident memory, %d items", n), after.sum("process_resident_memory_bytes") / (1 << 20), "MiB", ""},
 	)
 	return nil
 }
 
 // live is how much of the heap is in use after a collection, in bytes.
-func (m *manager) live(ctx context.Context) (float64, error) {
+func (m *manager) liveHeap(ctx context.Context) (float64, error) {
 	if _, err := get(ctx, "http://"+m.profile+"/debug/pprof/heap?gc=1"); err != nil {
 		return 0, fmt.Errorf("asking the manager to collect garbage: %w", err)
 	}

@@ -22,7 +22,7 @@ import (
 )
 
 // workshop is what all cases share: the manager's binary and a place for files.
-type workshop struct {
+type harness struct {
 	root   string
 	dir    string
 	binary string
@@ -34,7 +34,7 @@ type workshop struct {
 }
 
 // newWorkshop builds the manager, as make build does.
-func newWorkshop(ctx context.Context, logf controlplane.Logf) (*workshop, error) {
+func newHarness(ctx context.Context, logf controlplane.Logf) (*harness, error) {
 	root, err := controlplane.ModuleRoot()
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func newWorkshop(ctx context.Context, logf controlplane.Logf) (*workshop, error)
 	if err != nil {
 		return nil, fmt.Errorf("making a directory: %w", err)
 	}
-	w := &workshop{root: root, dir: dir, binary: filepath.Join(dir, "manager"), logf: logf}
+	w := &harness{root: root, dir: dir, binary: filepath.Join(dir, "manager"), logf: logf}
 	err = os.Setenv("CGO_ENABLED", "0")
 	if err == nil {
 		err = launch.Build(ctx, root, w.binary, "-trimpath")
@@ -54,25 +54,25 @@ func newWorkshop(ctx context.Context, logf controlplane.Logf) (*workshop, error)
 	return w, nil
 }
 
-func (w *workshop) close() error { return os.RemoveAll(w.dir) }
+func (w *harness) close() error { return os.RemoveAll(w.dir) }
 
 // lab is an API server of a case's own, with a receiver: what one case leaves behind
 // cannot slow the next one down.
 type lab struct {
-	*workshop
+	*harness
 	plane     *launch.Plane
 	client    client.Client
 	discovery *discovery.DiscoveryClient
 	receiver  *receiver
-	fields    int
+	fixtures  int
 	managers  []*manager
 	// each is how long it took to make an item and to give it its first status; 0 if that
 	// is not known yet.
-	each time.Duration
+	setupPerItem time.Duration
 }
 
-func (w *workshop) open(ctx context.Context) (l *lab, err error) {
-	l = &lab{workshop: w}
+func (w *harness) startLab(ctx context.Context) (l *lab, err error) {
+	l = &lab{harness: w}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, l.close())
@@ -106,9 +106,9 @@ func (l *lab) close() error {
 }
 
 // field is a namespace of its own.
-func (l *lab) field(ctx context.Context) (*field, error) {
-	l.fields++
-	f := &field{lab: l, binary: l.binary, namespace: fmt.Sprintf("bench-%d", l.fields)}
+func (l *lab) newFixture(ctx context.Context) (*fixture, error) {
+	l.fixtures++
+	f := &fixture{lab: l, binary: l.binary, namespace: fmt.Sprintf("bench-%d", l.fixtures)}
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: f.namespace}}
 	if err := l.client.Create(ctx, ns); err != nil {
 		return nil, fmt.Errorf("creating a namespace: %w", err)

@@ -19,8 +19,8 @@ const criticalEvery = 20
 // measures how near to that they get them, at the cost of how many refusals, and whether the
 // Critical items come first. There is a receiver for each way to count calls; they share the
 // manager, and nothing else.
-func limited(ctx context.Context, l *lab, s sizes, r *report) error {
-	f, err := l.field(ctx)
+func benchLimited(ctx context.Context, l *lab, s sizes, r *report) error {
+	f, err := l.newFixture(ctx)
 	if err != nil {
 		return err
 	}
@@ -29,51 +29,51 @@ func limited(ctx context.Context, l *lab, s sizes, r *report) error {
 		return err
 	}
 	paths := []string{pathWindow, pathSliding, pathBucket}
-	due := time.Now().Add(f.lead(len(paths) * s.limited)).Truncate(time.Second)
+	due := time.Now().Add(f.leadTime(len(paths) * s.limited)).Truncate(time.Second)
 	var items []*v1alpha1.WorkItem
 	for _, path := range paths {
 		name := path[1:]
-		if _, err := f.provider(ctx, name, l.receiver.base+path); err != nil {
+		if _, err := f.createProvider(ctx, name, l.receiver.base+path); err != nil {
 			return err
 		}
-		made, err := f.items(ctx, batch{name: name, n: s.limited, due: due, provider: name, criticalEvery: criticalEvery})
+		created, err := f.createItems(ctx, batch{name: name, n: s.limited, due: due, provider: name, criticalEvery: criticalEvery})
 		if err != nil {
 			return err
 		}
-		items = append(items, made...)
+		items = append(items, created...)
 	}
 	managers := []*manager{m}
-	if err := quiet(ctx, managers, time.Until(due)); err != nil {
-		return errors.Join(errLate, err)
+	if err := awaitIdle(ctx, managers, time.Until(due)); err != nil {
+		return errors.Join(errSetupTooSlow, err)
 	}
-	before, err := f.meter(ctx, managers)
+	before, err := f.readMeter(ctx, managers)
 	if err != nil {
 		return err
 	}
-	result, err := f.follow(ctx, before, items, due)
+	result, err := f.measureDelivery(ctx, before, items, due)
 	if err != nil {
 		return err
 	}
 	for i, path := range paths {
 		r.add(l.receiver.limits[path].figures(path[1:], due, items[i*s.limited:(i+1)*s.limited])...)
 	}
-	r.add(errorsIn("limited", result.duplicates, result.losses)...)
+	r.add(errorFigures("limited", result.duplicates, result.losses)...)
 	return nil
 }
 
 // figures are what a limited path has seen of items that were due at a time.
-func (l *limit) figures(name string, due time.Time, items []*v1alpha1.WorkItem) []figure {
-	n := float64(len(l.taken))
-	took := l.taken[len(l.taken)-1].Sub(due)
+func (l *limiter) figures(name string, due time.Time, items []*v1alpha1.WorkItem) []figure {
+	n := float64(len(l.accepted))
+	took := l.accepted[len(l.accepted)-1].Sub(due)
 	return []figure{
 		{name, "delivered, ratio to what the receiver takes", n / took.Seconds() / limitRate, "", ">= 0.9"},
-		{name, "refused", 100 * float64(l.refused) / (n + float64(l.refused)), "% of the calls", "<= 5"},
-		{name, "others before the last Critical item", float64(l.before(items)), fmt.Sprintf("of %d", len(items)), "<= 16"},
+		{name, "refused", 100 * float64(l.rejected) / (n + float64(l.rejected)), "% of the calls", "<= 5"},
+		{name, "others before the last Critical item", float64(l.countBeforeLastCritical(items)), fmt.Sprintf("of %d", len(items)), "<= 16"},
 	}
 }
 
 // before counts the items that are not Critical and were told of before the last Critical one.
-func (l *limit) before(items []*v1alpha1.WorkItem) int {
+func (l *limiter) countBeforeLastCritical(items []*v1alpha1.WorkItem) int {
 	critical := map[string]bool{}
 	for _, item := range items {
 		if item.Spec.Priority == v1alpha1.PriorityCritical {

@@ -29,7 +29,7 @@ import (
 )
 
 // errWrong means that the table has told already what is wrong.
-var errWrong = errors.New("not every figure is what it has to be")
+var errTargetMissed = errors.New("not every figure is what it has to be")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -107,7 +107,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 		return err
 	}
 	start := time.Now()
-	w, err := newWorkshop(ctx, func(format string, args ...any) {
+	w, err := newHarness(ctx, func(format string, args ...any) {
 		fmt.Fprintf(stderr, "%5.0f s  %s\n", time.Since(start).Seconds(), fmt.Sprintf(format, args...))
 	})
 	if err != nil {
@@ -118,7 +118,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 	if f.profile != "" {
 		w.profiler = &profiler{dir: f.profile}
 	}
-	r := &report{Time: start.UTC().Truncate(time.Second), Machine: describe(w.root)}
+	r := &report{Time: start.UTC().Truncate(time.Second), Machine: describeMachine(w.root)}
 	for _, c := range f.cases() {
 		if !f.only.MatchString(c.name) {
 			continue
@@ -137,11 +137,11 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 		}
 	}
 	if f.strict {
-		r.relax()
+		r.applyPortableTargets()
 	}
 	r.print(stdout)
 	fmt.Fprintln(stdout, r.summary())
-	return r.verdict(f.strict)
+	return r.checkTargets(f.strict)
 }
 
 // cases are those to run.
@@ -153,8 +153,8 @@ func (f *flags) cases() []benchCase {
 }
 
 // measure runs one case on an API server of its own.
-func (w *workshop) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
-	l, err := w.open(ctx)
+func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
+	l, err := w.startLab(ctx)
 	if err != nil {
 		return err
 	}
@@ -169,17 +169,17 @@ func (w *workshop) measure(ctx context.Context, c benchCase, s sizes, r *report)
 
 // everywhere are the targets that hold on any machine, however slow and busy it is, by the
 // beginning of the figure's name.
-var everywhere = map[string]string{
+var portableTargets = map[string]string{
 	"duplicates": "<= 0", "losses": "<= 0", "requests in": "<= 0",
 	"writes until Sent": "<= 4.05", "writes to report": "<= 1.05", "uncached reads": "<= 0.05", "POST events": "<= 2",
 	"ratio to the floor": ">= 0.45",
 }
 
 // relax has every figure measured by the targets that hold everywhere, and by no other.
-func (r *report) relax() {
+func (r *report) applyPortableTargets() {
 	for i := range r.Figures {
 		r.Figures[i].Target = ""
-		for name, target := range everywhere {
+		for name, target := range portableTargets {
 			if strings.HasPrefix(r.Figures[i].Name, name) {
 				r.Figures[i].Target = target
 			}
@@ -197,24 +197,24 @@ func (r *report) summary() string {
 		case "losses":
 			losses += f.Value
 		}
-		if f.missed() {
+		if f.isOffTarget() {
 			missed++
 		}
 	}
 	var out []string
-	if ratio := r.ofBurst("ratio to the floor"); ratio > 0 {
+	if ratio := r.burstFigure("ratio to the floor"); ratio > 0 {
 		out = append(out, fmt.Sprintf("ratio %s of the floor, %s writes until Sent, %s to report",
-			number(ratio), number(r.ofBurst("writes until Sent")), number(r.ofBurst("writes to report"))))
+			formatNumber(ratio), formatNumber(r.burstFigure("writes until Sent")), formatNumber(r.burstFigure("writes to report"))))
 	}
 	out = append(out, fmt.Sprintf("%.0f duplicates, %.0f losses, %d targets missed", duplicates, losses, missed))
 	return "bench: " + strings.Join(out, ", ")
 }
 
 // verdict is an error if something is wrong that no machine is an excuse for.
-func (r *report) verdict(strict bool) error {
+func (r *report) checkTargets(strict bool) error {
 	for _, f := range r.Figures {
-		if f.missed() && (strict || f.Name == "duplicates" || f.Name == "losses") {
-			return errWrong
+		if f.isOffTarget() && (strict || f.Name == "duplicates" || f.Name == "losses") {
+			return errTargetMissed
 		}
 	}
 	return nil

@@ -21,15 +21,15 @@ type manager struct {
 }
 
 // readyWithin is how long a manager may take until its caches are synced.
-const readyWithin = 5 * time.Minute
+const readyTimeout = 5 * time.Minute
 
 // start starts a manager for the namespace and waits until it is ready.
-func (f *field) start(ctx context.Context, flags ...string) (*manager, error) {
+func (f *fixture) start(ctx context.Context, flags ...string) (*manager, error) {
 	return f.launch(ctx, launch.Options{Namespace: f.namespace, Flags: flags})
 }
 
 // launch starts a manager with some options and waits until it is ready.
-func (f *field) launch(ctx context.Context, o launch.Options) (*manager, error) {
+func (f *fixture) launch(ctx context.Context, o launch.Options) (*manager, error) {
 	m := &manager{}
 	for _, address := range []*string{&m.metrics, &m.profile} {
 		free, err := launch.FreeAddress(ctx)
@@ -49,7 +49,7 @@ func (f *field) launch(ctx context.Context, o launch.Options) (*manager, error) 
 		return nil, err
 	}
 	f.managers = append(f.managers, m)
-	ctx, cancel := context.WithTimeout(ctx, readyWithin)
+	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
 	return m, m.AwaitReady(ctx)
 }
@@ -59,7 +59,7 @@ func (m *manager) scrape(ctx context.Context) (scrape, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the manager's metrics: %w", err)
 	}
-	return parse(text)
+	return parseMetrics(text)
 }
 
 // scrapeAll scrapes several managers.
@@ -85,14 +85,14 @@ func sumAll(all []scrape, name string, labels ...string) float64 {
 }
 
 // quiet waits until the managers have made no request for a while.
-func quiet(ctx context.Context, managers []*manager, within time.Duration) error {
-	_, err := restSince(ctx, managers, within)
+func awaitIdle(ctx context.Context, managers []*manager, timeout time.Duration) error {
+	_, err := awaitIdleSince(ctx, managers, timeout)
 	return err
 }
 
 // restSince does the same, and says since when, to half a second.
-func restSince(ctx context.Context, managers []*manager, within time.Duration) (since time.Time, err error) {
-	ctx, cancel := context.WithTimeout(ctx, within)
+func awaitIdleSince(ctx context.Context, managers []*manager, timeout time.Duration) (since time.Time, err error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	tick := time.NewTicker(500 * time.Millisecond)
 	defer tick.Stop()

@@ -20,7 +20,7 @@ import (
 // scrape is what a process said of itself at one time.
 type scrape map[string]*dto.MetricFamily
 
-func parse(text []byte) (scrape, error) {
+func parseMetrics(text []byte) (scrape, error) {
 	parser := expfmt.NewTextParser(model.LegacyValidation)
 	out, err := parser.TextToMetricFamilies(bytes.NewReader(text))
 	if err != nil {
@@ -35,7 +35,7 @@ func (l *lab) scrapeServer(ctx context.Context) (scrape, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the metrics of the API server: %w", err)
 	}
-	return parse(text)
+	return parseMetrics(text)
 }
 
 // get reads a page that a process serves on loopback.
@@ -83,12 +83,12 @@ func label(m *dto.Metric, name string) string {
 // requests counts the requests to the API server for the kinds that a delivery is made
 // of, by verb and resource, between two scrapes. Watches are left out: they are counted
 // when they end.
-func requests(before, after scrape) map[string]float64 {
+func countRequests(before, after scrape) map[string]float64 {
 	out := map[string]float64{}
 	for sign, s := range map[float64]scrape{-1: before, 1: after} {
 		for _, m := range s["apiserver_request_total"].GetMetric() {
 			resource, sub := label(m, "resource"), label(m, "subresource")
-			if verb := label(m, "verb"); verb != "WATCH" && slices.Contains(counted, resource) {
+			if verb := label(m, "verb"); verb != "WATCH" && slices.Contains(countedResources, resource) {
 				name := verb + " " + resource
 				if sub != "" {
 					name += "/" + sub
@@ -108,4 +108,4 @@ func requests(before, after scrape) map[string]float64 {
 	return out
 }
 
-var counted = []string{"workitems", "notificationoutboxes", "notificationproviders", "leases", "events", "secrets"}
+var countedResources = []string{"workitems", "notificationoutboxes", "notificationproviders", "leases", "events", "secrets"}

@@ -24,9 +24,9 @@ type receiver struct {
 	mu      sync.Mutex
 	first   map[string]time.Time
 	effects map[string]int
-	waiting []*expected
+	waiting []*waiter
 	// limits are those of the limited paths.
-	limits map[string]*limit
+	limits map[string]*limiter
 }
 
 // The paths of a receiver.
@@ -39,13 +39,13 @@ const (
 	pathHanging = "/hanging"
 	// pathFailing refuses the first call with each key, and pathGrumbling that of one key in
 	// twenty, with 503 and "Retry-After: 1".
-	pathFailing   = "/failing"
-	pathGrumbling = "/grumbling"
+	pathFailing = "/failing"
+	pathFlaky   = "/grumbling"
 )
 
 // slowFor is how long a call to pathSlow takes: so long that three replicas with one call each stay
 // far below what the API server can do.
-const slowFor = 150 * time.Millisecond
+const slowDelay = 150 * time.Millisecond
 
 func newReceiver(ctx context.Context) (*receiver, error) {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
@@ -54,7 +54,7 @@ func newReceiver(ctx context.Context) (*receiver, error) {
 	}
 	r := &receiver{
 		base: "http://" + listener.Addr().String(), first: map[string]time.Time{},
-		effects: map[string]int{}, limits: newLimits(),
+		effects: map[string]int{}, limits: newLimiters(),
 	}
 	r.server = &http.Server{Handler: r, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0)}
 	go func() { _ = r.server.Serve(listener) }()
@@ -67,7 +67,7 @@ func (r *receiver) close() { _ = r.server.Close() }
 func (r *receiver) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	key := req.Header.Get("Webhook-Id")
 	_, _ = io.Copy(io.Discard, req.Body)
-	if status := r.refusal(req.URL.Path, key); status != 0 {
+	if status := r.admit(req.URL.Path, key); status != 0 {
 		w.Header().Set("Retry-After", "1")
 		w.WriteHeader(status)
 		return
@@ -77,15 +77,15 @@ func (r *receiver) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		<-req.Context().Done()
 		return
 	case pathSlow:
-		time.Sleep(slowFor)
+		time.Sleep(slowDelay)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.effect(key)
+	r.recordEffect(key)
 }
 
 // refusal enters a call, and is the status by which it is refused; 0 if it is not.
-func (r *receiver) refusal(path, key string) int {
+func (r *receiver) admit(path, key string) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := time.Now()
@@ -94,16 +94,16 @@ func (r *receiver) refusal(path, key string) int {
 		r.first[key] = now
 	}
 	switch l := r.limits[path]; {
-	case l != nil && !l.take(key, now):
+	case l != nil && !l.allow(key, now):
 		return http.StatusTooManyRequests
-	case !repeated && (path == pathFailing || path == pathGrumbling && len(r.first)%20 == 0):
+	case !repeated && (path == pathFailing || path == pathFlaky && len(r.first)%20 == 0):
 		return http.StatusServiceUnavailable
 	}
 	return 0
 }
 
 // expected are keys that somebody waits for.
-type expected struct {
+type waiter struct {
 	keys map[string]bool
 	done chan struct{}
 }
@@ -112,7 +112,7 @@ type expected struct {
 func (r *receiver) expect(keys []string) <-chan struct{} {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	e := &expected{keys: map[string]bool{}, done: make(chan struct{})}
+	e := &waiter{keys: map[string]bool{}, done: make(chan struct{})}
 	for _, key := range keys {
 		if r.effects[key] == 0 {
 			e.keys[key] = true
@@ -127,9 +127,9 @@ func (r *receiver) expect(keys []string) <-chan struct{} {
 }
 
 // effect counts an effect, and tells those who wait for it. The caller holds the mutex.
-func (r *receiver) effect(key string) {
+func (r *receiver) recordEffect(key string) {
 	r.effects[key]++
-	r.waiting = slices.DeleteFunc(r.waiting, func(e *expected) bool {
+	r.waiting = slices.DeleteFunc(r.waiting, func(e *waiter) bool {
 		delete(e.keys, key)
 		if len(e.keys) > 0 {
 			return false
@@ -153,7 +153,7 @@ func (r *receiver) arrivals(keys []string) map[string]time.Time {
 }
 
 // judge counts the effects beyond one for each key, and the keys without an effect.
-func (r *receiver) judge(keys []string) (duplicates, losses int) {
+func (r *receiver) countErrors(keys []string) (duplicates, losses int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, key := range keys {

@@ -29,7 +29,7 @@ type figure struct {
 }
 
 // missed tells whether a figure has a target and is not there.
-func (f figure) missed() bool {
+func (f figure) isOffTarget() bool {
 	var op string
 	var limit float64
 	if n, _ := fmt.Sscan(f.Target, &op, &limit); n != 2 {
@@ -56,11 +56,11 @@ type machine struct {
 	Commit   string `json:"commit"`
 }
 
-func describe(root string) machine {
+func describeMachine(root string) machine {
 	m := machine{CPUs: runtime.NumCPU(), System: runtime.GOOS + "/" + runtime.GOARCH, Go: runtime.Version()}
-	m.CPU = entry("/proc/cpuinfo", "model name")
+	m.CPU = readProcField("/proc/cpuinfo", "model name")
 	var kb int
-	if n, _ := fmt.Sscan(entry("/proc/meminfo", "MemTotal"), &kb); n == 1 {
+	if n, _ := fmt.Sscan(readProcField("/proc/meminfo", "MemTotal"), &kb); n == 1 {
 		m.MemoryMB = kb / 1024
 	}
 	if out, err := exec.Command("git", "-C", root, "describe", "--always", "--dirty", "--abbrev=12").Output(); err == nil {
@@ -70,7 +70,7 @@ func describe(root string) machine {
 }
 
 // entry is what a file of the kernel says after a name.
-func entry(path, name string) string {
+func readProcField(path, name string) string {
 	text, _ := os.ReadFile(path)
 	for line := range strings.Lines(string(text)) {
 		if key, value, found := strings.Cut(line, ":"); found && strings.TrimSpace(key) == name {
@@ -83,7 +83,7 @@ func entry(path, name string) string {
 func (r *report) add(figures ...figure) { r.Figures = append(r.Figures, figures...) }
 
 // ofBurst is a figure of the burst; not a number if that was not measured.
-func (r *report) ofBurst(name string) float64 {
+func (r *report) burstFigure(name string) float64 {
 	for _, f := range r.Figures {
 		if f.Case == "burst" && f.Name == name {
 			return f.Value
@@ -97,17 +97,17 @@ func (r *report) print(to io.Writer) {
 	w := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "case\tfigure\tvalue\ttarget\t")
 	for _, f := range r.Figures {
-		verdict := ""
-		if f.missed() {
-			verdict = "missed"
+		mark := ""
+		if f.isOffTarget() {
+			mark = "missed"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s %s\t%s\t%s\n", f.Case, f.Name, number(f.Value), f.Unit, f.Target, verdict)
+		fmt.Fprintf(w, "%s\t%s\t%s %s\t%s\t%s\n", f.Case, f.Name, formatNumber(f.Value), f.Unit, f.Target, mark)
 	}
 	_ = w.Flush()
 }
 
 // number has as many digits as a reader needs.
-func number(v float64) string {
+func formatNumber(v float64) string {
 	switch {
 	case v == math.Trunc(v):
 		return fmt.Sprintf("%.0f", v)

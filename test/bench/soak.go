@@ -25,7 +25,7 @@ const (
 	soakRate = 10
 	// soakLife is how long an item lives after its notification was due: it is completed in
 	// the middle of that, and deleted at its end.
-	soakLife = 40 * time.Second
+	soakItemLifetime = 40 * time.Second
 	// killEvery is how often a manager is killed. The first one never is: what grows shows
 	// itself in a process that lives.
 	killEvery = 25 * time.Second
@@ -34,8 +34,8 @@ const (
 )
 
 // soaking is a soak under way.
-type soaking struct {
-	*field
+type soakRun struct {
+	*fixture
 	provider *v1alpha1.NotificationProvider
 	managers []*manager
 	samples  []sample
@@ -48,21 +48,21 @@ type soaking struct {
 // soak makes, completes and deletes items at a steady rate for a time, kills managers
 // meanwhile, and says what has grown.
 func soak(ctx context.Context, l *lab, d time.Duration, r *report) error {
-	f, managers, provider, err := l.fleet(ctx, fleet{n: 3, path: pathPrompt, change: []wrappers.ProviderChange{
+	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 3, path: pathPrompt, change: []wrappers.ProviderChange{
 		wrappers.Timeout(3 * time.Second), wrappers.LeaseDuration(15 * time.Second),
 	}})
 	if err != nil {
 		return err
 	}
-	s := &soaking{field: f, provider: provider, managers: managers}
-	var lives sync.WaitGroup
+	s := &soakRun{fixture: f, provider: provider, managers: managers}
+	var wg sync.WaitGroup
 	end := time.Now().Add(d)
-	lives.Go(func() {
+	wg.Go(func() {
 		items := time.NewTicker(time.Second / soakRate)
 		defer items.Stop()
 		for n := 0; time.Now().Before(end); n++ {
 			<-items.C
-			lives.Go(func() { s.note(s.live(ctx, fmt.Sprintf("soak-%07d", n))) })
+			wg.Go(func() { s.recordError(s.runItemLifecycle(ctx, fmt.Sprintf("soak-%07d", n))) })
 		}
 	})
 	kills, samples := time.NewTicker(killEvery), time.NewTicker(sampleEvery)
@@ -77,18 +77,18 @@ func soak(ctx context.Context, l *lab, d time.Duration, r *report) error {
 				return err
 			}
 		case <-samples.C:
-			if err := s.sample(ctx); err != nil {
+			if err := s.takeSample(ctx); err != nil {
 				return err
 			}
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
 	}
-	lives.Wait()
+	wg.Wait()
 	if err := errors.Join(s.errs...); err != nil {
 		return err
 	}
-	left, err := s.left(ctx)
+	left, err := s.countLeftovers(ctx)
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func soak(ctx context.Context, l *lab, d time.Duration, r *report) error {
 }
 
 // left counts what is still there when every item is gone.
-func (s *soaking) left(ctx context.Context) (int, error) {
+func (s *soakRun) countLeftovers(ctx context.Context) (int, error) {
 	total := 0
 	for _, list := range []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &coordinationv1.LeaseList{}} {
 		options := []client.ListOption{client.InNamespace(s.namespace)}
@@ -113,7 +113,7 @@ func (s *soaking) left(ctx context.Context) (int, error) {
 	return total, nil
 }
 
-func (s *soaking) note(err error) {
+func (s *soakRun) recordError(err error) {
 	if err != nil {
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -122,7 +122,7 @@ func (s *soaking) note(err error) {
 }
 
 // replace kills a manager and starts another one in its place.
-func (s *soaking) replace(ctx context.Context, i int) error {
+func (s *soakRun) replace(ctx context.Context, i int) error {
 	s.managers[i].Kill()
 	m, err := s.start(ctx, "--leader-elect", "--leader-election-namespace="+s.namespace)
 	s.managers[i] = m
@@ -131,7 +131,7 @@ func (s *soaking) replace(ctx context.Context, i int) error {
 
 // live has an item become due, be completed and be deleted. No garbage collector runs
 // here, so this does its work, too.
-func (s *soaking) live(ctx context.Context, name string) error {
+func (s *soakRun) runItemLifecycle(ctx context.Context, name string) error {
 	item := newItem(s.namespace, name, time.Now().Add(2*time.Second), s.provider.Name)
 	if err := s.client.Create(ctx, item); err != nil {
 		return fmt.Errorf("creating an item: %w", err)
@@ -140,21 +140,21 @@ func (s *soaking) live(ctx context.Context, name string) error {
 	s.mu.Lock()
 	s.keys = append(s.keys, key)
 	s.mu.Unlock()
-	if err := s.called(ctx, []*v1alpha1.WorkItem{item}); err != nil {
+	if err := s.awaitDelivered(ctx, []*v1alpha1.WorkItem{item}); err != nil {
 		return err
 	}
-	time.Sleep(soakLife / 2)
+	time.Sleep(soakItemLifetime / 2)
 	patch := client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"state":"Completed"}}`))
 	if err := s.client.Patch(ctx, item, patch); err != nil {
 		return fmt.Errorf("completing an item: %w", err)
 	}
-	time.Sleep(soakLife / 2)
-	doomed := []client.Object{item}
+	time.Sleep(soakItemLifetime / 2)
+	toDelete := []client.Object{item}
 	for _, in := range item.Status.Notifications {
 		name := metav1.ObjectMeta{Namespace: s.namespace, Name: in.OutboxName}
-		doomed = append(doomed, &v1alpha1.NotificationOutbox{ObjectMeta: name}, &coordinationv1.Lease{ObjectMeta: name})
+		toDelete = append(toDelete, &v1alpha1.NotificationOutbox{ObjectMeta: name}, &coordinationv1.Lease{ObjectMeta: name})
 	}
-	for _, obj := range doomed {
+	for _, obj := range toDelete {
 		if err := client.IgnoreNotFound(s.client.Delete(ctx, obj)); err != nil {
 			return fmt.Errorf("deleting %s: %w", obj.GetName(), err)
 		}
@@ -169,8 +169,8 @@ type sample struct {
 }
 
 // sample counts what must not grow.
-func (s *soaking) sample(ctx context.Context) error {
-	heap, err := s.managers[0].live(ctx)
+func (s *soakRun) takeSample(ctx context.Context) error {
+	heap, err := s.managers[0].liveHeap(ctx)
 	if err != nil {
 		return err
 	}
@@ -199,23 +199,23 @@ func (s *soaking) sample(ctx context.Context) error {
 // client-go remembers each Event that is not repeated until, at an age of eventsSwept or
 // more, it is swept, and sweeps as often. So the heap of a manager that records a steady number
 // of Events grows for two such times, and then goes up and down once in each.
-const eventsSwept = 6 * time.Minute
+const eventSweepInterval = 6 * time.Minute
 
 // report says how much each count has grown, once the first items had lived their lives, and
 // if the soak is long enough for that, the first Events were swept.
-func (s *soaking) report(r *report, killed int) {
+func (s *soakRun) report(r *report, killed int) {
 	const name = "soak"
 	settled := s.samples
-	if len(settled) > 0 && settled[len(settled)-1].at.Sub(settled[0].at) > 4*eventsSwept {
-		settled = evened(since(settled, 2*eventsSwept+time.Minute), eventsSwept)
+	if len(settled) > 0 && settled[len(settled)-1].at.Sub(settled[0].at) > 4*eventSweepInterval {
+		settled = movingAverage(skipWarmup(settled, 2*eventSweepInterval+time.Minute), eventSweepInterval)
 	} else {
-		settled = since(settled, soakLife+20*time.Second)
+		settled = skipWarmup(settled, soakItemLifetime+20*time.Second)
 	}
 	for _, what := range []string{"live heap, KiB", "goroutines", "series of metrics", "objects"} {
 		mean, slope := trend(settled, what)
 		r.add(figure{name, what, mean, "", ""}, figure{name, what + ": growth", slope, "per minute", ""})
 	}
-	repeated, losses := s.receiver.judge(s.keys)
+	repeated, losses := s.receiver.countErrors(s.keys)
 	r.add(
 		figure{name, "items", float64(len(s.keys)), "", ""},
 		figure{name, "managers killed", float64(killed), "", ""},
@@ -225,7 +225,7 @@ func (s *soaking) report(r *report, killed int) {
 }
 
 // since leaves out the samples of the first time of a soak.
-func since(samples []sample, skipped time.Duration) []sample {
+func skipWarmup(samples []sample, skipped time.Duration) []sample {
 	for i, s := range samples {
 		if s.at.Sub(samples[0].at) >= skipped {
 			return samples[i:]
@@ -237,7 +237,7 @@ func since(samples []sample, skipped time.Duration) []sample {
 // evened puts in the place of each sample the mean of those of a whole period that ends with
 // it: what only goes up and down in each period does not look as if it grew. The samples of the
 // first period have no such mean.
-func evened(samples []sample, period time.Duration) []sample {
+func movingAverage(samples []sample, period time.Duration) []sample {
 	var out []sample
 	first := 0
 	for i, s := range samples {
@@ -247,13 +247,13 @@ func evened(samples []sample, period time.Duration) []sample {
 		for s.at.Sub(samples[first].at) >= period {
 			first++
 		}
-		even := sample{at: s.at, values: map[string]float64{}}
+		mean := sample{at: s.at, values: map[string]float64{}}
 		for _, one := range samples[first : i+1] {
 			for what, value := range one.values {
-				even.values[what] += value / float64(i+1-first)
+				mean.values[what] += value / float64(i+1-first)
 			}
 		}
-		out = append(out, even)
+		out = append(out, mean)
 	}
 	return out
 }
@@ -269,14 +269,14 @@ func trend(samples []sample, what string) (mean, slope float64) {
 		mean += s.values[what] / n
 		middle += s.at.Sub(samples[0].at).Minutes() / n
 	}
-	var above, below float64
+	var covariance, variance float64
 	for _, s := range samples {
 		d := s.at.Sub(samples[0].at).Minutes() - middle
-		above += d * (s.values[what] - mean)
-		below += d * d
+		covariance += d * (s.values[what] - mean)
+		variance += d * d
 	}
-	if below == 0 {
+	if variance == 0 {
 		return mean, 0
 	}
-	return mean, above / below
+	return mean, covariance / variance
 }

@@ -11,20 +11,20 @@ import (
 
 // A heap that is swept once in each period is flat, however many periods a soak has and
 // wherever in one it begins; what grows beside that shows.
-func TestGrowth(t *testing.T) {
+func TestTrendIgnoresPeriodicSweeps(t *testing.T) {
 	const swing = 2500.0 // KiB, about what the Events of a soak come to.
 	for _, leak := range []float64{0, 83} {
 		for _, minutes := range []float64{17, 20, 62} {
 			for phase := 0.0; phase < 1; phase += 0.1 {
 				var samples []sample
 				for at := 0.0; at < minutes; at += sampleEvery.Minutes() {
-					_, tooth := math.Modf(at/eventsSwept.Minutes() + phase)
+					_, tooth := math.Modf(at/eventSweepInterval.Minutes() + phase)
 					samples = append(samples, sample{
 						at:     time.Unix(0, 0).Add(time.Duration(at * float64(time.Minute))),
 						values: map[string]float64{"heap": 18000 + swing*tooth + leak*at},
 					})
 				}
-				if _, slope := trend(evened(samples, eventsSwept), "heap"); math.Abs(slope-leak) > 5 {
+				if _, slope := trend(movingAverage(samples, eventSweepInterval), "heap"); math.Abs(slope-leak) > 5 {
 					t.Errorf("%.0f minutes from %.0f %% of a period on: growth of %.0f KiB a minute, want %.0f", minutes, 100*phase, slope, leak)
 				}
 			}

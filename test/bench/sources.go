@@ -18,7 +18,7 @@ import (
 )
 
 // dated is a kind of objects that have a date, as large as a certificate of cert-manager.
-const dated = `
+const certificateCRD = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: certificates.bench.example.com}
@@ -51,7 +51,7 @@ status:
 `
 
 // manifest reads a manifest.
-func manifest(text string, args ...any) (*unstructured.Unstructured, error) {
+func parseManifest(text string, args ...any) (*unstructured.Unstructured, error) {
 	object := &unstructured.Unstructured{}
 	if err := yaml.Unmarshal(fmt.Appendf(nil, text, args...), &object.Object); err != nil {
 		return nil, fmt.Errorf("reading a manifest: %w", err)
@@ -61,8 +61,8 @@ func manifest(text string, args ...any) (*unstructured.Unstructured, error) {
 
 // sources measures what a source costs whose objects all have a date far ahead: until each has its item, and
 // when nothing happens.
-func sources(ctx context.Context, l *lab, s sizes, r *report) error {
-	f, err := l.field(ctx)
+func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
+	f, err := l.newFixture(ctx)
 	if err != nil {
 		return err
 	}
@@ -71,14 +71,14 @@ func sources(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	base, err := empty.live(ctx)
+	base, err := empty.liveHeap(ctx)
 	if err != nil {
 		return err
 	}
 	if err := empty.Stop(); err != nil {
 		return err
 	}
-	if err := f.certificates(ctx, s.sources); err != nil {
+	if err := f.createCertificates(ctx, s.sources); err != nil {
 		return err
 	}
 	source := &v1alpha1.WorkItemSource{}
@@ -96,7 +96,7 @@ func sources(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	if err := f.covered(ctx, source, s.sources); err != nil {
+	if err := f.awaitSourceItems(ctx, source, s.sources); err != nil {
 		return err
 	}
 	r.add(figure{"sources", fmt.Sprintf("items made of %d objects", s.sources), float64(s.sources) / time.Since(m.started).Seconds(), "items/s", ""})
@@ -108,7 +108,7 @@ func sources(ctx context.Context, l *lab, s sizes, r *report) error {
 	if m, err = f.launch(ctx, planner); err != nil {
 		return err
 	}
-	since, err := restSince(ctx, []*manager{m}, deliveredWithin)
+	since, err := awaitIdleSince(ctx, []*manager{m}, deliveryTimeout)
 	if err != nil {
 		return err
 	}
@@ -120,27 +120,27 @@ func sources(ctx context.Context, l *lab, s sizes, r *report) error {
 		figure{"sources", fmt.Sprintf("start until at rest, %d objects", s.sources), since.Sub(m.started).Seconds(), "s", ""},
 		figure{"sources", fmt.Sprintf("requests at the start, %d objects", s.sources), at.sum("rest_client_requests_total"), "", ""},
 	)
-	return m.rest(ctx, "sources", s.sources, base, r)
+	return m.measureIdle(ctx, "sources", s.sources, base, r)
 }
 
 // certificates makes n objects that have a date.
-func (f *field) certificates(ctx context.Context, n int) error {
-	definition, err := manifest(dated)
+func (f *fixture) createCertificates(ctx context.Context, n int) error {
+	crd, err := parseManifest(certificateCRD)
 	if err != nil {
 		return err
 	}
-	if err := f.client.Create(ctx, definition); err != nil {
+	if err := f.client.Create(ctx, crd); err != nil {
 		return fmt.Errorf("installing a kind: %w", err)
 	}
-	if err := f.served(ctx); err != nil {
+	if err := f.awaitCRD(ctx); err != nil {
 		return err
 	}
 	end := time.Now().AddDate(1, 0, 0)
 	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(makers)
+	group.SetLimit(createConcurrency)
 	for i := range n {
 		group.Go(func() error {
-			object, err := manifest(certificate, fmt.Sprintf("shop-%05d", i), end.Add(time.Duration(i)*time.Minute).UTC().Format(time.RFC3339))
+			object, err := parseManifest(certificate, fmt.Sprintf("shop-%05d", i), end.Add(time.Duration(i)*time.Minute).UTC().Format(time.RFC3339))
 			if err != nil {
 				return err
 			}
@@ -152,7 +152,7 @@ func (f *field) certificates(ctx context.Context, n int) error {
 }
 
 // served waits until the API server has the new kind.
-func (f *field) served(ctx context.Context) error {
+func (f *fixture) awaitCRD(ctx context.Context) error {
 	list := &unstructured.UnstructuredList{}
 	list.SetAPIVersion("bench.example.com/v1")
 	list.SetKind("CertificateList")
@@ -162,7 +162,7 @@ func (f *field) served(ctx context.Context) error {
 }
 
 // covered waits until the source has an open item for each of n objects.
-func (f *field) covered(ctx context.Context, source *v1alpha1.WorkItemSource, n int) error {
+func (f *fixture) awaitSourceItems(ctx context.Context, source *v1alpha1.WorkItemSource, n int) error {
 	return await(ctx, "the items of a source", func() (bool, error) {
 		err := f.client.Get(ctx, client.ObjectKeyFromObject(source), source)
 		return int(source.Status.OpenItems) == n, err
@@ -170,13 +170,13 @@ func (f *field) covered(ctx context.Context, source *v1alpha1.WorkItemSource, n 
 }
 
 // await asks four times a second whether something is there.
-func await(ctx context.Context, what string, there func() (bool, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, deliveredWithin)
+func await(ctx context.Context, what string, condition func() (bool, error)) error {
+	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
 	defer cancel()
 	tick := time.NewTicker(250 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		if yes, err := there(); yes || err != nil {
+		if done, err := condition(); done || err != nil {
 			return err
 		}
 		select {

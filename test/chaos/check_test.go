@@ -17,21 +17,21 @@ import (
 // the fault into the table.
 func (w *world) finish(fault string) {
 	w.t.Helper()
-	missing := w.quiet(framework.Later)
+	missing := w.awaitAllSent(framework.Later)
 	for _, what := range missing {
 		w.t.Errorf("lost: %s", what)
 	}
 	calls := w.endpoint.Calls()
-	r := result{fault: fault, processes: len(w.places), items: len(w.items), calls: len(calls), effects: w.endpoint.Effects(), lost: len(missing)}
-	r.causes, r.unexplained = w.explain(calls)
+	r := result{fault: fault, processes: len(w.replicas), items: len(w.items), calls: len(calls), effects: w.endpoint.Effects(), lost: len(missing)}
+	r.causes, r.unexplained = w.attributeRepeats(calls)
 	if r.effects != r.items {
 		w.t.Errorf("%d items had %d effects: %v", r.items, r.effects, w.endpoint.EffectsByKey())
 	}
-	broken, err := w.recorder.Check(w.Within(framework.Soon), w.judged(calls))
+	violations, err := w.recorder.Check(w.Within(framework.Soon), w.invariantsInput(calls))
 	if err != nil {
 		w.t.Errorf("the history cannot be judged: %v", err)
 	}
-	for _, line := range broken {
+	for _, line := range violations {
 		w.t.Error(line)
 	}
 	results.add(r)
@@ -41,11 +41,11 @@ func (w *world) finish(fault string) {
 func (w *world) wantCalls(n int) {
 	w.t.Helper()
 	if calls := w.endpoint.Calls(); len(calls) != n {
-		w.t.Errorf("there were %d calls, want %d:%s", len(calls), n, describe(calls))
+		w.t.Errorf("there were %d calls, want %d:%s", len(calls), n, formatCalls(calls))
 	}
 }
 
-func describe(calls []deliverytest.Call) string {
+func formatCalls(calls []deliverytest.Call) string {
 	out := ""
 	for _, c := range calls {
 		out += fmt.Sprintf("\n  %s key=%s by=%s status=%d gone=%t replayed=%t until %s", c.Time.Format(time.StampMilli), c.Key,
@@ -56,7 +56,7 @@ func describe(calls []deliverytest.Call) string {
 
 // quiet waits until every item says that its notification is sent, and returns what is
 // missing if that takes longer than limit.
-func (w *world) quiet(limit time.Duration) []string {
+func (w *world) awaitAllSent(limit time.Duration) []string {
 	w.t.Helper()
 	w.mu.Lock()
 	names := slices.Clone(w.items)
@@ -65,9 +65,9 @@ func (w *world) quiet(limit time.Duration) []string {
 }
 
 // judged is the world as package invariants wants it.
-func (w *world) judged(calls []deliverytest.Call) invariants.World {
+func (w *world) invariantsInput(calls []deliverytest.Call) invariants.World {
 	identities := map[string]string{}
-	for _, p := range w.all() {
+	for _, p := range w.allProcesses() {
 		identities[p.Name()] = p.Identity()
 	}
 	out := invariants.World{
@@ -91,7 +91,7 @@ func (w *world) judged(calls []deliverytest.Call) invariants.World {
 
 // explain finds the cause of each call that follows another one with the same key, and
 // counts those that have none.
-func (w *world) explain(calls []deliverytest.Call) (causes invariants.Causes, unexplained int) {
+func (w *world) attributeRepeats(calls []deliverytest.Call) (causes invariants.Causes, unexplained int) {
 	w.t.Helper()
 	w.mu.Lock()
 	var incidents []invariants.Incident
@@ -107,7 +107,7 @@ func (w *world) explain(calls []deliverytest.Call) (causes invariants.Causes, un
 			continue
 		}
 		unexplained++
-		w.t.Errorf("call %d has no cause:%s", repeat.Call.NthForKey, describe([]deliverytest.Call{repeat.Before, repeat.Call}))
+		w.t.Errorf("call %d has no cause:%s", repeat.Call.NthForKey, formatCalls([]deliverytest.Call{repeat.Before, repeat.Call}))
 	}
 	return causes, unexplained
 }

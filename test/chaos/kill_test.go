@@ -15,7 +15,7 @@ import (
 )
 
 // point is a request at which a process is killed.
-type point struct {
+type killPoint struct {
 	name  string
 	match wire.Match
 	// processes is how many managers there are.
@@ -25,25 +25,25 @@ type point struct {
 	// orphaned has the holder of the claim die in its call first.
 	orphaned bool
 	// calls is how often the receiver is called in the end.
-	calls map[side]int
+	calls map[holdPoint]int
 }
 
 // points are all writes of the protocol, in its order.
-var points = []point{
-	{name: "the transition", match: transition, processes: 2, calls: map[side]int{before: 1, after: 1, late: 1}},
-	{name: "creating the outbox", match: createOutbox, processes: 2, calls: map[side]int{before: 1, after: 1, late: 1}},
-	{name: "creating the Lease", match: createLease, processes: 2, calls: map[side]int{before: 1, after: 1, late: 1}},
-	{name: "the outcome", match: recordOutbox, processes: 2, calls: map[side]int{before: 2, after: 1, late: 2}},
-	{name: "the report", match: report, processes: 2, calls: map[side]int{before: 1, after: 1, late: 1}},
-	{name: "the takeover", match: updateLease, processes: 3, orphaned: true, calls: map[side]int{before: 2, after: 2, late: 2}},
-	{name: "the next attempt", match: begin, processes: 2, rejected: true, calls: map[side]int{before: 2, after: 2, late: 2}},
-	{name: "the takeover's attempt", match: begin, processes: 3, orphaned: true, calls: map[side]int{before: 2, after: 2, late: 2}},
+var killPoints = []killPoint{
+	{name: "the transition", match: transition, processes: 2, calls: map[holdPoint]int{before: 1, after: 1, late: 1}},
+	{name: "creating the outbox", match: createOutbox, processes: 2, calls: map[holdPoint]int{before: 1, after: 1, late: 1}},
+	{name: "creating the Lease", match: createLease, processes: 2, calls: map[holdPoint]int{before: 1, after: 1, late: 1}},
+	{name: "the outcome", match: recordOutbox, processes: 2, calls: map[holdPoint]int{before: 2, after: 1, late: 2}},
+	{name: "the report", match: report, processes: 2, calls: map[holdPoint]int{before: 1, after: 1, late: 1}},
+	{name: "the takeover", match: updateLease, processes: 3, orphaned: true, calls: map[holdPoint]int{before: 2, after: 2, late: 2}},
+	{name: "the next attempt", match: begin, processes: 2, rejected: true, calls: map[holdPoint]int{before: 2, after: 2, late: 2}},
+	{name: "the takeover's attempt", match: begin, processes: 3, orphaned: true, calls: map[holdPoint]int{before: 2, after: 2, late: 2}},
 }
 
 func TestKillAtAWrite(t *testing.T) {
 	t.Parallel()
-	for _, p := range points {
-		for _, s := range []side{before, after, late} {
+	for _, p := range killPoints {
+		for _, s := range []holdPoint{before, after, late} {
 			t.Run(fmt.Sprintf("%s %s", s, p.name), func(t *testing.T) {
 				t.Parallel()
 				killAtAWrite(t, p, s)
@@ -52,31 +52,31 @@ func TestKillAtAWrite(t *testing.T) {
 	}
 }
 
-func killAtAWrite(t *testing.T, p point, s side) {
+func killAtAWrite(t *testing.T, p killPoint, s holdPoint) {
 	t.Helper()
 	w := newWorld(t)
-	gate := w.gate()
+	gate := w.newGate()
 	switch {
 	case p.rejected:
-		w.receive(first(deliverytest.Response{Status: 425}))
+		w.startReceiver(respondFirstWith(deliverytest.Response{Status: 425}))
 	case p.orphaned:
-		w.receive(futile(gate))
+		w.startReceiver(dropWithoutEffect(gate))
 	default:
-		w.receive(acceptAll)
+		w.startReceiver(acceptAll)
 	}
 	w.start(p.processes)
 	var held *trap
 	if !p.orphaned {
-		held = w.trap(p.match, s)
+		held = w.setTrap(p.match, s)
 	}
-	w.item("report", wrappers.DueIn(time.Second))
+	w.createItem("report", wrappers.DueIn(time.Second))
 	if p.orphaned {
-		w.kill(w.called(1))
-		w.left()
+		w.kill(w.awaitCaller(1))
+		w.awaitRequestsClosed()
 		gate.Open()
-		held = w.trap(p.match, s)
+		held = w.setTrap(p.match, s)
 	}
-	victim := held.victim()
+	victim := held.awaitVictim()
 	w.kill(victim.current())
 	if s != late {
 		held.gate.Open()
@@ -84,8 +84,8 @@ func killAtAWrite(t *testing.T, p point, s side) {
 		w.wantCalls(p.calls[s])
 		return
 	}
-	if missing := w.quiet(framework.Later); len(missing) == 0 {
-		held.arrive(victim)
+	if missing := w.awaitAllSent(framework.Later); len(missing) == 0 {
+		held.releaseExpectingConflict(victim)
 	}
 	w.finish(fmt.Sprintf("SIGKILL at %s, which arrives late", p.name))
 	w.wantCalls(p.calls[s])
@@ -93,12 +93,12 @@ func killAtAWrite(t *testing.T, p point, s side) {
 
 func TestKillDuringDelivery(t *testing.T) {
 	t.Parallel()
-	for name, what := range map[string]script{"with effect": effective, "without effect": futile} {
+	for name, what := range map[string]script{"with effect": dropWithEffect, "without effect": dropWithoutEffect} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w, victim, gate := inCall(t, 2, what)
+			w, victim, gate := startHeldDelivery(t, 2, what)
 			w.kill(victim)
-			w.left()
+			w.awaitRequestsClosed()
 			gate.Open()
 			w.finish("SIGKILL in the call, " + name)
 			w.wantCalls(2)
@@ -110,19 +110,19 @@ func TestKillDuringDelivery(t *testing.T) {
 func TestKillAll(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	gate := w.gate()
-	w.receive(effective(gate), wrappers.MaxInFlight(2))
+	gate := w.newGate()
+	w.startReceiver(dropWithEffect(gate), wrappers.MaxInFlight(2))
 	w.start(2)
 	for n := range 12 {
-		w.item(fmt.Sprintf("report-%d", n), wrappers.DueIn(time.Duration(n/3)*time.Second))
+		w.createItem(fmt.Sprintf("report-%d", n), wrappers.DueIn(time.Duration(n/3)*time.Second))
 	}
 	w.AwaitCalls(w.endpoint, 4) // As many as may be in flight; others wait for a slot, or are not due.
-	for _, p := range w.places {
+	for _, p := range w.replicas {
 		w.kill(p.current())
 	}
-	w.left()
+	w.awaitRequestsClosed()
 	gate.Open()
-	w.run(w.places...)
+	w.run(w.replicas...)
 	w.finish("SIGKILL of all managers")
 	w.wantCalls(12 + 4)
 }

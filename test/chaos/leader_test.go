@@ -13,21 +13,21 @@ import (
 )
 
 // beyondTheLock is longer than an election's lock lasts without a renewal.
-const beyondTheLock = 20 * time.Second
+const pastLeaderLease = 20 * time.Second
 
 // patient has claims outlast that.
-func patient(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = 2 * time.Minute }
+func withLongLease(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = 2 * time.Minute }
 
 // elected are the flags of managers of which one commits transitions.
-func (w *world) elected() []string {
+func (w *world) leaderElectionFlags() []string {
 	return []string{"--leader-elect", "--leader-election-namespace=" + w.Namespace}
 }
 
 // live fails the test if a manager ends within a time.
-func (w *world) live(d time.Duration) {
+func (w *world) expectRunning(d time.Duration) {
 	w.t.Helper()
 	w.Consistently("all managers live", d, func() error {
-		for _, p := range w.places {
+		for _, p := range w.replicas {
 			select {
 			case <-p.current().Ended():
 				return fmt.Errorf("%s has ended", p.current().Name())
@@ -43,47 +43,47 @@ func (w *world) live(d time.Duration) {
 func TestPartitionOfTheLeader(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	gate := w.gate()
-	w.receive(answered(gate), patient, wrappers.HoldAmbiguous)
-	w.start(1, w.elected()...)
-	w.item("report")
-	leader := w.placeOf(w.called(1))
-	w.run(w.place(leader.options))
-	heal := w.part(leader)
+	gate := w.newGate()
+	w.startReceiver(holdThenAccept(gate), withLongLease, wrappers.HoldAmbiguous)
+	w.start(1, w.leaderElectionFlags()...)
+	w.createItem("report")
+	leader := w.replicaOf(w.awaitCaller(1))
+	w.run(w.addReplica(leader.options))
+	heal := w.partition(leader)
 	gate.Open()
-	w.item("next")
-	if by := w.placeOf(w.called(2)); by == leader {
+	w.createItem("next")
+	if by := w.replicaOf(w.awaitCaller(2)); by == leader {
 		t.Error("the leader that is parted from the API server made a call")
 	}
 	heal()
 	w.finish("partition of the leader during its call, until another one leads")
 	w.wantCalls(2)
-	w.live(time.Second)
+	w.expectRunning(time.Second)
 }
 
 // TestOutageLongerThanTheLeaderLease takes the API server away from everybody for longer than anybody
 // can lead, during a call that is answered meanwhile.
 func TestOutageLongerThanTheLeaderLease(t *testing.T) {
 	t.Parallel()
-	plane, recorder := ownPlane(t)
+	plane, recorder := startDedicatedPlane(t)
 	w := newWorldOn(t, plane, recorder)
-	gate := w.gate()
-	w.receive(answered(gate), patient, wrappers.HoldAmbiguous)
-	w.start(2, w.elected()...)
-	w.item("report")
-	w.called(1)
-	over := w.happens(serverAway, "")
+	gate := w.newGate()
+	w.startReceiver(holdThenAccept(gate), withLongLease, wrappers.HoldAmbiguous)
+	w.start(2, w.leaderElectionFlags()...)
+	w.createItem("report")
+	w.awaitCaller(1)
+	endIncident := w.recordIncident(serverDown, "")
 	if err := plane.Stop(); err != nil {
 		t.Fatal(err)
 	}
 	gate.Open()
-	w.live(beyondTheLock)
+	w.expectRunning(pastLeaderLease)
 	if err := plane.Start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	over()
-	w.item("next")
+	endIncident()
+	w.createItem("next")
 	w.finish("API server and etcd stopped during a call, until nobody leads")
 	w.wantCalls(2)
-	w.live(time.Second)
+	w.expectRunning(time.Second)
 }

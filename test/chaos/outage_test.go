@@ -18,36 +18,36 @@ import (
 // items wait for their time and once while a call is in flight.
 func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API server that goes away.
 	t.Parallel()
-	plane, recorder := ownPlane(t)
-	for _, how := range []struct {
-		name string
-		away func() error
+	plane, recorder := startDedicatedPlane(t)
+	for _, mode := range []struct {
+		name     string
+		shutDown func() error
 	}{{"stopped", plane.Stop}, {"killed", func() error { return plane.Kill(t.Context()) }}} {
-		t.Run(how.name, func(t *testing.T) { //nolint:paralleltest // They share the API server that goes away.
+		t.Run(mode.name, func(t *testing.T) { //nolint:paralleltest // They share the API server that goes away.
 			waiting, calling := newWorldOn(t, plane, recorder), newWorldOn(t, plane, recorder)
-			waiting.receive(acceptAll)
-			gate := calling.gate()
-			calling.receive(effective(gate))
+			waiting.startReceiver(acceptAll)
+			gate := calling.newGate()
+			calling.startReceiver(dropWithEffect(gate))
 			for _, w := range []*world{waiting, calling} {
 				w.start(2)
 			}
-			calling.item("report")
-			calling.called(1)
+			calling.createItem("report")
+			calling.awaitCaller(1)
 			const items = 6
 			due := time.Now().Add(4 * time.Second)
 			for n := range items {
-				waiting.item(fmt.Sprintf("report-%d", n), wrappers.Due(due))
+				waiting.createItem(fmt.Sprintf("report-%d", n), wrappers.Due(due))
 			}
 			for _, name := range waiting.items {
 				waiting.EventuallyItem(name, "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 			}
-			back := []func(){waiting.happens(serverAway, ""), calling.happens(serverAway, "")}
-			if err := how.away(); errors.Is(err, errors.ErrUnsupported) {
+			endIncidents := []func(){waiting.recordIncident(serverDown, ""), calling.recordIncident(serverDown, "")}
+			if err := mode.shutDown(); errors.Is(err, errors.ErrUnsupported) {
 				t.Skip("this system does not tell which processes to kill")
 			} else if err != nil {
 				t.Fatal(err)
 			}
-			calling.left() // It cannot renew, and gives up its call.
+			calling.awaitRequestsClosed() // It cannot renew, and gives up its call.
 			gate.Open()
 			waiting.Consistently("nobody is told while the API server is away", time.Until(due.Add(time.Second)), func() error {
 				if n := len(waiting.endpoint.Calls()); n != 0 {
@@ -58,13 +58,13 @@ func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API
 			if err := plane.Start(t.Context()); err != nil {
 				t.Fatal(err)
 			}
-			for _, over := range back {
-				over()
+			for _, end := range endIncidents {
+				end()
 			}
-			waiting.finish("API server and etcd " + how.name + " while items wait")
+			waiting.finish("API server and etcd " + mode.name + " while items wait")
 			waiting.wantCalls(items)
-			waiting.secondPass()
-			calling.finish("API server and etcd " + how.name + " during a call")
+			waiting.checkIdempotentReconcile()
+			calling.finish("API server and etcd " + mode.name + " during a call")
 			calling.wantCalls(2)
 		})
 	}

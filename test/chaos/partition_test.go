@@ -14,19 +14,19 @@ import (
 
 func TestPartitionDuringDelivery(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := inCall(t, 3, effective)
+	w, victim, gate := startHeldDelivery(t, 3, dropWithEffect)
 	ob := w.OutboxOf("report", providerName)
-	heal := w.part(w.placeOf(victim))
-	w.left() // It cannot renew, and gives up its call.
+	heal := w.partition(w.replicaOf(victim))
+	w.awaitRequestsClosed() // It cannot renew, and gives up its call.
 	lease := w.GetLease(ob.Name)
 	if ends := lease.Spec.RenewTime.Add(framework.MinLease); *lease.Spec.HolderIdentity != victim.Identity() || !w.endpoint.Calls()[0].EndTime.Before(ends) {
 		t.Errorf("the call ended at %s, and the claim of %s at %s", w.endpoint.Calls()[0].EndTime, *lease.Spec.HolderIdentity, ends)
 	}
 	gate.Open()
-	s := w.settle()
+	s := w.snapshotWhenSent()
 	heal()
-	w.lateResult()
-	s.same()
+	w.awaitLateResultEvent()
+	s.expectUnchanged()
 	w.finish("partition of one manager during its call")
 	w.wantCalls(2)
 }
@@ -34,19 +34,19 @@ func TestPartitionDuringDelivery(t *testing.T) {
 func TestPartitionBeforeTheDueTime(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.receive(acceptAll)
+	w.startReceiver(acceptAll)
 	w.start(3)
-	alone := w.places[0]
-	w.item("report", wrappers.DueIn(3*time.Second))
-	w.shown(alone, "workitems", w.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	isolated := w.replicas[0]
+	w.createItem("report", wrappers.DueIn(3*time.Second))
+	w.awaitWatchEvent(isolated, "workitems", w.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOpen
 	}))
-	heal := w.part(alone)
-	s := w.settle()
+	heal := w.partition(isolated)
+	s := w.snapshotWhenSent()
 	heal()
 	// What it wanted to write meanwhile comes too late.
-	w.Await("the late transition", alone.proxy.Wire.WaitFor(w.Within(framework.Later), 1, conflicted(transition)))
-	s.same()
+	w.Await("the late transition", isolated.proxy.Wire.WaitFor(w.Within(framework.Later), 1, conflicted(transition)))
+	s.expectUnchanged()
 	w.finish("partition of one manager before the due time")
 	w.wantCalls(1)
 }

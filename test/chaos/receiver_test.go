@@ -28,7 +28,7 @@ const callerHeader = "X-Chaos-Process"
 const providerName = "ops"
 
 // receive opens the receiver of a world and creates its provider.
-func (w *world) receive(script deliverytest.Script, options ...wrappers.ProviderChange) {
+func (w *world) startReceiver(script deliverytest.Script, options ...wrappers.ProviderChange) {
 	w.t.Helper()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{})
 	if err != nil {
@@ -41,7 +41,7 @@ func (w *world) receive(script deliverytest.Script, options ...wrappers.Provider
 		w.t.Fatal("opening the receiver:", err)
 	}
 	type callerKey struct{}
-	door := &http.Server{
+	front := &http.Server{
 		ReadHeaderTimeout: time.Minute,
 		ErrorLog:          log.New(io.Discard, "", 0),
 		ConnContext: func(ctx context.Context, conn net.Conn) context.Context {
@@ -54,8 +54,8 @@ func (w *world) receive(script deliverytest.Script, options ...wrappers.Provider
 			server.ServeHTTP(rw, req)
 		}),
 	}
-	go func() { _ = door.Serve(listener) }()
-	w.t.Cleanup(func() { _ = door.Close() })
+	go func() { _ = front.Serve(listener) }()
+	w.t.Cleanup(func() { _ = front.Close() })
 	options = append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)
 	p := w.NewProvider(providerName, options...)
 	p.Spec.Webhook.URL = "http://" + listener.Addr().String() + "/"
@@ -65,18 +65,18 @@ func (w *world) receive(script deliverytest.Script, options ...wrappers.Provider
 // connectedBy is the name of the process at the other end of a connection; empty if it
 // is gone already, or if the system does not tell.
 func (w *world) connectedBy(conn net.Conn) string {
-	here, ok := conn.LocalAddr().(*net.TCPAddr)
-	there, also := conn.RemoteAddr().(*net.TCPAddr)
-	if !ok || !also {
+	local, ok := conn.LocalAddr().(*net.TCPAddr)
+	remote, remoteOK := conn.RemoteAddr().(*net.TCPAddr)
+	if !ok || !remoteOK {
 		return ""
 	}
 	var pids []int
 	names := map[int]string{}
-	for _, p := range w.all() {
+	for _, p := range w.allProcesses() {
 		pids = append(pids, p.Pid())
 		names[p.Pid()] = p.Name()
 	}
-	pid, err := launch.ConnectedBy(pids, there.Port, here.Port)
+	pid, err := launch.ConnectedBy(pids, remote.Port, local.Port)
 	if err != nil {
 		w.Journal.Add("finding the process of a connection: %v", err)
 	}
@@ -86,7 +86,7 @@ func (w *world) connectedBy(conn net.Conn) string {
 // callerOf is the process that made a call.
 func (w *world) callerOf(call deliverytest.Call) *framework.Process {
 	w.t.Helper()
-	for _, p := range w.all() {
+	for _, p := range w.allProcesses() {
 		if p.Name() == call.Header.Get(callerHeader) {
 			return p
 		}
@@ -96,7 +96,7 @@ func (w *world) callerOf(call deliverytest.Call) *framework.Process {
 }
 
 // called waits for the n-th call and returns the process that made it.
-func (w *world) called(n int) *framework.Process {
+func (w *world) awaitCaller(n int) *framework.Process {
 	w.t.Helper()
 	return w.callerOf(w.AwaitCalls(w.endpoint, n)[n-1])
 }
@@ -105,26 +105,26 @@ func (w *world) called(n int) *framework.Process {
 var acceptAll deliverytest.Script
 
 // first gives the first call of each key one answer, and accepts all that follow.
-func first(answer deliverytest.Response) deliverytest.Script {
-	return deliverytest.Sequence(answer, deliverytest.Response{})
+func respondFirstWith(response deliverytest.Response) deliverytest.Script {
+	return deliverytest.Sequence(response, deliverytest.Response{})
 }
 
 // script says what becomes of calls while a gate is closed, and afterwards.
 type script func(gate *wire.Gate) deliverytest.Script
 
 // answered holds calls until the gate is open, and accepts them then.
-func answered(gate *wire.Gate) deliverytest.Script {
+func holdThenAccept(gate *wire.Gate) deliverytest.Script {
 	return deliverytest.Always(deliverytest.Response{Hold: gate.Opened()})
 }
 
 // effective lets calls have their effect, and holds them until the gate is open without
 // ever answering them. Those that come afterwards are accepted.
-func effective(gate *wire.Gate) deliverytest.Script { return unanswered(gate, true) }
+func dropWithEffect(gate *wire.Gate) deliverytest.Script { return holdThenDrop(gate, true) }
 
 // futile does the same without an effect.
-func futile(gate *wire.Gate) deliverytest.Script { return unanswered(gate, false) }
+func dropWithoutEffect(gate *wire.Gate) deliverytest.Script { return holdThenDrop(gate, false) }
 
-func unanswered(gate *wire.Gate, effect bool) deliverytest.Script {
+func holdThenDrop(gate *wire.Gate, effect bool) deliverytest.Script {
 	return func(deliverytest.Call) deliverytest.Response {
 		select {
 		case <-gate.Opened():
@@ -136,14 +136,14 @@ func unanswered(gate *wire.Gate, effect bool) deliverytest.Script {
 }
 
 // gate makes a gate that is open at the end of the test at the latest.
-func (w *world) gate() *wire.Gate {
+func (w *world) newGate() *wire.Gate {
 	gate := wire.NewGate()
 	w.t.Cleanup(gate.Open)
 	return gate
 }
 
 // left waits until nobody is at the other end of any call so far.
-func (w *world) left() {
+func (w *world) awaitRequestsClosed() {
 	w.t.Helper()
 	w.Await("the calls are left", w.endpoint.WaitFor(w.Within(framework.Later), func(calls []deliverytest.Call) bool {
 		return !slices.ContainsFunc(calls, func(c deliverytest.Call) bool { return c.EndTime.IsZero() })

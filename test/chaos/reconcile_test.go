@@ -19,21 +19,21 @@ import (
 
 // secondPass starts one more manager, which looks at everything once, and fails the test
 // if anything is written or called (I10).
-func (w *world) secondPass() {
+func (w *world) checkIdempotentReconcile() {
 	w.t.Helper()
 	calls := w.endpoint.Calls()
-	mark, err := w.recorder.Mark(w.Within(framework.Soon), w.judged(calls))
+	mark, err := w.recorder.Mark(w.Within(framework.Soon), w.invariantsInput(calls))
 	if err != nil {
 		w.t.Fatal(err)
 	}
 	address := w.FreeAddress()
-	p := w.place(launch.Options{Flags: []string{"--metrics-bind-address=" + address}})
+	p := w.addReplica(launch.Options{Flags: []string{"--metrics-bind-address=" + address}})
 	w.run(p)
 	items, outboxes := len(w.Items()), len(w.Outboxes())
 	w.Eventually("one more manager has looked at everything", framework.Soon, func() error {
-		passes, err := w.passes(address)
-		if err == nil && (passes["workitem"] < items || passes["dispatcher"] < outboxes) {
-			err = fmt.Errorf("it has made %v passes over %d items and %d outboxes", passes, items, outboxes)
+		counts, err := w.reconcileCounts(address)
+		if err == nil && (counts["workitem"] < items || counts["dispatcher"] < outboxes) {
+			err = fmt.Errorf("it has made %v passes over %d items and %d outboxes", counts, items, outboxes)
 		}
 		return err
 	})
@@ -52,7 +52,7 @@ func (w *world) secondPass() {
 }
 
 // passes reads from a manager's metrics how many passes each controller has completed.
-func (w *world) passes(address string) (map[string]int, error) {
+func (w *world) reconcileCounts(address string) (map[string]int, error) {
 	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodGet, "http://"+address+"/metrics", http.NoBody)
 	if err != nil {
 		return nil, err

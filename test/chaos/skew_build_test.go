@@ -49,19 +49,19 @@ func readWallSkew() int64 {
 )
 
 // errOtherGo is why package time cannot be changed.
-var errOtherGo = errors.New("time.Now is not written as expected: this version of Go needs another replacement")
+var errUnsupportedGo = errors.New("time.Now is not written as expected: this version of Go needs another replacement")
 
 // skewedTime is the source of package time with a Now that is skewed.
-func skewedTime(source []byte) ([]byte, error) {
+func patchTimeSource(source []byte) ([]byte, error) {
 	if bytes.Count(source, []byte(nowBefore)) != 1 || bytes.Contains(source, []byte("wallSkew")) {
-		return nil, errOtherGo
+		return nil, errUnsupportedGo
 	}
 	return bytes.Replace(source, []byte(nowBefore), []byte(nowAfter), 1), nil
 }
 
 // skewedManager builds the skewed binary. The first time takes minutes: everything is
 // compiled against the other package time. It is in dir, as are its sources.
-func skewedManager(dir string) (string, error) {
+func buildSkewedManager(dir string) (string, error) {
 	root, err := goEnv("GOROOT")
 	if err != nil {
 		return "", err
@@ -75,7 +75,7 @@ func skewedManager(dir string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("reading package time: %w", err)
 	}
-	skewed, err := skewedTime(source)
+	skewed, err := patchTimeSource(source)
 	if err != nil {
 		return "", err
 	}
@@ -107,7 +107,7 @@ func goEnv(name string) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-func TestSkewFailsLoudlyWithAnotherGo(t *testing.T) {
+func TestSkewRejectsUnsupportedGoVersion(t *testing.T) {
 	t.Parallel()
 	root, err := goEnv("GOROOT")
 	if err != nil {
@@ -117,7 +117,7 @@ func TestSkewFailsLoudlyWithAnotherGo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	skewed, err := skewedTime(source)
+	skewed, err := patchTimeSource(source)
 	if err != nil {
 		t.Fatalf("the Go that runs this test: %v", err)
 	}
@@ -127,7 +127,7 @@ func TestSkewFailsLoudlyWithAnotherGo(t *testing.T) {
 		"two of them":    append(bytes.Clone(source), nowBefore...),
 		"nothing at all": nil,
 	} {
-		if _, err := skewedTime(other); !errors.Is(err, errOtherGo) {
+		if _, err := patchTimeSource(other); !errors.Is(err, errUnsupportedGo) {
 			t.Errorf("%s: got %v, want errOtherGo", name, err)
 		}
 	}

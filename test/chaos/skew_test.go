@@ -18,7 +18,7 @@ import (
 // TestSkew runs two managers whose clocks differ by ten minutes.
 func TestSkew(t *testing.T) {
 	t.Parallel()
-	binary, err := skewedManager(t.TempDir())
+	binary, err := buildSkewedManager(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,16 +26,16 @@ func TestSkew(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
-			right := w.place(launch.Options{})
-			wrong := w.place(launch.Options{
+			accurate := w.addReplica(launch.Options{})
+			skewed := w.addReplica(launch.Options{
 				Binary: binary, Env: []string{fmt.Sprintf("%s=%d", skewVariable, int(skew/time.Second))},
 			})
-			w.receive(acceptAll)
-			w.run(right, wrong)
-			w.skews[wrong.current().Name()] = skew
-			liveClaims(w, right, wrong, skew)
-			dueTimes(w, skew)
-			orphans(w, right, wrong, skew)
+			w.startReceiver(acceptAll)
+			w.run(accurate, skewed)
+			w.skews[skewed.current().Name()] = skew
+			checkLiveClaims(w, accurate, skewed, skew)
+			checkDueTimes(w, skew)
+			checkOrphanTakeover(w, accurate, skewed, skew)
 			w.finish("clock ten minutes " + name)
 			w.wantCalls(len(w.items) + 2) // One more for each orphan.
 			for _, item := range w.Items() {
@@ -49,18 +49,18 @@ func TestSkew(t *testing.T) {
 
 // liveClaims has each of the two hold a claim for longer than one lasts: the other takes
 // none of them over.
-func liveClaims(w *world, right, wrong *place, skew time.Duration) {
+func checkLiveClaims(w *world, accurate, skewed *replica, skew time.Duration) {
 	w.t.Helper()
-	gate := w.gate()
-	w.endpoint.SetScript(answered(gate))
-	w.heldBy(right, "right")
-	w.heldBy(wrong, "wrong")
+	gate := w.newGate()
+	w.endpoint.SetScript(holdThenAccept(gate))
+	w.createItemClaimedBy(accurate, "right")
+	w.createItemClaimedBy(skewed, "wrong")
 	lease := w.GetLease(w.OutboxOf("wrong", providerName).Name)
 	if off := time.Until(lease.Spec.RenewTime.Time) - skew; off.Abs() > time.Minute {
 		w.t.Fatalf("the clock of %s is off by %s from what it should be", *lease.Spec.HolderIdentity, off)
 	}
 	const renewals = 7 // Three to a claim.
-	for _, p := range w.places {
+	for _, p := range w.replicas {
 		n := len(p.proxy.Wire.Requests(succeeded(updateLease)))
 		w.Await("renewals", p.proxy.Wire.WaitFor(w.Within(framework.Later), n+renewals, succeeded(updateLease)))
 	}
@@ -75,11 +75,11 @@ func liveClaims(w *world, right, wrong *place, skew time.Duration) {
 
 // dueTimes has due times pass: each item becomes overdue once, by the clock by which its
 // time passes first, and stays so by the other.
-func dueTimes(w *world, skew time.Duration) {
+func checkDueTimes(w *world, skew time.Duration) {
 	w.t.Helper()
-	w.item("soon", wrappers.DueIn(2*time.Second))
+	w.createItem("soon", wrappers.DueIn(2*time.Second))
 	if skew > 0 {
-		w.item("early", wrappers.DueIn(skew/2))
+		w.createItem("early", wrappers.DueIn(skew/2))
 	}
 	for _, name := range w.items {
 		w.AwaitReported(name, v1alpha1.NotificationSent, 1)
@@ -87,33 +87,33 @@ func dueTimes(w *world, skew time.Duration) {
 }
 
 // orphans has each of the two die in a call, and the other take it over.
-func orphans(w *world, right, wrong *place, skew time.Duration) {
+func checkOrphanTakeover(w *world, accurate, skewed *replica, skew time.Duration) {
 	w.t.Helper()
-	for _, p := range []*place{wrong, right} {
-		gate := w.gate()
-		w.endpoint.SetScript(futile(gate))
+	for _, p := range []*replica{skewed, accurate} {
+		gate := w.newGate()
+		w.endpoint.SetScript(dropWithoutEffect(gate))
 		name := "orphan-of-" + p.name
-		w.heldBy(p, name)
+		w.createItemClaimedBy(p, name)
 		w.kill(p.current())
-		w.left()
+		w.awaitRequestsClosed()
 		gate.Open()
 		w.AwaitReported(name, v1alpha1.NotificationSent, 1)
 		w.run(p)
-		w.skews[wrong.current().Name()] = skew
+		w.skews[skewed.current().Name()] = skew
 	}
 }
 
 // heldBy creates an item whose claim goes to the manager in a place, and waits for its
 // call.
-func (w *world) heldBy(p *place, name string) {
+func (w *world) createItemClaimedBy(p *replica, name string) {
 	w.t.Helper()
 	calls := len(w.endpoint.Calls())
-	later := w.gate()
-	for _, other := range w.others(p) {
+	later := w.newGate()
+	for _, other := range w.otherReplicas(p) {
 		other.proxy.Wire.Inject(createLease, 1, wire.HoldUntil(later))
 	}
-	w.item(name)
-	if by := w.called(calls + 1); by != p.current() {
+	w.createItem(name)
+	if by := w.awaitCaller(calls + 1); by != p.current() {
 		w.t.Fatalf("%s was called by %s", name, by.Name())
 	}
 	later.Open()

@@ -13,7 +13,7 @@ import (
 )
 
 // settled is what must not change any more.
-type settled struct {
+type snapshot struct {
 	world  *world
 	before map[client.ObjectKey]string
 }
@@ -22,15 +22,15 @@ type settled struct {
 const onlyItem = "report"
 
 // settle notes the versions of the item, its outbox and its claim.
-func (w *world) settle() settled {
+func (w *world) snapshotWhenSent() snapshot {
 	w.t.Helper()
 	w.AwaitReported(onlyItem, v1alpha1.NotificationSent, 1)
-	s := settled{world: w}
+	s := snapshot{world: w}
 	s.before = s.versions()
 	return s
 }
 
-func (s settled) versions() map[client.ObjectKey]string {
+func (s snapshot) versions() map[client.ObjectKey]string {
 	s.world.t.Helper()
 	ob := s.world.OutboxOf(onlyItem, providerName)
 	lease := s.world.GetLease(ob.Name)
@@ -42,7 +42,7 @@ func (s settled) versions() map[client.ObjectKey]string {
 }
 
 // same fails the test if anything has changed.
-func (s settled) same() {
+func (s snapshot) expectUnchanged() {
 	s.world.t.Helper()
 	for key, now := range s.versions() {
 		if s.before[key] != now {
@@ -52,20 +52,20 @@ func (s settled) same() {
 }
 
 // lateResult waits until somebody tells of an outcome that came too late.
-func (w *world) lateResult() {
+func (w *world) awaitLateResultEvent() {
 	w.t.Helper()
 	w.EventuallyEvent(v1alpha1.KindNotificationOutbox, w.OutboxOf(onlyItem, providerName).Name, "LateResult")
 }
 
 func TestStopDuringDelivery(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := inCall(t, 2, answered)
+	w, victim, gate := startHeldDelivery(t, 2, holdThenAccept)
 	resume := w.stop(victim)
 	gate.Open() // It is accepted, and the answer waits in the process's socket.
-	s := w.settle()
+	s := w.snapshotWhenSent()
 	resume()
-	w.lateResult()
-	s.same()
+	w.awaitLateResultEvent()
+	s.expectUnchanged()
 	w.finish("SIGSTOP in the call, past the claim")
 	w.wantCalls(2)
 }
@@ -73,17 +73,17 @@ func TestStopDuringDelivery(t *testing.T) {
 func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.receive(acceptAll)
+	w.startReceiver(acceptAll)
 	w.start(2, "--zap-log-level=debug")
-	held := w.trap(createLease, after)
-	w.item("report")
-	victim := held.victim().current()
+	held := w.setTrap(createLease, after)
+	w.createItem("report")
+	victim := held.awaitVictim().current()
 	resume := w.stop(victim)
 	held.gate.Open() // The answer waits in the process's socket.
-	s := w.settle()
+	s := w.snapshotWhenSent()
 	resume()
 	w.Eventually("the claim is found to be too old", framework.Soon, victim.HasLogged("Claim ran out before the call"))
-	s.same()
+	s.expectUnchanged()
 	w.finish("SIGSTOP between the claim and the call")
 	w.wantCalls(1)
 }
@@ -91,18 +91,18 @@ func TestStopBetweenClaimAndDelivery(t *testing.T) {
 func TestStopWhileTheOutcomeWriteIsInFlight(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.receive(acceptAll)
+	w.startReceiver(acceptAll)
 	w.start(2)
-	held := w.trap(recordOutbox, late)
-	w.item("report")
-	victim := held.victim()
+	held := w.setTrap(recordOutbox, late)
+	w.createItem("report")
+	victim := held.awaitVictim()
 	resume := w.stop(victim.current())
-	s := w.settle()
-	held.arrive(victim)
-	s.same()
+	s := w.snapshotWhenSent()
+	held.releaseExpectingConflict(victim)
+	s.expectUnchanged()
 	resume()
-	w.lateResult()
-	s.same()
+	w.awaitLateResultEvent()
+	s.expectUnchanged()
 	w.finish("SIGSTOP while the outcome is in the network")
 	w.wantCalls(2)
 }

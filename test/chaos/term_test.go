@@ -13,37 +13,37 @@ import (
 )
 
 // inCall starts managers and returns when one of them is in a call.
-func inCall(t *testing.T, processes int, what script, flags ...string) (*world, *framework.Process, *wire.Gate) {
+func startHeldDelivery(t *testing.T, processes int, respond script, flags ...string) (*world, *framework.Process, *wire.Gate) {
 	t.Helper()
 	w := newWorld(t)
-	gate := w.gate()
-	w.receive(what(gate))
+	gate := w.newGate()
+	w.startReceiver(respond(gate))
 	w.start(processes, flags...)
-	w.item("report")
-	return w, w.called(1), gate
+	w.createItem("report")
+	return w, w.awaitCaller(1), gate
 }
 
 // terminate sends SIGTERM; over is called when the process has ended.
-func (w *world) terminate(p *framework.Process) (over func()) {
+func (w *world) terminate(p *framework.Process) (endIncident func()) {
 	w.t.Helper()
-	over = w.happens(terminated, p.Name())
+	endIncident = w.recordIncident(terminated, p.Name())
 	p.Signal(syscall.SIGTERM)
-	return over
+	return endIncident
 }
 
 func TestTermWithAGracePeriodShorterThanTheRequest(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := inCall(t, 2, effective, "--grace-period=1s")
-	over := w.terminate(victim)
+	w, victim, gate := startHeldDelivery(t, 2, dropWithEffect, "--grace-period=1s")
+	endIncident := w.terminate(victim)
 	if err := victim.Wait(framework.Soon); err != nil {
 		t.Errorf("the process ended with %v, want 0", err)
 	}
-	over()
+	endIncident()
 	ob := w.GetOutbox(w.OutboxOf("report", providerName).Name)
 	if a := ob.Status.LastAttempt; a == nil || a.Outcome != v1alpha1.OutcomeAmbiguous || a.Reason != "Cancelled" {
 		t.Errorf("the cancelled call is recorded as %+v", a)
 	}
-	w.left()
+	w.awaitRequestsClosed()
 	gate.Open()
 	w.finish("SIGTERM in a call longer than the grace period")
 	w.wantCalls(2)
@@ -51,33 +51,33 @@ func TestTermWithAGracePeriodShorterThanTheRequest(t *testing.T) {
 
 func TestTermWithAGracePeriodLongerThanTheRequest(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := inCall(t, 2, answered, "--grace-period=1m")
-	place := w.placeOf(victim)
-	over := w.terminate(victim)
+	w, victim, gate := startHeldDelivery(t, 2, holdThenAccept, "--grace-period=1m")
+	rep := w.replicaOf(victim)
+	endIncident := w.terminate(victim)
 	// It stops, and renews the claim all the same: for longer than the claim lasts.
-	renewals := len(place.proxy.Wire.Requests(succeeded(updateLease)))
-	w.Await("renewals", place.proxy.Wire.WaitFor(w.Within(framework.Later), renewals+4, succeeded(updateLease)))
+	renewals := len(rep.proxy.Wire.Requests(succeeded(updateLease)))
+	w.Await("renewals", rep.proxy.Wire.WaitFor(w.Within(framework.Later), renewals+4, succeeded(updateLease)))
 	gate.Open()
 	if err := victim.Wait(framework.Soon); err != nil {
 		t.Errorf("the process ended with %v, want 0", err)
 	}
-	over()
+	endIncident()
 	w.finish("SIGTERM in a call shorter than the grace period")
 	w.wantCalls(1)
 }
 
 func TestTermTwice(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := inCall(t, 2, futile, "--grace-period=1m")
-	over := w.terminate(victim)
+	w, victim, gate := startHeldDelivery(t, 2, dropWithoutEffect, "--grace-period=1m")
+	endIncident := w.terminate(victim)
 	// The second signal may come only when the first one was heard.
 	w.Eventually("the stop has begun", framework.Soon, victim.HasLogged("Stopping and waiting"))
 	w.terminate(victim)
 	if err := victim.Wait(framework.Soon); err == nil {
 		t.Error("the process ended with 0, want a failure: it did not wait for its call")
 	}
-	over()
-	w.left()
+	endIncident()
+	w.awaitRequestsClosed()
 	gate.Open()
 	w.finish("SIGTERM twice in a call")
 	w.wantCalls(2)

@@ -13,47 +13,47 @@ import (
 )
 
 // side is where on its way a request is held.
-type side string
+type holdPoint string
 
 const (
 	// before is at the process: when that is gone, the request never was.
-	before side = "before"
+	before holdPoint = "before"
 	// after is on the way back: the API server has carried the request out, and the
 	// process has not heard of it.
-	after side = "after"
+	after holdPoint = "after"
 	// late is in the network: the request comes to the API server when it is let go,
 	// whatever has become of the process.
-	late side = "late"
+	late holdPoint = "late"
 )
 
 // trap holds the first request of a kind, whoever makes it. All others pass.
 type trap struct {
-	world   *world
-	taken   atomic.Bool
-	caught  chan *place
-	request *wire.Request
-	gate    *wire.Gate
+	world     *world
+	triggered atomic.Bool
+	caught    chan *replica
+	request   *wire.Request
+	gate      *wire.Gate
 }
 
 // trap sets a trap in all places.
-func (w *world) trap(match wire.Match, s side) *trap {
-	return w.trapIn(match, s, w.places...)
+func (w *world) setTrap(match wire.Match, s holdPoint) *trap {
+	return w.setTrapIn(match, s, w.replicas...)
 }
 
 // trapIn sets a trap in some places.
-func (w *world) trapIn(match wire.Match, s side, places ...*place) *trap {
-	t := &trap{world: w, caught: make(chan *place, 1), gate: wire.NewGate()}
+func (w *world) setTrapIn(match wire.Match, s holdPoint, replicas ...*replica) *trap {
+	t := &trap{world: w, caught: make(chan *replica, 1), gate: wire.NewGate()}
 	w.t.Cleanup(t.gate.Open)
-	for _, p := range places {
+	for _, p := range replicas {
 		p.proxy.Wire.Inject(match, 0, t.fault(s, p))
 	}
 	return t
 }
 
 // fault is what the trap does to the requests of a place.
-func (t *trap) fault(s side, p *place) wire.Fault {
-	take := func(r *wire.Request) bool {
-		if !t.taken.CompareAndSwap(false, true) {
+func (t *trap) fault(s holdPoint, p *replica) wire.Fault {
+	catch := func(r *wire.Request) bool {
+		if !t.triggered.CompareAndSwap(false, true) {
 			return false
 		}
 		t.request = r
@@ -63,7 +63,7 @@ func (t *trap) fault(s side, p *place) wire.Fault {
 	switch s {
 	case before:
 		return wire.Fault{Before: func(ctx context.Context, r *wire.Request) error {
-			if !take(r) {
+			if !catch(r) {
 				return nil
 			}
 			_ = t.gate.Wait(ctx)
@@ -71,14 +71,14 @@ func (t *trap) fault(s side, p *place) wire.Fault {
 		}}
 	case late:
 		return wire.Fault{Before: func(_ context.Context, r *wire.Request) error {
-			if take(r) {
+			if catch(r) {
 				<-t.gate.Opened()
 			}
 			return nil
 		}}
 	case after:
 		return wire.Fault{After: func(r *wire.Request) {
-			if r.Code < http.StatusMultipleChoices && take(r) {
+			if r.Code < http.StatusMultipleChoices && catch(r) {
 				<-t.gate.Opened()
 			}
 		}}
@@ -87,7 +87,7 @@ func (t *trap) fault(s side, p *place) wire.Fault {
 }
 
 // victim waits until a request is caught and returns whose it is.
-func (t *trap) victim() *place {
+func (t *trap) awaitVictim() *replica {
 	t.world.t.Helper()
 	select {
 	case p := <-t.caught:
@@ -101,7 +101,7 @@ func (t *trap) victim() *place {
 
 // arrive lets a request go that was held in the network, and fails the test unless the
 // API server refuses it as out of date.
-func (t *trap) arrive(from *place) {
+func (t *trap) releaseExpectingConflict(from *replica) {
 	t.world.t.Helper()
 	same := func(r *wire.Request) bool { return r == t.request }
 	t.gate.Open()

@@ -26,7 +26,7 @@ type world struct {
 	t        *testing.T
 	recorder *invariants.Recorder
 	endpoint *deliverytest.Endpoint
-	places   []*place
+	replicas []*replica
 
 	mu        sync.Mutex
 	processes []*framework.Process
@@ -37,7 +37,7 @@ type world struct {
 }
 
 // place is where one manager runs, one process after the other.
-type place struct {
+type replica struct {
 	world   *world
 	name    string
 	proxy   *launch.Proxy
@@ -72,7 +72,7 @@ func newWorld(t *testing.T) *world {
 }
 
 // ownPlane starts an API server of a test's own, and what records it.
-func ownPlane(t *testing.T) (*framework.Plane, *invariants.Recorder) {
+func startDedicatedPlane(t *testing.T) (*framework.Plane, *invariants.Recorder) {
 	t.Helper()
 	plane := framework.NewPlane(t)
 	recorder, err := invariants.Watch(t.Context(), plane.Config())
@@ -90,12 +90,12 @@ func newWorldOn(t *testing.T, plane *framework.Plane, recorder *invariants.Recor
 }
 
 // place makes a place for a manager; nothing runs in it yet.
-func (w *world) place(options launch.Options) *place {
+func (w *world) addReplica(options launch.Options) *replica {
 	w.t.Helper()
-	p := &place{world: w, name: string(rune('a' + len(w.places))), options: options}
+	p := &replica{world: w, name: string(rune('a' + len(w.replicas))), options: options}
 	p.proxy = w.Proxy(p.name)
 	p.options.Proxy = p.proxy
-	w.places = append(w.places, p)
+	w.replicas = append(w.replicas, p)
 	return p
 }
 
@@ -103,26 +103,26 @@ func (w *world) place(options launch.Options) *place {
 func (w *world) start(n int, flags ...string) {
 	w.t.Helper()
 	for range n {
-		w.place(launch.Options{Flags: flags})
+		w.addReplica(launch.Options{Flags: flags})
 	}
-	w.run(w.places...)
+	w.run(w.replicas...)
 }
 
 // run starts a manager in each of some places and waits until all of them work.
-func (w *world) run(places ...*place) {
+func (w *world) run(replicas ...*replica) {
 	w.t.Helper()
-	for _, p := range places {
+	for _, p := range replicas {
 		if err := p.launch(); err != nil {
 			w.t.Fatal(err)
 		}
 	}
-	for _, p := range places {
+	for _, p := range replicas {
 		p.process.AwaitRunning()
 	}
 }
 
 // launch starts a manager and waits for nothing.
-func (p *place) launch() error {
+func (p *replica) launch() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.started++
@@ -140,25 +140,25 @@ func (p *place) launch() error {
 }
 
 // current is the process that runs in a place, or ran there last.
-func (p *place) current() *framework.Process {
+func (p *replica) current() *framework.Process {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.process
 }
 
 // all are all processes that were ever started.
-func (w *world) all() []*framework.Process {
+func (w *world) allProcesses() []*framework.Process {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Clone(w.processes)
 }
 
 // placeOf is where a process runs.
-func (w *world) placeOf(p *framework.Process) *place {
+func (w *world) replicaOf(p *framework.Process) *replica {
 	w.t.Helper()
-	for _, place := range w.places {
-		if place.current() == p {
-			return place
+	for _, replica := range w.replicas {
+		if replica.current() == p {
+			return replica
 		}
 	}
 	w.t.Fatalf("%s runs nowhere", p.Name())
@@ -166,12 +166,12 @@ func (w *world) placeOf(p *framework.Process) *place {
 }
 
 // others are the places other than these.
-func (w *world) others(than ...*place) []*place {
-	return slices.DeleteFunc(slices.Clone(w.places), func(p *place) bool { return slices.Contains(than, p) })
+func (w *world) otherReplicas(excluded ...*replica) []*replica {
+	return slices.DeleteFunc(slices.Clone(w.replicas), func(p *replica) bool { return slices.Contains(excluded, p) })
 }
 
 // item creates an item that tells the receiver when it is overdue.
-func (w *world) item(name string, options ...wrappers.ItemChange) {
+func (w *world) createItem(name string, options ...wrappers.ItemChange) {
 	w.t.Helper()
 	w.Item(name, append([]wrappers.ItemChange{wrappers.Notify(providerName)}, options...)...)
 	w.mu.Lock()
@@ -181,15 +181,15 @@ func (w *world) item(name string, options ...wrappers.ItemChange) {
 
 // The kinds of incidents, as the table names them.
 const (
-	killed     = "killed"
-	terminated = "terminated"
-	stopped    = "stopped"
-	parted     = "parted"
-	serverAway = "API server away"
+	killed      = "killed"
+	terminated  = "terminated"
+	stopped     = "stopped"
+	partitioned = "parted"
+	serverDown  = "API server away"
 )
 
 // happens notes that a fault begins, and returns what notes its end.
-func (w *world) happens(kind, process string) (over func()) {
+func (w *world) recordIncident(kind, process string) (end func()) {
 	in := &invariants.Incident{Kind: kind, Process: process, From: time.Now(), Graceful: kind == terminated}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -204,34 +204,34 @@ func (w *world) happens(kind, process string) (over func()) {
 // kill kills a process and waits until it is gone.
 func (w *world) kill(p *framework.Process) {
 	w.t.Helper()
-	w.happens(killed, p.Name())
+	w.recordIncident(killed, p.Name())
 	p.Kill()
 }
 
 // stop stops a process; it goes on when resume is called.
 func (w *world) stop(p *framework.Process) (resume func()) {
 	w.t.Helper()
-	over := w.happens(stopped, p.Name())
+	end := w.recordIncident(stopped, p.Name())
 	p.Pause()
 	return func() {
 		w.t.Helper()
 		p.Signal(syscall.SIGCONT)
-		over()
+		end()
 	}
 }
 
 // part keeps all requests of a place until heal is called.
-func (w *world) part(p *place) (heal func()) {
-	over := w.happens(parted, p.current().Name())
+func (w *world) partition(p *replica) (heal func()) {
+	end := w.recordIncident(partitioned, p.current().Name())
 	healed := p.proxy.Wire.Partition()
 	return func() {
 		healed()
-		over()
+		end()
 	}
 }
 
 // shown waits until the manager in a place was sent a version of an object.
-func (w *world) shown(p *place, resource string, obj client.Object) {
+func (w *world) awaitWatchEvent(p *replica, resource string, obj client.Object) {
 	w.t.Helper()
 	w.Await("the cache of "+p.name, p.proxy.Wire.AwaitEvent(w.Within(framework.Soon), resource, obj.GetResourceVersion()))
 }

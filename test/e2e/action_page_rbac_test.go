@@ -28,7 +28,7 @@ import (
 )
 
 // holding is a client with a token of a ServiceAccount.
-func (w *world) holding(namespace, account string) client.Client {
+func (w *world) serviceAccountClient(namespace, account string) client.Client {
 	w.T.Helper()
 	token, err := cluster.kube.CoreV1().ServiceAccounts(namespace).CreateToken(w.T.Context(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
 	if err != nil {
@@ -40,20 +40,20 @@ func (w *world) holding(namespace, account string) client.Client {
 }
 
 // pageRights are those of the page: to read one item at a time and to answer it, and to find out who may read its metrics.
-var pageRights = []string{
+var pagePermissions = []string{
 	"create subjectaccessreviews.authorization.k8s.io", "create tokenreviews.authentication.k8s.io",
 	"get workitems.workitem.dev", "list endpointslices.discovery.k8s.io [kubernetes]", "patch workitems.workitem.dev",
 	"watch endpointslices.discovery.k8s.io [kubernetes]",
 }
 
 // pageMayDoNothingElse expects that the page's own token gives it these rights and no other, in its own namespace and in another one.
-func (w *world) pageMayDoNothingElse() {
+func (w *world) checkPageRBAC() {
 	w.T.Helper()
-	page, anybody := w.holding(system, answers), w.holding(w.Namespace, "default")
+	page, unprivileged := w.serviceAccountClient(system, actionPageName), w.serviceAccountClient(w.Namespace, "default")
 	for _, namespace := range []string{system, w.Namespace} {
-		rights, everybodys := w.rightsOf(page, namespace), w.rightsOf(anybody, namespace)
-		maps.DeleteFunc(rights, func(right string, _ bool) bool { return everybodys[right] })
-		if got, want := slices.Sorted(maps.Keys(rights)), pageRights; !slices.Equal(got, want) {
+		permissions, defaults := w.listPermissions(page, namespace), w.listPermissions(unprivileged, namespace)
+		maps.DeleteFunc(permissions, func(permission string, _ bool) bool { return defaults[permission] })
+		if got, want := slices.Sorted(maps.Keys(permissions)), pagePermissions; !slices.Equal(got, want) {
 			w.T.Errorf("in %s the page has the rights %q, want %q", namespace, got, want)
 		}
 		meta := metav1.ObjectMeta{Namespace: namespace, Name: "probe"}
@@ -72,12 +72,12 @@ func (w *world) pageMayDoNothingElse() {
 				}
 			}
 		}
-		w.pageMayOnlyAnswer(page, meta)
+		w.checkPageAdmissionPolicy(page, meta)
 	}
 }
 
 // pageMayOnlyAnswer tries what RBAC cannot tell from an answer.
-func (w *world) pageMayOnlyAnswer(page client.Client, meta metav1.ObjectMeta) {
+func (w *world) checkPageAdmissionPolicy(page client.Client, meta metav1.ObjectMeta) {
 	w.T.Helper()
 	item := w.NewItem(meta.Name)
 	item.ObjectMeta = meta
@@ -89,7 +89,7 @@ func (w *world) pageMayOnlyAnswer(page client.Client, meta metav1.ObjectMeta) {
 			w.T.Error(err)
 		}
 	})
-	for change, refusal := range map[string]string{
+	for change, wantErr := range map[string]string{
 		`{"spec":{"title":"Another"}}`:                                        "you may only answer this WorkItem",
 		`{"spec":{"dueTime":"2099-01-01T09:00:00Z"}}`:                         "you may only answer this WorkItem",
 		`{"spec":{"notify":[{"providerName":"ops"}]}}`:                        "you may only answer this WorkItem",
@@ -100,17 +100,17 @@ func (w *world) pageMayOnlyAnswer(page client.Client, meta metav1.ObjectMeta) {
 		`{"spec":{"state":"Completed","completion":{"by":"ada","note":"x"}}}`: "by must begin with link:",
 	} {
 		err := page.Patch(w.T.Context(), item.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(change)), client.DryRunAll)
-		if refusal == "" && err != nil || refusal != "" && (err == nil || !strings.Contains(err.Error(), refusal)) {
-			w.T.Errorf("in %s the page changes an item by %s, and is answered %v, want %q", meta.Namespace, change, err, refusal)
+		if wantErr == "" && err != nil || wantErr != "" && (err == nil || !strings.Contains(err.Error(), wantErr)) {
+			w.T.Errorf("in %s the page changes an item by %s, and is answered %v, want %q", meta.Namespace, change, err, wantErr)
 		}
 	}
 }
 
 // rightsOf are the rights that a client has in a namespace.
-func (w *world) rightsOf(who client.Client, namespace string) map[string]bool {
+func (w *world) listPermissions(subject client.Client, namespace string) map[string]bool {
 	w.T.Helper()
 	review := &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}
-	if err := who.Create(w.T.Context(), review); err != nil || review.Status.Incomplete {
+	if err := subject.Create(w.T.Context(), review); err != nil || review.Status.Incomplete {
 		w.T.Fatalf("the rights in %s are not known: %v %s", namespace, err, review.Status.EvaluationError)
 	}
 	out := map[string]bool{}
@@ -118,11 +118,11 @@ func (w *world) rightsOf(who client.Client, namespace string) map[string]bool {
 		for _, group := range rule.APIGroups {
 			for _, resource := range rule.Resources {
 				for _, verb := range rule.Verbs {
-					right := strings.TrimSuffix(verb+" "+resource+"."+group, ".")
+					permission := strings.TrimSuffix(verb+" "+resource+"."+group, ".")
 					if len(rule.ResourceNames) > 0 {
-						right += fmt.Sprint(" ", rule.ResourceNames)
+						permission += fmt.Sprint(" ", rule.ResourceNames)
 					}
-					out[right] = true
+					out[permission] = true
 				}
 			}
 		}
@@ -131,7 +131,7 @@ func (w *world) rightsOf(who client.Client, namespace string) map[string]bool {
 }
 
 // pageIsReachedOnItsPorts compares the page's NetworkPolicy with its pods. Whether a policy is enforced is up to the cluster's network.
-func (w *world) pageIsReachedOnItsPorts() {
+func (w *world) checkPageNetworkPolicy() {
 	w.T.Helper()
 	var policies networkingv1.NetworkPolicyList
 	var pods corev1.PodList

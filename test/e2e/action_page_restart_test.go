@@ -20,57 +20,57 @@ import (
 
 // answerWhileItRestarts has people answer while every pod of the page is replaced. Each answer counts once, and nobody meets a closed
 // door.
-func (w *world) answerWhileItRestarts() {
+func (w *world) checkActionsDuringRollout() {
 	w.T.Helper()
-	slow, _ := cluster.fleet.slowness()
-	over, ctx := make(chan struct{}), w.Within(framework.Later)
-	people := make([]person, 8)
+	slow, _ := cluster.fleet.slowDurations()
+	done, ctx := make(chan struct{}), w.Within(framework.Later)
+	users := make([]pageUser, 8)
 	name := func(n int) string { return fmt.Sprintf("restart-%d", n) }
-	for n := range people {
+	for n := range users {
 		w.Item(name(n), wrappers.Notify(provider))
 	}
-	for n := range people {
-		people[n].link = w.linkTo(name(n))
+	for n := range users {
+		users[n].link = w.actionLinkPath(name(n))
 	}
-	var busy sync.WaitGroup
-	for n := range people {
-		busy.Go(func() { people[n].answer(ctx, w, over) })
+	var wg sync.WaitGroup
+	for n := range users {
+		wg.Go(func() { users[n].acknowledgeUntil(ctx, w, done) })
 	}
-	kubectl(w.T, "", "--namespace", system, "rollout", "restart", "deployment/"+answers)
-	kubectl(w.T, "", "--namespace", system, "rollout", "status", "deployment/"+answers, "--timeout=180s")
-	close(over)
-	busy.Wait()
-	for n, p := range people {
+	kubectl(w.T, "", "--namespace", system, "rollout", "restart", "deployment/"+actionPageName)
+	kubectl(w.T, "", "--namespace", system, "rollout", "status", "deployment/"+actionPageName, "--timeout=180s")
+	close(done)
+	wg.Wait()
+	for n, p := range users {
 		item := w.GetItem(name(n))
-		if ack := item.Spec.Acknowledgement; ack == nil || ack.Note != strconv.Itoa(p.answers) || item.Generation != int64(p.answers)+1 {
-			w.T.Errorf("%d answers have changed %s %d times, and the last one is %+v", p.answers, item.Name, item.Generation-1, ack)
+		if ack := item.Spec.Acknowledgement; ack == nil || ack.Note != strconv.Itoa(p.submitted) || item.Generation != int64(p.submitted)+1 {
+			w.T.Errorf("%d answers have changed %s %d times, and the last one is %+v", p.submitted, item.Name, item.Generation-1, ack)
 		}
 		// On a busy machine, nodes may hear too late that a pod is ending.
-		if now, _ := cluster.fleet.slowness(); len(p.unheard) > 0 && now == slow {
-			w.T.Errorf("the page did not answer somebody at %v", p.unheard)
+		if now, _ := cluster.fleet.slowDurations(); len(p.failures) > 0 && now == slow {
+			w.T.Errorf("the page did not answer somebody at %v", p.failures)
 		}
 	}
 }
 
 // person answers by a link.
-type person struct {
+type pageUser struct {
 	link string
 	// answers is how many there were.
-	answers int
+	submitted int
 	// unheard is when a request did not reach the page.
-	unheard []time.Time
+	failures []time.Time
 }
 
 // answer opens the link and answers, again and again, until over.
-func (p *person) answer(ctx context.Context, w *world, over <-chan struct{}) {
+func (p *pageUser) acknowledgeUntil(ctx context.Context, w *world, done <-chan struct{}) {
 	tick := time.NewTicker(250 * time.Millisecond)
 	defer tick.Stop()
 	for ctx.Err() == nil {
-		p.answers++
-		page := p.insist(ctx, w, nil)
-		p.insist(ctx, w, url.Values{"seal": {sealIn(page)}, "answer": {"have"}, "note": {strconv.Itoa(p.answers)}})
+		p.submitted++
+		page := p.retryRequest(ctx, w, nil)
+		p.retryRequest(ctx, w, url.Values{"seal": {extractSeal(page)}, "answer": {"have"}, "note": {strconv.Itoa(p.submitted)}})
 		select {
-		case <-over:
+		case <-done:
 			return
 		case <-tick.C:
 		}
@@ -78,14 +78,14 @@ func (p *person) answer(ctx context.Context, w *world, over <-chan struct{}) {
 }
 
 // insist repeats a request until the page says that all is well.
-func (p *person) insist(ctx context.Context, w *world, form url.Values) (page string) {
+func (p *pageUser) retryRequest(ctx context.Context, w *world, form url.Values) (page string) {
 	for ctx.Err() == nil {
 		status, page := w.visit(p.link, form)
 		switch status {
 		case http.StatusOK:
 			return page
 		case 0, http.StatusBadGateway:
-			p.unheard = append(p.unheard, time.Now())
+			p.failures = append(p.failures, time.Now())
 		}
 	}
 	return ""

@@ -6,114 +6,89 @@
 package e2e
 
 import (
-	"crypto/rand"
-	"encoding/json"
-	"io"
+	"fmt"
 	"net/http"
 	"net/url"
 	"os"
-	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
-	"k8s.io/client-go/rest"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// answers is the name of everything that belongs to the page for answers.
-const answers = "workitem-operator-answers"
-
-// linkKeys sign the links.
-var linkKeys = signedlink.Keys{{Secret: []byte(rand.Text() + rand.Text())}}
-
-// linked has a provider be sent links to the page.
-func linked(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.AnswerURL = v1alpha1.AnswerURLInclude }
-
-// deployedWithAnswers is deployed for two replicas, with what docs/answers.md adds.
-func deployedWithAnswers(t *testing.T) {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(cluster.root, "docs", "answers.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, after, _ := strings.Cut(string(text), "```yaml")
-	more, _, found := strings.Cut(after, "```")
-	checkout, err := filepath.Rel(t.TempDir(), cluster.root)
-	if err != nil || !found {
-		t.Fatalf("docs/answers.md has no overlay: %v", err)
-	}
-	t.Cleanup(func() {
-		ctx, stop := framework.CleanupContext()
-		defer stop()
-		for _, part := range []string{"deployment", "network", "rbac"} {
-			if _, err := command(ctx, "", os.Getenv("KUBECTL"), "delete", "--ignore-not-found", "--wait=false", "-k", "config/answers/"+part); err != nil {
-				t.Error(err)
-			}
-		}
+// TestActionPage turns the page on as docs/answers.md says, and tries what it is for and what it must not do.
+func TestActionPage(t *testing.T) {
+	deployWithActionPage(t)
+	w := newWorldWithoutDeploy(t, 0, withActionLinks)
+	w.checkAcknowledgeByLink()
+	w.checkPageRBAC()
+	w.checkPageNetworkPolicy()
+	w.checkActionsDuringRollout()
+	got := w.endpoint.ledger()
+	w.checkInvariants(got)
+	results.add(result{
+		scenario: "messages answered by their links while the page restarts",
+		items:    len(w.Items()) - 1, calls: len(got.Calls), effects: len(got.Effects), took: time.Since(w.began),
 	})
-	kubectl(t, "{apiVersion: v1, kind: Namespace, metadata: {name: "+system+"}}", "apply", "--server-side", "-f", "-")
-	makeLinkKeys(t)
-	more = strings.NewReplacer("\n   ", "\n", "../workitem-operator", checkout).Replace(more)
-	apply(t, overlay(t, released(t), "dev", 2, more))
-	steady(t, 2)
-	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+answers, "--timeout=180s")
 }
 
-// makeLinkKeys makes the Secret with the keys that sign links.
-func makeLinkKeys(t *testing.T) {
-	t.Helper()
-	kubectl(t, "", "--namespace", system, "delete", "secret", answers, "--ignore-not-found")
-	kubectl(t, "", "--namespace", system, "create", "secret", "generic", answers, "--from-literal=key="+string(linkKeys[0].Secret))
-}
-
-// linkTo is the path of the link in the first message about an item.
-func (w *world) linkTo(item string) string {
+// answerOnce has somebody answer the message about an item, beside one that nobody answers.
+func (w *world) checkAcknowledgeByLink() {
 	w.T.Helper()
-	key := w.OutboxOf(item, provider).Spec.IdempotencyKey
-	w.AwaitReported(item, v1alpha1.NotificationSent, 1)
-	for _, call := range w.endpoint.ledger().Calls {
-		if call.Key != key {
-			continue
-		}
-		var event struct{ Data struct{ AnswerURL string } }
-		if err := json.Unmarshal(call.Body, &event); err != nil {
-			w.T.Fatal(err)
-		}
-		link, err := url.Parse(event.Data.AnswerURL)
-		if err != nil || link.Host != "workitems.example.com" {
-			w.T.Fatalf("the message has the link %q: %v", event.Data.AnswerURL, err)
-		}
-		return link.Path
+	items := []string{"approve", "unanswered"}
+	for _, name := range items {
+		w.Item(name, wrappers.Notify(provider), wrappers.Escalate(time.Hour, provider), func(item *v1alpha1.WorkItem) { item.Spec.RepeatEvery = "1d" })
 	}
-	w.T.Fatalf("there is no message about %s", item)
-	return ""
+	link := w.actionLinkPath("approve")
+	// kube-proxy adds the routes of a Service some time after its pods are ready.
+	w.Eventually("the Service is routable", framework.Soon, func() error {
+		if status, _ := w.visit(link, nil); status == http.StatusBadGateway {
+			return fmt.Errorf("got the status %d", status)
+		}
+		return nil
+	})
+	form := url.Values{"seal": {w.expectPageText(link, "will be told that it is still overdue")}, "answer": {"have"}, "name": {"Ada"}, "note": {"I look at it"}}
+	if status, page := w.visit(link, form); status != http.StatusOK {
+		w.T.Fatalf("the answer has the status %d:\n%s", status, page)
+	}
+	for _, name := range items {
+		w.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.Escalations[0].After.Duration = time.Second })
+	}
+	w.AwaitReported("unanswered", v1alpha1.NotificationSent, 2)
+	item := w.EventuallyItem("approve", "is looked at", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.ObservedGeneration == item.Generation })
+	if cond := framework.Condition(item, v1alpha1.ConditionAcknowledged); cond.Status != metav1.ConditionTrue || cond.Message != "link:ops has it" || len(item.Status.Notifications) != 1 {
+		w.T.Errorf("somebody has the item, and its status has %+v and the notifications %+v", cond, item.Status.Notifications)
+	}
+	timeline, err := runCommand(w.T.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, "approve")
+	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: I look at it; by link:ops`).MatchString(timeline) {
+		w.T.Errorf("the timeline does not tell who has it, and how that is known: %v\n%s", err, timeline)
+	}
+	w.expectPageText(link, "Somebody with the message to ops")
+	w.expectPageText(link, "Nobody else is told.")
+	if n := len(w.endpoint.ledger().Calls); n != 3 {
+		w.T.Errorf("%d calls, want one about the item that somebody has, and two about the other one", n)
+	}
 }
 
-// visit opens a link, or sends its form, by way of the receiver's pod, which goes to the Service of the page. The status is 0 if nobody
-// answers.
-func (w *world) visit(link string, form url.Values) (status int, page string) {
-	browser, err := rest.HTTPClientFor(cluster.config)
-	if err != nil {
-		return 0, err.Error()
+// shows opens a link, expects words on its page, and returns the seal of the form.
+func (w *world) expectPageText(link, text string) (seal string) {
+	w.T.Helper()
+	status, page := w.visit(link, nil)
+	if seal = extractSeal(page); status != http.StatusOK || seal == "" || !strings.Contains(page, text) {
+		w.T.Fatalf("the link leads to the status %d, and not to a page with %q:\n%s", status, text, page)
 	}
-	at := cluster.kube.CoreV1().RESTClient().Get().Namespace(receivers).Resource("services").
-		Name("http:receiver:admin").SubResource("proxy").Suffix(link).URL().String()
-	var resp *http.Response
-	if form == nil {
-		resp, err = browser.Get(at)
-	} else {
-		resp, err = browser.PostForm(at, form)
-	}
-	if err != nil {
-		return 0, err.Error()
-	}
-	defer func() { _ = resp.Body.Close() }()
-	body, err := io.ReadAll(resp.Body)
-	if err != nil {
-		return 0, err.Error()
-	}
-	return resp.StatusCode, string(body)
+	return seal
+}
+
+// sealIn is the seal of the form on a page; empty if it has none.
+func extractSeal(page string) string {
+	_, after, _ := strings.Cut(page, `name="seal" value="`)
+	seal, _, _ := strings.Cut(after, `"`)
+	return seal
 }

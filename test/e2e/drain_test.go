@@ -19,10 +19,10 @@ import (
 // TestNodeDrained drains a node of the manager's pods. If there is no other node, their
 // disruption budget lets one of them go, and the others once the node takes pods again.
 func TestNodeDrained(t *testing.T) {
-	w := newWorld(t, 3, 0, patient)
-	stop := w.load(rate())
-	w.endpoint.await(rate())
-	before, err := managers(t)
+	w := newWorld(t, 3, 0, withLongLease)
+	stop := w.startLoad(loadRate())
+	w.endpoint.await(loadRate())
+	before, err := listManagerPods(t)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,17 +34,17 @@ func TestNodeDrained(t *testing.T) {
 	t.Cleanup(func() {
 		ctx, stop := framework.CleanupContext()
 		defer stop()
-		if _, err := command(ctx, "", os.Getenv("KUBECTL"), "uncordon", name); err != nil {
+		if _, err := runCommand(ctx, "", os.Getenv("KUBECTL"), "uncordon", name); err != nil {
 			t.Error(err)
 		}
 	})
 	drained := make(chan error, 1)
 	go func() {
-		_, err := command(t.Context(), "", os.Getenv("KUBECTL"), "drain", name, "--pod-selector="+selector, "--delete-emptydir-data", "--timeout=180s")
+		_, err := runCommand(t.Context(), "", os.Getenv("KUBECTL"), "drain", name, "--pod-selector="+selector, "--delete-emptydir-data", "--timeout=180s")
 		drained <- err
 	}()
 	w.Eventually("a successor of an evicted pod", framework.Later, func() error {
-		pods, err := managers(t)
+		pods, err := listManagerPods(t)
 		for i := range pods {
 			if !known[pods[i].UID] {
 				return nil
@@ -52,10 +52,10 @@ func TestNodeDrained(t *testing.T) {
 		}
 		return errors.Join(errors.New("there is none"), err)
 	})
-	w.endpoint.await(len(w.endpoint.ledger().Calls) + 2*rate())
+	w.endpoint.await(len(w.endpoint.ledger().Calls) + 2*loadRate())
 	kubectl(t, "", "uncordon", name)
 	w.Await("the end of the drain", <-drained)
-	steady(t, 3)
+	awaitRollout(t, 3)
 	stop()
-	w.finish(fmt.Sprintf("node drained under %d items/s", rate()))
+	w.finish(fmt.Sprintf("node drained under %d items/s", loadRate()))
 }

@@ -20,7 +20,7 @@ import (
 
 func TestManyItemsDueAtOnce(t *testing.T) {
 	w := newWorld(t, 3, 50*time.Millisecond)
-	w.create(200, time.Now().Add(10*time.Second))
+	w.createItems(200, time.Now().Add(10*time.Second))
 	r := w.finish("200 items due at once, 3 replicas")
 	if r.calls != r.items {
 		t.Errorf("nothing went wrong, and %d items had %d calls", r.items, r.calls)
@@ -37,18 +37,18 @@ func TestManyItemsDueAtOnce(t *testing.T) {
 
 // inCalls makes a world in which the receiver holds a call of each of 12 items, and returns
 // the pod that made the first one.
-func inCalls(t *testing.T) (w *world, victim string) {
+func startHeldDeliveries(t *testing.T) (w *world, victim string) {
 	t.Helper()
 	w = newWorld(t, 3, 0)
 	w.endpoint.hold()
-	w.create(12, time.Now())
+	w.createItems(12, time.Now())
 	return w, cluster.fleet.caller(w.endpoint.await(12).Calls[0])
 }
 
 func TestPodDeletedDuringDelivery(t *testing.T) {
-	w, victim := inCalls(t)
+	w, victim := startHeldDeliveries(t)
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--wait=false")
-	w.says(victim, "Stopping and waiting")
+	w.awaitLog(victim, "Stopping and waiting")
 	w.endpoint.release()
 	if r := w.finish("pod deleted in its calls"); r.calls != r.items {
 		t.Errorf("the pod had time to end its calls, and %d items had %d", r.items, r.calls)
@@ -56,20 +56,20 @@ func TestPodDeletedDuringDelivery(t *testing.T) {
 }
 
 func TestPodForceDeletedDuringDelivery(t *testing.T) {
-	w, victim := inCalls(t)
-	cluster.fleet.happens(forced, victim)
+	w, victim := startHeldDeliveries(t)
+	cluster.fleet.recordIncident(forced, victim)
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--grace-period=0", "--force")
-	w.left(victim)
+	w.awaitRequestsClosed(victim)
 	w.endpoint.release()
 	w.finish("pod deleted by force in its calls")
 }
 
 func TestKillDuringDelivery(t *testing.T) {
-	needsNode(t)
-	w, victim := inCalls(t)
-	cluster.fleet.happens(killed, victim)
-	node(t, "", "enter", "bash", "-c", "kill -KILL "+w.pid(victim))
-	w.left(victim)
+	requireNode(t)
+	w, victim := startHeldDeliveries(t)
+	cluster.fleet.recordIncident(killed, victim)
+	runClusterScript(t, "", "enter", "bash", "-c", "kill -KILL "+w.managerPID(victim))
+	w.awaitRequestsClosed(victim)
 	w.endpoint.release()
 	if r := w.finish("SIGKILL in the container, in its calls"); r.calls == r.items {
 		t.Error("no call was repeated, so the process was not killed in its calls")
@@ -77,7 +77,7 @@ func TestKillDuringDelivery(t *testing.T) {
 }
 
 // says waits until a pod has logged a text.
-func (w *world) says(pod, text string) {
+func (w *world) awaitLog(pod, text string) {
 	w.T.Helper()
 	w.Eventually(pod+" says "+text, framework.Soon, func() error {
 		log, err := cluster.kube.CoreV1().Pods(system).GetLogs(pod, &corev1.PodLogOptions{}).DoRaw(w.T.Context())
@@ -89,7 +89,7 @@ func (w *world) says(pod, text string) {
 }
 
 // left waits until a pod has no call open any more.
-func (w *world) left(pod string) {
+func (w *world) awaitRequestsClosed(pod string) {
 	w.T.Helper()
 	w.Eventually("the end of the calls of "+pod, framework.Later, func() error {
 		if slices.ContainsFunc(w.endpoint.ledger().Calls, func(c deliverytest.Call) bool {
@@ -102,9 +102,9 @@ func (w *world) left(pod string) {
 }
 
 // pid is the number of a manager's process in the node.
-func (w *world) pid(pod string) string {
+func (w *world) managerPID(pod string) string {
 	w.T.Helper()
-	pods, err := managers(w.T)
+	pods, err := listManagerPods(w.T)
 	if err != nil {
 		w.T.Fatal(err)
 	}
@@ -113,7 +113,7 @@ func (w *world) pid(pod string) string {
 			continue
 		}
 		id := strings.TrimPrefix(pods[i].Status.ContainerStatuses[0].ContainerID, "containerd://")
-		for line := range strings.Lines(node(w.T, "", "enter", "ctr", "--namespace", "k8s.io", "task", "list")) {
+		for line := range strings.Lines(runClusterScript(w.T, "", "enter", "ctr", "--namespace", "k8s.io", "task", "list")) {
 			if fields := strings.Fields(line); len(fields) > 1 && fields[0] == id {
 				return fields[1]
 			}

@@ -29,13 +29,13 @@ import (
 
 // The faults, as the table names them.
 const (
-	deleted    = "pod deleted"
-	forced     = "pod deleted by force"
-	killed     = "killed"
-	serverAway = "API server away"
-	parted     = "cut off from the API server"
-	unanswered = "cut off from the receiver"
-	serverSlow = "API server too slow"
+	deleted           = "pod deleted"
+	forced            = "pod deleted by force"
+	killed            = "killed"
+	serverDown        = "API server away"
+	serverPartition   = "cut off from the API server"
+	receiverPartition = "cut off from the receiver"
+	serverSlow        = "API server too slow"
 )
 
 // fleet knows every pod of the manager that there ever was, and what happened to it.
@@ -62,8 +62,8 @@ type process struct {
 
 // crash is the end of a container with an error.
 type crash struct {
-	pod, how string
-	at       time.Time
+	pod, reason string
+	at          time.Time
 }
 
 // selector finds the pods of the manager, and not those of the planner and of the page for answers.
@@ -75,13 +75,13 @@ func watchFleet(ctx context.Context, kube kubernetes.Interface) (*fleet, error) 
 	factory := informers.NewSharedInformerFactoryWithOptions(kube, 0, informers.WithNamespace(system),
 		informers.WithTweakListOptions(func(o *metav1.ListOptions) { o.LabelSelector = selector }))
 	informer := factory.Core().V1().Pods().Informer()
-	note := func(obj any) {
+	observePod := func(obj any) {
 		if pod, ok := obj.(*corev1.Pod); ok {
-			f.note(ctx, pod)
+			f.observePod(ctx, pod)
 		}
 	}
 	if _, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc: note, UpdateFunc: func(_, now any) { note(now) },
+		AddFunc: observePod, UpdateFunc: func(_, now any) { observePod(now) },
 	}); err != nil {
 		return nil, err
 	}
@@ -89,23 +89,23 @@ func watchFleet(ctx context.Context, kube kubernetes.Interface) (*fleet, error) 
 	if !cache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
 		return nil, context.Cause(ctx)
 	}
-	go f.heed(ctx)
+	go f.monitorAPIServer(ctx)
 	return f, nil
 }
 
 // tooSlow is how long the API server may take for a request. The shortest claim is cancelled
 // when it could not be renewed for 2.3 s.
-const tooSlow = time.Second
+const slowThreshold = time.Second
 
 // heed notes when the API server does not answer in time, which happens on a busy machine
 // without any test's doing. Managers have to give up claims and calls then.
-func (f *fleet) heed(ctx context.Context) {
-	tick := time.NewTicker(tooSlow / 2)
+func (f *fleet) monitorAPIServer(ctx context.Context) {
+	tick := time.NewTicker(slowThreshold / 2)
 	defer tick.Stop()
 	for ctx.Err() == nil {
 		began := time.Now()
 		_, err := f.kube.CoreV1().Namespaces().Get(ctx, metav1.NamespaceDefault, metav1.GetOptions{})
-		if now := time.Now(); err != nil || now.Sub(began) > tooSlow {
+		if now := time.Now(); err != nil || now.Sub(began) > slowThreshold {
 			f.mu.Lock()
 			f.incidents = append(f.incidents, &invariants.Incident{Kind: serverSlow, From: began, To: now})
 			f.mu.Unlock()
@@ -118,7 +118,7 @@ func (f *fleet) heed(ctx context.Context) {
 }
 
 // note takes what a pod's status says.
-func (f *fleet) note(ctx context.Context, pod *corev1.Pod) {
+func (f *fleet) observePod(ctx context.Context, pod *corev1.Pod) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if pod.Status.PodIP != "" {
@@ -133,18 +133,18 @@ func (f *fleet) note(ctx context.Context, pod *corev1.Pod) {
 		status := &pod.Status.ContainerStatuses[i]
 		for _, ended := range []*corev1.ContainerStateTerminated{status.State.Terminated, status.LastTerminationState.Terminated} {
 			if ended != nil && ended.ExitCode != 0 {
-				f.crashes[crash{pod: pod.Name, how: fmt.Sprintf("code %d, %s", ended.ExitCode, ended.Reason), at: ended.FinishedAt.Time}] = true
+				f.crashes[crash{pod: pod.Name, reason: fmt.Sprintf("code %d, %s", ended.ExitCode, ended.Reason), at: ended.FinishedAt.Time}] = true
 			}
 		}
 		if status.State.Running != nil && !f.seen[status.ContainerID] {
 			f.seen[status.ContainerID] = true
-			go f.introduce(ctx, pod.Name)
+			go f.readIdentity(ctx, pod.Name)
 		}
 	}
 }
 
 // introduce reads the log of a process until it says who it is.
-func (f *fleet) introduce(ctx context.Context, pod string) {
+func (f *fleet) readIdentity(ctx context.Context, pod string) {
 	lines, err := f.kube.CoreV1().Pods(system).GetLogs(pod, &corev1.PodLogOptions{Follow: true, Timestamps: true}).Stream(ctx)
 	if err != nil {
 		return // It is gone already; its calls are judged without its identity.
@@ -166,7 +166,7 @@ func (f *fleet) introduce(ctx context.Context, pod string) {
 
 // happens notes that a fault meets a pod, or all if it has no name, and returns what notes
 // its end.
-func (f *fleet) happens(kind, pod string) (over func()) {
+func (f *fleet) recordIncident(kind, pod string) (end func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	in := &invariants.Incident{Kind: kind, Process: pod, From: time.Now()}
@@ -190,7 +190,7 @@ func (f *fleet) history() []invariants.Incident {
 }
 
 // slowness is for how long the API server was too slow, in all, and the longest at once.
-func (f *fleet) slowness() (all, longest time.Duration) {
+func (f *fleet) slowDurations() (all, longest time.Duration) {
 	for _, in := range f.history() {
 		if in.Kind == serverSlow {
 			took := in.To.Sub(in.From)
@@ -221,7 +221,7 @@ func (f *fleet) holder(call deliverytest.Call) string {
 }
 
 // aftermath is how long after a fault a manager may end because of it.
-const aftermath = time.Minute
+const crashWindow = time.Minute
 
 // unexplainedCrashes are the processes that ended with an error although nothing had been
 // done to them.
@@ -233,9 +233,9 @@ func (f *fleet) unexplainedCrashes() []string {
 		if !slices.ContainsFunc(f.incidents, func(in *invariants.Incident) bool {
 			// The time of the end is in whole seconds.
 			return (in.Process == "" || in.Process == c.pod) && in.From.Before(c.at.Add(time.Second)) &&
-				(in.To.IsZero() || c.at.Before(in.To.Add(aftermath)))
+				(in.To.IsZero() || c.at.Before(in.To.Add(crashWindow)))
 		}) {
-			out = append(out, fmt.Sprintf("%s at %s: %s", c.pod, c.at, c.how))
+			out = append(out, fmt.Sprintf("%s at %s: %s", c.pod, c.at, c.reason))
 		}
 	}
 	return out

@@ -72,7 +72,7 @@ func run(m *testing.M) (int, error) {
 		return 0, err
 	}
 	code := m.Run()
-	if all, longest := cluster.fleet.slowness(); all > 0 {
+	if all, longest := cluster.fleet.slowDurations(); all > 0 {
 		fmt.Fprintf(os.Stdout, "The API server was too slow or away for %.0f s, for %.0f s at once; pauses may come from that.\n", all.Seconds(), longest.Seconds())
 	}
 	results.print(os.Stdout)

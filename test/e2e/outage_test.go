@@ -20,7 +20,7 @@ import (
 )
 
 // rate is how many items a second become due while something goes wrong.
-func rate() int {
+func loadRate() int {
 	if framework.IsFullRun() {
 		return 50
 	}
@@ -28,60 +28,62 @@ func rate() int {
 }
 
 // patient gives claims time enough for an API server that is slow or away for a while.
-func patient(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = 20 * time.Second }
+func withLongLease(p *v1alpha1.NotificationProvider) {
+	p.Spec.LeaseDuration.Duration = 20 * time.Second
+}
 
 func TestRollingUpdate(t *testing.T) {
-	w := newWorld(t, 3, 50*time.Millisecond, patient)
-	stop := w.load(rate())
-	w.endpoint.await(rate())
+	w := newWorld(t, 3, 50*time.Millisecond, withLongLease)
+	stop := w.startLoad(loadRate())
+	w.endpoint.await(loadRate())
 	kubectl(t, "", "--namespace", system, "rollout", "restart", "deployment/"+manager)
-	steady(t, 3)
+	awaitRollout(t, 3)
 	stop()
-	w.finish(fmt.Sprintf("rolling update under %d items/s", rate()))
+	w.finish(fmt.Sprintf("rolling update under %d items/s", loadRate()))
 }
 
 func TestAPIServerRestart(t *testing.T) {
-	needsNode(t)
-	w := newWorld(t, 3, 50*time.Millisecond, patient)
-	stop := w.load(rate())
-	w.endpoint.await(rate())
-	over := cluster.fleet.happens(serverAway, "")
-	node(t, "", "restart-apiserver")
-	over()
+	requireNode(t)
+	w := newWorld(t, 3, 50*time.Millisecond, withLongLease)
+	stop := w.startLoad(loadRate())
+	w.endpoint.await(loadRate())
+	endIncident := cluster.fleet.recordIncident(serverDown, "")
+	runClusterScript(t, "", "restart-apiserver")
+	endIncident()
 	stop()
-	w.finish(fmt.Sprintf("API server restarts under %d items/s", rate()))
+	w.finish(fmt.Sprintf("API server restarts under %d items/s", loadRate()))
 }
 
 // freeze keeps the API server from answering anybody for longer than a manager can lead
 // without it.
-const freeze = `pid=$(cat /run/kube-apiserver.pid) && kill -STOP "$pid" && { sleep 20; kill -CONT "$pid"; }`
+const freezeScript = `pid=$(cat /run/kube-apiserver.pid) && kill -STOP "$pid" && { sleep 20; kill -CONT "$pid"; }`
 
 // TestAPIServerFrozen freezes the API server while every replica makes calls, which are
 // answered meanwhile. No manager ends for having lost its leadership, and no answer is lost.
 func TestAPIServerFrozen(t *testing.T) {
-	needsNode(t)
+	requireNode(t)
 	w := newWorld(t, 3, 10*time.Second, wrappers.HoldAmbiguous, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.LeaseDuration.Duration = 2 * time.Minute
 	})
-	restarts := w.restarts()
-	w.create(12, time.Now())
+	restarts := w.countRestarts()
+	w.createItems(12, time.Now())
 	w.endpoint.await(12)
-	over := cluster.fleet.happens(serverAway, "")
-	node(t, "", "enter", "bash", "-c", freeze)
-	over()
-	w.put("late", time.Now())
+	endIncident := cluster.fleet.recordIncident(serverDown, "")
+	runClusterScript(t, "", "enter", "bash", "-c", freezeScript)
+	endIncident()
+	w.createItem("late", time.Now())
 	if r := w.finish("API server frozen for 20 s, in the calls of all replicas"); r.calls != r.items {
 		t.Errorf("%d items had %d calls", r.items, r.calls)
 	}
-	if n := w.restarts() - restarts; n != 0 {
+	if n := w.countRestarts() - restarts; n != 0 {
 		t.Errorf("managers ended %d times", n)
 	}
 }
 
 // restarts is how often the containers of the manager's pods were started again.
-func (w *world) restarts() (sum int32) {
+func (w *world) countRestarts() (sum int32) {
 	w.T.Helper()
-	pods, err := managers(w.T)
+	pods, err := listManagerPods(w.T)
 	if err != nil {
 		w.T.Fatal(err)
 	}
@@ -93,31 +95,31 @@ func (w *world) restarts() (sum int32) {
 	return sum
 }
 
-// TestCutOffFromAPIServer takes one replica's way to the API server while it makes calls.
-func TestCutOffFromAPIServer(t *testing.T) {
-	w, victim := inCalls(t)
-	over := cluster.fleet.happens(parted, victim)
-	heal := w.cut(w.addressOf(system, victim), "", 6443)
-	w.left(victim)
+// TestPartitionFromAPIServer takes one replica's way to the API server while it makes calls.
+func TestPartitionFromAPIServer(t *testing.T) {
+	w, victim := startHeldDeliveries(t)
+	endIncident := cluster.fleet.recordIncident(serverPartition, victim)
+	heal := w.partition(w.podIP(system, victim), "", 6443)
+	w.awaitRequestsClosed(victim)
 	w.endpoint.release()
 	if r := w.finish("one replica cut off from the API server, in its calls"); r.calls == r.items {
 		t.Error("no call was repeated, so the replica was not cut off in its calls")
 	}
 	heal()
-	over()
+	endIncident()
 }
 
-// TestCutOffFromReceiver takes the way between every replica and the receiver: while it
+// TestPartitionFromReceiver takes the way between every replica and the receiver: while it
 // answers, and while another item becomes due.
-func TestCutOffFromReceiver(t *testing.T) {
+func TestPartitionFromReceiver(t *testing.T) {
 	w := newWorld(t, 3, 0, wrappers.Timeout(2*time.Second))
 	w.endpoint.hold()
-	w.create(12, time.Now())
+	w.createItems(12, time.Now())
 	w.endpoint.await(12)
-	over := cluster.fleet.happens(unanswered, "")
-	heal := w.cut("", w.addressOf(receivers, "receiver"), 8080)
+	endIncident := cluster.fleet.recordIncident(receiverPartition, "")
+	heal := w.partition("", w.podIP(receivers, "receiver"), 8080)
 	w.endpoint.release()
-	w.put("late", time.Now())
+	w.createItem("late", time.Now())
 	w.Eventually("an attempt that reaches nobody", framework.Later, func() error {
 		if ob := w.OutboxOf("late", provider); ob.Status.Attempts < 2 {
 			return errors.New("there is none")
@@ -125,7 +127,7 @@ func TestCutOffFromReceiver(t *testing.T) {
 		return nil
 	})
 	heal()
-	over()
+	endIncident()
 	if r := w.finish("all replicas cut off from the receiver, in their calls"); r.calls == r.items {
 		t.Error("no call was repeated, so the answers were not lost")
 	}
@@ -133,26 +135,26 @@ func TestCutOffFromReceiver(t *testing.T) {
 
 // cut drops every packet between a client and a port of a server, in both directions, until
 // heal is called. An empty address is every one.
-func (w *world) cut(client, server string, port int) (heal func()) {
+func (w *world) partition(client, server string, port int) (heal func()) {
 	w.T.Helper()
-	needsNode(w.T)
-	there, back := fmt.Sprintf("tcp dport %d drop", port), fmt.Sprintf("tcp sport %d drop", port)
+	requireNode(w.T)
+	outbound, inbound := fmt.Sprintf("tcp dport %d drop", port), fmt.Sprintf("tcp sport %d drop", port)
 	if client != "" {
-		there, back = "ip saddr "+client+" "+there, "ip daddr "+client+" "+back
+		outbound, inbound = "ip saddr "+client+" "+outbound, "ip daddr "+client+" "+inbound
 	}
 	if server != "" {
-		there, back = "ip daddr "+server+" "+there, "ip saddr "+server+" "+back
+		outbound, inbound = "ip daddr "+server+" "+outbound, "ip saddr "+server+" "+inbound
 	}
 	table := "table inet e2e {"
 	// Between pods, packets are forwarded; the API server is on the node itself.
 	for _, hook := range []string{"forward", "input", "output"} {
-		table += fmt.Sprintf("\nchain %[1]s {\ntype filter hook %[1]s priority 0\n%[2]s\n%[3]s\n}", hook, there, back)
+		table += fmt.Sprintf("\nchain %[1]s {\ntype filter hook %[1]s priority 0\n%[2]s\n%[3]s\n}", hook, outbound, inbound)
 	}
-	node(w.T, table+"\n}\n", "enter", "nft", "-f", "-")
+	runClusterScript(w.T, table+"\n}\n", "enter", "nft", "-f", "-")
 	heal = sync.OnceFunc(func() {
 		ctx, stop := framework.CleanupContext()
 		defer stop()
-		if _, err := command(ctx, "", clusterScript, "enter", "nft", "delete", "table", "inet", "e2e"); err != nil {
+		if _, err := runCommand(ctx, "", clusterScript, "enter", "nft", "delete", "table", "inet", "e2e"); err != nil {
 			w.T.Error(err)
 		}
 	})
@@ -161,7 +163,7 @@ func (w *world) cut(client, server string, port int) (heal func()) {
 }
 
 // addressOf is the IP address of a pod.
-func (w *world) addressOf(namespace, pod string) string {
+func (w *world) podIP(namespace, pod string) string {
 	w.T.Helper()
 	found, err := cluster.kube.CoreV1().Pods(namespace).Get(w.T.Context(), pod, metav1.GetOptions{})
 	if err != nil {

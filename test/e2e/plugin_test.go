@@ -23,9 +23,9 @@ func TestPluginThroughTheAPIServer(t *testing.T) {
 		w.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: account}})
 	}
 	w.GrantTrigger("importer")
-	w.create(3, w.began)
+	w.createItems(3, w.began)
 	process := func(account string) (string, error) {
-		return command(t.Context(), "", os.Getenv("PLUGIN"), "process", "--namespace", w.Namespace, "--service-account", account, "--wait=30s")
+		return runCommand(t.Context(), "", os.Getenv("PLUGIN"), "process", "--namespace", w.Namespace, "--service-account", account, "--wait=30s")
 	}
 	if out, err := process("importer"); err != nil || !strings.Contains(out, "Work items processed") {
 		t.Errorf("who may is answered %q, %v", out, err)
@@ -34,10 +34,10 @@ func TestPluginThroughTheAPIServer(t *testing.T) {
 		t.Errorf("who may not is answered %q", out)
 	}
 	w.finish("kubectl workitem process, as who may and as who may not")
-	told, err := command(t.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, w.items[0])
+	timeline, err := runCommand(t.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, w.items[0])
 	for _, fact := range []string{"Overdue", "Intent", "Claimed", "Accepted", "Sent"} {
-		if err != nil || !strings.Contains(told, fact) {
-			t.Errorf("the timeline does not tell %s: %v\n%s", fact, err, told)
+		if err != nil || !strings.Contains(timeline, fact) {
+			t.Errorf("the timeline does not tell %s: %v\n%s", fact, err, timeline)
 		}
 	}
 }

@@ -75,7 +75,7 @@ type endpoint struct {
 func openEndpoint(env *framework.Env, name string, dialect deliverytest.Dialect, delay time.Duration) *endpoint {
 	env.T.Helper()
 	e := &endpoint{env: env, name: name}
-	e.ask(http.MethodPut, "", map[string]string{"dialect": string(dialect), "delay": delay.String()})
+	e.adminRequest(http.MethodPut, "", map[string]string{"dialect": string(dialect), "delay": delay.String()})
 	return e
 }
 
@@ -85,12 +85,12 @@ func (e *endpoint) url() string { return "http://receiver." + receivers + ".svc/
 // hold keeps all calls that arrive from now on, until release.
 func (e *endpoint) hold() {
 	e.env.T.Helper()
-	e.ask(http.MethodPut, "/hold", nil)
+	e.adminRequest(http.MethodPut, "/hold", nil)
 }
 
 func (e *endpoint) release() {
 	e.env.T.Helper()
-	e.ask(http.MethodDelete, "/hold", nil)
+	e.adminRequest(http.MethodDelete, "/hold", nil)
 }
 
 // ledger is what the endpoint got.
@@ -104,7 +104,7 @@ func (e *endpoint) await(n int) (got ledger.Ledger) {
 	e.env.T.Helper()
 	e.env.Eventually(fmt.Sprintf("%d calls", n), framework.Later, func() error {
 		got = ledger.Ledger{}
-		if err := json.Unmarshal(e.ask(http.MethodGet, "", map[string]string{"calls": strconv.Itoa(n)}), &got); err != nil {
+		if err := json.Unmarshal(e.adminRequest(http.MethodGet, "", map[string]string{"calls": strconv.Itoa(n)}), &got); err != nil {
 			return err
 		}
 		if len(got.Calls) < n {
@@ -116,7 +116,7 @@ func (e *endpoint) await(n int) (got ledger.Ledger) {
 }
 
 // ask sends a request to the admin port, through the API server, until it is answered.
-func (e *endpoint) ask(method, path string, parameters map[string]string) (answer []byte) {
+func (e *endpoint) adminRequest(method, path string, parameters map[string]string) (body []byte) {
 	e.env.T.Helper()
 	e.env.Eventually("an answer of the receiver", framework.Soon, func() error {
 		ctx, stop := context.WithTimeout(e.env.T.Context(), framework.Soon)
@@ -127,15 +127,15 @@ func (e *endpoint) ask(method, path string, parameters map[string]string) (answe
 			request.Param(name, value)
 		}
 		var err error
-		answer, err = request.DoRaw(ctx)
+		body, err = request.DoRaw(ctx)
 		return err
 	})
-	return answer
+	return body
 }
 
 // asked runs a pod that posts to a URL, as a ServiceAccount or as nobody, and returns the
 // status and the answer.
-func asked(env *framework.Env, account, url string) (status int, body string) {
+func postFromPod(env *framework.Env, account, url string) (status int, body string) {
 	env.T.Helper()
 	name, args := "nobody", []string{"ask"}
 	if account != "" {

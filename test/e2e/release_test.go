@@ -20,9 +20,9 @@ import (
 // TestInstallFromRelease makes a release and installs it by its files alone, once by install.yaml and once by the chart. Both name
 // the image by its digest, which the node has from the release, too.
 func TestInstallFromRelease(t *testing.T) {
-	needsNode(t)
+	requireNode(t)
 	dir, version, platform := t.TempDir(), "v0.0.1-e2e", "linux/"+runtime.GOARCH
-	out, err := command(t.Context(), "", "make", "--no-print-directory", "release", "VERSION="+version,
+	out, err := runCommand(t.Context(), "", "make", "--no-print-directory", "release", "VERSION="+version,
 		"RELEASE="+dir, "PLATFORMS="+platform, "PLUGIN_PLATFORMS="+platform)
 	if err != nil {
 		t.Fatal(err)
@@ -30,18 +30,18 @@ func TestInstallFromRelease(t *testing.T) {
 	const repository = "ghcr.io/workitem-operator/manager"
 	image := repository + "@" + strings.TrimSpace(out)
 	archive := filepath.Join(t.TempDir(), "image.tar")
-	if _, err := command(t.Context(), "", "tar", "-C", filepath.Join(dir, "oci"), "-cf", archive, "."); err != nil {
+	if _, err := runCommand(t.Context(), "", "tar", "-C", filepath.Join(dir, "oci"), "-cf", archive, "."); err != nil {
 		t.Fatal(err)
 	}
-	node(t, "", "load", archive)
+	runClusterScript(t, "", "load", archive)
 	// As if it had been pulled by its digest.
-	node(t, "", "enter", "ctr", "--namespace", "k8s.io", "images", "tag", "--force", repository+":"+version, image)
+	runClusterScript(t, "", "enter", "ctr", "--namespace", "k8s.io", "images", "tag", "--force", repository+":"+version, image)
 
 	for name, install := range map[string]func(t *testing.T){
 		"file": func(t *testing.T) {
 			t.Helper()
 			kubectl(t, "", "apply", "--server-side", "-f", filepath.Join(dir, "install.yaml"))
-			steady(t, 2)
+			awaitRollout(t, 2)
 			kubectl(t, "", "--namespace", system, "patch", "deployment", manager, "--type=json", "--patch",
 				`[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--allow-provider-cidr=`+receiverAddress(t)+`/32"}]`)
 		},
@@ -50,7 +50,7 @@ func TestInstallFromRelease(t *testing.T) {
 			chart := filepath.Join(dir, "workitem-operator-"+strings.TrimPrefix(version, "v")+".tgz")
 			helm := func(ctx context.Context, args ...string) {
 				t.Helper()
-				if _, err := command(ctx, "", os.Getenv("HELM"), append(args, "--namespace", system)...); err != nil {
+				if _, err := runCommand(ctx, "", os.Getenv("HELM"), append(args, "--namespace", system)...); err != nil {
 					t.Error(err)
 				}
 			}
@@ -63,11 +63,11 @@ func TestInstallFromRelease(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			clean(t)
+			resetInstallation(t)
 			began := time.Now()
 			install(t)
-			steady(t, 2)
-			pods, err := managers(t)
+			awaitRollout(t, 2)
+			pods, err := listManagerPods(t)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -77,7 +77,7 @@ func TestInstallFromRelease(t *testing.T) {
 				}
 			}
 			r := result{scenario: "install a release by its " + name + ", samples", items: 3}
-			sampled(framework.In(t, cluster.config), &r)
+			checkSamples(framework.In(t, cluster.config), &r)
 			r.took = time.Since(began)
 			results.add(r)
 		})

@@ -21,11 +21,11 @@ import (
 // TestProviderIsSharedAcrossNamespaces has items of two namespaces name one provider. That of the namespace that
 // the provider selects is sent, with the rights that are installed. The other one reads as if there were none.
 func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
-	team, stranger := framework.In(t, cluster.config), framework.In(t, cluster.config)
+	team, unselected := framework.In(t, cluster.config), framework.In(t, cluster.config)
 	t.Cleanup(func() {
 		ctx, stop := framework.CleanupContext()
 		defer stop()
-		for _, env := range []*framework.Env{team, stranger} {
+		for _, env := range []*framework.Env{team, unselected} {
 			if err := env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.Namespace}}); err != nil {
 				t.Error("deleting a namespace:", err)
 			}
@@ -37,15 +37,15 @@ func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 		}}}
 	})
 	name := platform.Namespace + "/" + provider
-	for _, env := range []*framework.Env{team, stranger} {
+	for _, env := range []*framework.Env{team, unselected} {
 		env.Item("report", wrappers.Notify(name))
 	}
 	key := team.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].IdempotencyKey
-	stranger.EventuallyItem("report", "it says that nobody is told", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	unselected.EventuallyItem("report", "it says that nobody is told", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
 		return c != nil && c.Reason == v1alpha1.ReasonNotTold && strings.Contains(c.Message, name)
 	})
-	if effects := platform.endpoint.ledger().Effects; len(effects) != 1 || effects[key] != 1 || len(stranger.Outboxes()) > 0 {
+	if effects := platform.endpoint.ledger().Effects; len(effects) != 1 || effects[key] != 1 || len(unselected.Outboxes()) > 0 {
 		t.Errorf("the calls had the effects %v, want one for %s", effects, key)
 	}
 }

@@ -30,29 +30,29 @@ func TestUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newWorld(t, 2, 50*time.Millisecond, patient)
-	older := func() {
+	w := newWorld(t, 2, 50*time.Millisecond, withLongLease)
+	deployPrevious := func() {
 		t.Helper()
 		// Without the definitions: older ones would drop what newer fields have.
-		apply(t, overlay(t, string(content), "previous", 2), "--force-conflicts", "-l", "app.kubernetes.io/name=workitem-operator")
-		steady(t, 2)
+		apply(t, renderOverlay(t, string(content), "previous", 2), "--force-conflicts", "-l", "app.kubernetes.io/name=workitem-operator")
+		awaitRollout(t, 2)
 	}
-	older()
-	settled := framework.In(t, cluster.config)
-	before := everyPhase(settled)
-	stop := w.load(5)
+	deployPrevious()
+	existing := framework.In(t, cluster.config)
+	before := createAllPhases(existing)
+	stop := w.startLoad(5)
 	w.endpoint.await(10)
-	deployed(t, 2)
-	same(settled, before)
-	older()
-	same(settled, before)
+	deployManager(t, 2)
+	awaitPhases(existing, before)
+	deployPrevious()
+	awaitPhases(existing, before)
 	stop()
 	w.finish("upgrade from the previous commit and back, under 5 items/s")
 }
 
-// TestUpgradeOfAnInstallation goes from all that the previous commit installs, its definitions too, to this one. What it has
+// TestUpgradeIncludingCRDs goes from all that the previous commit installs, its definitions too, to this one. What it has
 // stored is taken over, and nobody is told anew.
-func TestUpgradeOfAnInstallation(t *testing.T) {
+func TestUpgradeIncludingCRDs(t *testing.T) {
 	if !framework.IsFullRun() {
 		t.Skip("left out: " + framework.FullVariable + "=1 builds the previous commit, too")
 	}
@@ -60,20 +60,20 @@ func TestUpgradeOfAnInstallation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	clean(t)
+	resetInstallation(t)
 	kubectl(t, "", "delete", "--ignore-not-found", "-f", "dist/crds.yaml")
-	apply(t, overlay(t, string(content), "previous", 2))
-	steady(t, 2)
+	apply(t, renderOverlay(t, string(content), "previous", 2))
+	awaitRollout(t, 2)
 	env := framework.In(t, cluster.config)
-	before := everyPhase(env)
-	told := attempts(env)
-	deployed(t, 2)
+	before := createAllPhases(env)
+	attemptsBefore := countAttempts(env)
+	deployManager(t, 2)
 	env.Item("new", wrappers.Notify("accepting"))
 	env.AwaitReported("new", v1alpha1.NotificationSent, 1)
 	before["new"] = "Overdue Sent"
-	same(env, before)
-	for name, n := range attempts(env) {
-		if was, known := told[name]; known && n != was {
+	awaitPhases(env, before)
+	for name, n := range countAttempts(env) {
+		if was, known := attemptsBefore[name]; known && n != was {
 			t.Errorf("the notification %s had %d attempts, and has %d", name, was, n)
 		} else if !known && !strings.HasPrefix(name, "new-") {
 			t.Errorf("the notification %s was made by the upgrade", name)
@@ -82,7 +82,7 @@ func TestUpgradeOfAnInstallation(t *testing.T) {
 }
 
 // attempts is how often each notification was tried.
-func attempts(env *framework.Env) map[string]int32 {
+func countAttempts(env *framework.Env) map[string]int32 {
 	env.T.Helper()
 	out := map[string]int32{}
 	for _, ob := range env.Outboxes() {
@@ -92,7 +92,7 @@ func attempts(env *framework.Env) map[string]int32 {
 }
 
 // everyPhase makes an item in each phase and a notification in each, and returns them.
-func everyPhase(env *framework.Env) map[string]string {
+func createAllPhases(env *framework.Env) map[string]string {
 	env.T.Helper()
 	accepting := openEndpoint(env, env.Namespace+"-accepting", deliverytest.None, 0)
 	silent := openEndpoint(env, env.Namespace+"-silent", deliverytest.None, 0)
@@ -126,12 +126,12 @@ func everyPhase(env *framework.Env) map[string]string {
 		"open": "Open", "sent": "Overdue Sent", "held": "Overdue Held", "dead": "Overdue DeadLettered", "pending": "Overdue Recorded",
 		"completed": "Completed Superseded", "cancelled": "Cancelled Superseded", "recorded": "Overdue Recorded",
 	}
-	same(env, want)
+	awaitPhases(env, want)
 	return want
 }
 
 // same waits until the items and their notifications are in these phases.
-func same(env *framework.Env, want map[string]string) {
+func awaitPhases(env *framework.Env, want map[string]string) {
 	env.T.Helper()
 	env.Eventually("the phases of items and notifications", framework.Later, func() error {
 		got := map[string]string{}

@@ -43,12 +43,12 @@ type world struct {
 // long as delay says.
 func newWorld(t *testing.T, replicas int, delay time.Duration, options ...wrappers.ProviderChange) *world {
 	t.Helper()
-	deployed(t, replicas)
-	return worldOf(t, delay, options...)
+	deployManager(t, replicas)
+	return newWorldWithoutDeploy(t, delay, options...)
 }
 
 // worldOf makes a world for the managers that are installed.
-func worldOf(t *testing.T, delay time.Duration, options ...wrappers.ProviderChange) *world {
+func newWorldWithoutDeploy(t *testing.T, delay time.Duration, options ...wrappers.ProviderChange) *world {
 	t.Helper()
 	history, err := recorder()
 	if err != nil {
@@ -57,7 +57,7 @@ func worldOf(t *testing.T, delay time.Duration, options ...wrappers.ProviderChan
 	w := &world{Env: framework.In(t, cluster.config), began: time.Now()}
 	t.Cleanup(func() {
 		if t.Failed() {
-			w.tellLogs()
+			w.dumpManagerLogs()
 		}
 		history.Forget(w.Namespace)
 		ctx, stop := framework.CleanupContext()
@@ -67,7 +67,7 @@ func worldOf(t *testing.T, delay time.Duration, options ...wrappers.ProviderChan
 			t.Error("deleting the test's namespace:", err)
 		}
 	})
-	w.provide(delay, options...)
+	w.createProvider(delay, options...)
 	// A manager that was installed a moment ago may still wait for the leadership of one that
 	// could not give it up: its rights were removed before it ended.
 	w.Item("first")
@@ -79,7 +79,7 @@ func worldOf(t *testing.T, delay time.Duration, options ...wrappers.ProviderChan
 }
 
 // provide makes the provider of a world.
-func (w *world) provide(delay time.Duration, options ...wrappers.ProviderChange) {
+func (w *world) createProvider(delay time.Duration, options ...wrappers.ProviderChange) {
 	w.T.Helper()
 	w.endpoint = openEndpoint(w.Env, w.Namespace, deliverytest.IETF, delay)
 	p := w.NewProvider(provider, append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)...)
@@ -88,7 +88,7 @@ func (w *world) provide(delay time.Duration, options ...wrappers.ProviderChange)
 }
 
 // tellLogs prints the last lines of every manager.
-func (w *world) tellLogs() {
+func (w *world) dumpManagerLogs() {
 	ctx, stop := framework.CleanupContext()
 	defer stop()
 	pods, err := cluster.kube.CoreV1().Pods(system).List(ctx, metav1.ListOptions{LabelSelector: selector})
@@ -105,7 +105,7 @@ func (w *world) tellLogs() {
 }
 
 // create makes items that are due at a time. They are many, so several are created at once.
-func (w *world) create(n int, due time.Time) {
+func (w *world) createItems(n int, due time.Time) {
 	w.T.Helper()
 	names := make(chan string, n)
 	for i := range n {
@@ -116,7 +116,7 @@ func (w *world) create(n int, due time.Time) {
 	for range 8 {
 		workers.Go(func() {
 			for name := range names {
-				w.put(name, due)
+				w.createItem(name, due)
 			}
 		})
 	}
@@ -124,7 +124,7 @@ func (w *world) create(n int, due time.Time) {
 }
 
 // put creates an item, however often that takes while the API server is away.
-func (w *world) put(name string, due time.Time) {
+func (w *world) createItem(name string, due time.Time) {
 	item := w.NewItem(name, wrappers.Notify(provider), wrappers.Due(due))
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
@@ -146,16 +146,16 @@ func (w *world) put(name string, due time.Time) {
 }
 
 // load creates so many items a second, each due soon, until stop is called.
-func (w *world) load(rate int) (stop func()) {
+func (w *world) startLoad(rate int) (stop func()) {
 	end := make(chan struct{})
-	var going sync.WaitGroup
-	going.Go(func() {
+	var wg sync.WaitGroup
+	wg.Go(func() {
 		tick := time.NewTicker(time.Second / time.Duration(rate))
 		defer tick.Stop()
 		for n := 0; ; n++ {
 			select {
 			case <-tick.C:
-				going.Go(func() { w.put(fmt.Sprintf("load-%d", n), time.Now().Add(time.Second)) })
+				wg.Go(func() { w.createItem(fmt.Sprintf("load-%d", n), time.Now().Add(time.Second)) })
 			case <-end:
 				return
 			}
@@ -163,7 +163,7 @@ func (w *world) load(rate int) (stop func()) {
 	})
 	return func() {
 		close(end)
-		going.Wait()
+		wg.Wait()
 	}
 }
 
@@ -190,38 +190,38 @@ func (w *world) finish(scenario string) result {
 			continue
 		}
 		r.unexplained++
-		w.T.Errorf("a call was repeated without a cause:%s", describe(repeat.Before, repeat.Call))
+		w.T.Errorf("a call was repeated without a cause:%s", formatCalls(repeat.Before, repeat.Call))
 	}
-	w.judge(got)
+	w.checkInvariants(got)
 	for _, crash := range cluster.fleet.unexplainedCrashes() {
 		w.T.Errorf("a manager ended with an error, and nothing had been done to it: %s", crash)
 	}
-	r.pause, r.took = w.pause(got.Calls), time.Since(w.began)
+	r.pause, r.took = w.longestDelay(got.Calls), time.Since(w.began)
 	results.add(r)
 	w.T.Logf("%+v", r)
 	return r
 }
 
 // judge has every invariant of the protocol checked.
-func (w *world) judge(got ledger.Ledger) {
+func (w *world) checkInvariants(got ledger.Ledger) {
 	w.T.Helper()
 	history, err := recorder()
 	if err != nil {
 		w.T.Fatal(err)
 	}
-	broken, err := history.Check(w.Within(framework.Soon), invariants.World{
+	violations, err := history.Check(w.Within(framework.Soon), invariants.World{
 		Namespace: w.Namespace, Calls: got.Calls, Effects: got.Effects, Holder: cluster.fleet.holder, Keys: linkKeys,
 	})
 	if err != nil {
 		w.T.Errorf("the history cannot be judged: %v", err)
 	}
-	for _, line := range broken {
+	for _, line := range violations {
 		w.T.Error(line)
 	}
 }
 
 // pause is the longest that an item's first call came after the item was due.
-func (w *world) pause(calls []deliverytest.Call) (longest time.Duration) {
+func (w *world) longestDelay(calls []deliverytest.Call) (longest time.Duration) {
 	due, slowest := map[string]time.Time{}, ""
 	for _, item := range w.Items() {
 		due[string(item.UID)] = slices.MaxFunc([]time.Time{item.Spec.DueTime.Time, item.CreationTimestamp.Time}, time.Time.Compare)
@@ -235,13 +235,13 @@ func (w *world) pause(calls []deliverytest.Call) (longest time.Duration) {
 			longest, slowest = late, uid
 		}
 	}
-	w.tellSteps(slowest)
+	w.logTimeline(slowest)
 	return longest
 }
 
 // tellSteps prints when each step of an item's notification was made, and what its attempts
 // came to.
-func (w *world) tellSteps(uid string) {
+func (w *world) logTimeline(uid string) {
 	for _, ob := range w.Outboxes() {
 		if string(ob.Spec.WorkItemRef.UID) != uid {
 			continue
@@ -257,7 +257,7 @@ func (w *world) tellSteps(uid string) {
 	}
 }
 
-func describe(calls ...deliverytest.Call) string {
+func formatCalls(calls ...deliverytest.Call) string {
 	var out strings.Builder
 	for _, c := range calls {
 		fmt.Fprintf(&out, "\n  %s key=%s by=%s status=%d gone=%t replayed=%t until %s", c.Time.Format(time.StampMilli), c.Key,

@@ -40,19 +40,19 @@ type group struct {
 
 // program is the path of a program that make test-observability builds. As a part of all tests, those that need it are
 // left out.
-func program(t *testing.T, name string) string {
+func requireBinary(t *testing.T, name string) string {
 	t.Helper()
 	if !framework.IsFullRun() {
 		t.Skip("make test-observability runs this test")
 	}
-	path := filepath.Join(root(t), "bin", name)
+	path := filepath.Join(moduleRoot(t), "bin", name)
 	if _, err := os.Stat(path); err != nil {
 		t.Fatalf("make test-observability builds what is missing here: %v", err)
 	}
 	return path
 }
 
-func root(t *testing.T) string {
+func moduleRoot(t *testing.T) string {
 	t.Helper()
 	dir, err := controlplane.ModuleRoot()
 	if err != nil {
@@ -62,9 +62,9 @@ func root(t *testing.T) string {
 }
 
 // released are the alerts as clusters get them.
-func released(t *testing.T) groups {
+func loadRules(t *testing.T) groups {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join(root(t), "config", "prometheus", "rules.yaml"))
+	raw, err := os.ReadFile(filepath.Join(moduleRoot(t), "config", "prometheus", "rules.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +81,7 @@ func released(t *testing.T) groups {
 }
 
 // store writes a value as a YAML file and returns its path.
-func store(t *testing.T, dir, name string, value any) string {
+func writeYAML(t *testing.T, dir, name string, value any) string {
 	t.Helper()
 	raw, err := yaml.Marshal(value)
 	if err != nil {
@@ -103,18 +103,18 @@ var healthy = map[string]string{
 	`workitem_controller_info{controller="dispatcher",pod="b"}`: "1x120",
 	`workitem_controller_info{controller="schedule",pod="p"}`:   "1x120",
 	`workitem_controller_info{controller="source",pod="p"}`:     "1x120",
-	leads("a"):                         "1x120",
-	leads("b"):                         "0x120",
-	`workitem_missing_rights{pod="a"}`: "0x120",
-	waits("hook", "Pending"):           "2x120",
-	waits("slow", "AttemptFailed"):     "0 10 20 0 10 20 0x114",
-	waits("night", "QuietHours"):       "0+30x120",
-	waits("off", "ProviderSuspended"):  "0+30x120",
+	leaderSeries("a"):                      "1x120",
+	leaderSeries("b"):                      "0x120",
+	`workitem_missing_rights{pod="a"}`:     "0x120",
+	waitSeries("hook", "Pending"):          "2x120",
+	waitSeries("slow", "AttemptFailed"):    "0 10 20 0 10 20 0x114",
+	waitSeries("night", "QuietHours"):      "0+30x120",
+	waitSeries("off", "ProviderSuspended"): "0+30x120",
 	`workitem_items_untold{namespace="ops",reason="Pending",priority="High",pod="a"}`: "3x120",
 }
 
 // another has the metrics of a second installation, which the same Prometheus watches.
-func another(change map[string]string) map[string]string {
+func secondInstallation(change map[string]string) map[string]string {
 	const labels = `job="workitem-operator",namespace="second",pod="c"`
 	all := map[string]string{
 		`up{` + labels + `}`: "1x120",
@@ -134,130 +134,130 @@ func another(change map[string]string) map[string]string {
 	return all
 }
 
-func leads(pod string) string {
+func leaderSeries(pod string) string {
 	return fmt.Sprintf("leader_election_master_status{name=%q,pod=%q}", "workitem-operator.workitem.dev", pod)
 }
 
-func waits(provider, reason string) string {
+func waitSeries(provider, reason string) string {
 	return fmt.Sprintf("workitem_notification_oldest_wait_seconds{namespace=%q,provider=%q,reason=%q,pod=%q}", "ops", provider, reason, "a")
 }
 
-func untold(priority, reason, pod string) string {
+func unnotifiedSeries(priority, reason, pod string) string {
 	return fmt.Sprintf("workitem_items_untold{namespace=%q,reason=%q,priority=%q,pod=%q}", "ops", reason, priority, pod)
 }
 
 // TestAlerts has promtool evaluate every alert over an hour in which something goes wrong from the beginning on.
 func TestAlerts(t *testing.T) {
 	t.Parallel()
-	promtool := program(t, "promtool")
+	promtool := requireBinary(t, "promtool")
 	const deployed = `kube_deployment_spec_replicas{job="kube-state-metrics",namespace="second",deployment="workitem-operator"}`
 	const ops, second, critical = `namespace="ops", `, `job="workitem-operator", namespace="second", `, `severity="critical"`
 	cases := map[string]struct {
 		// change replaces metrics of a healthy installation, or adds some; empty ones are left out.
 		change map[string]string
 		// rings are the alerts after half an hour, with their labels.
-		rings []string
+		firing []string
 	}{
 		"all is well": {},
 		"nothing leaves": {
-			change: map[string]string{waits("hook", "Pending"): "0+30x120"},
-			rings:  []string{`WorkItemNotificationsWait` + `", ` + ops + `provider="hook", ` + critical},
+			change: map[string]string{waitSeries("hook", "Pending"): "0+30x120"},
+			firing: []string{`WorkItemNotificationsWait` + `", ` + ops + `provider="hook", ` + critical},
 		},
 		"nobody records what is due, and the items change": {
-			change: map[string]string{waits("hook", "NotRecorded"): "40 _ 50 _ 60 _ 70x114", waits("hook", "OutboxRefused"): "_ 40 _ 50 _ 60 _x114"},
-			rings:  []string{`WorkItemNotificationsWait` + `", ` + ops + `provider="hook", ` + critical},
+			change: map[string]string{waitSeries("hook", "NotRecorded"): "40 _ 50 _ 60 _ 70x114", waitSeries("hook", "OutboxRefused"): "_ 40 _ 50 _ 60 _x114"},
+			firing: []string{`WorkItemNotificationsWait` + `", ` + ops + `provider="hook", ` + critical},
 		},
 		"a provider fails, and more notifications wait for it": {
-			change: map[string]string{waits("hook", "AttemptFailed"): "0+30x120", waits("hook", "Pending"): "0+30x120"},
-			rings:  []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
+			change: map[string]string{waitSeries("hook", "AttemptFailed"): "0+30x120", waitSeries("hook", "Pending"): "0+30x120"},
+			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
 		},
-		"a rate limit causes a short delay": {change: map[string]string{waits("teams", "RateLimited"): "900x120"}},
+		"a rate limit causes a short delay": {change: map[string]string{waitSeries("teams", "RateLimited"): "900x120"}},
 		"a rate limit causes a long delay": {
-			change: map[string]string{waits("teams", "RateLimited"): "0+30x120"},
-			rings:  []string{`WorkItemNotificationsRateLimited", ` + ops + `provider="teams", severity="warning"`},
+			change: map[string]string{waitSeries("teams", "RateLimited"): "0+30x120"},
+			firing: []string{`WorkItemNotificationsRateLimited", ` + ops + `provider="teams", severity="warning"`},
 		},
 		"a provider is missing": {
-			change: map[string]string{waits("ghost", "ProviderNotFound"): "0+30x120"},
-			rings:  []string{`WorkItemProviderMissing` + `", ` + ops + `provider="ghost", ` + critical},
+			change: map[string]string{waitSeries("ghost", "ProviderNotFound"): "0+30x120"},
+			firing: []string{`WorkItemProviderMissing` + `", ` + ops + `provider="ghost", ` + critical},
 		},
 		"a person has to decide": {
-			change: map[string]string{untold("Low", "Held", "a"): "1x120", untold("High", "Held", "a"): "1x120", untold("Low", "Held", "b"): "1x120"},
-			rings:  []string{`WorkItemNotificationsGivenUp` + `", ` + ops + `reason="Held", ` + critical},
+			change: map[string]string{unnotifiedSeries("Low", "Held", "a"): "1x120", unnotifiedSeries("High", "Held", "a"): "1x120", unnotifiedSeries("Low", "Held", "b"): "1x120"},
+			firing: []string{`WorkItemNotificationsGivenUp` + `", ` + ops + `reason="Held", ` + critical},
 		},
 		"a provider fails now and then": {
 			change: map[string]string{
-				waits("hook", "Pending"):       "60+30x120",
-				waits("hook", "AttemptFailed"): "60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60",
+				waitSeries("hook", "Pending"):       "60+30x120",
+				waitSeries("hook", "AttemptFailed"): "60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60",
 			},
-			rings: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
+			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
 		},
 		"the end of an incident is held": {
 			change: map[string]string{`workitem_outboxes{namespace="ops",provider="pager",phase="Held",pod="a"}`: "1x120"},
-			rings:  []string{`WorkItemNotificationsHeld` + `", ` + ops + `provider="pager", severity="warning"`},
+			firing: []string{`WorkItemNotificationsHeld` + `", ` + ops + `provider="pager", severity="warning"`},
 		},
 		"one replica is away": {
-			change: map[string]string{`workitem_controller_info{controller="workitem",pod="b"}`: "", `workitem_controller_info{controller="dispatcher",pod="b"}`: "", leads("b"): ""},
+			change: map[string]string{`workitem_controller_info{controller="workitem",pod="b"}`: "", `workitem_controller_info{controller="dispatcher",pod="b"}`: "", leaderSeries("b"): ""},
 		},
 		"the dispatchers are away": {
 			change: map[string]string{`workitem_controller_info{controller="dispatcher",pod="a"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher",pod="b"}`: "1 1 stale"},
-			rings:  []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + critical},
+			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + critical},
 		},
-		"all is well in two installations": {change: another(nil)},
+		"all is well in two installations": {change: secondInstallation(nil)},
 		"one of two installations is away": {
-			change: another(map[string]string{
+			change: secondInstallation(map[string]string{
 				"up": "1 1 0x118", `workitem_controller_info{controller="workitem"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher"}`: "1 1 stale",
 				`leader_election_master_status{name="workitem-operator.workitem.dev"}`: "1 1 stale",
 			}),
-			rings: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical, `WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical, `WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
 		},
 		"one of two installations was scaled down": {
-			change: another(map[string]string{
+			change: secondInstallation(map[string]string{
 				"up": "1 1 stale", `workitem_controller_info{controller="workitem"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher"}`: "1 1 stale",
 				`workitem_controller_info{controller="schedule"}`: "", `leader_election_master_status{name="workitem-operator.workitem.dev"}`: "1 1 stale",
 				deployed: "0x120",
 			}),
-			rings: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical, `WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical, `WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
 		},
 		"one of two installations was removed": {
-			change: another(map[string]string{
+			change: secondInstallation(map[string]string{
 				"up": "1 1 stale", `workitem_controller_info{controller="workitem"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher"}`: "1 1 stale",
 				`workitem_controller_info{controller="schedule"}`: "1 1 stale", `leader_election_master_status{name="workitem-operator.workitem.dev"}`: "1 1 stale",
 				deployed: "2 2 stale",
 			}),
 		},
 		"the planner of one of two installations is away": {
-			change: another(map[string]string{`workitem_controller_info{controller="schedule"}`: "1 1 stale"}),
-			rings:  []string{`WorkItemPlannerAbsent", controller="schedule", ` + second + `severity="warning"`},
+			change: secondInstallation(map[string]string{`workitem_controller_info{controller="schedule"}`: "1 1 stale"}),
+			firing: []string{`WorkItemPlannerAbsent", controller="schedule", ` + second + `severity="warning"`},
 		},
 		"nobody leads in one of two installations": {
-			change: another(map[string]string{`leader_election_master_status{name="workitem-operator.workitem.dev"}`: "0x120"}),
-			rings:  []string{`WorkItemLeaderMissing", name="workitem-operator.workitem.dev", ` + second + critical},
+			change: secondInstallation(map[string]string{`leader_election_master_status{name="workitem-operator.workitem.dev"}`: "0x120"}),
+			firing: []string{`WorkItemLeaderMissing", name="workitem-operator.workitem.dev", ` + second + critical},
 		},
 		"nobody leads": {
-			change: map[string]string{leads("a"): "0x120"},
-			rings:  []string{`WorkItemLeaderMissing", name="workitem-operator.workitem.dev", ` + critical},
+			change: map[string]string{leaderSeries("a"): "0x120"},
+			firing: []string{`WorkItemLeaderMissing", name="workitem-operator.workitem.dev", ` + critical},
 		},
 		"the planner is away": {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "1 1 stale", `workitem_controller_info{controller="source",pod="p"}`: "1 1 stale"},
-			rings:  []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`, `WorkItemPlannerAbsent", controller="source", severity="warning"`},
+			firing: []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`, `WorkItemPlannerAbsent", controller="source", severity="warning"`},
 		},
 		"the page for answers is away": {
 			change: map[string]string{`workitem_controller_info{controller="answers",pod="q"}`: "1 1 stale"},
-			rings:  []string{`WorkItemAnswersAbsent", controller="answers", severity="warning"`},
+			firing: []string{`WorkItemAnswersAbsent", controller="answers", severity="warning"`},
 		},
 		"there never was a planner": {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "", `workitem_controller_info{controller="source",pod="p"}`: ""},
 		},
 		"a schedule cannot be followed": {
 			change: map[string]string{`workitem_planner_not_ready{kind="WorkItemSchedule",namespace="ops",reason="ScheduleInvalid",pod="p"}`: "1x120"},
-			rings:  []string{`WorkItemPlannerStuck", kind="WorkItemSchedule", ` + ops + `reason="ScheduleInvalid", severity="warning"`},
+			firing: []string{`WorkItemPlannerStuck", kind="WorkItemSchedule", ` + ops + `reason="ScheduleInvalid", severity="warning"`},
 		},
 		"a source reads many objects after each restart": {
 			change: map[string]string{`workitem_planner_not_ready{kind="WorkItemSource",reason="ReadingObjects",pod="p"}`: "1x20 stale 1x20 stale 1x20"},
 		},
 		"objects of a source fail": {
 			change: map[string]string{`workitem_source_failed_objects{source="licenses",pod="p"}`: "2x120", `workitem_source_failed_objects{source="healthy",pod="p"}`: "0x120"},
-			rings:  []string{`WorkItemSourceObjectsFailed", source="licenses", severity="warning"`},
+			firing: []string{`WorkItemSourceObjectsFailed", source="licenses", severity="warning"`},
 		},
 		"a worker is stuck": {
 			change: map[string]string{
@@ -265,14 +265,14 @@ func TestAlerts(t *testing.T) {
 				`workqueue_longest_running_processor_seconds{controller="workitem",pod="a"}`:            "30x120",
 				`workqueue_longest_running_processor_seconds{controller="helm",pod="another-operator"}`: "0+30x120",
 			},
-			rings: []string{`WorkItemWorkerStuck", controller="workitemschedule", pod="p", ` + critical},
+			firing: []string{`WorkItemWorkerStuck", controller="workitemschedule", pod="p", ` + critical},
 		},
 		"a right is missing": {
 			change: map[string]string{`workitem_missing_rights{namespace="ops",pod="a"}`: "2x120"},
-			rings:  []string{`WorkItemRightsMissing", namespace="ops", severity="warning"`},
+			firing: []string{`WorkItemRightsMissing", namespace="ops", severity="warning"`},
 		},
 	}
-	rung := map[string]bool{}
+	covered := map[string]bool{}
 	var tests []map[string]any
 	for _, name := range slices.Sorted(maps.Keys(cases)) {
 		c := cases[name]
@@ -284,28 +284,28 @@ func TestAlerts(t *testing.T) {
 				series = append(series, map[string]string{"series": metric, "values": values})
 			}
 		}
-		var ringing []map[string]any
-		for _, labels := range c.rings {
-			ringing = append(ringing, map[string]any{"labels": `ALERTS{alertstate="firing", alertname="` + labels + "}", "value": 1})
-			rung[labels[:strings.IndexByte(labels, '"')]] = true
+		var wantSamples []map[string]any
+		for _, labels := range c.firing {
+			wantSamples = append(wantSamples, map[string]any{"labels": `ALERTS{alertstate="firing", alertname="` + labels + "}", "value": 1})
+			covered[labels[:strings.IndexByte(labels, '"')]] = true
 		}
 		const firing = `ALERTS{alertstate="firing"}`
 		tests = append(tests, map[string]any{
 			"name": name, "interval": "30s", "input_series": series,
 			"promql_expr_test": []map[string]any{
 				{"expr": firing, "eval_time": "30s"},
-				{"expr": firing, "eval_time": "30m", "exp_samples": ringing},
+				{"expr": firing, "eval_time": "30m", "exp_samples": wantSamples},
 			},
 		})
 	}
-	for _, r := range released(t).Groups[0].Rules {
-		if !rung[r.Alert] {
+	for _, r := range loadRules(t).Groups[0].Rules {
+		if !covered[r.Alert] {
 			t.Errorf("no case has %s ring", r.Alert)
 		}
 	}
 	dir := t.TempDir()
-	rules := store(t, dir, "rules.yaml", released(t))
-	file := store(t, dir, "tests.yaml", map[string]any{"rule_files": []string{rules}, "evaluation_interval": "30s", "tests": tests})
+	rules := writeYAML(t, dir, "rules.yaml", loadRules(t))
+	file := writeYAML(t, dir, "tests.yaml", map[string]any{"rule_files": []string{rules}, "evaluation_interval": "30s", "tests": tests})
 	if out, err := exec.CommandContext(t.Context(), promtool, "test", "rules", file).CombinedOutput(); err != nil {
 		t.Errorf("promtool test rules: %v\n%s", err, out)
 	}
@@ -314,11 +314,11 @@ func TestAlerts(t *testing.T) {
 // TestEveryAlertHasASectionInTheRunbook follows the link of each alert.
 func TestEveryAlertHasASectionInTheRunbook(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile(filepath.Join(root(t), "docs", "runbook.md"))
+	page, err := os.ReadFile(filepath.Join(moduleRoot(t), "docs", "runbook.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range released(t).Groups[0].Rules {
+	for _, r := range loadRules(t).Groups[0].Rules {
 		const pages = "https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#"
 		if want := pages + strings.ToLower(r.Alert); r.Annotations["runbook_url"] != want {
 			t.Errorf("%s leads to %s, want %s", r.Alert, r.Annotations["runbook_url"], want)

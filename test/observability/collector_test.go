@@ -64,7 +64,7 @@ func startCollector(env *framework.Env) *collector {
   exporters: {otlp_http: {endpoint: %q, encoding: json, compression: none}},
   service: {telemetry: {metrics: {level: none}}, pipelines: {traces: {receivers: [otlp], exporters: [otlp_http]}}}
 }`, address, backend.URL)
-	cmd := exec.Command(program(env.T, "collector"), "--config=yaml:"+config)
+	cmd := exec.Command(requireBinary(env.T, "collector"), "--config=yaml:"+config)
 	cmd.Stdout, cmd.Stderr = env.T.Output(), env.T.Output()
 	if err := cmd.Start(); err != nil {
 		env.T.Fatal("starting the collector:", err)
@@ -138,7 +138,7 @@ func (c *collector) await(name, attempt string) span {
 }
 
 // callBelow waits for the call of an attempt.
-func (c *collector) callBelow(attempt span) (call span) {
+func (c *collector) awaitCallSpan(attempt span) (call span) {
 	c.env.T.Helper()
 	c.env.Eventually("there is the call of an attempt", framework.Soon, func() error {
 		c.mu.Lock()

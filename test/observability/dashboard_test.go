@@ -38,9 +38,9 @@ type grafanaDashboard struct {
 }
 
 // dashboard reads the dashboard as Grafana gets it, with all variables replaced.
-func dashboard(t *testing.T, namespace, interval string) grafanaDashboard {
+func loadDashboard(t *testing.T, namespace, interval string) grafanaDashboard {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join(root(t), "config", "grafana", "dashboard.json"))
+	raw, err := os.ReadFile(filepath.Join(moduleRoot(t), "config", "grafana", "dashboard.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,13 +60,13 @@ func dashboard(t *testing.T, namespace, interval string) grafanaDashboard {
 // provider is missing has no outboxes.
 func TestDashboardShowsFirstDeliveriesAndAllNamespaces(t *testing.T) {
 	t.Parallel()
-	promtool, board := program(t, "promtool"), dashboard(t, ".*", "2m")
+	promtool, board := requireBinary(t, "promtool"), loadDashboard(t, ".*", "2m")
 	var checks []map[string]any
 	expect := func(expr, at, labels string, value float64) {
 		checks = append(checks, map[string]any{"expr": expr, "eval_time": at, "exp_samples": []map[string]any{{"labels": labels, "value": value}}})
 	}
-	for _, shown := range board.Panels {
-		for _, query := range shown.Targets {
+	for _, graph := range board.Panels {
+		for _, query := range graph.Targets {
 			switch {
 			case strings.Contains(query.Expr, "attempts_total"):
 				expect(query.Expr, "6m", `{outcome="Accepted"}`, 0.5)
@@ -87,7 +87,7 @@ func TestDashboardShowsFirstDeliveriesAndAllNamespaces(t *testing.T) {
 		t.Fatalf("got %d checks, want 5", len(checks))
 	}
 	const oneDelivery = "_x10 1x10 stale _x18 1x10"
-	file := store(t, t.TempDir(), "tests.yaml", map[string]any{"tests": []map[string]any{{
+	file := writeYAML(t, t.TempDir(), "tests.yaml", map[string]any{"tests": []map[string]any{{
 		"interval": "30s", "promql_expr_test": checks, "input_series": []map[string]string{
 			{"series": `workitem_notification_attempts_total{namespace="ops",outcome="Accepted"}`, "values": oneDelivery},
 			{"series": `workitem_due_to_accepted_seconds_bucket{namespace="ops",le="1"}`, "values": oneDelivery},
@@ -101,12 +101,12 @@ func TestDashboardShowsFirstDeliveriesAndAllNamespaces(t *testing.T) {
 }
 
 // tryDashboard makes every query of the dashboard, and fails the test unless each has an answer.
-func (p *prometheus) tryDashboard() {
+func (p *prometheus) checkDashboard() {
 	p.env.T.Helper()
-	for _, shown := range dashboard(p.env.T, p.env.Namespace, "1m").Panels {
-		for _, asked := range shown.Targets {
-			if found, err := p.query(asked.Expr); err != nil || len(found) == 0 {
-				p.env.T.Errorf("the panel %q shows nothing for %s (%v)", shown.Title, asked.Expr, err)
+	for _, graph := range loadDashboard(p.env.T, p.env.Namespace, "1m").Panels {
+		for _, query := range graph.Targets {
+			if found, err := p.query(query.Expr); err != nil || len(found) == 0 {
+				p.env.T.Errorf("the panel %q shows nothing for %s (%v)", graph.Title, query.Expr, err)
 			}
 		}
 	}

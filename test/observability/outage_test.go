@@ -22,9 +22,9 @@ import (
 // time the right alert rings, and no other. Then it does what the alert's section of the runbook says.
 func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	t.Parallel()
-	program(t, "prometheus")
+	requireBinary(t, "prometheus")
 	env := framework.New(t)
-	manager, flags, prometheus := watched(env, 60)
+	manager, flags, prometheus := startMonitoredManager(env, 60)
 	book := newRunbook(env)
 
 	var repaired atomic.Bool
@@ -37,12 +37,12 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	})
 	env.Item("report", wrappers.Notify("ops", "dead", "ghost"))
 	prometheus.awaitAlerts("WorkItemProviderFails dead", "WorkItemProviderMissing ghost")
-	prometheus.tryDashboard()
+	prometheus.checkDashboard()
 
-	book.follow("WorkItemProviderFails", "dead", "Unavailable")
+	book.runCommands("WorkItemProviderFails", "dead", "Unavailable")
 	repaired.Store(true)
 	prometheus.awaitAlerts("WorkItemProviderMissing ghost")
-	book.follow("WorkItemProviderMissing", "ghost", "dead", "report")
+	book.runCommands("WorkItemProviderMissing", "ghost", "dead", "report")
 	env.Provider("ghost", deliverytest.Sequence())
 	prometheus.awaitAlerts()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 3)
@@ -50,22 +50,22 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	manager.Kill()
 	env.Item("late", wrappers.DueIn(time.Second), wrappers.Notify("ops"))
 	prometheus.awaitAlerts("WorkItemOperatorAbsent dispatcher", "WorkItemOperatorAbsent workitem")
-	book.follow("WorkItemOperatorAbsent", "", "No resources found")
+	book.runCommands("WorkItemOperatorAbsent", "", "No resources found")
 	env.StartProcess(flags...)
 	prometheus.awaitAlerts()
 	env.AwaitReported("late", v1alpha1.NotificationSent, 1)
 }
 
 // watched starts a manager that serves metrics as in a cluster, and a Prometheus that may read them.
-func watched(env *framework.Env, faster time.Duration) (manager *framework.Process, flags []string, p *prometheus) {
+func startMonitoredManager(env *framework.Env, speedup time.Duration) (manager *framework.Process, flags []string, p *prometheus) {
 	env.T.Helper()
-	if out, err := env.Kubectl("", "apply", "--server-side", "-k", filepath.Join(root(env.T), "config", "rbac", "users")); err != nil {
+	if out, err := env.Kubectl("", "apply", "--server-side", "-k", filepath.Join(moduleRoot(env.T), "config", "rbac", "users")); err != nil {
 		env.T.Fatalf("applying the roles: %v\n%s", err, out)
 	}
 	env.BindClusterWide("workitem-metrics-reader", "prometheus")
 	address := env.FreeAddress()
 	flags = []string{"--metrics-bind-address=" + address, "--metrics-secure", "--leader-elect", "--leader-election-namespace=" + env.Namespace}
-	return env.StartProcess(flags...), flags, startPrometheus(env, address, faster)
+	return env.StartProcess(flags...), flags, startPrometheus(env, address, speedup)
 }
 
 // runbook is docs/runbook.md, with the programs that its commands need.
@@ -77,13 +77,13 @@ type runbook struct {
 
 func newRunbook(env *framework.Env) runbook {
 	env.T.Helper()
-	page, err := os.ReadFile(filepath.Join(root(env.T), "docs", "runbook.md"))
+	page, err := os.ReadFile(filepath.Join(moduleRoot(env.T), "docs", "runbook.md"))
 	if err != nil {
 		env.T.Fatal(err)
 	}
 	dir := env.T.TempDir()
 	build := exec.CommandContext(env.T.Context(), "go", "build", "-o", dir, "./cmd/kubectl-workitem")
-	build.Dir = root(env.T)
+	build.Dir = moduleRoot(env.T)
 	if out, err := build.CombinedOutput(); err != nil {
 		env.T.Fatalf("building the plugin: %v\n%s", err, out)
 	}
@@ -92,7 +92,7 @@ func newRunbook(env *framework.Env) runbook {
 
 // follow runs the commands that the runbook has for an alert, and fails the test unless all of them work and show
 // what helps: these words.
-func (b runbook) follow(alert, provider string, words ...string) {
+func (b runbook) runCommands(alert, provider string, want ...string) {
 	b.env.T.Helper()
 	_, section, _ := strings.Cut(b.page, "\n### "+alert+"\n")
 	_, commands, _ := strings.Cut(section, "```sh\n")
@@ -108,9 +108,9 @@ func (b runbook) follow(alert, provider string, words ...string) {
 	if err != nil {
 		b.env.T.Errorf("%s: %v", alert, err)
 	}
-	for _, word := range words {
-		if !strings.Contains(string(out), word) {
-			b.env.T.Errorf("%s: the commands do not show %q", alert, word)
+	for _, text := range want {
+		if !strings.Contains(string(out), text) {
+			b.env.T.Errorf("%s: the commands do not show %q", alert, text)
 		}
 	}
 }

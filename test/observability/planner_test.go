@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-func TestPlannerExportsWhatItsAlertsNeed(t *testing.T) {
+func TestPlannerExportsAlertMetrics(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "license", Namespace: env.Namespace}, Data: map[string]string{"expires": "soon"}})

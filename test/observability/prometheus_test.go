@@ -26,19 +26,19 @@ type prometheus struct {
 
 // startPrometheus starts a Prometheus that evaluates the released alerts, and returns when it scrapes the manager.
 // faster is by how much sooner the alerts ring than in a cluster, and end: they look back over 4 scrapes at least.
-func startPrometheus(env *framework.Env, manager string, faster time.Duration) *prometheus {
+func startPrometheus(env *framework.Env, manager string, speedup time.Duration) *prometheus {
 	env.T.Helper()
-	binary, dir := program(env.T, "prometheus"), env.T.TempDir()
-	rules := released(env.T)
+	binary, dir := requireBinary(env.T, "prometheus"), env.T.TempDir()
+	rules := loadRules(env.T)
 	const lookBack, scrapeEvery = 2 * time.Minute, 5 * time.Second
-	shorter := strings.NewReplacer("[2m]", "["+max(lookBack/faster, 4*scrapeEvery).String()+"]")
+	shorter := strings.NewReplacer("[2m]", "["+max(lookBack/speedup, 4*scrapeEvery).String()+"]")
 	for i := range rules.Groups[0].Rules {
 		r := &rules.Groups[0].Rules[i]
 		period, err := time.ParseDuration(r.For)
 		if err != nil {
 			env.T.Fatalf("%s: %v", r.Alert, err)
 		}
-		r.For, r.Expr = (period / faster).String(), shorter.Replace(r.Expr)
+		r.For, r.Expr = (period / speedup).String(), shorter.Replace(r.Expr)
 	}
 	token := filepath.Join(dir, "token")
 	if err := os.WriteFile(token, []byte(env.Token("prometheus")), 0o600); err != nil {
@@ -46,7 +46,7 @@ func startPrometheus(env *framework.Env, manager string, faster time.Duration) *
 	}
 	config := map[string]any{
 		"global":     map[string]any{"scrape_interval": scrapeEvery.String(), "scrape_timeout": scrapeEvery.String(), "evaluation_interval": "1s"},
-		"rule_files": []string{store(env.T, dir, "rules.yaml", rules)},
+		"rule_files": []string{writeYAML(env.T, dir, "rules.yaml", rules)},
 		"scrape_configs": []map[string]any{{
 			"job_name": "workitem-operator", "scheme": "https", "honor_labels": true,
 			"authorization":  map[string]any{"credentials_file": token},
@@ -55,7 +55,7 @@ func startPrometheus(env *framework.Env, manager string, faster time.Duration) *
 		}},
 	}
 	p := &prometheus{env: env, address: env.FreeAddress()}
-	cmd := exec.Command(binary, "--config.file="+store(env.T, dir, "prometheus.yaml", config),
+	cmd := exec.Command(binary, "--config.file="+writeYAML(env.T, dir, "prometheus.yaml", config),
 		"--storage.tsdb.path="+filepath.Join(dir, "data"), "--web.listen-address="+p.address, "--log.level=warn")
 	cmd.Stdout, cmd.Stderr = env.T.Output(), env.T.Output()
 	if err := cmd.Start(); err != nil {
@@ -81,23 +81,23 @@ type sample struct {
 
 // query asks for the present value of an expression.
 func (p *prometheus) query(expression string) ([]sample, error) {
-	var answer struct {
+	var response struct {
 		Error string `json:"error"`
 		Data  struct {
 			Result []sample `json:"result"`
 		} `json:"data"`
 	}
-	if err := p.ask("query?query="+url.QueryEscape(expression), &answer); err != nil {
+	if err := p.getJSON("query?query="+url.QueryEscape(expression), &response); err != nil {
 		return nil, err
 	}
-	if answer.Error != "" {
-		return nil, fmt.Errorf("%s: %s", expression, answer.Error)
+	if response.Error != "" {
+		return nil, fmt.Errorf("%s: %s", expression, response.Error)
 	}
-	return answer.Data.Result, nil
+	return response.Data.Result, nil
 }
 
 // ask reads an answer of Prometheus's API.
-func (p *prometheus) ask(path string, into any) error {
+func (p *prometheus) getJSON(path string, into any) error {
 	req, err := http.NewRequestWithContext(p.env.T.Context(), http.MethodGet, "http://"+p.address+"/api/v1/"+path, http.NoBody)
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (p *prometheus) ask(path string, into any) error {
 }
 
 // ringing lists the alerts that ring, each with the provider or controller that it names.
-func (p *prometheus) ringing() ([]string, error) {
+func (p *prometheus) firingAlerts() ([]string, error) {
 	samples, err := p.query(`ALERTS{alertstate="firing"}`)
 	if err != nil {
 		return nil, err
@@ -128,7 +128,7 @@ func (p *prometheus) ringing() ([]string, error) {
 func (p *prometheus) awaitAlerts(want ...string) {
 	p.env.T.Helper()
 	p.env.Eventually(fmt.Sprintf("the alerts that ring are %q", want), framework.Later, func() error {
-		got, err := p.ringing()
+		got, err := p.firingAlerts()
 		if err == nil && !slices.Equal(got, want) {
 			return fmt.Errorf("they are %q", got)
 		}

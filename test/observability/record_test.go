@@ -32,11 +32,11 @@ type recording struct {
 	// Alerts are those that rang.
 	Alerts []line `json:"alerts"`
 	// Panels are the ones that show time.
-	Panels []drawing `json:"panels"`
+	Panels []panelData `json:"panels"`
 }
 
 // drawing is what one panel showed.
-type drawing struct {
+type panelData struct {
 	Title string `json:"title"`
 	Lines []line `json:"lines"`
 }
@@ -55,36 +55,36 @@ func TestRecordAnOutage(t *testing.T) {
 		t.Skip("it takes ten minutes; make picture-outage runs it")
 	}
 	env := framework.New(t)
-	_, _, prometheus := watched(env, 1)
-	var away atomic.Bool
+	_, _, prometheus := startMonitoredManager(env, 1)
+	var down atomic.Bool
 	env.Provider("pager", deliverytest.Sequence())
 	env.Provider("team-chat", func(deliverytest.Call) deliverytest.Response {
-		if away.Load() {
+		if down.Load() {
 			return deliverytest.Unavailable()
 		}
 		return deliverytest.Response{}
 	})
 	var out recording
 	const usual = 2 * time.Minute
-	items(env, "before", func(since time.Duration) bool { return since > usual })
+	createItemsUntil(env, "before", func(since time.Duration) bool { return since > usual })
 	out.From, out.OutageFrom = time.Now().Add(-usual).Unix(), time.Now().Unix()
-	away.Store(true)
-	var rung time.Time
-	items(env, "during", func(time.Duration) bool {
-		if names, err := prometheus.ringing(); err == nil && slices.Contains(names, "WorkItemProviderFails team-chat") && rung.IsZero() {
-			rung = time.Now()
+	down.Store(true)
+	var firedAt time.Time
+	createItemsUntil(env, "during", func(time.Duration) bool {
+		if names, err := prometheus.firingAlerts(); err == nil && slices.Contains(names, "WorkItemProviderFails team-chat") && firedAt.IsZero() {
+			firedAt = time.Now()
 		}
-		return !rung.IsZero() && time.Since(rung) > time.Minute
+		return !firedAt.IsZero() && time.Since(firedAt) > time.Minute
 	})
-	away.Store(false)
+	down.Store(false)
 	out.OutageTo = time.Now().Unix()
-	items(env, "after", func(since time.Duration) bool { return since > usual })
+	createItemsUntil(env, "after", func(since time.Duration) bool { return since > usual })
 	out.To = time.Now().Unix()
 
-	out.Alerts = prometheus.lines(`ALERTS{alertstate="firing", alertname="WorkItemProviderFails"}`, "{{alertname}}", out)
-	for _, shown := range dashboard(t, env.Namespace, "1m").Panels {
-		if asked := shown.Targets[0]; strings.Contains(asked.LegendFormat, "{{") {
-			out.Panels = append(out.Panels, drawing{shown.Title, prometheus.lines(asked.Expr, asked.LegendFormat, out)})
+	out.Alerts = prometheus.queryRange(`ALERTS{alertstate="firing", alertname="WorkItemProviderFails"}`, "{{alertname}}", out)
+	for _, graph := range loadDashboard(t, env.Namespace, "1m").Panels {
+		if query := graph.Targets[0]; strings.Contains(query.LegendFormat, "{{") {
+			out.Panels = append(out.Panels, panelData{graph.Title, prometheus.queryRange(query.Expr, query.LegendFormat, out)})
 		}
 	}
 	raw, err := json.Marshal(out)
@@ -97,21 +97,21 @@ func TestRecordAnOutage(t *testing.T) {
 }
 
 // items makes an item every two seconds that is due soon, until somebody says that it is enough.
-func items(env *framework.Env, phase string, enough func(since time.Duration) bool) {
+func createItemsUntil(env *framework.Env, phase string, isDone func(since time.Duration) bool) {
 	env.T.Helper()
 	tick := time.NewTicker(2 * time.Second)
 	defer tick.Stop()
 	start := time.Now()
-	for i := 0; !enough(time.Since(start)); i++ {
+	for i := 0; !isDone(time.Since(start)); i++ {
 		env.Item(fmt.Sprintf("%s-%d", phase, i), wrappers.DueIn(time.Second), wrappers.Notify("pager", "team-chat"))
 		<-tick.C
 	}
 }
 
 // lines asks for the values of an expression during a recording.
-func (p *prometheus) lines(expression, legend string, during recording) []line {
+func (p *prometheus) queryRange(expression, legend string, during recording) []line {
 	p.env.T.Helper()
-	var answer struct {
+	var response struct {
 		Error string `json:"error"`
 		Data  struct {
 			Result []struct {
@@ -121,11 +121,11 @@ func (p *prometheus) lines(expression, legend string, during recording) []line {
 		} `json:"data"`
 	}
 	path := fmt.Sprintf("query_range?query=%s&start=%d&end=%d&step=2", url.QueryEscape(expression), during.From, during.To)
-	if err := p.ask(path, &answer); err != nil || answer.Error != "" {
-		p.env.T.Fatalf("%s: %s %v", expression, answer.Error, err)
+	if err := p.getJSON(path, &response); err != nil || response.Error != "" {
+		p.env.T.Fatalf("%s: %s %v", expression, response.Error, err)
 	}
 	var out []line
-	for _, series := range answer.Data.Result {
+	for _, series := range response.Data.Result {
 		name := legend
 		for label, value := range series.Metric {
 			name = strings.ReplaceAll(name, "{{"+label+"}}", value)

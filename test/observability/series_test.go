@@ -24,7 +24,7 @@ import (
 var manyItems = flag.Int("items", 300, "how many items TestItemsLeaveNoSeries makes and deletes")
 
 // byChance is how many series may appear in a later round only: those of a first conflict, for example.
-const byChance = 10
+const seriesTolerance = 10
 
 // scrape reads metrics that are served without TLS, one a line.
 func scrape(env *framework.Env, address string) ([]string, error) {
@@ -51,7 +51,7 @@ func scrape(env *framework.Env, address string) ([]string, error) {
 }
 
 // series are the metrics of a manager without their values.
-func series(env *framework.Env, address string) []string {
+func listSeries(env *framework.Env, address string) []string {
 	env.T.Helper()
 	out, err := scrape(env, address)
 	if err != nil {
@@ -65,7 +65,7 @@ func series(env *framework.Env, address string) []string {
 
 // come makes items that are due, waits until everybody was told of them, and deletes them with all that
 // belongs to them, as a cluster's garbage collector does.
-func come(env *framework.Env, round string, n int) {
+func churnItems(env *framework.Env, round string, n int) {
 	env.T.Helper()
 	var names []string
 	for i := range n {
@@ -89,12 +89,12 @@ func TestItemsLeaveNoSeries(t *testing.T) {
 	env.Provider("ops", deliverytest.Sequence())
 	address := env.FreeAddress()
 	env.StartProcess("--metrics-bind-address=" + address)
-	come(env, "first", 20)
-	before := series(env, address)
-	come(env, "second", *manyItems)
+	churnItems(env, "first", 20)
+	before := listSeries(env, address)
+	churnItems(env, "second", *manyItems)
 	var grown []string
 	env.Eventually("the caches know that all items are gone", framework.Soon, func() error {
-		after := series(env, address)
+		after := listSeries(env, address)
 		for _, one := range after {
 			if strings.HasPrefix(one, "workitem_outboxes{") {
 				return fmt.Errorf("there is still %s", one)
@@ -104,7 +104,7 @@ func TestItemsLeaveNoSeries(t *testing.T) {
 		return nil
 	})
 	t.Logf("%d series before %d items, %d more after", len(before), *manyItems, len(grown))
-	if len(grown) > byChance {
+	if len(grown) > seriesTolerance {
 		t.Errorf("%d items left %d series, for example %s", *manyItems, len(grown), strings.Join(grown[:3], " "))
 	}
 }

@@ -23,7 +23,7 @@ import (
 )
 
 // below checks that the first span is in the trace of the second one, and its child.
-func below(t *testing.T, child, parent span) {
+func expectChildOf(t *testing.T, child, parent span) {
 	t.Helper()
 	if child.TraceID != parent.TraceID || child.ParentSpanID != parent.SpanID {
 		t.Errorf("%s is in the trace %s below %s, want %s below %s %s", child.Name, child.TraceID, child.ParentSpanID, parent.TraceID, parent.Name, parent.SpanID)
@@ -31,9 +31,9 @@ func below(t *testing.T, child, parent span) {
 }
 
 // sent is the header traceparent of a call.
-func sent(call deliverytest.Call) string { return call.Header.Get("Traceparent") }
+func traceparentHeader(call deliverytest.Call) string { return call.Header.Get("Traceparent") }
 
-func TestOneTraceHasTheAttemptsOfTwoProcesses(t *testing.T) {
+func TestTraceContinuesAcrossRestart(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	traces := startCollector(env)
@@ -50,21 +50,21 @@ func TestOneTraceHasTheAttemptsOfTwoProcesses(t *testing.T) {
 	calls := env.AwaitCalls(endpoint, 2)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	transition := traces.await("transition", "")
-	below(t, transition, traces.await("schedule", ""))
-	below(t, outbox, transition)
-	lost, made := traces.await("attempt", "1"), traces.await("attempt", "2")
-	below(t, lost, outbox)
-	below(t, made, outbox)
-	if got := lost.attribute("workitem.outcome") + " " + made.attribute("workitem.outcome"); got != "Ambiguous Accepted" {
+	expectChildOf(t, transition, traces.await("schedule", ""))
+	expectChildOf(t, outbox, transition)
+	lost, accepted := traces.await("attempt", "1"), traces.await("attempt", "2")
+	expectChildOf(t, lost, outbox)
+	expectChildOf(t, accepted, outbox)
+	if got := lost.attribute("workitem.outcome") + " " + accepted.attribute("workitem.outcome"); got != "Ambiguous Accepted" {
 		t.Errorf("the outcomes are %s", got)
 	}
 	if got := env.OutboxOf("report", "ops").Annotations[v1alpha1.AnnotationTraceParent]; got != outbox.traceparent() {
 		t.Errorf("the outbox has the trace %q, want %q", got, outbox.traceparent())
 	}
-	for i, attempt := range []span{lost, made} {
-		call := traces.callBelow(attempt)
-		if sent(calls[i]) != call.traceparent() {
-			t.Errorf("the receiver got the trace %q with call %d, want %q", sent(calls[i]), i+1, call.traceparent())
+	for i, attempt := range []span{lost, accepted} {
+		call := traces.awaitCallSpan(attempt)
+		if traceparentHeader(calls[i]) != call.traceparent() {
+			t.Errorf("the receiver got the trace %q with call %d, want %q", traceparentHeader(calls[i]), i+1, call.traceparent())
 		}
 	}
 }
@@ -80,7 +80,7 @@ func TestALateOutboxBelongsToItsTransition(t *testing.T) {
 	first.Kill()
 	env.Provider("ops", deliverytest.Sequence())
 	env.StartProcessWith(launch.Options{Env: traces.variables})
-	below(t, traces.await("outbox", ""), transition)
+	expectChildOf(t, traces.await("outbox", ""), transition)
 }
 
 func TestTheTriggerContinuesTheTraceOfItsCaller(t *testing.T) {
@@ -89,7 +89,7 @@ func TestTheTriggerContinuesTheTraceOfItsCaller(t *testing.T) {
 	traces := startCollector(env)
 	endpoint := env.Provider("ops", deliverytest.Sequence())
 	env.Item("report", wrappers.Notify("ops"))
-	leadElsewhere(env)
+	holdLeaderLease(env)
 	process, err := env.LaunchProcess(launch.Options{Name: "triggered", Env: traces.variables, Flags: []string{"--leader-elect", framework.TriggerFlag}})
 	if err != nil {
 		t.Fatal(err)
@@ -112,18 +112,18 @@ func TestTheTriggerContinuesTheTraceOfItsCaller(t *testing.T) {
 		t.Fatalf("the trigger answers %s", resp.Status)
 	}
 	request, transition, outbox := traces.await("POST /v1/overdue:process", ""), traces.await("transition", ""), traces.await("outbox", "")
-	below(t, request, caller)
-	below(t, transition, request)
-	below(t, outbox, transition)
+	expectChildOf(t, request, caller)
+	expectChildOf(t, transition, request)
+	expectChildOf(t, outbox, transition)
 	attempt := traces.await("attempt", "1")
-	below(t, attempt, outbox)
-	if got := sent(env.AwaitCalls(endpoint, 1)[0]); got != traces.callBelow(attempt).traceparent() {
+	expectChildOf(t, attempt, outbox)
+	if got := traceparentHeader(env.AwaitCalls(endpoint, 1)[0]); got != traces.awaitCallSpan(attempt).traceparent() {
 		t.Errorf("the receiver got the trace %q", got)
 	}
 }
 
 // leadElsewhere has another replica lead, which does nothing.
-func leadElsewhere(env *framework.Env) {
+func holdLeaderLease(env *framework.Env) {
 	env.T.Helper()
 	sum, now := sha256.Sum256([]byte(env.Namespace)), metav1.NowMicro()
 	env.Create(&coordinationv1.Lease{

@@ -39,20 +39,20 @@ func (e *endpoint) script(deliverytest.Call) deliverytest.Response {
 	if e.delay == 0 {
 		return deliverytest.Response{}
 	}
-	over := make(chan struct{})
-	time.AfterFunc(e.delay, func() { close(over) })
-	return deliverytest.Response{Hold: over}
+	done := make(chan struct{})
+	time.AfterFunc(e.delay, func() { close(done) })
+	return deliverytest.Response{Hold: done}
 }
 
 // admin is the handler of the port for the tests.
 func (r *receiver) admin() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(http.ResponseWriter, *http.Request) {})
-	mux.HandleFunc("PUT /endpoints/{name}", r.open)
-	mux.HandleFunc("GET /endpoints/{name}", r.with(tell))
-	mux.HandleFunc("PUT /endpoints/{name}/hold", r.with(hold))
-	mux.HandleFunc("DELETE /endpoints/{name}/hold", r.with(release))
-	mux.Handle("/a/", &httputil.ReverseProxy{Rewrite: toAnswers, Transport: &http.Transport{DisableKeepAlives: true}})
+	mux.HandleFunc("PUT /endpoints/{name}", r.openEndpoint)
+	mux.HandleFunc("GET /endpoints/{name}", r.withEndpoint(serveLedger))
+	mux.HandleFunc("PUT /endpoints/{name}/hold", r.withEndpoint(hold))
+	mux.HandleFunc("DELETE /endpoints/{name}/hold", r.withEndpoint(release))
+	mux.Handle("/a/", &httputil.ReverseProxy{Rewrite: toActionPage, Transport: &http.Transport{DisableKeepAlives: true}})
 	mux.Handle("/trigger/", http.StripPrefix("/trigger", &httputil.ReverseProxy{Rewrite: toTrigger, Transport: &http.Transport{
 		DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // Its certificate is self-signed.
 	}}))
@@ -66,13 +66,13 @@ func toTrigger(r *httputil.ProxyRequest) {
 
 // toAnswers passes a request on to the Service of the page for answers, as an Ingress does. Each one has a connection of its own, so
 // that it meets any replica.
-func toAnswers(r *httputil.ProxyRequest) {
+func toActionPage(r *httputil.ProxyRequest) {
 	r.SetURL(&url.URL{Scheme: "http", Host: "workitem-operator-answers.workitem-system.svc"})
 }
 
 // open opens an endpoint: ?dialect= is how it treats keys, ?delay= how long calls take. One
 // that is open already stays as it is, because the request may be a repeated one.
-func (r *receiver) open(w http.ResponseWriter, req *http.Request) {
+func (r *receiver) openEndpoint(w http.ResponseWriter, req *http.Request) {
 	delay, err := time.ParseDuration(req.FormValue("delay"))
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
@@ -90,7 +90,7 @@ func (r *receiver) open(w http.ResponseWriter, req *http.Request) {
 }
 
 // with gives a handler the endpoint that the path names.
-func (r *receiver) with(handle func(*endpoint, http.ResponseWriter, *http.Request)) http.HandlerFunc {
+func (r *receiver) withEndpoint(handle func(*endpoint, http.ResponseWriter, *http.Request)) http.HandlerFunc {
 	return func(w http.ResponseWriter, req *http.Request) {
 		r.mu.Lock()
 		e := r.endpoints[req.PathValue("name")]
@@ -104,12 +104,12 @@ func (r *receiver) with(handle func(*endpoint, http.ResponseWriter, *http.Reques
 }
 
 // patience is how long an answer waits for the calls that it is asked for.
-const patience = 10 * time.Second
+const longPollTimeout = 10 * time.Second
 
 // tell answers the ledger, when there are at least ?calls= calls or patience is over.
-func tell(e *endpoint, w http.ResponseWriter, req *http.Request) {
+func serveLedger(e *endpoint, w http.ResponseWriter, req *http.Request) {
 	if wanted, err := strconv.Atoi(req.FormValue("calls")); err == nil {
-		ctx, stop := context.WithTimeout(req.Context(), patience)
+		ctx, stop := context.WithTimeout(req.Context(), longPollTimeout)
 		defer stop()
 		_ = e.WaitForCalls(ctx, wanted) // Whoever asks counts them.
 	}

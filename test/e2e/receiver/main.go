@@ -26,7 +26,7 @@ func main() {
 	defer stop()
 	run := receive
 	if len(os.Args) > 1 && os.Args[1] == "ask" {
-		run = ask
+		run = postRequest
 	}
 	if err := run(ctx); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -51,7 +51,7 @@ func receive(ctx context.Context) error {
 	defer provider.Close()
 	r := &receiver{provider: provider, endpoints: map[string]*endpoint{}}
 	ended := make(chan error, 2)
-	for addr, handler := range map[string]http.Handler{":8080": http.HandlerFunc(r.call), ":8081": r.admin()} {
+	for addr, handler := range map[string]http.Handler{":8080": http.HandlerFunc(r.handleNotification), ":8081": r.admin()} {
 		server := &http.Server{Addr: addr, Handler: handler, ReadHeaderTimeout: time.Minute}
 		go func() { ended <- server.ListenAndServe() }()
 		defer func() { _ = server.Close() }()
@@ -65,7 +65,7 @@ func receive(ctx context.Context) error {
 }
 
 // call notes whose address a call comes from, and has the scripted provider answer it.
-func (r *receiver) call(w http.ResponseWriter, req *http.Request) {
+func (r *receiver) handleNotification(w http.ResponseWriter, req *http.Request) {
 	host, _, err := net.SplitHostPort(req.RemoteAddr)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)

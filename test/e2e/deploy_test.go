@@ -26,14 +26,14 @@ import (
 
 // command runs a program at the root of the repository and returns what it writes to its
 // standard output.
-func command(ctx context.Context, stdin, name string, args ...string) (string, error) {
+func runCommand(ctx context.Context, stdin, name string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir, cmd.Stdin = cluster.root, strings.NewReader(stdin)
-	var problems bytes.Buffer
-	cmd.Stderr = &problems
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return "", fmt.Errorf("%s %s: %w\n%s%s", filepath.Base(name), strings.Join(args, " "), err, out, &problems)
+		return "", fmt.Errorf("%s %s: %w\n%s%s", filepath.Base(name), strings.Join(args, " "), err, out, &stderr)
 	}
 	return string(out), nil
 }
@@ -41,7 +41,7 @@ func command(ctx context.Context, stdin, name string, args ...string) (string, e
 // kubectl runs kubectl as an administrator.
 func kubectl(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
-	out, err := command(t.Context(), stdin, os.Getenv("KUBECTL"), args...)
+	out, err := runCommand(t.Context(), stdin, os.Getenv("KUBECTL"), args...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,9 +52,9 @@ func kubectl(t *testing.T, stdin string, args ...string) string {
 const clusterScript = "hack/cluster/cluster.sh"
 
 // node runs clusterScript.
-func node(t *testing.T, stdin string, args ...string) string {
+func runClusterScript(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
-	out, err := command(t.Context(), stdin, clusterScript, args...)
+	out, err := runCommand(t.Context(), stdin, clusterScript, args...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +62,7 @@ func node(t *testing.T, stdin string, args ...string) string {
 }
 
 // needsNode skips a test that does something to the node.
-func needsNode(t *testing.T) {
+func requireNode(t *testing.T) {
 	t.Helper()
 	if os.Getenv("E2E_KUBECONFIG") != "" {
 		t.Skip("the node of the cluster that E2E_KUBECONFIG names is out of reach")
@@ -70,7 +70,7 @@ func needsNode(t *testing.T) {
 }
 
 // released is dist/install.yaml as it is now.
-func released(t *testing.T) string {
+func readInstallManifest(t *testing.T) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(cluster.root, "dist", "install.yaml"))
 	if err != nil {
@@ -81,7 +81,7 @@ func released(t *testing.T) string {
 
 // overlay is what docs/install.md says to do for other settings: so many replicas of the image
 // with this tag, which may call the receiver at its address in the cluster. more are further fields.
-func overlay(t *testing.T, manifests, tag string, replicas int, more ...string) string {
+func renderOverlay(t *testing.T, manifests, tag string, replicas int, more ...string) string {
 	t.Helper()
 	kustomization := strings.Join(more, "") + fmt.Sprintf(`
 resources: [install.yaml]
@@ -110,19 +110,19 @@ func apply(t *testing.T, manifests string, flags ...string) {
 }
 
 // deployed sees to it that so many replicas of the manager work, and no others.
-func deployed(t *testing.T, replicas int) {
+func deployManager(t *testing.T, replicas int) {
 	t.Helper()
-	apply(t, overlay(t, released(t), "dev", replicas))
-	steady(t, replicas)
+	apply(t, renderOverlay(t, readInstallManifest(t), "dev", replicas))
+	awaitRollout(t, replicas)
 }
 
 // steady waits until the manager has so many pods, all of them ready.
-func steady(t *testing.T, replicas int) {
+func awaitRollout(t *testing.T, replicas int) {
 	t.Helper()
 	env := &framework.Env{T: t}
 	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+manager, "--timeout=180s")
 	env.Eventually("the pods of the manager", framework.Later, func() error {
-		pods, err := managers(t)
+		pods, err := listManagerPods(t)
 		if err != nil {
 			return err
 		}
@@ -130,7 +130,7 @@ func steady(t *testing.T, replicas int) {
 			return fmt.Errorf("there are %d", len(pods))
 		}
 		for i := range pods {
-			if pods[i].DeletionTimestamp != nil || !ready(&pods[i]) {
+			if pods[i].DeletionTimestamp != nil || !isPodReady(&pods[i]) {
 				return errors.New(pods[i].Name + " is not ready")
 			}
 		}
@@ -139,7 +139,7 @@ func steady(t *testing.T, replicas int) {
 }
 
 // managers are the manager's pods.
-func managers(t *testing.T) ([]corev1.Pod, error) {
+func listManagerPods(t *testing.T) ([]corev1.Pod, error) {
 	t.Helper()
 	list, err := cluster.kube.CoreV1().Pods(system).List(t.Context(), metav1.ListOptions{LabelSelector: selector})
 	if err != nil {
@@ -148,13 +148,13 @@ func managers(t *testing.T) ([]corev1.Pod, error) {
 	return list.Items, nil
 }
 
-func ready(pod *corev1.Pod) bool {
+func isPodReady(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})
 }
 
 // since is a result that says how long a scenario took.
-func since(began time.Time, scenario string) result {
+func timedResult(began time.Time, scenario string) result {
 	return result{scenario: scenario, took: time.Since(began)}
 }

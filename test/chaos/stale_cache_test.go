@@ -17,7 +17,7 @@ import (
 )
 
 // freeze keeps events from a manager's caches until thaw is called.
-func (w *world) freeze(p *place, resources ...string) (thaw func()) {
+func (w *world) freeze(p *replica, resources ...string) (thaw func()) {
 	var all []func()
 	for _, resource := range resources {
 		all = append(all, p.proxy.Wire.Freeze(resource))
@@ -30,63 +30,63 @@ func (w *world) freeze(p *place, resources ...string) (thaw func()) {
 }
 
 // other is the place of the manager that this process is not, of two.
-func (w *world) other(than *framework.Process) *place {
+func (w *world) otherReplica(than *framework.Process) *replica {
 	w.t.Helper()
-	return w.others(w.placeOf(than))[0]
+	return w.otherReplicas(w.replicaOf(than))[0]
 }
 
-func TestFrozenWithAnUnsentOutbox(t *testing.T) {
+func TestFrozenCacheWithUnsentOutbox(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.receive(acceptAll)
+	w.startReceiver(acceptAll)
 	w.start(2)
 	// That it asks for the claim shows that its cache has the outbox, and no Lease.
-	held := w.trap(createLease, late)
-	w.item("report")
-	stale := held.victim()
+	held := w.setTrap(createLease, late)
+	w.createItem("report")
+	stale := held.awaitVictim()
 	thaw := w.freeze(stale, "notificationoutboxes", "leases", "workitems")
 	w.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	held.arrive(stale)
+	held.releaseExpectingConflict(stale)
 	// It waits the claim out, takes it over, and reads before it would call.
 	w.Await("the takeover", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 1, succeeded(updateLease)))
 	w.Await("the read after it", stale.proxy.Wire.WaitFor(w.Within(framework.Soon), 1, wire.Is("get", "notificationoutboxes")))
-	s := w.settle()
+	s := w.snapshotWhenSent()
 	thaw()
-	w.shown(stale, "workitems", w.GetItem("report"))
-	s.same()
+	w.awaitWatchEvent(stale, "workitems", w.GetItem("report"))
+	s.expectUnchanged()
 	w.finish("frozen with an unsent outbox and no Lease")
 	w.wantCalls(1)
 }
 
-func TestFrozenWithAnItemThatIsNotOverdue(t *testing.T) {
+func TestFrozenCacheWithOpenItem(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.receive(acceptAll)
+	w.startReceiver(acceptAll)
 	w.start(2)
-	stale := w.places[0]
-	w.item("report", wrappers.DueIn(4*time.Second))
-	w.shown(stale, "workitems", w.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	stale := w.replicas[0]
+	w.createItem("report", wrappers.DueIn(4*time.Second))
+	w.awaitWatchEvent(stale, "workitems", w.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOpen
 	}))
 	thaw := w.freeze(stale, "workitems")
 	w.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.Description = "edited" })
-	s := w.settle()
+	s := w.snapshotWhenSent()
 	// Its own transition is based on what it knows.
 	w.Await("the stale transition", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 1, conflicted(transition)))
-	s.same()
+	s.expectUnchanged()
 	thaw()
-	w.shown(stale, "workitems", w.GetItem("report"))
-	s.same()
+	w.awaitWatchEvent(stale, "workitems", w.GetItem("report"))
+	s.expectUnchanged()
 	w.finish("frozen with an item that is not overdue")
 	w.wantCalls(1)
 }
 
-func TestFrozenWithALeaseThatIsRenewed(t *testing.T) {
+func TestFrozenCacheWithRenewedLease(t *testing.T) {
 	t.Parallel()
-	w, holder, gate := inCall(t, 2, answered)
-	stale := w.other(holder)
+	w, holder, gate := startHeldDelivery(t, 2, holdThenAccept)
+	stale := w.otherReplica(holder)
 	lease := w.GetLease(w.OutboxOf("report", providerName).Name)
-	w.shown(stale, "leases", lease)
+	w.awaitWatchEvent(stale, "leases", lease)
 	thaw := w.freeze(stale, "leases")
 	// For it the claim has run out; two times, to be sure.
 	w.Await("takeovers that fail", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 2, conflicted(updateLease)))
@@ -96,22 +96,22 @@ func TestFrozenWithALeaseThatIsRenewed(t *testing.T) {
 	}
 	w.wantCalls(1)
 	gate.Open()
-	s := w.settle()
+	s := w.snapshotWhenSent()
 	thaw()
-	s.same()
+	s.expectUnchanged()
 	w.finish("frozen with a Lease that is renewed")
 	w.wantCalls(1)
 }
 
-func TestFrozenWithAnUnsentOutboxAndAnItemThatReportsSent(t *testing.T) {
+func TestFrozenCacheDoesNotRevertSentStatus(t *testing.T) {
 	t.Parallel()
-	w, holder, gate := inCall(t, 2, answered)
-	stale := w.other(holder)
-	w.shown(stale, "notificationoutboxes", w.OutboxOf("report", providerName))
+	w, holder, gate := startHeldDelivery(t, 2, holdThenAccept)
+	stale := w.otherReplica(holder)
+	w.awaitWatchEvent(stale, "notificationoutboxes", w.OutboxOf("report", providerName))
 	thaw := w.freeze(stale, "notificationoutboxes")
 	gate.Open()
-	s := w.settle()
-	w.shown(stale, "workitems", w.GetItem("report"))
+	s := w.snapshotWhenSent()
+	w.awaitWatchEvent(stale, "workitems", w.GetItem("report"))
 	reported := w.GetItem("report").ResourceVersion
 	w.Consistently("what is reported stays", 3*time.Second, func() error {
 		if now := w.GetItem("report"); now.ResourceVersion != reported {
@@ -120,7 +120,7 @@ func TestFrozenWithAnUnsentOutboxAndAnItemThatReportsSent(t *testing.T) {
 		return nil
 	})
 	thaw()
-	s.same()
+	s.expectUnchanged()
 	w.finish("frozen with an unsent outbox and an item that is Sent")
 	w.wantCalls(1)
 }

@@ -29,7 +29,7 @@ import (
 func startKubeStateMetrics(env *framework.Env) (address string) {
 	env.T.Helper()
 	const name = "kube-state-metrics"
-	binary, read := program(env.T, name), []string{"list", "watch"}
+	binary, read := requireBinary(env.T, name), []string{"list", "watch"}
 	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}})
 	env.Create(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"workitems"}, Verbs: read},
@@ -41,7 +41,7 @@ func startKubeStateMetrics(env *framework.Env) (address string) {
 
 	address = env.FreeAddress()
 	args := []string{"--kubeconfig=" + kubeconfig, "--custom-resource-state-only", "--custom-resource-state-config-file=" +
-		filepath.Join(root(env.T), "config", "kube-state-metrics", "items.yaml")}
+		filepath.Join(moduleRoot(env.T), "config", "kube-state-metrics", "items.yaml")}
 	for prefix, listen := range map[string]string{"": address, "telemetry-": env.FreeAddress()} {
 		host, port, err := net.SplitHostPort(listen)
 		if err != nil {
@@ -63,7 +63,7 @@ func startKubeStateMetrics(env *framework.Env) (address string) {
 
 func TestKubeStateMetricsShowsSingleItems(t *testing.T) {
 	t.Parallel()
-	program(t, "kube-state-metrics")
+	requireBinary(t, "kube-state-metrics")
 	env := framework.New(t)
 	env.StartProcess()
 	env.Provider("ops", deliverytest.Sequence())

@@ -28,55 +28,55 @@ import (
 // TestInstallByFile goes through docs/install.md: the file as it is, the samples, an
 // overlay, the end.
 func TestInstallByFile(t *testing.T) {
-	clean(t)
+	resetInstallation(t)
 	env, began := framework.In(t, cluster.config), time.Now()
-	before := inventory(env)
-	apply(t, released(t))
-	steady(t, 2)
-	typeChecked(env)
+	before := listAllObjects(env)
+	apply(t, readInstallManifest(t))
+	awaitRollout(t, 2)
+	checkPolicyTypes(env)
 
-	deployed(t, 2)
+	deployManager(t, 2)
 	r := result{scenario: "install by file, samples, uninstall", items: 3}
-	sampled(env, &r)
+	checkSamples(env, &r)
 
 	kubectl(t, "", "delete", "-f", "dist/install.yaml", "-l", "app.kubernetes.io/name=workitem-operator")
-	stays(env, before)
+	checkLeftovers(env, before)
 	r.took = time.Since(began)
 	results.add(r)
 }
 
 // TestInstallByChart does the same with Helm.
 func TestInstallByChart(t *testing.T) {
-	clean(t)
+	resetInstallation(t)
 	env, began := framework.In(t, cluster.config), time.Now()
 	kubectl(t, "", "create", "namespace", system)
 	kubectl(t, "", "label", "namespace", system, "pod-security.kubernetes.io/enforce=restricted")
-	makeLinkKeys(t)
-	before := inventory(env)
+	createLinkKeys(t)
+	before := listAllObjects(env)
 	helm := func(args ...string) {
 		t.Helper()
-		if _, err := command(t.Context(), "", os.Getenv("HELM"), append(args, "--namespace", system)...); err != nil {
+		if _, err := runCommand(t.Context(), "", os.Getenv("HELM"), append(args, "--namespace", system)...); err != nil {
 			t.Fatal(err)
 		}
 	}
 	helm("install", "workitem", "dist/chart", "--take-ownership", "--set", "image.tag=dev,allowProviderCidrs={"+receiverAddress(t)+"/32}",
 		"--set", "answers.enabled=true,answers.url=https://workitems.example.com", "--wait")
-	steady(t, 2)
+	awaitRollout(t, 2)
 	r := result{scenario: "install by chart, samples, an answer, uninstall", items: 3}
-	sampled(env, &r)
+	checkSamples(env, &r)
 	w := &world{Env: env}
-	w.provide(0, linked)
-	w.answerOnce()
+	w.createProvider(0, withActionLinks)
+	w.checkAcknowledgeByLink()
 	helm("uninstall", "workitem", "--wait")
 	// The namespace is not the chart's, and what the manager itself wrote there is not either.
-	stays(env, before, "Lease "+system+"/"+manager+".workitem.dev")
+	checkLeftovers(env, before, "Lease "+system+"/"+manager+".workitem.dev")
 	r.took = time.Since(began)
 	results.add(r)
 }
 
 // clean removes the installation, if there is one, and starts the receiver, which stays for
 // all tests.
-func clean(t *testing.T) {
+func resetInstallation(t *testing.T) {
 	t.Helper()
 	receiverAddress(t)
 	kubectl(t, "", "delete", "--ignore-not-found", "-f", "dist/install.yaml", "-l", "app.kubernetes.io/name=workitem-operator")
@@ -86,7 +86,7 @@ func clean(t *testing.T) {
 // sampled applies the samples, and gives them a receiver that exists and a time that has passed, as a reader
 // of them would, and expects what they say: a call for one item, three for the other one,
 // and none for the one that is done.
-func sampled(env *framework.Env, r *result) {
+func checkSamples(env *framework.Env, r *result) {
 	env.T.Helper()
 	kubectl(env.T, "", "--namespace", env.Namespace, "apply", "-k", "config/samples")
 	for name, dialect := range map[string]deliverytest.Dialect{"ops-webhook": deliverytest.IETF, "pager": deliverytest.None} {
@@ -111,7 +111,7 @@ func sampled(env *framework.Env, r *result) {
 
 // typeChecked expects that Kubernetes finds no fault in the expressions of the admission
 // policies.
-func typeChecked(env *framework.Env) {
+func checkPolicyTypes(env *framework.Env) {
 	env.T.Helper()
 	env.Eventually("the check of the admission policies", framework.Later, func() error {
 		var policies admissionregistrationv1.ValidatingAdmissionPolicyList
@@ -136,7 +136,7 @@ func typeChecked(env *framework.Env) {
 
 // inventory is the name of every object of the cluster, but of those that come and go by
 // themselves.
-func inventory(env *framework.Env) map[string]bool {
+func listAllObjects(env *framework.Env) map[string]bool {
 	env.T.Helper()
 	lists, err := discovery.ServerPreferredResources(cluster.kube.Discovery())
 	if err != nil {
@@ -164,14 +164,14 @@ func inventory(env *framework.Env) map[string]bool {
 
 // stays expects that everything goes which has been added since an inventory, but for what
 // the documents name: the definitions, what is in the namespace of the samples, and these.
-func stays(env *framework.Env, before map[string]bool, these ...string) {
+func checkLeftovers(env *framework.Env, before map[string]bool, allowed ...string) {
 	env.T.Helper()
-	documented := append(these,
+	documented := append(allowed,
 		"APIService /v1alpha1.workitem.dev", "CustomResourceDefinition /notificationoutboxes.workitem.dev",
 		"CustomResourceDefinition /notificationproviders.workitem.dev", "CustomResourceDefinition /workitems.workitem.dev")
 	env.Eventually("the end of what was installed", framework.Later, func() error {
 		var left []string
-		now := inventory(env)
+		now := listAllObjects(env)
 		for name := range now {
 			if !before[name] && !slices.Contains(documented, name) && !strings.Contains(name, " "+env.Namespace+"/") {
 				left = append(left, name)

@@ -15,7 +15,7 @@ import (
 )
 
 // ask posts to a URL and prints the status and the answer, each on a line.
-func ask(ctx context.Context) error {
+func postRequest(ctx context.Context) error {
 	flags := flag.NewFlagSet("ask", flag.ContinueOnError)
 	token := flags.String("token", "", "The file with the bearer token; none if empty.")
 	if err := flags.Parse(os.Args[2:]); err != nil {

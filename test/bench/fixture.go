@@ -18,10 +18,10 @@ import (
 )
 
 // makers is how many objects the benchmark makes at once.
-const makers = 32
+const createConcurrency = 32
 
 // field is a namespace with the items of one measurement.
-type field struct {
+type fixture struct {
 	*lab
 	namespace string
 	// binary is the manager that looks after it.
@@ -29,7 +29,7 @@ type field struct {
 }
 
 // provider makes a provider that leads to a path of the receiver.
-func (f *field) provider(ctx context.Context, name, url string, changes ...wrappers.ProviderChange) (*v1alpha1.NotificationProvider, error) {
+func (f *fixture) createProvider(ctx context.Context, name, url string, changes ...wrappers.ProviderChange) (*v1alpha1.NotificationProvider, error) {
 	p := wrappers.DraftProvider(name, f.namespace, url, append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, changes...)...)
 	if err := f.client.Create(ctx, p); err != nil {
 		return nil, fmt.Errorf("creating a provider: %w", err)
@@ -48,10 +48,10 @@ type batch struct {
 }
 
 // items makes a batch of items.
-func (f *field) items(ctx context.Context, b batch) ([]*v1alpha1.WorkItem, error) {
+func (f *fixture) createItems(ctx context.Context, b batch) ([]*v1alpha1.WorkItem, error) {
 	out := make([]*v1alpha1.WorkItem, b.n)
 	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(makers)
+	group.SetLimit(createConcurrency)
 	for i := range out {
 		group.Go(func() error {
 			out[i] = newItem(f.namespace, fmt.Sprintf("%s-%06d", b.name, i), b.due, b.provider)
@@ -92,7 +92,7 @@ func keysOf(items []*v1alpha1.WorkItem) []string {
 }
 
 // unreported counts those of some items that do not say that their notification is sent.
-func (f *field) unreported(ctx context.Context, items []*v1alpha1.WorkItem) (int, error) {
+func (f *fixture) countUnreported(ctx context.Context, items []*v1alpha1.WorkItem) (int, error) {
 	list := &v1alpha1.WorkItemList{}
 	if err := f.client.List(ctx, list, client.InNamespace(f.namespace)); err != nil {
 		return 0, fmt.Errorf("listing items: %w", err)

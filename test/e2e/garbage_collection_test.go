@@ -23,29 +23,29 @@ import (
 // TestGarbageCollection deletes an item, and expects that nothing of it stays.
 func TestGarbageCollection(t *testing.T) {
 	w := newWorld(t, 2, 0)
-	w.create(2, w.began)
+	w.createItems(2, w.began)
 	w.finish("an item deleted: its outbox and Lease go")
-	gone, stays := w.OutboxOf("item-0", provider).Name, w.OutboxOf("item-1", provider).Name
+	gone, kept := w.OutboxOf("item-0", provider).Name, w.OutboxOf("item-1", provider).Name
 	if err := w.Client.Delete(t.Context(), w.GetItem("item-0")); err != nil {
 		t.Fatal(err)
 	}
 	for _, obj := range []client.Object{&v1alpha1.NotificationOutbox{}, &coordinationv1.Lease{}} {
-		w.gone(obj, client.ObjectKey{Namespace: w.Namespace, Name: gone}, framework.Soon)
+		w.awaitDeleted(obj, client.ObjectKey{Namespace: w.Namespace, Name: gone}, framework.Soon)
 	}
-	w.GetOutbox(stays)
-	w.GetLease(stays)
+	w.GetOutbox(kept)
+	w.GetLease(kept)
 }
 
 // TestNamespaceDeletion deletes a namespace with items and outboxes at every stage, and then
 // one that has the manager in it, too.
 func TestNamespaceDeletion(t *testing.T) {
 	w := newWorld(t, 2, 0)
-	w.create(10, w.began)
+	w.createItems(10, w.began)
 	w.endpoint.await(10)
 	w.endpoint.hold()
 	for n := range 10 {
-		w.put(fmt.Sprintf("held-%d", n), time.Now())
-		w.put(fmt.Sprintf("open-%d", n), time.Now().Add(time.Hour))
+		w.createItem(fmt.Sprintf("held-%d", n), time.Now())
+		w.createItem(fmt.Sprintf("open-%d", n), time.Now().Add(time.Hour))
 	}
 	w.endpoint.await(20)
 	w.deleteNamespace(w.Namespace, "namespace with items and calls deleted")
@@ -71,12 +71,12 @@ func (w *world) deleteNamespace(name, scenario string) {
 	if err := w.Client.Delete(w.T.Context(), ns); err != nil {
 		w.T.Fatal(err)
 	}
-	w.gone(ns, client.ObjectKeyFromObject(ns), time.Minute)
-	results.add(since(began, scenario))
+	w.awaitDeleted(ns, client.ObjectKeyFromObject(ns), time.Minute)
+	results.add(timedResult(began, scenario))
 }
 
 // gone waits until an object does not exist any more.
-func (w *world) gone(obj client.Object, key client.ObjectKey, limit time.Duration) {
+func (w *world) awaitDeleted(obj client.Object, key client.ObjectKey, limit time.Duration) {
 	w.T.Helper()
 	w.Eventually(fmt.Sprintf("the end of %T %s", obj, key.Name), limit, func() error {
 		err := w.Client.Get(w.T.Context(), key, obj)

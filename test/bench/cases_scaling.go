@@ -14,18 +14,18 @@ import (
 )
 
 // one lets a provider get one call at a time from each replica.
-var one = []wrappers.ProviderChange{wrappers.MaxInFlight(1)}
+var oneInFlight = []wrappers.ProviderChange{wrappers.MaxInFlight(1)}
 
 // two lets it get two.
-var two = []wrappers.ProviderChange{wrappers.MaxInFlight(2)}
+var twoInFlight = []wrappers.ProviderChange{wrappers.MaxInFlight(2)}
 
 // replicas has one, two and three replicas share the items of a slow provider.
-func replicas(ctx context.Context, l *lab, s sizes, r *report) error {
-	return l.eachManager("replicas", func(name, binary string) error {
+func benchReplicas(ctx context.Context, l *lab, s sizes, r *report) error {
+	return l.forEachManager("replicas", func(name, binary string) error {
 		rates := map[int]float64{}
-		var last *measured
+		var last *measurement
 		for _, n := range []int{1, 2, 3} {
-			f, managers, provider, err := l.fleet(ctx, fleet{n: n, binary: binary, path: pathSlow, change: one})
+			f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: n, binary: binary, path: pathSlow, change: oneInFlight})
 			if err != nil {
 				return err
 			}
@@ -38,22 +38,22 @@ func replicas(ctx context.Context, l *lab, s sizes, r *report) error {
 				}
 			}
 			rates[n] = last.rate()
-			l.logf("%s: %d deliver %.1f items/s, %.0f of %.0f writes lost a race", name, n, last.rate(), last.lost, last.writes(anything))
+			l.logf("%s: %d deliver %.1f items/s, %.0f of %.0f writes lost a race", name, n, last.rate(), last.conflicts, last.writes(matchAll))
 			r.add(figure{name, fmt.Sprintf("delivered by %d", n), last.rate(), "items/s", ""})
-			r.add(errorsIn(fmt.Sprintf("%s: %d", name, n), last.duplicates, last.losses)...)
+			r.add(errorFigures(fmt.Sprintf("%s: %d", name, n), last.duplicates, last.losses)...)
 		}
 		r.add(
 			figure{name, "3 over 1", rates[3] / rates[1], "", ">= 2.7"},
-			figure{name, "writes that lost a race, 3 replicas", 100 * last.lost / last.writes(anything), "%", "<= 5"},
+			figure{name, "writes that lost a race, 3 replicas", 100 * last.conflicts / last.writes(matchAll), "%", "<= 5"},
 		)
 		return nil
 	})
 }
 
-func anything(string) bool { return true }
+func matchAll(string) bool { return true }
 
 // eachManager measures the manager, and then those that it is compared with.
-func (l *lab) eachManager(name string, measure func(name, binary string) error) error {
+func (l *lab) forEachManager(name string, measure func(name, binary string) error) error {
 	if err := measure(name, l.binary); err != nil {
 		return err
 	}
@@ -67,27 +67,27 @@ func (l *lab) eachManager(name string, measure func(name, binary string) error) 
 
 // neighbour measures a provider alone, and then beside one that is dead and one that
 // never answers.
-func neighbour(ctx context.Context, l *lab, s sizes, r *report) error {
-	return l.eachManager("neighbour", func(name, binary string) error {
+func benchNeighbour(ctx context.Context, l *lab, s sizes, r *report) error {
+	return l.forEachManager("neighbour", func(name, binary string) error {
 		var rates []float64
 		for _, troubled := range []bool{false, true} {
-			f, managers, provider, err := l.fleet(ctx, fleet{n: 1, binary: binary, path: pathSlow, change: two})
+			f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 1, binary: binary, path: pathSlow, change: twoInFlight})
 			if err != nil {
 				return err
 			}
 			if troubled {
-				if err := f.trouble(ctx, s.neighbours); err != nil {
+				if err := f.createFailingItems(ctx, s.neighbours); err != nil {
 					return err
 				}
 			}
-			result, err := f.burstBeside(ctx, managers, provider, s.neighbours)
+			result, err := f.burstUnderLoad(ctx, managers, provider, s.neighbours)
 			if err != nil {
 				return err
 			}
 			managers[0].Kill()
 			rates = append(rates, result.rate())
 			l.logf("%s: troubled %t, %.1f items/s", name, troubled, result.rate())
-			r.add(errorsIn(fmt.Sprintf("%s: troubled %t", name, troubled), result.duplicates, result.losses)...)
+			r.add(errorFigures(fmt.Sprintf("%s: troubled %t", name, troubled), result.duplicates, result.losses)...)
 		}
 		r.add(
 			figure{name, "delivered alone", rates[0], "items/s", ""},
@@ -99,16 +99,16 @@ func neighbour(ctx context.Context, l *lab, s sizes, r *report) error {
 }
 
 // trouble makes items whose providers do not answer, due at once.
-func (f *field) trouble(ctx context.Context, n int) error {
+func (f *fixture) createFailingItems(ctx context.Context, n int) error {
 	dead, err := launch.FreeAddress(ctx)
 	if err != nil {
 		return err
 	}
 	for name, url := range map[string]string{"dead": "http://" + dead, "hanging": f.receiver.base + pathHanging} {
-		if _, err := f.provider(ctx, name, url); err != nil {
+		if _, err := f.createProvider(ctx, name, url); err != nil {
 			return err
 		}
-		if _, err := f.items(ctx, batch{name: name, n: n, due: time.Now(), provider: name}); err != nil {
+		if _, err := f.createItems(ctx, batch{name: name, n: n, due: time.Now(), provider: name}); err != nil {
 			return err
 		}
 	}
@@ -116,16 +116,16 @@ func (f *field) trouble(ctx context.Context, n int) error {
 }
 
 // late has a manager start when its items are due already.
-func late(ctx context.Context, l *lab, s sizes, r *report) error {
-	f, err := l.field(ctx)
+func benchLate(ctx context.Context, l *lab, s sizes, r *report) error {
+	f, err := l.newFixture(ctx)
 	if err != nil {
 		return err
 	}
-	provider, err := f.provider(ctx, "prompt", l.receiver.base+pathPrompt)
+	provider, err := f.createProvider(ctx, "prompt", l.receiver.base+pathPrompt)
 	if err != nil {
 		return err
 	}
-	items, err := f.items(ctx, batch{name: "late", n: s.late, due: time.Now(), provider: provider.Name})
+	items, err := f.createItems(ctx, batch{name: "late", n: s.late, due: time.Now(), provider: provider.Name})
 	if err != nil {
 		return err
 	}
@@ -133,7 +133,7 @@ func late(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	result, err := f.follow(ctx, meter{managers: []*manager{m}}, items, m.started)
+	result, err := f.measureDelivery(ctx, meter{managers: []*manager{m}}, items, m.started)
 	if err != nil {
 		return err
 	}
@@ -144,6 +144,6 @@ func late(ctx context.Context, l *lab, s sizes, r *report) error {
 		figure{name, "start to last outcome", result.took.Seconds(), "s", ""},
 		figure{name, "delivered", result.rate(), "items/s", ""},
 	)
-	r.add(errorsIn(name, result.duplicates, result.losses)...)
+	r.add(errorFigures(name, result.duplicates, result.losses)...)
 	return nil
 }

@@ -20,39 +20,39 @@ const (
 )
 
 // limit is what a limited path remembers.
-type limit struct {
+type limiter struct {
 	// full tells whether a call is one too many, by the times of those that were taken.
-	full func(taken []time.Time, now time.Time) bool
+	isFull func(accepted []time.Time, now time.Time) bool
 	// taken are the times of the calls that were taken, and keys theirs.
-	taken   []time.Time
-	keys    []string
-	refused int
+	accepted []time.Time
+	keys     []string
+	rejected int
 }
 
 // newLimits are the limited paths of a receiver.
-func newLimits() map[string]*limit {
-	return map[string]*limit{pathWindow: {full: windowFull}, pathSliding: {full: slidingFull}, pathBucket: {full: bucketFull()}}
+func newLimiters() map[string]*limiter {
+	return map[string]*limiter{pathWindow: {isFull: isWindowFull}, pathSliding: {isFull: isSlidingWindowFull}, pathBucket: {isFull: newTokenBucket()}}
 }
 
 // take tells whether a call with a key is taken.
-func (l *limit) take(key string, now time.Time) bool {
-	if l.full(l.taken, now) {
-		l.refused++
+func (l *limiter) allow(key string, now time.Time) bool {
+	if l.isFull(l.accepted, now) {
+		l.rejected++
 		return false
 	}
-	l.taken, l.keys = append(l.taken, now), append(l.keys, key)
+	l.accepted, l.keys = append(l.accepted, now), append(l.keys, key)
 	return true
 }
 
-func windowFull(taken []time.Time, now time.Time) bool {
-	return len(taken) >= limitRate && taken[len(taken)-limitRate].Unix() == now.Unix()
+func isWindowFull(accepted []time.Time, now time.Time) bool {
+	return len(accepted) >= limitRate && accepted[len(accepted)-limitRate].Unix() == now.Unix()
 }
 
-func slidingFull(taken []time.Time, now time.Time) bool {
-	return len(taken) >= limitRate && now.Sub(taken[len(taken)-limitRate]) < time.Second
+func isSlidingWindowFull(accepted []time.Time, now time.Time) bool {
+	return len(accepted) >= limitRate && now.Sub(accepted[len(accepted)-limitRate]) < time.Second
 }
 
-func bucketFull() func([]time.Time, time.Time) bool {
+func newTokenBucket() func([]time.Time, time.Time) bool {
 	tokens, last := float64(limitRate), time.Time{}
 	return func(_ []time.Time, now time.Time) bool {
 		tokens = min(limitRate, tokens+now.Sub(last).Seconds()*limitRate)

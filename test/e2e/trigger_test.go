@@ -30,15 +30,15 @@ func TestTriggerThroughItsService(t *testing.T) {
 		w.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: account}})
 	}
 	w.GrantTrigger("importer")
-	w.create(3, w.began)
+	w.createItems(3, w.began)
 	url := "https://workitem-operator-trigger." + system + ".svc" + trigger.Path + "?wait=30s&namespace=" + w.Namespace
 	for account, want := range map[string]int{"": http.StatusUnauthorized, "outsider": http.StatusForbidden, "importer": http.StatusOK} {
-		status, answer := asked(w.Env, account, url)
+		status, body := postFromPod(w.Env, account, url)
 		if status != want {
-			t.Errorf("the ServiceAccount %q was answered %s, and not %d", account, answer, want)
+			t.Errorf("the ServiceAccount %q was answered %s, and not %d", account, body, want)
 		}
-		if want == http.StatusOK && !strings.Contains(answer, `"failedNotificationWorkItemIds":[]`) {
-			t.Errorf("not everything was sent: %s", answer)
+		if want == http.StatusOK && !strings.Contains(body, `"failedNotificationWorkItemIds":[]`) {
+			t.Errorf("not everything was sent: %s", body)
 		}
 	}
 	w.finish("trigger through its Service: 401, 403, 200")
@@ -68,7 +68,7 @@ func TestTriggerRespondsDuringARollout(t *testing.T) {
 		}, 10*time.Millisecond, ctx.Done())
 	})
 	kubectl(t, "", "--namespace", system, "rollout", "restart", "deployment/"+manager)
-	steady(t, 2)
+	awaitRollout(t, 2)
 	stop()
 	caller.Wait()
 	t.Log("responses by status:", statuses)

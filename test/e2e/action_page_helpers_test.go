@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build e2e
+
+package e2e
+
+import (
+	"crypto/rand"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+)
+
+// answers is the name of everything that belongs to the page for answers.
+const actionPageName = "workitem-operator-answers"
+
+// linkKeys sign the links.
+var linkKeys = signedlink.Keys{{Secret: []byte(rand.Text() + rand.Text())}}
+
+// linked has a provider be sent links to the page.
+func withActionLinks(p *v1alpha1.NotificationProvider) {
+	p.Spec.Webhook.AnswerURL = v1alpha1.AnswerURLInclude
+}
+
+// deployedWithAnswers is deployed for two replicas, with what docs/answers.md adds.
+func deployWithActionPage(t *testing.T) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(cluster.root, "docs", "answers.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, after, _ := strings.Cut(string(text), "```yaml")
+	more, _, found := strings.Cut(after, "```")
+	checkout, err := filepath.Rel(t.TempDir(), cluster.root)
+	if err != nil || !found {
+		t.Fatalf("docs/answers.md has no overlay: %v", err)
+	}
+	t.Cleanup(func() {
+		ctx, stop := framework.CleanupContext()
+		defer stop()
+		for _, part := range []string{"deployment", "network", "rbac"} {
+			if _, err := runCommand(ctx, "", os.Getenv("KUBECTL"), "delete", "--ignore-not-found", "--wait=false", "-k", "config/answers/"+part); err != nil {
+				t.Error(err)
+			}
+		}
+	})
+	kubectl(t, "{apiVersion: v1, kind: Namespace, metadata: {name: "+system+"}}", "apply", "--server-side", "-f", "-")
+	createLinkKeys(t)
+	more = strings.NewReplacer("\n   ", "\n", "../workitem-operator", checkout).Replace(more)
+	apply(t, renderOverlay(t, readInstallManifest(t), "dev", 2, more))
+	awaitRollout(t, 2)
+	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+actionPageName, "--timeout=180s")
+}
+
+// makeLinkKeys makes the Secret with the keys that sign links.
+func createLinkKeys(t *testing.T) {
+	t.Helper()
+	kubectl(t, "", "--namespace", system, "delete", "secret", actionPageName, "--ignore-not-found")
+	kubectl(t, "", "--namespace", system, "create", "secret", "generic", actionPageName, "--from-literal=key="+string(linkKeys[0].Secret))
+}
+
+// linkTo is the path of the link in the first message about an item.
+func (w *world) actionLinkPath(item string) string {
+	w.T.Helper()
+	key := w.OutboxOf(item, provider).Spec.IdempotencyKey
+	w.AwaitReported(item, v1alpha1.NotificationSent, 1)
+	for _, call := range w.endpoint.ledger().Calls {
+		if call.Key != key {
+			continue
+		}
+		var event struct{ Data struct{ AnswerURL string } }
+		if err := json.Unmarshal(call.Body, &event); err != nil {
+			w.T.Fatal(err)
+		}
+		link, err := url.Parse(event.Data.AnswerURL)
+		if err != nil || link.Host != "workitems.example.com" {
+			w.T.Fatalf("the message has the link %q: %v", event.Data.AnswerURL, err)
+		}
+		return link.Path
+	}
+	w.T.Fatalf("there is no message about %s", item)
+	return ""
+}
+
+// visit opens a link, or sends its form, by way of the receiver's pod, which goes to the Service of the page. The status is 0 if nobody
+// answers.
+func (w *world) visit(link string, form url.Values) (status int, page string) {
+	browser, err := rest.HTTPClientFor(cluster.config)
+	if err != nil {
+		return 0, err.Error()
+	}
+	at := cluster.kube.CoreV1().RESTClient().Get().Namespace(receivers).Resource("services").
+		Name("http:receiver:admin").SubResource("proxy").Suffix(link).URL().String()
+	var resp *http.Response
+	if form == nil {
+		resp, err = browser.Get(at)
+	} else {
+		resp, err = browser.PostForm(at, form)
+	}
+	if err != nil {
+		return 0, err.Error()
+	}
+	defer func() { _ = resp.Body.Close() }()
+	body, err := io.ReadAll(resp.Body)
+	if err != nil {
+		return 0, err.Error()
+	}
+	return resp.StatusCode, string(body)
+}

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// sizes are how much each case does.
+// sizes sets the workload of each case.
 type sizes struct {
 	burst, pairs     int
 	idle             []int
@@ -31,13 +31,13 @@ type sizes struct {
 var (
 	// core takes about ten minutes on two cores.
 	core = sizes{burst: 1000, pairs: 2, idle: []int{10000}, steady: 15 * time.Second, late: 1000, perReplica: 100, neighbours: 200, limited: 300, sources: 10000}
-	// full is everything.
+	// full is the workload for -full.
 	full = sizes{burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600, limited: 300, sources: 10000}
-	// gate is what a regression shows itself in.
+	// gate is a small workload that is enough to detect regressions.
 	gate = sizes{burst: 300, pairs: 1, idle: []int{200}, limited: 150, sources: 200}
 )
 
-// benchCase measures one thing on an API server of its own.
+// benchCase is a benchmark that runs on its own API server.
 type benchCase struct {
 	name string
 	run  func(ctx context.Context, l *lab, s sizes, r *report) error
@@ -56,8 +56,7 @@ var cases = []benchCase{
 	{"neighbour", benchNeighbour},
 }
 
-// burst compares a burst of due items with the floor, in pairs of runs; and with other
-// managers, if there are any.
+// benchBurst compares a burst of due items with the floor, in paired runs, and with any other manager binaries.
 func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 	const name = "burst"
 	var floors, used []float64
@@ -74,7 +73,7 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 			results[binary] = append(results[binary], result)
 			l.logf("%s: ratio %.2f", filepath.Base(binary), result.ratio)
 		}
-		// Who comes later meets a larger API server. That evens out.
+		// Later runs see more objects in the API server. Alternating the order cancels that out.
 		slices.Reverse(order)
 	}
 	r.add(
@@ -88,10 +87,10 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 	return nil
 }
 
-// theFloor stands for the floor among the binaries.
+// floorBinary represents the floor in a list of binaries.
 const floorBinary = ""
 
-// compare measures the floor and some managers once, one after the other.
+// compare measures the floor and each manager once, in order.
 func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRun, runs map[string]*measurement, err error) {
 	runs = map[string]*measurement{}
 	for _, binary := range order {
@@ -112,7 +111,7 @@ func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRu
 	return floor, runs, nil
 }
 
-// deliver measures one burst with a manager of its own.
+// measureBurst measures one burst with a new manager.
 func (l *lab) measureBurst(ctx context.Context, binary string, n int) (result *measurement, err error) {
 	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 1, binary: binary, path: pathPrompt})
 	if err != nil {
@@ -127,7 +126,7 @@ func (l *lab) measureBurst(ctx context.Context, binary string, n int) (result *m
 	return result, err
 }
 
-// sizes are how many bytes the API server keeps of one delivery, for each kind.
+// objectSizes returns the bytes that the API server stores for one delivery, by resource.
 func (f *fixture) objectSizes(ctx context.Context) (map[string]int, error) {
 	out := map[string]int{}
 	for kind, group := range map[string]string{
@@ -143,7 +142,7 @@ func (f *fixture) objectSizes(ctx context.Context) (map[string]int, error) {
 	return out, nil
 }
 
-// summary are the figures of several runs of one manager.
+// summarizeRuns returns the figures for several runs of one manager.
 func summarizeRuns(name string, runs []*measurement) []figure {
 	var rates, settled, ratios []float64
 	duplicates, losses := 0, 0
@@ -169,8 +168,7 @@ func errorFigures(name string, duplicates, losses int) []figure {
 	return []figure{{name, "duplicates", float64(duplicates), "", "<= 0"}, {name, "losses", float64(losses), "", "<= 0"}}
 }
 
-// costs are what one delivery took. The write that reports how it ended is the second one of
-// the item's status.
+// costs returns the per-delivery costs. The item's second status write is the one that reports the outcome.
 func (r *measurement) costs(name string) []figure {
 	n := float64(r.items)
 	// The API server renews a Lease of its own.
@@ -200,11 +198,10 @@ func (r *measurement) reads() float64 {
 	return total
 }
 
-// floorRun is one run of the floor: items a second, and the seconds of processor time that the API
-// server needs for a thousand of them.
+// floorRun is the result of one floor run: items per second, and API server CPU seconds per 1,000 items.
 type floorRun struct{ rate, cpu float64 }
 
-// floor measures the floor once.
+// measureFloor measures the floor once.
 func (l *lab) measureFloor(ctx context.Context, n int) (r floorRun, err error) {
 	f, err := l.newFixture(ctx)
 	if err != nil {
@@ -226,7 +223,7 @@ func (l *lab) measureFloor(ctx context.Context, n int) (r floorRun, err error) {
 		l.setupPerItem = 2 * time.Since(start) / time.Duration(n) // A manager takes its share of the machine.
 	}
 	for _, item := range items {
-		item.Spec.DueTime.Time = time.Now() // Only for the rules; nobody writes a spec.
+		item.Spec.DueTime.Time = time.Now() // Only an input to the rules; the spec is not written.
 	}
 	before, err := f.scrapeServer(ctx)
 	if err != nil {
@@ -241,7 +238,7 @@ func (l *lab) measureFloor(ctx context.Context, n int) (r floorRun, err error) {
 	return r, err
 }
 
-// fleet says which managers a new namespace gets, and where its provider leads.
+// fleetOptions configures the managers and the provider of a new namespace.
 type fleetOptions struct {
 	n      int
 	binary string
@@ -249,7 +246,7 @@ type fleetOptions struct {
 	change []wrappers.ProviderChange
 }
 
-// fleet makes a namespace with a provider, and starts managers for it.
+// startFleet creates a namespace with a provider and starts managers for it.
 func (l *lab) startFleet(ctx context.Context, want fleetOptions) (*fixture, []*manager, *v1alpha1.NotificationProvider, error) {
 	f, err := l.newFixture(ctx)
 	if err != nil {
@@ -277,8 +274,7 @@ func (l *lab) startFleet(ctx context.Context, want fleetOptions) (*fixture, []*m
 	return f, managers, provider, nil
 }
 
-// steady makes items at half the rate of the burst, each due when it is made, and
-// measures how soon the call comes.
+// benchSteady creates immediately due items at half the burst rate and measures the latency until the request arrives.
 func benchSteady(ctx context.Context, l *lab, s sizes, r *report) error {
 	rate := r.burstFigure("delivered") / 2
 	if !(rate > 0) {
@@ -317,7 +313,7 @@ func benchSteady(ctx context.Context, l *lab, s sizes, r *report) error {
 	return nil
 }
 
-// warm has everything done once, so that no connection has to be made any more.
+// warmUp delivers a first batch so that all connections are established.
 func (f *fixture) warmUp(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider) error {
 	before, err := f.readMeter(ctx, managers)
 	if err != nil {
@@ -331,7 +327,7 @@ func (f *fixture) warmUp(ctx context.Context, managers []*manager, provider *v1a
 	return err
 }
 
-// stream makes items that are due at once, evenly over a time, and notes when each was.
+// streamItems creates immediately due items at a constant rate for d and returns them with their creation times.
 func (f *fixture) streamItems(ctx context.Context, provider string, rate float64, d time.Duration) ([]*v1alpha1.WorkItem, map[string]time.Time, error) {
 	type creation struct {
 		item *v1alpha1.WorkItem

@@ -13,13 +13,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// one lets a provider get one call at a time from each replica.
+// oneInFlight limits a provider to one concurrent request per replica.
 var oneInFlight = []wrappers.ProviderChange{wrappers.MaxInFlight(1)}
 
-// two lets it get two.
+// twoInFlight limits a provider to two concurrent requests per replica.
 var twoInFlight = []wrappers.ProviderChange{wrappers.MaxInFlight(2)}
 
-// replicas has one, two and three replicas share the items of a slow provider.
+// benchReplicas measures the throughput to a slow provider with one, two and three replicas.
 func benchReplicas(ctx context.Context, l *lab, s sizes, r *report) error {
 	return l.forEachManager("replicas", func(name, binary string) error {
 		rates := map[int]float64{}
@@ -52,7 +52,7 @@ func benchReplicas(ctx context.Context, l *lab, s sizes, r *report) error {
 
 func matchAll(string) bool { return true }
 
-// eachManager measures the manager, and then those that it is compared with.
+// forEachManager measures the manager and then each binary that it is compared with.
 func (l *lab) forEachManager(name string, measure func(name, binary string) error) error {
 	if err := measure(name, l.binary); err != nil {
 		return err
@@ -65,8 +65,7 @@ func (l *lab) forEachManager(name string, measure func(name, binary string) erro
 	return nil
 }
 
-// neighbour measures a provider alone, and then beside one that is dead and one that
-// never answers.
+// benchNeighbour measures a provider alone and then alongside an unreachable provider and one that never responds.
 func benchNeighbour(ctx context.Context, l *lab, s sizes, r *report) error {
 	return l.forEachManager("neighbour", func(name, binary string) error {
 		var rates []float64
@@ -98,7 +97,7 @@ func benchNeighbour(ctx context.Context, l *lab, s sizes, r *report) error {
 	})
 }
 
-// trouble makes items whose providers do not answer, due at once.
+// createFailingItems creates immediately due items for an unreachable provider and a hanging one.
 func (f *fixture) createFailingItems(ctx context.Context, n int) error {
 	dead, err := launch.FreeAddress(ctx)
 	if err != nil {
@@ -115,7 +114,7 @@ func (f *fixture) createFailingItems(ctx context.Context, n int) error {
 	return nil
 }
 
-// late has a manager start when its items are due already.
+// benchLate measures a manager that starts when its items are already due.
 func benchLate(ctx context.Context, l *lab, s sizes, r *report) error {
 	f, err := l.newFixture(ctx)
 	if err != nil {

@@ -20,17 +20,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// atATime is how many objects are written to etcd in one transaction.
+// txnSize is the number of objects written per etcd transaction.
 const txnSize = 100
 
-// pair is a key and a value of etcd, as its JSON gateway writes them.
+// keyValue is a key-value pair in the format of etcd's JSON gateway.
 type keyValue struct {
 	Key   []byte `json:"key"`
 	Value []byte `json:"value,omitempty"`
 }
 
-// copies makes copies of an item, under other names and UIDs, right in etcd. What the API
-// server has stored of it is the model, so the copies are what it would have stored.
+// cloneItem writes copies of an item with new names and UIDs directly to etcd. It copies the stored value, so the result
+// matches what the API server would have written.
 func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, from, to int) error {
 	prefix := "/registry/workitem.dev/workitems/" + f.namespace + "/"
 	var found struct {
@@ -40,7 +40,7 @@ func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, from,
 		return err
 	}
 	if len(found.Kvs) != 1 {
-		return errors.New("etcd does not have the item that was to be copied")
+		return errors.New("the item to copy was not found in etcd")
 	}
 	text, name := string(found.Kvs[0].Value), model.Name
 	for from < to {
@@ -60,8 +60,8 @@ func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, from,
 	return f.awaitWatchCache(ctx, name)
 }
 
-// cached waits until the API server has an item in its watch cache: how long it takes to
-// read what was written behind its back is not the manager's.
+// awaitWatchCache waits until an item is in the API server's watch cache, so that the time to catch up with direct etcd writes
+// is not attributed to the manager.
 func (f *fixture) awaitWatchCache(ctx context.Context, name string) error {
 	fromCache := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
 	return await(ctx, "the API server to see the items", func() (bool, error) {
@@ -70,7 +70,7 @@ func (f *fixture) awaitWatchCache(ctx context.Context, name string) error {
 	})
 }
 
-// etcd asks etcd for something.
+// postToEtcd sends a request to etcd's KV API.
 func (f *fixture) postToEtcd(ctx context.Context, method string, request, response any) error {
 	body, err := json.Marshal(request)
 	if err != nil {
@@ -82,15 +82,15 @@ func (f *fixture) postToEtcd(ctx context.Context, method string, request, respon
 	}
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
-		return fmt.Errorf("asking etcd: %w", err)
+		return fmt.Errorf("sending a request to etcd: %w", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	text, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return fmt.Errorf("reading etcd's answer: %w", err)
+		return fmt.Errorf("reading etcd's response: %w", err)
 	}
 	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("etcd answers %s: %s", resp.Status, text)
+		return fmt.Errorf("etcd responded with %s: %s", resp.Status, text)
 	}
 	if response == nil {
 		return nil

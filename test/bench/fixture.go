@@ -17,18 +17,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// makers is how many objects the benchmark makes at once.
+// createConcurrency is the number of objects that the benchmark creates concurrently.
 const createConcurrency = 32
 
-// field is a namespace with the items of one measurement.
+// fixture is a namespace with the items of one measurement.
 type fixture struct {
 	*lab
 	namespace string
-	// binary is the manager that looks after it.
+	// binary is the manager binary to run for the namespace.
 	binary string
 }
 
-// provider makes a provider that leads to a path of the receiver.
+// createProvider creates a webhook provider for url.
 func (f *fixture) createProvider(ctx context.Context, name, url string, changes ...wrappers.ProviderChange) (*v1alpha1.NotificationProvider, error) {
 	p := wrappers.DraftProvider(name, f.namespace, url, append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, changes...)...)
 	if err := f.client.Create(ctx, p); err != nil {
@@ -37,17 +37,17 @@ func (f *fixture) createProvider(ctx context.Context, name, url string, changes 
 	return p, nil
 }
 
-// batch is a number of items that are alike.
+// batch describes a set of similar items.
 type batch struct {
 	name     string
 	n        int
 	due      time.Time
 	provider string
-	// criticalEvery is how many items there are for a Critical one; 0 if none is.
+	// criticalEvery makes every nth item Critical. 0 means none.
 	criticalEvery int
 }
 
-// items makes a batch of items.
+// createItems creates a batch of items.
 func (f *fixture) createItems(ctx context.Context, b batch) ([]*v1alpha1.WorkItem, error) {
 	out := make([]*v1alpha1.WorkItem, b.n)
 	group, ctx := errgroup.WithContext(ctx)
@@ -74,8 +74,7 @@ func newItem(namespace, name string, due time.Time, provider string) *v1alpha1.W
 	})
 }
 
-// keyOf is the key of the notification that the first occurrence of an item has for its
-// provider.
+// keyOf returns the idempotency key of the notification for an item's first occurrence.
 func keyOf(item *v1alpha1.WorkItem) string {
 	return intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1,
@@ -91,7 +90,7 @@ func keysOf(items []*v1alpha1.WorkItem) []string {
 	return out
 }
 
-// unreported counts those of some items that do not say that their notification is sent.
+// countUnreported counts the items whose status does not report the notification as sent.
 func (f *fixture) countUnreported(ctx context.Context, items []*v1alpha1.WorkItem) (int, error) {
 	list := &v1alpha1.WorkItemList{}
 	if err := f.client.List(ctx, list, client.InNamespace(f.namespace)); err != nil {

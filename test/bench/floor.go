@@ -19,16 +19,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// atOnce is how many items the floor has under way: as many as the operator, which has 16
-// workers for items and 16 for outboxes.
+// floorConcurrency is the number of items that the floor processes concurrently. It matches the operator's 16 item workers plus
+// 16 outbox workers.
 const floorConcurrency = 32
 
-// floorHolder is as long as the identity of a manager.
+// floorHolder has the same length as a manager's identity.
 const floorHolder = "a-machine-of-some-name_00000000-0000-0000-0000-000000000000"
 
-// writes does the four writes of a delivery for each item, with the very objects that the
-// operator writes, and nothing else: no watch, no cache, no call, no Event, no report. It
-// returns how many items a second it does.
+// measureWrites performs only the four writes of a delivery for each item, with the same objects that the operator writes.
+// There are no watches, caches, provider requests, Events or status reports. It returns the rate in items per second.
 func (f *fixture) measureWrites(ctx context.Context, items []*v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) (float64, error) {
 	start := time.Now()
 	group, ctx := errgroup.WithContext(ctx)
@@ -62,7 +61,7 @@ func (f *fixture) writeDelivery(ctx context.Context, item *v1alpha1.WorkItem, pr
 	return nil
 }
 
-// decide writes the status that an item has at a time.
+// updateStatus computes and writes an item's status as of now.
 func (f *fixture) updateStatus(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
 	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
 	if err := f.client.Status().Update(ctx, item); err != nil {
@@ -71,7 +70,7 @@ func (f *fixture) updateStatus(ctx context.Context, item *v1alpha1.WorkItem, now
 	return nil
 }
 
-// open gives items the status that they have before they are due, as the operator does.
+// initStatus writes the status that the operator gives to items that are not yet due.
 func (f *fixture) initStatus(ctx context.Context, items []*v1alpha1.WorkItem) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(createConcurrency)

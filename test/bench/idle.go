@@ -11,10 +11,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// watched is how long an idle manager is watched.
+// idleWindow is how long an idle manager is observed.
 const idleWindow = 20 * time.Second
 
-// idle measures what items cost that are not due.
+// benchIdle measures the cost of items that are not due.
 func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 	f, err := l.newFixture(ctx)
 	if err != nil {
@@ -57,8 +57,8 @@ func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 	return nil
 }
 
-// fill makes items that are due in a year until there are n. Through the API server that
-// would take half an hour for the largest number.
+// createIdleItems adds items that are due in a year until there are n. It writes to etcd directly because the largest size
+// would take half an hour through the API server.
 func (f *fixture) createIdleItems(ctx context.Context, from, n int) error {
 	due := time.Now().Add(365 * 24 * time.Hour)
 	model, err := f.createItems(ctx, batch{name: fmt.Sprintf("idle-%07d", from), n: 1, due: due, provider: "prompt"})
@@ -71,7 +71,7 @@ func (f *fixture) createIdleItems(ctx context.Context, from, n int) error {
 	return f.cloneItem(ctx, model[0], from+1, n)
 }
 
-// restart starts a manager beside n idle items and one that is due.
+// measureStartup starts a manager with n idle items and one due item, and measures the time to the first delivery.
 func (f *fixture) measureStartup(ctx context.Context, provider *v1alpha1.NotificationProvider, n int, r *report) (*manager, error) {
 	items, err := f.createItems(ctx, batch{name: fmt.Sprintf("due-%d", n), n: 1, due: time.Now(), provider: provider.Name})
 	if err != nil {
@@ -89,7 +89,7 @@ func (f *fixture) measureStartup(ctx context.Context, provider *v1alpha1.Notific
 	return m, awaitIdle(ctx, []*manager{m}, deliveryTimeout)
 }
 
-// rest watches a manager that has nothing to do, beside n objects.
+// measureIdle measures the resource usage of an idle manager with n objects.
 func (m *manager) measureIdle(ctx context.Context, name string, n int, base float64, r *report) error {
 	before, err := m.scrape(ctx)
 	if err != nil {
@@ -108,7 +108,7 @@ func (m *manager) measureIdle(ctx context.Context, name string, n int, base floa
 	if err != nil {
 		return err
 	}
-	// An object with a date costs its item and what is kept of itself.
+	// The target does not apply to sources, where each object costs both its item and its own cache entry.
 	memoryTarget := map[string]string{"idle": "<= 2.5"}[name]
 	used := func(name string) float64 { return after.sum(name) - before.sum(name) }
 	r.add(
@@ -120,10 +120,10 @@ func (m *manager) measureIdle(ctx context.Context, name string, n int, base floa
 	return nil
 }
 
-// live is how much of the heap is in use after a collection, in bytes.
+// liveHeap returns the heap bytes in use after a garbage collection.
 func (m *manager) liveHeap(ctx context.Context) (float64, error) {
 	if _, err := get(ctx, "http://"+m.profile+"/debug/pprof/heap?gc=1"); err != nil {
-		return 0, fmt.Errorf("asking the manager to collect garbage: %w", err)
+		return 0, fmt.Errorf("triggering garbage collection in the manager: %w", err)
 	}
 	s, err := m.scrape(ctx)
 	return s.sum("go_memstats_heap_alloc_bytes"), err

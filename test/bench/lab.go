@@ -21,19 +21,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// workshop is what all cases share: the manager's binary and a place for files.
+// harness holds what all cases share: the manager binary and a temporary directory.
 type harness struct {
 	root   string
 	dir    string
 	binary string
-	// others are binaries of other managers, to compare with.
+	// others are additional manager binaries to compare with.
 	others []string
 	logf   controlplane.Logf
-	// profiler is nil if nobody wants profiles.
+	// profiler is nil if profiling is disabled.
 	profiler *profiler
 }
 
-// newWorkshop builds the manager, as make build does.
+// newHarness builds the manager with the same options as make build.
 func newHarness(ctx context.Context, logf controlplane.Logf) (*harness, error) {
 	root, err := controlplane.ModuleRoot()
 	if err != nil {
@@ -41,7 +41,7 @@ func newHarness(ctx context.Context, logf controlplane.Logf) (*harness, error) {
 	}
 	dir, err := os.MkdirTemp("", "workitem-bench-")
 	if err != nil {
-		return nil, fmt.Errorf("making a directory: %w", err)
+		return nil, fmt.Errorf("creating a directory: %w", err)
 	}
 	w := &harness{root: root, dir: dir, binary: filepath.Join(dir, "manager"), logf: logf}
 	err = os.Setenv("CGO_ENABLED", "0")
@@ -56,8 +56,7 @@ func newHarness(ctx context.Context, logf controlplane.Logf) (*harness, error) {
 
 func (w *harness) close() error { return os.RemoveAll(w.dir) }
 
-// lab is an API server of a case's own, with a receiver: what one case leaves behind
-// cannot slow the next one down.
+// lab is a dedicated API server and receiver for one case, so that its leftovers cannot slow down the next case.
 type lab struct {
 	*harness
 	plane     *launch.Plane
@@ -66,8 +65,7 @@ type lab struct {
 	receiver  *receiver
 	fixtures  int
 	managers  []*manager
-	// each is how long it took to make an item and to give it its first status; 0 if that
-	// is not known yet.
+	// setupPerItem is the measured time to create an item and write its first status, or 0 if not yet known.
 	setupPerItem time.Duration
 }
 
@@ -83,10 +81,10 @@ func (w *harness) startLab(ctx context.Context) (l *lab, err error) {
 		return l, err
 	}
 	if l.client, err = client.New(l.plane.Config(), client.Options{Scheme: controllers.NewScheme()}); err != nil {
-		return l, fmt.Errorf("making a client: %w", err)
+		return l, fmt.Errorf("creating a client: %w", err)
 	}
 	if l.discovery, err = discovery.NewDiscoveryClientForConfig(l.plane.Config()); err != nil {
-		return l, fmt.Errorf("making a client: %w", err)
+		return l, fmt.Errorf("creating a client: %w", err)
 	}
 	l.receiver, err = newReceiver(ctx)
 	return l, err
@@ -105,7 +103,7 @@ func (l *lab) close() error {
 	return l.plane.Stop()
 }
 
-// field is a namespace of its own.
+// newFixture creates a fixture in a new namespace.
 func (l *lab) newFixture(ctx context.Context) (*fixture, error) {
 	l.fixtures++
 	f := &fixture{lab: l, binary: l.binary, namespace: fmt.Sprintf("bench-%d", l.fixtures)}

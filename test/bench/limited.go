@@ -12,13 +12,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// criticalEvery is how many items there are for a Critical one.
+// criticalEvery makes every nth item Critical.
 const criticalEvery = 20
 
-// limited has receivers that take 5 calls a second get many notifications at once, and
-// measures how near to that they get them, at the cost of how many refusals, and whether the
-// Critical items come first. There is a receiver for each way to count calls; they share the
-// manager, and nothing else.
+// benchLimited sends a burst to receivers limited to 5 requests per second. It measures how close the throughput gets to the
+// limit, how many requests are rejected, and whether Critical items are sent first. There is one receiver per rate limiting
+// algorithm, and they share only the manager.
 func benchLimited(ctx context.Context, l *lab, s sizes, r *report) error {
 	f, err := l.newFixture(ctx)
 	if err != nil {
@@ -61,7 +60,7 @@ func benchLimited(ctx context.Context, l *lab, s sizes, r *report) error {
 	return nil
 }
 
-// figures are what a limited path has seen of items that were due at a time.
+// figures returns a rate-limited path's results for items that became due at the given time.
 func (l *limiter) figures(name string, due time.Time, items []*v1alpha1.WorkItem) []figure {
 	n := float64(len(l.accepted))
 	took := l.accepted[len(l.accepted)-1].Sub(due)
@@ -72,7 +71,7 @@ func (l *limiter) figures(name string, due time.Time, items []*v1alpha1.WorkItem
 	}
 }
 
-// before counts the items that are not Critical and were told of before the last Critical one.
+// countBeforeLastCritical counts the non-Critical items delivered before the last Critical one.
 func (l *limiter) countBeforeLastCritical(items []*v1alpha1.WorkItem) int {
 	critical := map[string]bool{}
 	for _, item := range items {

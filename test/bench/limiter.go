@@ -5,36 +5,36 @@ package main
 
 import "time"
 
-// limitRate is how many calls a second a limited path takes.
+// limitRate is the number of requests per second that a rate-limited path accepts.
 const limitRate = 5
 
-// The paths that take limitRate calls a second, and answer any further one with 429 and
-// "Retry-After: 1". They count as receivers do.
+// These paths accept limitRate requests per second and reject the rest with 429 and "Retry-After: 1". Each uses an algorithm
+// that real receivers use.
 const (
-	// pathWindow counts anew with each second of its clock.
+	// pathWindow uses a fixed one-second window.
 	pathWindow = "/limited-by-window"
-	// pathSliding takes no more in any second, whenever that begins.
+	// pathSliding uses a sliding one-second window.
 	pathSliding = "/limited-by-sliding-window"
-	// pathBucket takes a token for each call, gets them evenly, and holds limitRate of them.
+	// pathBucket uses a token bucket with a burst of limitRate.
 	pathBucket = "/limited-by-bucket"
 )
 
-// limit is what a limited path remembers.
+// limiter holds the state of a rate-limited path.
 type limiter struct {
-	// full tells whether a call is one too many, by the times of those that were taken.
+	// isFull reports whether another request would exceed the limit, given the times of the accepted ones.
 	isFull func(accepted []time.Time, now time.Time) bool
-	// taken are the times of the calls that were taken, and keys theirs.
+	// accepted and keys hold the times and idempotency keys of the accepted requests.
 	accepted []time.Time
 	keys     []string
 	rejected int
 }
 
-// newLimits are the limited paths of a receiver.
+// newLimiters returns a receiver's limiters by path.
 func newLimiters() map[string]*limiter {
 	return map[string]*limiter{pathWindow: {isFull: isWindowFull}, pathSliding: {isFull: isSlidingWindowFull}, pathBucket: {isFull: newTokenBucket()}}
 }
 
-// take tells whether a call with a key is taken.
+// allow records a request and reports whether it is within the limit.
 func (l *limiter) allow(key string, now time.Time) bool {
 	if l.isFull(l.accepted, now) {
 		l.rejected++

@@ -1,14 +1,12 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command bench measures the manager, as a process of its own, against a real API server
-// on this machine, and beside a bare client that does only the four writes of a delivery:
-// the floor. Both run in turn on the same API server, so the ratio of the two says more
-// than either number.
+// Command bench measures a manager process against a real local API server. It compares the manager with the floor: a baseline
+// client that performs only the four writes of a delivery. Both run in turn on the same API server, so their ratio is more
+// meaningful than either number.
 //
-// It prints a table, writes the figures as JSON if asked to, and fails if a notification
-// was lost or sent twice. Figures that miss their target are marked, and fail it only with
-// -gate, whose targets hold on any machine.
+// It prints a table, optionally writes the figures as JSON, and fails if a notification was lost or duplicated. Figures that
+// miss their target are marked, but fail the run only with -gate, whose targets are machine-independent.
 package main
 
 import (
@@ -28,12 +26,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// errWrong means that the table has told already what is wrong.
-var errTargetMissed = errors.New("not every figure is what it has to be")
+// errTargetMissed means that a figure missed its target. The table shows the details.
+var errTargetMissed = errors.New("some figures missed their targets")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// After the first signal the default is back, so that a second one ends the program at once.
+	// Restore the default handler after the first signal, so that a second one exits immediately.
 	context.AfterFunc(ctx, stop)
 	log.SetLogger(logr.Discard())
 	if err := run(ctx, os.Args[1:], os.Stdout, os.Stderr); err != nil && !errors.Is(err, flag.ErrHelp) {
@@ -42,7 +40,7 @@ func main() {
 	}
 }
 
-// flags are what the command line says.
+// flags holds the command-line options.
 type flags struct {
 	only    *regexp.Regexp
 	sizes   sizes
@@ -131,7 +129,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 		if f.json == "" {
 			continue
 		}
-		// After each case: a run that is interrupted keeps what it has measured.
+		// Write after each case, so that an interrupted run keeps its results.
 		if err := r.write(f.json); err != nil {
 			return err
 		}
@@ -144,7 +142,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 	return r.checkTargets(f.strict)
 }
 
-// cases are those to run.
+// cases returns the cases to run.
 func (f *flags) cases() []benchCase {
 	if f.soak == 0 {
 		return cases
@@ -152,7 +150,7 @@ func (f *flags) cases() []benchCase {
 	return []benchCase{{"soak", func(ctx context.Context, l *lab, _ sizes, r *report) error { return soak(ctx, l, f.soak, r) }}}
 }
 
-// measure runs one case on an API server of its own.
+// measure runs one case on its own API server.
 func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
 	l, err := w.startLab(ctx)
 	if err != nil {
@@ -167,15 +165,14 @@ func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) 
 	return c.run(ctx, l, s, r)
 }
 
-// everywhere are the targets that hold on any machine, however slow and busy it is, by the
-// beginning of the figure's name.
+// portableTargets are the targets that hold on any machine, however slow or busy, keyed by figure name prefix.
 var portableTargets = map[string]string{
 	"duplicates": "<= 0", "losses": "<= 0", "requests in": "<= 0",
 	"writes until Sent": "<= 4.05", "writes to report": "<= 1.05", "uncached reads": "<= 0.05", "POST events": "<= 2",
 	"ratio to the floor": ">= 0.45",
 }
 
-// relax has every figure measured by the targets that hold everywhere, and by no other.
+// applyPortableTargets replaces all targets with portableTargets.
 func (r *report) applyPortableTargets() {
 	for i := range r.Figures {
 		r.Figures[i].Target = ""
@@ -187,7 +184,7 @@ func (r *report) applyPortableTargets() {
 	}
 }
 
-// summary is the last line of the output.
+// summary returns the last line of the output.
 func (r *report) summary() string {
 	duplicates, losses, missed := 0.0, 0.0, 0
 	for _, f := range r.Figures {
@@ -210,7 +207,7 @@ func (r *report) summary() string {
 	return "bench: " + strings.Join(out, ", ")
 }
 
-// verdict is an error if something is wrong that no machine is an excuse for.
+// checkTargets returns an error for duplicates or losses and, if strict is set, for any missed target.
 func (r *report) checkTargets(strict bool) error {
 	for _, f := range r.Figures {
 		if f.isOffTarget() && (strict || f.Name == "duplicates" || f.Name == "losses") {

@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// manager is the product, as a process of its own.
+// manager is a running manager process.
 type manager struct {
 	*launch.Manager
 	started time.Time
@@ -20,7 +20,7 @@ type manager struct {
 	profile string
 }
 
-// readyWithin is how long a manager may take until its caches are synced.
+// readyTimeout is how long a manager may take to sync its caches.
 const readyTimeout = 5 * time.Minute
 
 // start starts a manager for the namespace and waits until it is ready.
@@ -28,7 +28,7 @@ func (f *fixture) start(ctx context.Context, flags ...string) (*manager, error) 
 	return f.launch(ctx, launch.Options{Namespace: f.namespace, Flags: flags})
 }
 
-// launch starts a manager with some options and waits until it is ready.
+// launch starts a manager with the given options and waits until it is ready.
 func (f *fixture) launch(ctx context.Context, o launch.Options) (*manager, error) {
 	m := &manager{}
 	for _, address := range []*string{&m.metrics, &m.profile} {
@@ -41,7 +41,7 @@ func (f *fixture) launch(ctx context.Context, o launch.Options) (*manager, error
 	m.started = time.Now()
 	var err error
 	o.Name, o.Binary, o.Kubeconfig = "the manager", f.binary, f.plane.Kubeconfig()
-	// A file costs this process nothing.
+	// Log to a file to avoid overhead in this process.
 	o.LogFile = filepath.Join(f.dir, fmt.Sprintf("manager-%d.log", len(f.managers)))
 	o.Flags = append([]string{"--metrics-bind-address=" + m.metrics, "--pprof-bind-address=" + m.profile}, o.Flags...)
 	m.Manager, err = launch.Start(o)
@@ -84,13 +84,13 @@ func sumAll(all []scrape, name string, labels ...string) float64 {
 	return total
 }
 
-// quiet waits until the managers have made no request for a while.
+// awaitIdle waits until the managers have stopped sending API requests.
 func awaitIdle(ctx context.Context, managers []*manager, timeout time.Duration) error {
 	_, err := awaitIdleSince(ctx, managers, timeout)
 	return err
 }
 
-// restSince does the same, and says since when, to half a second.
+// awaitIdleSince is like awaitIdle but also returns when the managers became idle, accurate to half a second.
 func awaitIdleSince(ctx context.Context, managers []*manager, timeout time.Duration) (since time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -110,7 +110,7 @@ func awaitIdleSince(ctx context.Context, managers []*manager, timeout time.Durat
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return since, fmt.Errorf("waiting for the managers to come to rest: %w", context.Cause(ctx))
+			return since, fmt.Errorf("waiting for the managers to become idle: %w", context.Cause(ctx))
 		}
 	}
 	return since, nil

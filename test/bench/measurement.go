@@ -15,21 +15,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// measured is what was measured while the product delivered some notifications.
+// measurement holds the results of delivering a batch of notifications.
 type measurement struct {
 	items int
-	// took is the time from when the items were due until the last outcome was recorded,
-	// and settled until everything was reported and the managers were at rest.
+	// took is the time from the due time until the last outcome was recorded. settled is the time until all outcomes were
+	// reported and the managers were idle.
 	took, settled time.Duration
-	// waits are, in milliseconds, how long after its due time each notification arrived.
+	// waits are the delays from due time to arrival, in milliseconds.
 	waits []float64
-	// requests are those to the API server, by verb and resource.
+	// requests counts the API server requests by verb and resource.
 	requests map[string]float64
-	// lost are the writes that lost a race, and cpu, serverCPU and allocated what the
-	// managers and the API server used: seconds and bytes.
+	// conflicts counts the writes that lost a race. cpu and serverCPU are the CPU seconds of the managers and the API server,
+	// and allocated is the bytes that the managers allocated.
 	conflicts, cpu, serverCPU, allocated float64
 	duplicates, losses                   int
-	// ratio is the rate over that of the floor of the same pair.
+	// ratio is the rate divided by the floor's rate in the same pair of runs.
 	ratio float64
 	// sizes are the bytes of one object, by resource.
 	sizes map[string]int
@@ -37,7 +37,7 @@ type measurement struct {
 
 func (r *measurement) rate() float64 { return float64(r.items) / r.took.Seconds() }
 
-// writes counts the writes, Events apart, for which match returns true.
+// writes counts the writes for which match returns true, excluding Events.
 func (r *measurement) writes(match func(string) bool) float64 {
 	total := 0.0
 	for name, n := range r.requests {
@@ -48,7 +48,7 @@ func (r *measurement) writes(match func(string) bool) float64 {
 	return total
 }
 
-// meter notes what the managers and the API server have used so far.
+// meter is a snapshot of the metrics of the managers and the API server.
 type meter struct {
 	managers []*manager
 	server   scrape
@@ -64,7 +64,7 @@ func (f *fixture) readMeter(ctx context.Context, managers []*manager) (m meter, 
 	return m, err
 }
 
-// since enters into a run what was used since the meter was read.
+// recordUsage stores in r the resources used since the meter was read.
 func (m meter) recordUsage(ctx context.Context, f *fixture, r *measurement) error {
 	now, err := f.readMeter(ctx, m.managers)
 	if err != nil {
@@ -82,8 +82,8 @@ func (m meter) recordUsage(ctx context.Context, f *fixture, r *measurement) erro
 	return nil
 }
 
-// lead is how long it may take to make items and to let the managers look at them: longer
-// than it took before, because what follows can only be measured if it was enough.
+// leadTime returns the time to allow for creating and first reconciling n items. It adds a margin to the last measured time,
+// because the measurement is only valid if setup finishes before the items are due.
 func (l *lab) leadTime(n int) time.Duration {
 	const slowest = 50 // items a second
 	each := time.Second / slowest
@@ -93,10 +93,10 @@ func (l *lab) leadTime(n int) time.Duration {
 	return 5*time.Second + time.Duration(n)*each
 }
 
-// errLate means that the machine is too slow for the times of this program.
-var errSetupTooSlow = errors.New("the items were due before they were all made: the machine is too slow or too busy")
+// errSetupTooSlow means that setup did not finish within the lead time.
+var errSetupTooSlow = errors.New("the items were due before they were all created: the machine is too slow or too busy")
 
-// burst makes items that are all due in the same second, and measures their delivery.
+// burst creates items that are all due in the same second and measures their delivery.
 func (f *fixture) burst(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider, n int) (*measurement, error) {
 	start := time.Now()
 	due := start.Add(f.leadTime(n)).Truncate(time.Second)
@@ -116,7 +116,7 @@ func (f *fixture) burst(ctx context.Context, managers []*manager, provider *v1al
 	return f.measureDelivery(ctx, before, items, due)
 }
 
-// burstBeside does the same while other providers keep the managers busy.
+// burstUnderLoad is like burst, but runs while other providers keep the managers busy.
 func (f *fixture) burstUnderLoad(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider, n int) (*measurement, error) {
 	due := time.Now().Add(f.leadTime(n)).Truncate(time.Second)
 	items, err := f.createItems(ctx, batch{name: "beside", n: n, due: due, provider: provider.Name})
@@ -143,7 +143,7 @@ func (f *fixture) burstUnderLoad(ctx context.Context, managers []*manager, provi
 	return r, nil
 }
 
-// called waits until the receiver has been told of all items.
+// awaitDelivered waits until the receiver has accepted a notification for every item.
 func (f *fixture) awaitDelivered(ctx context.Context, items []*v1alpha1.WorkItem) error {
 	select {
 	case <-f.receiver.expect(keysOf(items)):
@@ -153,11 +153,11 @@ func (f *fixture) awaitDelivered(ctx context.Context, items []*v1alpha1.WorkItem
 	}
 }
 
-// deliveredWithin is how long the deliveries of one run may take. A provider that refuses
-// each notification once takes most of it: its circuit breaker lets one through every few seconds.
+// deliveryTimeout limits the deliveries of one run. A provider that rejects each notification once needs most of it, because
+// its circuit breaker allows only one request every few seconds.
 const deliveryTimeout = 15 * time.Minute
 
-// follow waits until some items are delivered and reported, and says what that took.
+// measureDelivery waits until the items are delivered and reported, and returns the time and resources used.
 func (f *fixture) measureDelivery(ctx context.Context, before meter, items []*v1alpha1.WorkItem, due time.Time) (*measurement, error) {
 	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
 	defer cancel()
@@ -190,7 +190,7 @@ func (f *fixture) measureDelivery(ctx context.Context, before meter, items []*v1
 	return r, nil
 }
 
-// recorded waits until the managers have recorded as many outcomes since a meter was read.
+// awaitOutcomes waits until the managers have recorded n outcomes since the meter was read.
 func awaitOutcomes(ctx context.Context, before meter, n int) error {
 	const name, phase = "workitem_notifications_finished_total", "phase=Sent"
 	for {

@@ -17,7 +17,7 @@ import (
 	"github.com/prometheus/common/model"
 )
 
-// scrape is what a process said of itself at one time.
+// scrape holds the metrics of a process at one point in time.
 type scrape map[string]*dto.MetricFamily
 
 func parseMetrics(text []byte) (scrape, error) {
@@ -38,7 +38,7 @@ func (l *lab) scrapeServer(ctx context.Context) (scrape, error) {
 	return parseMetrics(text)
 }
 
-// get reads a page that a process serves on loopback.
+// get fetches a URL that a local process serves.
 func get(ctx context.Context, url string) ([]byte, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	if err != nil {
@@ -55,8 +55,7 @@ func get(ctx context.Context, url string) ([]byte, error) {
 	return io.ReadAll(resp.Body)
 }
 
-// sum adds up the series of a metric whose labels have these values, each written as
-// name=value.
+// sum adds up the series of a metric that match the labels, each given as name=value.
 func (s scrape) sum(name string, labels ...string) float64 {
 	total := 0.0
 	for _, m := range s[name].GetMetric() {
@@ -80,9 +79,8 @@ func label(m *dto.Metric, name string) string {
 	return ""
 }
 
-// requests counts the requests to the API server for the kinds that a delivery is made
-// of, by verb and resource, between two scrapes. Watches are left out: they are counted
-// when they end.
+// countRequests counts the API server requests for countedResources between two scrapes, by verb and resource. Watches are
+// excluded because they are only counted when they end.
 func countRequests(before, after scrape) map[string]float64 {
 	out := map[string]float64{}
 	for sign, s := range map[float64]scrape{-1: before, 1: after} {

@@ -12,14 +12,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// shares say how many of a hundred items of a mixed burst have which provider; the others
-// have a prompt one.
+// shares is the percentage of a mixed burst that goes to each path. The remaining items use pathPrompt.
 var shares = map[string]int{pathSlow: 10, pathFailing: 5}
 
-// soon is the target for how long a burst takes of which a part is refused once: 20 s for a thousand.
+// durationTarget returns the target duration of a burst in which some notifications are rejected once: 20 s per 1,000 items.
 func durationTarget(items int) string { return fmt.Sprintf("<= %g", float64(items)/50) }
 
-// refusing delivers a burst through one provider that refuses one notification in twenty once.
+// benchRefusing delivers a burst through one provider that rejects the first attempt of one in twenty notifications.
 func benchRefusing(ctx context.Context, l *lab, s sizes, r *report) error {
 	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 1, path: pathFlaky})
 	if err != nil {
@@ -37,8 +36,8 @@ func benchRefusing(ctx context.Context, l *lab, s sizes, r *report) error {
 	return nil
 }
 
-// mixed delivers a burst of which a part goes to a slow provider, and a part to one that
-// refuses each notification once: it shows what those cost everybody else.
+// benchMixed delivers a burst in which some items use a slow provider and some use one that rejects each first attempt. It
+// measures their impact on the other items.
 func benchMixed(ctx context.Context, l *lab, s sizes, r *report) error {
 	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 1, path: pathPrompt})
 	if err != nil {

@@ -11,16 +11,16 @@ import (
 	"time"
 )
 
-// profiler takes profiles while bursts are delivered; nil takes none.
+// profiler collects profiles during bursts. A nil profiler does nothing.
 type profiler struct {
 	dir  string
 	runs int
 }
 
-// profiled is how many seconds of a burst a profile covers.
+// profileSeconds is the duration of each profile.
 const profileSeconds = 8
 
-// begin profiles the first manager, with its allocations, and the API server from a time on.
+// begin schedules CPU and allocation profiles of the first manager, and a CPU profile of the API server, for the given time.
 func (p *profiler) begin(ctx context.Context, f *fixture, managers []*manager, at time.Time) {
 	if p == nil {
 		return

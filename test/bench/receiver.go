@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// receiver takes notifications and keeps of each call only its key and its time: what it
-// costs is not the operator's. The path says how it behaves, see the paths.
+// receiver is a mock webhook that stores only the key and time of each request, to keep its own overhead out of the
+// measurement. The request path selects its behaviour.
 type receiver struct {
 	base   string
 	server *http.Server
@@ -25,26 +25,25 @@ type receiver struct {
 	first   map[string]time.Time
 	effects map[string]int
 	waiting []*waiter
-	// limits are those of the limited paths.
+	// limits holds the limiters of the rate-limited paths.
 	limits map[string]*limiter
 }
 
 // The paths of a receiver.
 const (
-	// pathPrompt accepts at once.
+	// pathPrompt accepts immediately.
 	pathPrompt = "/prompt"
-	// pathSlow accepts after slowFor.
+	// pathSlow accepts after slowDelay.
 	pathSlow = "/slow"
-	// pathHanging does not answer before the caller has given up.
+	// pathHanging blocks until the client disconnects.
 	pathHanging = "/hanging"
-	// pathFailing refuses the first call with each key, and pathGrumbling that of one key in
-	// twenty, with 503 and "Retry-After: 1".
+	// pathFailing rejects the first request for each key, and pathFlaky for one key in twenty, with 503 and "Retry-After: 1".
 	pathFailing = "/failing"
 	pathFlaky   = "/grumbling"
 )
 
-// slowFor is how long a call to pathSlow takes: so long that three replicas with one call each stay
-// far below what the API server can do.
+// slowDelay is the latency of pathSlow. It keeps three replicas with one request in flight each far below the API server's
+// capacity.
 const slowDelay = 150 * time.Millisecond
 
 func newReceiver(ctx context.Context) (*receiver, error) {
@@ -84,7 +83,7 @@ func (r *receiver) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	r.recordEffect(key)
 }
 
-// refusal enters a call, and is the status by which it is refused; 0 if it is not.
+// admit records a request and returns the status code to reject it with, or 0 to accept it.
 func (r *receiver) admit(path, key string) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -102,7 +101,7 @@ func (r *receiver) admit(path, key string) int {
 	return 0
 }
 
-// expected are keys that somebody waits for.
+// waiter is a set of keys that a caller is waiting for.
 type waiter struct {
 	keys map[string]bool
 	done chan struct{}
@@ -126,7 +125,7 @@ func (r *receiver) expect(keys []string) <-chan struct{} {
 	return e.done
 }
 
-// effect counts an effect, and tells those who wait for it. The caller holds the mutex.
+// recordEffect counts an effect and notifies the waiters. The caller must hold the mutex.
 func (r *receiver) recordEffect(key string) {
 	r.effects[key]++
 	r.waiting = slices.DeleteFunc(r.waiting, func(e *waiter) bool {
@@ -139,7 +138,7 @@ func (r *receiver) recordEffect(key string) {
 	})
 }
 
-// arrivals are when the first call with each key came.
+// arrivals returns the time of the first request for each key.
 func (r *receiver) arrivals(keys []string) map[string]time.Time {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -152,7 +151,7 @@ func (r *receiver) arrivals(keys []string) map[string]time.Time {
 	return out
 }
 
-// judge counts the effects beyond one for each key, and the keys without an effect.
+// countErrors counts the duplicate effects and the keys without an effect.
 func (r *receiver) countErrors(keys []string) (duplicates, losses int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

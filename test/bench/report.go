@@ -18,17 +18,17 @@ import (
 	"time"
 )
 
-// figure is one number that was measured.
+// figure is one measured value.
 type figure struct {
 	Case  string  `json:"case"`
 	Name  string  `json:"name"`
 	Value float64 `json:"value"`
 	Unit  string  `json:"unit,omitempty"`
-	// Target is what the value is to be: a number after <= or >=.
+	// Target is the expected range: <= or >= followed by a number.
 	Target string `json:"target,omitempty"`
 }
 
-// missed tells whether a figure has a target and is not there.
+// isOffTarget reports whether the figure has a target and misses it.
 func (f figure) isOffTarget() bool {
 	var op string
 	var limit float64
@@ -38,14 +38,14 @@ func (f figure) isOffTarget() bool {
 	return (op == "<=" && f.Value > limit) || (op == ">=" && f.Value < limit)
 }
 
-// report is everything that one run measured.
+// report holds the results of one run.
 type report struct {
 	Time    time.Time `json:"time"`
 	Machine machine   `json:"machine"`
 	Figures []figure  `json:"figures"`
 }
 
-// machine describes what the figures depend on.
+// machine describes the environment of the run.
 type machine struct {
 	CPU      string `json:"cpu"`
 	CPUs     int    `json:"cpus"`
@@ -69,7 +69,7 @@ func describeMachine(root string) machine {
 	return m
 }
 
-// entry is what a file of the kernel says after a name.
+// readProcField returns the value of a "name: value" line in a /proc file.
 func readProcField(path, name string) string {
 	text, _ := os.ReadFile(path)
 	for line := range strings.Lines(string(text)) {
@@ -82,7 +82,7 @@ func readProcField(path, name string) string {
 
 func (r *report) add(figures ...figure) { r.Figures = append(r.Figures, figures...) }
 
-// ofBurst is a figure of the burst; not a number if that was not measured.
+// burstFigure returns a figure of the burst case, or NaN if it was not measured.
 func (r *report) burstFigure(name string) float64 {
 	for _, f := range r.Figures {
 		if f.Case == "burst" && f.Name == name {
@@ -106,7 +106,7 @@ func (r *report) print(to io.Writer) {
 	_ = w.Flush()
 }
 
-// number has as many digits as a reader needs.
+// formatNumber formats v with fewer decimals the larger it is.
 func formatNumber(v float64) string {
 	switch {
 	case v == math.Trunc(v):
@@ -125,12 +125,12 @@ func (r *report) write(path string) error {
 		return fmt.Errorf("encoding the report: %w", err)
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return fmt.Errorf("making a directory for the report: %w", err)
+		return fmt.Errorf("creating a directory for the report: %w", err)
 	}
 	return os.WriteFile(path, append(text, '\n'), 0o644)
 }
 
-// median is the middle of some values.
+// median returns the median, or NaN if there are no values.
 func median(values []float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
 	if len(sorted) == 0 {
@@ -139,7 +139,7 @@ func median(values []float64) float64 {
 	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
 
-// quantile is the value that a part of them does not exceed.
+// quantile returns the nearest-rank quantile, or NaN if there are no values.
 func quantile(values []float64, part float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
 	if len(sorted) == 0 {

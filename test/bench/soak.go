@@ -21,19 +21,19 @@ import (
 )
 
 const (
-	// soakRate is how many items are made in a second.
+	// soakRate is the number of items created per second.
 	soakRate = 10
-	// soakLife is how long an item lives after its notification was due: it is completed in
-	// the middle of that, and deleted at its end.
+	// soakItemLifetime is how long an item exists after its notification. It is completed halfway through and deleted at the
+	// end.
 	soakItemLifetime = 40 * time.Second
-	// killEvery is how often a manager is killed. The first one never is: what grows shows
-	// itself in a process that lives.
+	// killEvery is the interval between manager kills. The first manager is never killed, because leaks only show in a
+	// long-lived process.
 	killEvery = 25 * time.Second
-	// sampleEvery is how often everything is counted.
+	// sampleEvery is the sampling interval.
 	sampleEvery = 5 * time.Second
 )
 
-// soaking is a soak under way.
+// soakRun is the state of a running soak test.
 type soakRun struct {
 	*fixture
 	provider *v1alpha1.NotificationProvider
@@ -45,8 +45,7 @@ type soakRun struct {
 	errs []error
 }
 
-// soak makes, completes and deletes items at a steady rate for a time, kills managers
-// meanwhile, and says what has grown.
+// soak creates, completes and deletes items at a steady rate for d while killing managers, and reports resource growth.
 func soak(ctx context.Context, l *lab, d time.Duration, r *report) error {
 	f, managers, provider, err := l.startFleet(ctx, fleetOptions{n: 3, path: pathPrompt, change: []wrappers.ProviderChange{
 		wrappers.Timeout(3 * time.Second), wrappers.LeaseDuration(15 * time.Second),
@@ -97,7 +96,7 @@ func soak(ctx context.Context, l *lab, d time.Duration, r *report) error {
 	return nil
 }
 
-// left counts what is still there when every item is gone.
+// countLeftovers counts the objects that remain after all items were deleted.
 func (s *soakRun) countLeftovers(ctx context.Context) (int, error) {
 	total := 0
 	for _, list := range []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &coordinationv1.LeaseList{}} {
@@ -106,7 +105,7 @@ func (s *soakRun) countLeftovers(ctx context.Context) (int, error) {
 			options = append(options, client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue})
 		}
 		if err := s.client.List(ctx, list, options...); err != nil {
-			return 0, fmt.Errorf("listing what is left: %w", err)
+			return 0, fmt.Errorf("listing leftover objects: %w", err)
 		}
 		total += meta.LenList(list)
 	}
@@ -129,8 +128,8 @@ func (s *soakRun) replace(ctx context.Context, i int) error {
 	return err
 }
 
-// live has an item become due, be completed and be deleted. No garbage collector runs
-// here, so this does its work, too.
+// runItemLifecycle creates an item, waits for its notification, completes it and deletes it. It also deletes the item's
+// dependents because no garbage collector runs here.
 func (s *soakRun) runItemLifecycle(ctx context.Context, name string) error {
 	item := newItem(s.namespace, name, time.Now().Add(2*time.Second), s.provider.Name)
 	if err := s.client.Create(ctx, item); err != nil {
@@ -162,13 +161,13 @@ func (s *soakRun) runItemLifecycle(ctx context.Context, name string) error {
 	return nil
 }
 
-// sample is what there was at one time.
+// sample holds the values measured at one point in time.
 type sample struct {
 	at     time.Time
 	values map[string]float64
 }
 
-// sample counts what must not grow.
+// takeSample records the values that must not grow.
 func (s *soakRun) takeSample(ctx context.Context) error {
 	heap, err := s.managers[0].liveHeap(ctx)
 	if err != nil {
@@ -196,13 +195,12 @@ func (s *soakRun) takeSample(ctx context.Context) error {
 	return nil
 }
 
-// client-go remembers each Event that is not repeated until, at an age of eventsSwept or
-// more, it is swept, and sweeps as often. So the heap of a manager that records a steady number
-// of Events grows for two such times, and then goes up and down once in each.
+// eventSweepInterval is how often client-go sweeps its cache of non-repeated Events, and the minimum age of the entries that it
+// removes. With a steady Event rate, the heap therefore grows for two intervals and then oscillates once per interval.
 const eventSweepInterval = 6 * time.Minute
 
-// report says how much each count has grown, once the first items had lived their lives, and
-// if the soak is long enough for that, the first Events were swept.
+// report adds the growth of each value. It skips the warm-up: the lifetime of the first items or, if the run is long enough,
+// the time until the first Events are swept.
 func (s *soakRun) report(r *report, killed int) {
 	const name = "soak"
 	settled := s.samples
@@ -224,7 +222,7 @@ func (s *soakRun) report(r *report, killed int) {
 	)
 }
 
-// since leaves out the samples of the first time of a soak.
+// skipWarmup drops the samples taken during the initial skipped duration.
 func skipWarmup(samples []sample, skipped time.Duration) []sample {
 	for i, s := range samples {
 		if s.at.Sub(samples[0].at) >= skipped {
@@ -234,9 +232,8 @@ func skipWarmup(samples []sample, skipped time.Duration) []sample {
 	return nil
 }
 
-// evened puts in the place of each sample the mean of those of a whole period that ends with
-// it: what only goes up and down in each period does not look as if it grew. The samples of the
-// first period have no such mean.
+// movingAverage replaces each sample with the mean of the period that ends with it, so that periodic oscillation does not look
+// like growth. The samples of the first period have no such mean and are dropped.
 func movingAverage(samples []sample, period time.Duration) []sample {
 	var out []sample
 	first := 0
@@ -258,7 +255,7 @@ func movingAverage(samples []sample, period time.Duration) []sample {
 	return out
 }
 
-// trend is the mean of a value and, by least squares, how much it grows in a minute.
+// trend returns the mean of a value and its least-squares slope per minute.
 func trend(samples []sample, what string) (mean, slope float64) {
 	if len(samples) == 0 {
 		return 0, 0

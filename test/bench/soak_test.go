@@ -9,10 +9,10 @@ import (
 	"time"
 )
 
-// A heap that is swept once in each period is flat, however many periods a soak has and
-// wherever in one it begins; what grows beside that shows.
+// A heap that is swept once per period must show no growth, whatever the length and starting phase of the run. A real leak must
+// still be detected.
 func TestTrendIgnoresPeriodicSweeps(t *testing.T) {
-	const swing = 2500.0 // KiB, about what the Events of a soak come to.
+	const swing = 2500.0 // KiB, roughly the size of the cached Events in a soak run.
 	for _, leak := range []float64{0, 83} {
 		for _, minutes := range []float64{17, 20, 62} {
 			for phase := 0.0; phase < 1; phase += 0.1 {
@@ -25,7 +25,7 @@ func TestTrendIgnoresPeriodicSweeps(t *testing.T) {
 					})
 				}
 				if _, slope := trend(movingAverage(samples, eventSweepInterval), "heap"); math.Abs(slope-leak) > 5 {
-					t.Errorf("%.0f minutes from %.0f %% of a period on: growth of %.0f KiB a minute, want %.0f", minutes, 100*phase, slope, leak)
+					t.Errorf("%.0f minutes starting at %.0f %% of a period: got growth of %.0f KiB/min, want %.0f", minutes, 100*phase, slope, leak)
 				}
 			}
 		}

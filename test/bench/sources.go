@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// dated is a kind of objects that have a date, as large as a certificate of cert-manager.
+// certificateCRD defines a kind with a date field, similar in size to a cert-manager Certificate.
 const certificateCRD = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -30,7 +30,7 @@ spec:
   - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 `
 
-// certificate is one of them, for %[1]s, that ends in %[2]s.
+// certificate is the template for an object named %[1]s that expires at %[2]s.
 const certificate = `
 apiVersion: bench.example.com/v1
 kind: Certificate
@@ -50,7 +50,7 @@ status:
   revision: 7
 `
 
-// manifest reads a manifest.
+// parseManifest formats a YAML template and parses the result.
 func parseManifest(text string, args ...any) (*unstructured.Unstructured, error) {
 	object := &unstructured.Unstructured{}
 	if err := yaml.Unmarshal(fmt.Appendf(nil, text, args...), &object.Object); err != nil {
@@ -59,8 +59,8 @@ func parseManifest(text string, args ...any) (*unstructured.Unstructured, error)
 	return object, nil
 }
 
-// sources measures what a source costs whose objects all have a date far ahead: until each has its item, and
-// when nothing happens.
+// benchSources measures the cost of a source whose objects all have dates far in the future, both while their items are created
+// and when idle.
 func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 	f, err := l.newFixture(ctx)
 	if err != nil {
@@ -104,7 +104,7 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 		return err
 	}
 
-	// From here on there is nothing to do.
+	// All items exist now, so the restarted planner has nothing to do.
 	if m, err = f.launch(ctx, planner); err != nil {
 		return err
 	}
@@ -123,14 +123,14 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 	return m.measureIdle(ctx, "sources", s.sources, base, r)
 }
 
-// certificates makes n objects that have a date.
+// createCertificates installs the CRD and creates n certificates.
 func (f *fixture) createCertificates(ctx context.Context, n int) error {
 	crd, err := parseManifest(certificateCRD)
 	if err != nil {
 		return err
 	}
 	if err := f.client.Create(ctx, crd); err != nil {
-		return fmt.Errorf("installing a kind: %w", err)
+		return fmt.Errorf("creating the CRD: %w", err)
 	}
 	if err := f.awaitCRD(ctx); err != nil {
 		return err
@@ -151,7 +151,7 @@ func (f *fixture) createCertificates(ctx context.Context, n int) error {
 	return group.Wait()
 }
 
-// served waits until the API server has the new kind.
+// awaitCRD waits until the API server serves the new kind.
 func (f *fixture) awaitCRD(ctx context.Context) error {
 	list := &unstructured.UnstructuredList{}
 	list.SetAPIVersion("bench.example.com/v1")
@@ -161,7 +161,7 @@ func (f *fixture) awaitCRD(ctx context.Context) error {
 	})
 }
 
-// covered waits until the source has an open item for each of n objects.
+// awaitSourceItems waits until the source has n open items.
 func (f *fixture) awaitSourceItems(ctx context.Context, source *v1alpha1.WorkItemSource, n int) error {
 	return await(ctx, "the items of a source", func() (bool, error) {
 		err := f.client.Get(ctx, client.ObjectKeyFromObject(source), source)
@@ -169,7 +169,7 @@ func (f *fixture) awaitSourceItems(ctx context.Context, source *v1alpha1.WorkIte
 	})
 }
 
-// await asks four times a second whether something is there.
+// await polls condition four times per second until it returns true or an error.
 func await(ctx context.Context, what string, condition func() (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
 	defer cancel()

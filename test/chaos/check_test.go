@@ -13,8 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
-// finish waits until everything is sent and reported, judges what happened, and enters
-// the fault into the table.
+// finish waits until all notifications are sent and reported, checks the invariants, and adds the fault to the results table.
 func (w *world) finish(fault string) {
 	w.t.Helper()
 	missing := w.awaitAllSent(framework.Later)
@@ -29,7 +28,7 @@ func (w *world) finish(fault string) {
 	}
 	violations, err := w.recorder.Check(w.Within(framework.Soon), w.invariantsInput(calls))
 	if err != nil {
-		w.t.Errorf("the history cannot be judged: %v", err)
+		w.t.Errorf("checking the invariants: %v", err)
 	}
 	for _, line := range violations {
 		w.t.Error(line)
@@ -37,11 +36,11 @@ func (w *world) finish(fault string) {
 	results.add(r)
 }
 
-// wantCalls fails the test unless there were so many calls.
+// wantCalls fails the test unless the receiver got exactly n requests.
 func (w *world) wantCalls(n int) {
 	w.t.Helper()
 	if calls := w.endpoint.Calls(); len(calls) != n {
-		w.t.Errorf("there were %d calls, want %d:%s", len(calls), n, formatCalls(calls))
+		w.t.Errorf("got %d requests, want %d:%s", len(calls), n, formatCalls(calls))
 	}
 }
 
@@ -54,8 +53,7 @@ func formatCalls(calls []deliverytest.Call) string {
 	return out
 }
 
-// quiet waits until every item says that its notification is sent, and returns what is
-// missing if that takes longer than limit.
+// awaitAllSent waits until every item reports its notification as sent. It returns the ones still missing after limit.
 func (w *world) awaitAllSent(limit time.Duration) []string {
 	w.t.Helper()
 	w.mu.Lock()
@@ -64,7 +62,7 @@ func (w *world) awaitAllSent(limit time.Duration) []string {
 	return w.AwaitAllSent(names, limit)
 }
 
-// judged is the world as package invariants wants it.
+// invariantsInput converts the world to the input of package invariants.
 func (w *world) invariantsInput(calls []deliverytest.Call) invariants.World {
 	identities := map[string]string{}
 	for _, p := range w.allProcesses() {
@@ -89,8 +87,7 @@ func (w *world) invariantsInput(calls []deliverytest.Call) invariants.World {
 	return out
 }
 
-// explain finds the cause of each call that follows another one with the same key, and
-// counts those that have none.
+// attributeRepeats attributes each request that repeats an idempotency key to an incident, and counts those without a cause.
 func (w *world) attributeRepeats(calls []deliverytest.Call) (causes invariants.Causes, unexplained int) {
 	w.t.Helper()
 	w.mu.Lock()
@@ -107,7 +104,7 @@ func (w *world) attributeRepeats(calls []deliverytest.Call) (causes invariants.C
 			continue
 		}
 		unexplained++
-		w.t.Errorf("call %d has no cause:%s", repeat.Call.NthForKey, formatCalls([]deliverytest.Call{repeat.Before, repeat.Call}))
+		w.t.Errorf("request %d was repeated without a known cause:%s", repeat.Call.NthForKey, formatCalls([]deliverytest.Call{repeat.Before, repeat.Call}))
 	}
 	return causes, unexplained
 }

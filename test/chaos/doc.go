@@ -1,13 +1,10 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package chaos runs two and three managers as processes, each behind a proxy of its
-// own to a real API server, and does to them what happens to processes: it kills them
-// at named points, stops them, parts them from the API server, freezes their caches,
-// turns their clocks, and takes the API server and its etcd away.
+// Package chaos runs two or three manager processes, each behind its own proxy to a real API server, and injects faults:
+// SIGKILL at specific points, SIGSTOP, network partitions, frozen caches, clock skew, and outages of the API server and etcd.
 //
-// After each fault everything is healed and runs to quiet. Then three things are asked
-// of the receiver's ledger and of the history of the objects: each notification had one
-// effect and is reported as sent; each call beyond the first has a named cause, which
-// is a fault that met the call before it; and package invariants finds nothing broken.
+// After each fault, the test restores the system and waits for it to converge. It then checks the receiver's request log and
+// the object history for three properties: each notification had exactly one effect and is reported as sent; each repeated
+// request is explained by a fault that affected the previous one; and package invariants finds no violation.
 package chaos

@@ -14,21 +14,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// point is a request at which a process is killed.
+// killPoint is a request at which a process is killed.
 type killPoint struct {
 	name  string
 	match wire.Match
-	// processes is how many managers there are.
+	// processes is the number of managers.
 	processes int
-	// rejected has the receiver refuse the first call, so that there is another attempt.
+	// rejected makes the receiver reject the first request, which forces a retry.
 	rejected bool
-	// orphaned has the holder of the claim die in its call first.
+	// orphaned first kills the claim holder during its request.
 	orphaned bool
-	// calls is how often the receiver is called in the end.
+	// calls is the expected total number of requests to the receiver.
 	calls map[holdPoint]int
 }
 
-// points are all writes of the protocol, in its order.
+// killPoints lists every write of the protocol, in order.
 var killPoints = []killPoint{
 	{name: "the transition", match: transition, processes: 2, calls: map[holdPoint]int{before: 1, after: 1, late: 1}},
 	{name: "creating the outbox", match: createOutbox, processes: 2, calls: map[holdPoint]int{before: 1, after: 1, late: 1}},
@@ -106,7 +106,7 @@ func TestKillDuringDelivery(t *testing.T) {
 	}
 }
 
-// TestKillAll kills every manager at once, with items at every stage of their way.
+// TestKillAll kills all managers at once, with items in every stage of delivery.
 func TestKillAll(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -116,7 +116,7 @@ func TestKillAll(t *testing.T) {
 	for n := range 12 {
 		w.createItem(fmt.Sprintf("report-%d", n), wrappers.DueIn(time.Duration(n/3)*time.Second))
 	}
-	w.AwaitCalls(w.endpoint, 4) // As many as may be in flight; others wait for a slot, or are not due.
+	w.AwaitCalls(w.endpoint, 4) // The in-flight limit; the other items are queued or not yet due.
 	for _, p := range w.replicas {
 		w.kill(p.current())
 	}

@@ -12,25 +12,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// beyondTheLock is longer than an election's lock lasts without a renewal.
+// pastLeaderLease is longer than the leader election Lease lasts without renewal.
 const pastLeaderLease = 20 * time.Second
 
-// patient has claims outlast that.
+// withLongLease makes claims outlast pastLeaderLease.
 func withLongLease(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = 2 * time.Minute }
 
-// elected are the flags of managers of which one commits transitions.
+// leaderElectionFlags returns the flags that enable leader election, so that only one manager commits transitions.
 func (w *world) leaderElectionFlags() []string {
 	return []string{"--leader-elect", "--leader-election-namespace=" + w.Namespace}
 }
 
-// live fails the test if a manager ends within a time.
+// expectRunning fails the test if a manager exits within d.
 func (w *world) expectRunning(d time.Duration) {
 	w.t.Helper()
-	w.Consistently("all managers live", d, func() error {
+	w.Consistently("all managers keep running", d, func() error {
 		for _, p := range w.replicas {
 			select {
 			case <-p.current().Ended():
-				return fmt.Errorf("%s has ended", p.current().Name())
+				return fmt.Errorf("%s has exited", p.current().Name())
 			default:
 			}
 		}
@@ -38,8 +38,7 @@ func (w *world) expectRunning(d time.Duration) {
 	})
 }
 
-// TestPartitionOfTheLeader has another manager lead while the answer to a call of the former
-// leader cannot be recorded.
+// TestPartitionOfTheLeader fails over to another manager while the former leader cannot record the response to its request.
 func TestPartitionOfTheLeader(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -53,7 +52,7 @@ func TestPartitionOfTheLeader(t *testing.T) {
 	gate.Open()
 	w.createItem("next")
 	if by := w.replicaOf(w.awaitCaller(2)); by == leader {
-		t.Error("the leader that is parted from the API server made a call")
+		t.Error("the partitioned leader sent a request")
 	}
 	heal()
 	w.finish("partition of the leader during its call, until another one leads")
@@ -61,8 +60,8 @@ func TestPartitionOfTheLeader(t *testing.T) {
 	w.expectRunning(time.Second)
 }
 
-// TestOutageLongerThanTheLeaderLease takes the API server away from everybody for longer than anybody
-// can lead, during a call that is answered meanwhile.
+// TestOutageLongerThanTheLeaderLease stops the API server for longer than the leader Lease lasts. The receiver responds to an
+// in-flight request during the outage.
 func TestOutageLongerThanTheLeaderLease(t *testing.T) {
 	t.Parallel()
 	plane, recorder := startDedicatedPlane(t)

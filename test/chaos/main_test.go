@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// The requests of the protocol, in its order.
+// The protocol's API requests, in order.
 var (
 	commitItem   = wire.Is("update", "workitems/status")
 	transition   = commitItem.And(wire.BodyHas(`"phase":"Overdue"`))
@@ -31,12 +31,12 @@ func TestMain(m *testing.M) {
 	os.Exit(code) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// succeeded narrows a match to requests that the API server carried out.
+// succeeded narrows a match to requests with a 2xx response.
 func succeeded(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code >= 200 && r.Code < 300 }
 }
 
-// conflicted narrows a match to requests that the API server answered 409.
+// conflicted narrows a match to requests with a 409 response.
 func conflicted(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code == 409 }
 }

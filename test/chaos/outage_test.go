@@ -14,16 +14,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestOutage takes the API server and its etcd away and brings them back, once while
-// items wait for their time and once while a call is in flight.
-func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API server that goes away.
+// TestOutage stops and restarts the API server and etcd, both while items are waiting to become due and while a request is in
+// flight.
+func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API server that is stopped.
 	t.Parallel()
 	plane, recorder := startDedicatedPlane(t)
 	for _, mode := range []struct {
 		name     string
 		shutDown func() error
 	}{{"stopped", plane.Stop}, {"killed", func() error { return plane.Kill(t.Context()) }}} {
-		t.Run(mode.name, func(t *testing.T) { //nolint:paralleltest // They share the API server that goes away.
+		t.Run(mode.name, func(t *testing.T) { //nolint:paralleltest // They share the API server that is stopped.
 			waiting, calling := newWorldOn(t, plane, recorder), newWorldOn(t, plane, recorder)
 			waiting.startReceiver(acceptAll)
 			gate := calling.newGate()
@@ -43,15 +43,15 @@ func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API
 			}
 			endIncidents := []func(){waiting.recordIncident(serverDown, ""), calling.recordIncident(serverDown, "")}
 			if err := mode.shutDown(); errors.Is(err, errors.ErrUnsupported) {
-				t.Skip("this system does not tell which processes to kill")
+				t.Skip("cannot identify the processes to kill on this platform")
 			} else if err != nil {
 				t.Fatal(err)
 			}
-			calling.awaitRequestsClosed() // It cannot renew, and gives up its call.
+			calling.awaitRequestsClosed() // The holder cannot renew its claim and cancels the request.
 			gate.Open()
-			waiting.Consistently("nobody is told while the API server is away", time.Until(due.Add(time.Second)), func() error {
+			waiting.Consistently("nothing is sent while the API server is down", time.Until(due.Add(time.Second)), func() error {
 				if n := len(waiting.endpoint.Calls()); n != 0 {
-					return fmt.Errorf("there are %d calls", n)
+					return fmt.Errorf("got %d requests", n)
 				}
 				return nil
 			})

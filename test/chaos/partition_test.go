@@ -17,10 +17,10 @@ func TestPartitionDuringDelivery(t *testing.T) {
 	w, victim, gate := startHeldDelivery(t, 3, dropWithEffect)
 	ob := w.OutboxOf("report", providerName)
 	heal := w.partition(w.replicaOf(victim))
-	w.awaitRequestsClosed() // It cannot renew, and gives up its call.
+	w.awaitRequestsClosed() // The holder cannot renew its claim and cancels the request.
 	lease := w.GetLease(ob.Name)
 	if ends := lease.Spec.RenewTime.Add(framework.MinLease); *lease.Spec.HolderIdentity != victim.Identity() || !w.endpoint.Calls()[0].EndTime.Before(ends) {
-		t.Errorf("the call ended at %s, and the claim of %s at %s", w.endpoint.Calls()[0].EndTime, *lease.Spec.HolderIdentity, ends)
+		t.Errorf("the request ended at %s, and the claim of %s expires at %s", w.endpoint.Calls()[0].EndTime, *lease.Spec.HolderIdentity, ends)
 	}
 	gate.Open()
 	s := w.snapshotWhenSent()
@@ -44,7 +44,7 @@ func TestPartitionBeforeTheDueTime(t *testing.T) {
 	heal := w.partition(isolated)
 	s := w.snapshotWhenSent()
 	heal()
-	// What it wanted to write meanwhile comes too late.
+	// The write that was held during the partition is now stale.
 	w.Await("the late transition", isolated.proxy.Wire.WaitFor(w.Within(framework.Later), 1, conflicted(transition)))
 	s.expectUnchanged()
 	w.finish("partition of one manager before the due time")

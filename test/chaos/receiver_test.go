@@ -20,14 +20,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// callerHeader is where the ledger has the name of the process that made a call. Its
-// processes all call themselves the same; the system knows whose a connection is.
+// callerHeader holds the name of the process that sent a recorded request. All managers send identical headers, so the name is
+// derived from the process that owns the connection.
 const callerHeader = "X-Chaos-Process"
 
-// providerName is that of the only provider of a world.
+// providerName is the name of each world's only provider.
 const providerName = "ops"
 
-// receive opens the receiver of a world and creates its provider.
+// startReceiver starts the world's receiver and creates its provider.
 func (w *world) startReceiver(script deliverytest.Script, options ...wrappers.ProviderChange) {
 	w.t.Helper()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{})
@@ -62,8 +62,8 @@ func (w *world) startReceiver(script deliverytest.Script, options ...wrappers.Pr
 	w.Create(p)
 }
 
-// connectedBy is the name of the process at the other end of a connection; empty if it
-// is gone already, or if the system does not tell.
+// connectedBy returns the name of the process at the other end of a connection, or "" if it has exited or the platform cannot
+// identify it.
 func (w *world) connectedBy(conn net.Conn) string {
 	local, ok := conn.LocalAddr().(*net.TCPAddr)
 	remote, remoteOK := conn.RemoteAddr().(*net.TCPAddr)
@@ -83,7 +83,7 @@ func (w *world) connectedBy(conn net.Conn) string {
 	return names[pid]
 }
 
-// callerOf is the process that made a call.
+// callerOf returns the process that sent a request.
 func (w *world) callerOf(call deliverytest.Call) *framework.Process {
 	w.t.Helper()
 	for _, p := range w.allProcesses() {
@@ -91,37 +91,37 @@ func (w *world) callerOf(call deliverytest.Call) *framework.Process {
 			return p
 		}
 	}
-	w.t.Fatalf("nobody knows who made call %d", call.Nth)
+	w.t.Fatalf("cannot identify the sender of request %d", call.Nth)
 	return nil
 }
 
-// called waits for the n-th call and returns the process that made it.
+// awaitCaller waits for the nth request and returns the process that sent it.
 func (w *world) awaitCaller(n int) *framework.Process {
 	w.t.Helper()
 	return w.callerOf(w.AwaitCalls(w.endpoint, n)[n-1])
 }
 
-// acceptAll lets every call have its effect.
+// acceptAll accepts every request.
 var acceptAll deliverytest.Script
 
-// first gives the first call of each key one answer, and accepts all that follow.
+// respondFirstWith returns response for the first request with each key and accepts the rest.
 func respondFirstWith(response deliverytest.Response) deliverytest.Script {
 	return deliverytest.Sequence(response, deliverytest.Response{})
 }
 
-// script says what becomes of calls while a gate is closed, and afterwards.
+// script defines how the receiver responds while a gate is closed and after it opens.
 type script func(gate *wire.Gate) deliverytest.Script
 
-// answered holds calls until the gate is open, and accepts them then.
+// holdThenAccept holds requests until the gate opens and then accepts them.
 func holdThenAccept(gate *wire.Gate) deliverytest.Script {
 	return deliverytest.Always(deliverytest.Response{Hold: gate.Opened()})
 }
 
-// effective lets calls have their effect, and holds them until the gate is open without
-// ever answering them. Those that come afterwards are accepted.
+// dropWithEffect applies each request, holds it until the gate opens, and drops it without a response. Later requests are
+// accepted.
 func dropWithEffect(gate *wire.Gate) deliverytest.Script { return holdThenDrop(gate, true) }
 
-// futile does the same without an effect.
+// dropWithoutEffect is like dropWithEffect but does not apply the held requests.
 func dropWithoutEffect(gate *wire.Gate) deliverytest.Script { return holdThenDrop(gate, false) }
 
 func holdThenDrop(gate *wire.Gate, effect bool) deliverytest.Script {
@@ -135,17 +135,17 @@ func holdThenDrop(gate *wire.Gate, effect bool) deliverytest.Script {
 	}
 }
 
-// gate makes a gate that is open at the end of the test at the latest.
+// newGate returns a gate that is opened during test cleanup at the latest.
 func (w *world) newGate() *wire.Gate {
 	gate := wire.NewGate()
 	w.t.Cleanup(gate.Open)
 	return gate
 }
 
-// left waits until nobody is at the other end of any call so far.
+// awaitRequestsClosed waits until no request is in flight.
 func (w *world) awaitRequestsClosed() {
 	w.t.Helper()
-	w.Await("the calls are left", w.endpoint.WaitFor(w.Within(framework.Later), func(calls []deliverytest.Call) bool {
+	w.Await("all requests are closed", w.endpoint.WaitFor(w.Within(framework.Later), func(calls []deliverytest.Call) bool {
 		return !slices.ContainsFunc(calls, func(c deliverytest.Call) bool { return c.EndTime.IsZero() })
 	}))
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// secondPass starts one more manager, which looks at everything once, and fails the test
-// if anything is written or called (I10).
+// checkIdempotentReconcile starts another manager, waits until it has reconciled every object, and fails the test if anything
+// is written or sent (I10).
 func (w *world) checkIdempotentReconcile() {
 	w.t.Helper()
 	calls := w.endpoint.Calls()
@@ -30,10 +30,10 @@ func (w *world) checkIdempotentReconcile() {
 	p := w.addReplica(launch.Options{Flags: []string{"--metrics-bind-address=" + address}})
 	w.run(p)
 	items, outboxes := len(w.Items()), len(w.Outboxes())
-	w.Eventually("one more manager has looked at everything", framework.Soon, func() error {
+	w.Eventually("the new manager has reconciled every object", framework.Soon, func() error {
 		counts, err := w.reconcileCounts(address)
 		if err == nil && (counts["workitem"] < items || counts["dispatcher"] < outboxes) {
-			err = fmt.Errorf("it has made %v passes over %d items and %d outboxes", counts, items, outboxes)
+			err = fmt.Errorf("got %v reconciliations for %d items and %d outboxes", counts, items, outboxes)
 		}
 		return err
 	})
@@ -44,14 +44,14 @@ func (w *world) checkIdempotentReconcile() {
 	for _, line := range changed {
 		w.t.Error(line)
 	}
-	// To ask what one may do is a create, and changes nothing.
+	// An access review is a create request but changes nothing.
 	changes := func(r *wire.Request) bool { return wire.AnyWrite(r) && r.Group != authorizationv1.GroupName }
 	if writes := p.proxy.Wire.Requests(changes); len(writes) != 0 {
-		w.t.Errorf("I10: it made %d writes: %v", len(writes), writes)
+		w.t.Errorf("I10: the new manager made %d writes: %v", len(writes), writes)
 	}
 }
 
-// passes reads from a manager's metrics how many passes each controller has completed.
+// reconcileCounts returns the number of completed reconciliations per controller from a manager's metrics.
 func (w *world) reconcileCounts(address string) (map[string]int, error) {
 	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodGet, "http://"+address+"/metrics", http.NoBody)
 	if err != nil {

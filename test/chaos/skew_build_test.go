@@ -18,13 +18,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// skewVariable is how many seconds the clock of a process of the skewed binary is ahead;
-// negative is behind.
+// skewVariable names the environment variable that sets the skewed binary's clock offset in seconds. A negative offset puts the
+// clock behind.
 const skewVariable = "WORKITEM_CHAOS_CLOCK_SKEW"
 
-// The skewed binary is cmd/manager, built with another package time: its Now adds the
-// skew to the wall clock. The monotonic clock, and with it every timer and every
-// difference of two times, is the real one, as on a machine whose clock is wrong.
+// The skewed binary is cmd/manager built with a patched package time, whose Now adds the skew to the wall clock. The monotonic
+// clock is unchanged, and so are timers and durations, as on a machine with a wrong clock.
 const (
 	nowBefore = "func Now() Time {\n\tsec, nsec, mono := runtimeNow()\n"
 	nowAfter  = nowBefore + "\tsec += wallSkew\n"
@@ -41,17 +40,17 @@ func readWallSkew() int64 {
 	}
 	seconds, err := atoi(text)
 	if err != nil {
-		panic("time: " + text + " is no number of seconds")
+		panic("time: " + text + " is not a number of seconds")
 	}
 	return int64(seconds)
 }
 `
 )
 
-// errOtherGo is why package time cannot be changed.
+// errUnsupportedGo means that package time cannot be patched in this version of Go.
 var errUnsupportedGo = errors.New("time.Now is not written as expected: this version of Go needs another replacement")
 
-// skewedTime is the source of package time with a Now that is skewed.
+// patchTimeSource returns the source of package time with a skewed Now.
 func patchTimeSource(source []byte) ([]byte, error) {
 	if bytes.Count(source, []byte(nowBefore)) != 1 || bytes.Contains(source, []byte("wallSkew")) {
 		return nil, errUnsupportedGo
@@ -59,8 +58,8 @@ func patchTimeSource(source []byte) ([]byte, error) {
 	return bytes.Replace(source, []byte(nowBefore), []byte(nowAfter), 1), nil
 }
 
-// skewedManager builds the skewed binary. The first time takes minutes: everything is
-// compiled against the other package time. It is in dir, as are its sources.
+// buildSkewedManager builds the skewed binary and writes it and the patched sources to dir. The first build takes minutes
+// because every package is recompiled against the patched package time.
 func buildSkewedManager(dir string) (string, error) {
 	root, err := goEnv("GOROOT")
 	if err != nil {
@@ -102,7 +101,7 @@ func buildSkewedManager(dir string) (string, error) {
 func goEnv(name string) (string, error) {
 	out, err := exec.Command("go", "env", name).Output()
 	if err != nil {
-		return "", fmt.Errorf("asking go for %s: %w", name, err)
+		return "", fmt.Errorf("running go env %s: %w", name, err)
 	}
 	return strings.TrimSpace(string(out)), nil
 }
@@ -119,16 +118,16 @@ func TestSkewRejectsUnsupportedGoVersion(t *testing.T) {
 	}
 	skewed, err := patchTimeSource(source)
 	if err != nil {
-		t.Fatalf("the Go that runs this test: %v", err)
+		t.Fatalf("patching the current Go version: %v", err)
 	}
 	for name, other := range map[string][]byte{
-		"changed twice":  skewed,
-		"another Now":    bytes.ReplaceAll(source, []byte("runtimeNow()"), []byte("otherNow()")),
-		"two of them":    append(bytes.Clone(source), nowBefore...),
-		"nothing at all": nil,
+		"already patched": skewed,
+		"different Now":   bytes.ReplaceAll(source, []byte("runtimeNow()"), []byte("otherNow()")),
+		"duplicate Now":   append(bytes.Clone(source), nowBefore...),
+		"empty source":    nil,
 	} {
 		if _, err := patchTimeSource(other); !errors.Is(err, errUnsupportedGo) {
-			t.Errorf("%s: got %v, want errOtherGo", name, err)
+			t.Errorf("%s: got %v, want errUnsupportedGo", name, err)
 		}
 	}
 }

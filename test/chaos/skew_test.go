@@ -47,8 +47,8 @@ func TestSkew(t *testing.T) {
 	}
 }
 
-// liveClaims has each of the two hold a claim for longer than one lasts: the other takes
-// none of them over.
+// checkLiveClaims makes each manager renew a claim for longer than the lease duration and checks that the other one does not
+// take it over.
 func checkLiveClaims(w *world, accurate, skewed *replica, skew time.Duration) {
 	w.t.Helper()
 	gate := w.newGate()
@@ -57,9 +57,9 @@ func checkLiveClaims(w *world, accurate, skewed *replica, skew time.Duration) {
 	w.createItemClaimedBy(skewed, "wrong")
 	lease := w.GetLease(w.OutboxOf("wrong", providerName).Name)
 	if off := time.Until(lease.Spec.RenewTime.Time) - skew; off.Abs() > time.Minute {
-		w.t.Fatalf("the clock of %s is off by %s from what it should be", *lease.Spec.HolderIdentity, off)
+		w.t.Fatalf("the clock of %s differs from the expected skew by %s", *lease.Spec.HolderIdentity, off)
 	}
-	const renewals = 7 // Three to a claim.
+	const renewals = 7 // Three renewals per lease duration.
 	for _, p := range w.replicas {
 		n := len(p.proxy.Wire.Requests(succeeded(updateLease)))
 		w.Await("renewals", p.proxy.Wire.WaitFor(w.Within(framework.Later), n+renewals, succeeded(updateLease)))
@@ -73,8 +73,8 @@ func checkLiveClaims(w *world, accurate, skewed *replica, skew time.Duration) {
 	gate.Open()
 }
 
-// dueTimes has due times pass: each item becomes overdue once, by the clock by which its
-// time passes first, and stays so by the other.
+// checkDueTimes checks that each item becomes overdue once, according to the faster clock, and that the manager with the slower
+// clock does not revert it.
 func checkDueTimes(w *world, skew time.Duration) {
 	w.t.Helper()
 	w.createItem("soon", wrappers.DueIn(2*time.Second))
@@ -86,7 +86,7 @@ func checkDueTimes(w *world, skew time.Duration) {
 	}
 }
 
-// orphans has each of the two die in a call, and the other take it over.
+// checkOrphanTakeover kills each manager in turn during a request and checks that the other one takes over its claim.
 func checkOrphanTakeover(w *world, accurate, skewed *replica, skew time.Duration) {
 	w.t.Helper()
 	for _, p := range []*replica{skewed, accurate} {
@@ -103,8 +103,7 @@ func checkOrphanTakeover(w *world, accurate, skewed *replica, skew time.Duration
 	}
 }
 
-// heldBy creates an item whose claim goes to the manager in a place, and waits for its
-// call.
+// createItemClaimedBy creates an item, ensures that the given replica claims it, and waits for its request.
 func (w *world) createItemClaimedBy(p *replica, name string) {
 	w.t.Helper()
 	calls := len(w.endpoint.Calls())
@@ -114,7 +113,7 @@ func (w *world) createItemClaimedBy(p *replica, name string) {
 	}
 	w.createItem(name)
 	if by := w.awaitCaller(calls + 1); by != p.current() {
-		w.t.Fatalf("%s was called by %s", name, by.Name())
+		w.t.Fatalf("%s was sent by %s", name, by.Name())
 	}
 	later.Open()
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// freeze keeps events from a manager's caches until thaw is called.
+// freeze withholds watch events from a manager's caches until thaw is called.
 func (w *world) freeze(p *replica, resources ...string) (thaw func()) {
 	var all []func()
 	for _, resource := range resources {
@@ -29,7 +29,7 @@ func (w *world) freeze(p *replica, resources ...string) (thaw func()) {
 	}
 }
 
-// other is the place of the manager that this process is not, of two.
+// otherReplica returns the one of two replicas that is not running the given process.
 func (w *world) otherReplica(than *framework.Process) *replica {
 	w.t.Helper()
 	return w.otherReplicas(w.replicaOf(than))[0]
@@ -40,16 +40,16 @@ func TestFrozenCacheWithUnsentOutbox(t *testing.T) {
 	w := newWorld(t)
 	w.startReceiver(acceptAll)
 	w.start(2)
-	// That it asks for the claim shows that its cache has the outbox, and no Lease.
+	// The attempt to create the Lease proves that the replica's cache has the outbox but no Lease.
 	held := w.setTrap(createLease, late)
 	w.createItem("report")
 	stale := held.awaitVictim()
 	thaw := w.freeze(stale, "notificationoutboxes", "leases", "workitems")
 	w.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	held.releaseExpectingConflict(stale)
-	// It waits the claim out, takes it over, and reads before it would call.
+	// The stale replica waits for the claim to expire, takes it over, and rereads the outbox before sending.
 	w.Await("the takeover", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 1, succeeded(updateLease)))
-	w.Await("the read after it", stale.proxy.Wire.WaitFor(w.Within(framework.Soon), 1, wire.Is("get", "notificationoutboxes")))
+	w.Await("the read after the takeover", stale.proxy.Wire.WaitFor(w.Within(framework.Soon), 1, wire.Is("get", "notificationoutboxes")))
 	s := w.snapshotWhenSent()
 	thaw()
 	w.awaitWatchEvent(stale, "workitems", w.GetItem("report"))
@@ -71,7 +71,7 @@ func TestFrozenCacheWithOpenItem(t *testing.T) {
 	thaw := w.freeze(stale, "workitems")
 	w.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.Description = "edited" })
 	s := w.snapshotWhenSent()
-	// Its own transition is based on what it knows.
+	// The stale replica bases its transition on the cached item.
 	w.Await("the stale transition", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 1, conflicted(transition)))
 	s.expectUnchanged()
 	thaw()
@@ -88,7 +88,7 @@ func TestFrozenCacheWithRenewedLease(t *testing.T) {
 	lease := w.GetLease(w.OutboxOf("report", providerName).Name)
 	w.awaitWatchEvent(stale, "leases", lease)
 	thaw := w.freeze(stale, "leases")
-	// For it the claim has run out; two times, to be sure.
+	// The stale replica sees the claim as expired. Wait for two takeover attempts to be sure.
 	w.Await("takeovers that fail", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 2, conflicted(updateLease)))
 	var now coordinationv1.Lease
 	if now = *w.GetLease(lease.Name); *now.Spec.HolderIdentity != holder.Identity() || *now.Spec.LeaseTransitions != 0 {
@@ -113,9 +113,9 @@ func TestFrozenCacheDoesNotRevertSentStatus(t *testing.T) {
 	s := w.snapshotWhenSent()
 	w.awaitWatchEvent(stale, "workitems", w.GetItem("report"))
 	reported := w.GetItem("report").ResourceVersion
-	w.Consistently("what is reported stays", 3*time.Second, func() error {
+	w.Consistently("the reported status is unchanged", 3*time.Second, func() error {
 		if now := w.GetItem("report"); now.ResourceVersion != reported {
-			return fmt.Errorf("it was version %s and is now %+v", reported, now.Status.Notifications)
+			return fmt.Errorf("the item changed since version %s: %+v", reported, now.Status.Notifications)
 		}
 		return nil
 	})

@@ -12,16 +12,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// settled is what must not change any more.
+// snapshot holds resource versions that must not change.
 type snapshot struct {
 	world  *world
 	before map[client.ObjectKey]string
 }
 
-// onlyItem is the item of a world that has one.
+// onlyItem is the name of the item in single-item tests.
 const onlyItem = "report"
 
-// settle notes the versions of the item, its outbox and its claim.
+// snapshotWhenSent waits until the item reports Sent and records the resource versions of the item, its outbox and its Lease.
 func (w *world) snapshotWhenSent() snapshot {
 	w.t.Helper()
 	w.AwaitReported(onlyItem, v1alpha1.NotificationSent, 1)
@@ -41,7 +41,7 @@ func (s snapshot) versions() map[client.ObjectKey]string {
 	}
 }
 
-// same fails the test if anything has changed.
+// expectUnchanged fails the test if any of the objects has changed.
 func (s snapshot) expectUnchanged() {
 	s.world.t.Helper()
 	for key, now := range s.versions() {
@@ -51,7 +51,7 @@ func (s snapshot) expectUnchanged() {
 	}
 }
 
-// lateResult waits until somebody tells of an outcome that came too late.
+// awaitLateResultEvent waits for a LateResult Event on the outbox.
 func (w *world) awaitLateResultEvent() {
 	w.t.Helper()
 	w.EventuallyEvent(v1alpha1.KindNotificationOutbox, w.OutboxOf(onlyItem, providerName).Name, "LateResult")
@@ -61,7 +61,7 @@ func TestStopDuringDelivery(t *testing.T) {
 	t.Parallel()
 	w, victim, gate := startHeldDelivery(t, 2, holdThenAccept)
 	resume := w.stop(victim)
-	gate.Open() // It is accepted, and the answer waits in the process's socket.
+	gate.Open() // The request is accepted, and the response waits in the process's socket buffer.
 	s := w.snapshotWhenSent()
 	resume()
 	w.awaitLateResultEvent()
@@ -79,10 +79,10 @@ func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	w.createItem("report")
 	victim := held.awaitVictim().current()
 	resume := w.stop(victim)
-	held.gate.Open() // The answer waits in the process's socket.
+	held.gate.Open() // The response waits in the process's socket buffer.
 	s := w.snapshotWhenSent()
 	resume()
-	w.Eventually("the claim is found to be too old", framework.Soon, victim.HasLogged("Claim ran out before the call"))
+	w.Eventually("the manager detects the expired claim", framework.Soon, victim.HasLogged("Claim ran out before the call"))
 	s.expectUnchanged()
 	w.finish("SIGSTOP between the claim and the call")
 	w.wantCalls(1)

@@ -14,14 +14,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
-// result is what was measured under one fault.
+// result holds the measurements for one fault.
 type result struct {
 	fault     string
 	processes int
 	items     int
 	calls     int
 	effects   int
-	// causes are those of the calls beyond one for each item, and how many each explains.
+	// causes counts the repeated requests by cause.
 	causes      invariants.Causes
 	unexplained int
 	lost        int
@@ -41,7 +41,7 @@ func (t *table) add(r result) {
 	t.results = append(t.results, r)
 }
 
-// print writes the table, and the sums in the last line.
+// print writes the table followed by a line of totals.
 func (t *table) print(to io.Writer) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

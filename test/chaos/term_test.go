@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// inCall starts managers and returns when one of them is in a call.
+// startHeldDelivery starts the managers and returns once one of them has a request in flight.
 func startHeldDelivery(t *testing.T, processes int, respond script, flags ...string) (*world, *framework.Process, *wire.Gate) {
 	t.Helper()
 	w := newWorld(t)
@@ -23,7 +23,7 @@ func startHeldDelivery(t *testing.T, processes int, respond script, flags ...str
 	return w, w.awaitCaller(1), gate
 }
 
-// terminate sends SIGTERM; over is called when the process has ended.
+// terminate sends SIGTERM. Call the returned function once the process has exited.
 func (w *world) terminate(p *framework.Process) (endIncident func()) {
 	w.t.Helper()
 	endIncident = w.recordIncident(terminated, p.Name())
@@ -36,12 +36,12 @@ func TestTermWithAGracePeriodShorterThanTheRequest(t *testing.T) {
 	w, victim, gate := startHeldDelivery(t, 2, dropWithEffect, "--grace-period=1s")
 	endIncident := w.terminate(victim)
 	if err := victim.Wait(framework.Soon); err != nil {
-		t.Errorf("the process ended with %v, want 0", err)
+		t.Errorf("the process exited with %v, want 0", err)
 	}
 	endIncident()
 	ob := w.GetOutbox(w.OutboxOf("report", providerName).Name)
 	if a := ob.Status.LastAttempt; a == nil || a.Outcome != v1alpha1.OutcomeAmbiguous || a.Reason != "Cancelled" {
-		t.Errorf("the cancelled call is recorded as %+v", a)
+		t.Errorf("the cancelled request is recorded as %+v", a)
 	}
 	w.awaitRequestsClosed()
 	gate.Open()
@@ -54,12 +54,12 @@ func TestTermWithAGracePeriodLongerThanTheRequest(t *testing.T) {
 	w, victim, gate := startHeldDelivery(t, 2, holdThenAccept, "--grace-period=1m")
 	rep := w.replicaOf(victim)
 	endIncident := w.terminate(victim)
-	// It stops, and renews the claim all the same: for longer than the claim lasts.
+	// During shutdown, the manager keeps renewing the claim beyond the lease duration.
 	renewals := len(rep.proxy.Wire.Requests(succeeded(updateLease)))
 	w.Await("renewals", rep.proxy.Wire.WaitFor(w.Within(framework.Later), renewals+4, succeeded(updateLease)))
 	gate.Open()
 	if err := victim.Wait(framework.Soon); err != nil {
-		t.Errorf("the process ended with %v, want 0", err)
+		t.Errorf("the process exited with %v, want 0", err)
 	}
 	endIncident()
 	w.finish("SIGTERM in a call shorter than the grace period")
@@ -70,11 +70,11 @@ func TestTermTwice(t *testing.T) {
 	t.Parallel()
 	w, victim, gate := startHeldDelivery(t, 2, dropWithoutEffect, "--grace-period=1m")
 	endIncident := w.terminate(victim)
-	// The second signal may come only when the first one was heard.
-	w.Eventually("the stop has begun", framework.Soon, victim.HasLogged("Stopping and waiting"))
+	// Send the second signal only after the first has been handled.
+	w.Eventually("shutdown has started", framework.Soon, victim.HasLogged("Stopping and waiting"))
 	w.terminate(victim)
 	if err := victim.Wait(framework.Soon); err == nil {
-		t.Error("the process ended with 0, want a failure: it did not wait for its call")
+		t.Error("the process exited with 0, want a failure: it did not wait for its request")
 	}
 	endIncident()
 	w.awaitRequestsClosed()

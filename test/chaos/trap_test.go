@@ -12,21 +12,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// side is where on its way a request is held.
+// holdPoint is where a request is held on its round trip.
 type holdPoint string
 
 const (
-	// before is at the process: when that is gone, the request never was.
+	// before holds the request in the client. If the process dies, the API server never sees it.
 	before holdPoint = "before"
-	// after is on the way back: the API server has carried the request out, and the
-	// process has not heard of it.
+	// after holds the response: the API server has applied the request, but the process does not know yet.
 	after holdPoint = "after"
-	// late is in the network: the request comes to the API server when it is let go,
-	// whatever has become of the process.
+	// late holds the request in the network. It reaches the API server on release, even if the process has died.
 	late holdPoint = "late"
 )
 
-// trap holds the first request of a kind, whoever makes it. All others pass.
+// trap holds the first matching request from any replica and lets all others through.
 type trap struct {
 	world     *world
 	triggered atomic.Bool
@@ -35,12 +33,12 @@ type trap struct {
 	gate      *wire.Gate
 }
 
-// trap sets a trap in all places.
+// setTrap sets a trap on all replicas.
 func (w *world) setTrap(match wire.Match, s holdPoint) *trap {
 	return w.setTrapIn(match, s, w.replicas...)
 }
 
-// trapIn sets a trap in some places.
+// setTrapIn sets a trap on the given replicas.
 func (w *world) setTrapIn(match wire.Match, s holdPoint, replicas ...*replica) *trap {
 	t := &trap{world: w, caught: make(chan *replica, 1), gate: wire.NewGate()}
 	w.t.Cleanup(t.gate.Open)
@@ -50,7 +48,7 @@ func (w *world) setTrapIn(match wire.Match, s holdPoint, replicas ...*replica) *
 	return t
 }
 
-// fault is what the trap does to the requests of a place.
+// fault returns the fault that the trap injects into a replica's requests.
 func (t *trap) fault(s holdPoint, p *replica) wire.Fault {
 	catch := func(r *wire.Request) bool {
 		if !t.triggered.CompareAndSwap(false, true) {
@@ -83,10 +81,10 @@ func (t *trap) fault(s holdPoint, p *replica) wire.Fault {
 			}
 		}}
 	}
-	panic("no such side: " + s)
+	panic("unknown hold point: " + s)
 }
 
-// victim waits until a request is caught and returns whose it is.
+// awaitVictim waits until a request is caught and returns the replica that sent it.
 func (t *trap) awaitVictim() *replica {
 	t.world.t.Helper()
 	select {
@@ -94,19 +92,19 @@ func (t *trap) awaitVictim() *replica {
 		t.world.Journal.Add("%s is caught: %s", p.current().Name(), t.request)
 		return p
 	case <-t.world.Within(framework.Later).Done():
-		t.world.t.Fatalf("nobody was caught")
+		t.world.t.Fatalf("no request was caught")
 		return nil
 	}
 }
 
-// arrive lets a request go that was held in the network, and fails the test unless the
-// API server refuses it as out of date.
+// releaseExpectingConflict releases a request held in the network and fails the test unless the API server rejects it with a
+// conflict.
 func (t *trap) releaseExpectingConflict(from *replica) {
 	t.world.t.Helper()
 	same := func(r *wire.Request) bool { return r == t.request }
 	t.gate.Open()
 	t.world.Await("the late request", from.proxy.Wire.WaitFor(t.world.Within(framework.Soon), 1, same))
 	if r := from.proxy.Wire.Requests(same)[0]; r.Code != 409 {
-		t.world.t.Errorf("the API server answered the late request with %d, want 409: %s", r.Code, &r)
+		t.world.t.Errorf("the API server responded to the late request with %d, want 409: %s", r.Code, &r)
 	}
 }

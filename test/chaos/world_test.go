@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// world is one namespace with its receiver and its managers, which are processes.
+// world is a test namespace with a receiver and manager processes.
 type world struct {
 	*framework.Env
 	t        *testing.T
@@ -32,11 +32,11 @@ type world struct {
 	processes []*framework.Process
 	incidents []*invariants.Incident
 	items     []string
-	// skews is how far the clocks of processes are ahead, by their names.
+	// skews maps process names to their clock offsets.
 	skews map[string]time.Duration
 }
 
-// place is where one manager runs, one process after the other.
+// replica is a slot for one manager. Each restart runs a new process in it.
 type replica struct {
 	world   *world
 	name    string
@@ -48,7 +48,7 @@ type replica struct {
 	started int
 }
 
-// sharedRecorder records the API server of the test package.
+// sharedRecorder records the object history of the package's shared API server.
 var sharedRecorder = sync.OnceValues(func() (*invariants.Recorder, error) {
 	ctx, stop := framework.CleanupContext()
 	defer stop()
@@ -59,7 +59,7 @@ var sharedRecorder = sync.OnceValues(func() (*invariants.Recorder, error) {
 	return recorder, err
 })
 
-// newWorld makes a world on the API server of the test package.
+// newWorld creates a world on the package's shared API server.
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	recorder, err := sharedRecorder()
@@ -71,7 +71,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// ownPlane starts an API server of a test's own, and what records it.
+// startDedicatedPlane starts an API server and a recorder for a single test.
 func startDedicatedPlane(t *testing.T) (*framework.Plane, *invariants.Recorder) {
 	t.Helper()
 	plane := framework.NewPlane(t)
@@ -83,13 +83,13 @@ func startDedicatedPlane(t *testing.T) (*framework.Plane, *invariants.Recorder) 
 	return plane, recorder
 }
 
-// newWorldOn makes a world on an API server of a test's own.
+// newWorldOn creates a world on a dedicated API server.
 func newWorldOn(t *testing.T, plane *framework.Plane, recorder *invariants.Recorder) *world {
 	t.Helper()
 	return &world{Env: plane.New(t), t: t, recorder: recorder, skews: map[string]time.Duration{}}
 }
 
-// place makes a place for a manager; nothing runs in it yet.
+// addReplica adds a replica without starting it.
 func (w *world) addReplica(options launch.Options) *replica {
 	w.t.Helper()
 	p := &replica{world: w, name: string(rune('a' + len(w.replicas))), options: options}
@@ -99,7 +99,7 @@ func (w *world) addReplica(options launch.Options) *replica {
 	return p
 }
 
-// start makes n places and starts a manager in each.
+// start adds n replicas and starts a manager in each.
 func (w *world) start(n int, flags ...string) {
 	w.t.Helper()
 	for range n {
@@ -108,7 +108,7 @@ func (w *world) start(n int, flags ...string) {
 	w.run(w.replicas...)
 }
 
-// run starts a manager in each of some places and waits until all of them work.
+// run starts a manager in each replica and waits until all are running.
 func (w *world) run(replicas ...*replica) {
 	w.t.Helper()
 	for _, p := range replicas {
@@ -121,7 +121,7 @@ func (w *world) run(replicas ...*replica) {
 	}
 }
 
-// launch starts a manager and waits for nothing.
+// launch starts a manager without waiting for it.
 func (p *replica) launch() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -139,21 +139,21 @@ func (p *replica) launch() error {
 	return nil
 }
 
-// current is the process that runs in a place, or ran there last.
+// current returns the replica's most recent process.
 func (p *replica) current() *framework.Process {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.process
 }
 
-// all are all processes that were ever started.
+// allProcesses returns every process started so far.
 func (w *world) allProcesses() []*framework.Process {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Clone(w.processes)
 }
 
-// placeOf is where a process runs.
+// replicaOf returns the replica that runs a process.
 func (w *world) replicaOf(p *framework.Process) *replica {
 	w.t.Helper()
 	for _, replica := range w.replicas {
@@ -161,16 +161,16 @@ func (w *world) replicaOf(p *framework.Process) *replica {
 			return replica
 		}
 	}
-	w.t.Fatalf("%s runs nowhere", p.Name())
+	w.t.Fatalf("%s belongs to no replica", p.Name())
 	return nil
 }
 
-// others are the places other than these.
+// otherReplicas returns all replicas except the excluded ones.
 func (w *world) otherReplicas(excluded ...*replica) []*replica {
 	return slices.DeleteFunc(slices.Clone(w.replicas), func(p *replica) bool { return slices.Contains(excluded, p) })
 }
 
-// item creates an item that tells the receiver when it is overdue.
+// createItem creates an item that notifies the receiver when it is overdue.
 func (w *world) createItem(name string, options ...wrappers.ItemChange) {
 	w.t.Helper()
 	w.Item(name, append([]wrappers.ItemChange{wrappers.Notify(providerName)}, options...)...)
@@ -179,7 +179,7 @@ func (w *world) createItem(name string, options ...wrappers.ItemChange) {
 	w.items = append(w.items, name)
 }
 
-// The kinds of incidents, as the table names them.
+// Incident kinds, as shown in the results table.
 const (
 	killed      = "killed"
 	terminated  = "terminated"
@@ -188,7 +188,7 @@ const (
 	serverDown  = "API server away"
 )
 
-// happens notes that a fault begins, and returns what notes its end.
+// recordIncident records the start of a fault. The returned function records its end.
 func (w *world) recordIncident(kind, process string) (end func()) {
 	in := &invariants.Incident{Kind: kind, Process: process, From: time.Now(), Graceful: kind == terminated}
 	w.mu.Lock()
@@ -201,14 +201,14 @@ func (w *world) recordIncident(kind, process string) (end func()) {
 	}
 }
 
-// kill kills a process and waits until it is gone.
+// kill kills a process and waits for it to exit.
 func (w *world) kill(p *framework.Process) {
 	w.t.Helper()
 	w.recordIncident(killed, p.Name())
 	p.Kill()
 }
 
-// stop stops a process; it goes on when resume is called.
+// stop pauses a process until resume is called.
 func (w *world) stop(p *framework.Process) (resume func()) {
 	w.t.Helper()
 	end := w.recordIncident(stopped, p.Name())
@@ -220,7 +220,7 @@ func (w *world) stop(p *framework.Process) (resume func()) {
 	}
 }
 
-// part keeps all requests of a place until heal is called.
+// partition blocks all of a replica's API requests until heal is called.
 func (w *world) partition(p *replica) (heal func()) {
 	end := w.recordIncident(partitioned, p.current().Name())
 	healed := p.proxy.Wire.Partition()
@@ -230,7 +230,7 @@ func (w *world) partition(p *replica) (heal func()) {
 	}
 }
 
-// shown waits until the manager in a place was sent a version of an object.
+// awaitWatchEvent waits until a replica has been sent the given version of an object.
 func (w *world) awaitWatchEvent(p *replica, resource string, obj client.Object) {
 	w.t.Helper()
 	w.Await("the cache of "+p.name, p.proxy.Wire.AwaitEvent(w.Within(framework.Soon), resource, obj.GetResourceVersion()))

@@ -23,18 +23,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// answers is the name of everything that belongs to the page for answers.
+// actionPageName is the name shared by all of the action page's resources.
 const actionPageName = "workitem-operator-answers"
 
 // linkKeys sign the links.
 var linkKeys = signedlink.Keys{{Secret: []byte(rand.Text() + rand.Text())}}
 
-// linked has a provider be sent links to the page.
+// withActionLinks makes a provider include action links in its messages.
 func withActionLinks(p *v1alpha1.NotificationProvider) {
 	p.Spec.Webhook.AnswerURL = v1alpha1.AnswerURLInclude
 }
 
-// deployedWithAnswers is deployed for two replicas, with what docs/answers.md adds.
+// deployWithActionPage deploys two manager replicas with the overlay from docs/answers.md.
 func deployWithActionPage(t *testing.T) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(cluster.root, "docs", "answers.md"))
@@ -64,14 +64,14 @@ func deployWithActionPage(t *testing.T) {
 	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+actionPageName, "--timeout=180s")
 }
 
-// makeLinkKeys makes the Secret with the keys that sign links.
+// createLinkKeys creates the Secret that holds the link signing keys.
 func createLinkKeys(t *testing.T) {
 	t.Helper()
 	kubectl(t, "", "--namespace", system, "delete", "secret", actionPageName, "--ignore-not-found")
 	kubectl(t, "", "--namespace", system, "create", "secret", "generic", actionPageName, "--from-literal=key="+string(linkKeys[0].Secret))
 }
 
-// linkTo is the path of the link in the first message about an item.
+// actionLinkPath returns the path of the link in an item's first notification.
 func (w *world) actionLinkPath(item string) string {
 	w.T.Helper()
 	key := w.OutboxOf(item, provider).Spec.IdempotencyKey
@@ -90,12 +90,12 @@ func (w *world) actionLinkPath(item string) string {
 		}
 		return link.Path
 	}
-	w.T.Fatalf("there is no message about %s", item)
+	w.T.Fatalf("no notification received for %s", item)
 	return ""
 }
 
-// visit opens a link, or sends its form, by way of the receiver's pod, which goes to the Service of the page. The status is 0 if nobody
-// answers.
+// visit opens a link, or submits its form, through the receiver pod, which proxies to the page's Service. The status is 0 if
+// there is no response.
 func (w *world) visit(link string, form url.Values) (status int, page string) {
 	browser, err := rest.HTTPClientFor(cluster.config)
 	if err != nil {

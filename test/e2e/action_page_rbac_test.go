@@ -27,7 +27,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// holding is a client with a token of a ServiceAccount.
+// serviceAccountClient returns a client that authenticates as the ServiceAccount.
 func (w *world) serviceAccountClient(namespace, account string) client.Client {
 	w.T.Helper()
 	token, err := cluster.kube.CoreV1().ServiceAccounts(namespace).CreateToken(w.T.Context(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
@@ -39,14 +39,14 @@ func (w *world) serviceAccountClient(namespace, account string) client.Client {
 	return w.ClientFor(cfg)
 }
 
-// pageRights are those of the page: to read one item at a time and to answer it, and to find out who may read its metrics.
+// pagePermissions are the action page's expected permissions: get and patch individual items, and authorize metrics requests.
 var pagePermissions = []string{
 	"create subjectaccessreviews.authorization.k8s.io", "create tokenreviews.authentication.k8s.io",
 	"get workitems.workitem.dev", "list endpointslices.discovery.k8s.io [kubernetes]", "patch workitems.workitem.dev",
 	"watch endpointslices.discovery.k8s.io [kubernetes]",
 }
 
-// pageMayDoNothingElse expects that the page's own token gives it these rights and no other, in its own namespace and in another one.
+// checkPageRBAC checks that the page's ServiceAccount has exactly pagePermissions, both in its own namespace and in another.
 func (w *world) checkPageRBAC() {
 	w.T.Helper()
 	page, unprivileged := w.serviceAccountClient(system, actionPageName), w.serviceAccountClient(w.Namespace, "default")
@@ -54,7 +54,7 @@ func (w *world) checkPageRBAC() {
 		permissions, defaults := w.listPermissions(page, namespace), w.listPermissions(unprivileged, namespace)
 		maps.DeleteFunc(permissions, func(permission string, _ bool) bool { return defaults[permission] })
 		if got, want := slices.Sorted(maps.Keys(permissions)), pagePermissions; !slices.Equal(got, want) {
-			w.T.Errorf("in %s the page has the rights %q, want %q", namespace, got, want)
+			w.T.Errorf("namespace %s: the page has permissions %q, want %q", namespace, got, want)
 		}
 		meta := metav1.ObjectMeta{Namespace: namespace, Name: "probe"}
 		for _, obj := range []client.Object{
@@ -68,7 +68,7 @@ func (w *world) checkPageRBAC() {
 				"delete": page.Delete(w.T.Context(), obj),
 			} {
 				if !apierrors.IsForbidden(err) {
-					w.T.Errorf("in %s the page tries to %s a %T, and is answered %v", namespace, verb, obj, err)
+					w.T.Errorf("namespace %s: %s %T: got %v, want Forbidden", namespace, verb, obj, err)
 				}
 			}
 		}
@@ -76,7 +76,7 @@ func (w *world) checkPageRBAC() {
 	}
 }
 
-// pageMayOnlyAnswer tries what RBAC cannot tell from an answer.
+// checkPageAdmissionPolicy checks that patches other than actions are denied, which RBAC cannot enforce.
 func (w *world) checkPageAdmissionPolicy(page client.Client, meta metav1.ObjectMeta) {
 	w.T.Helper()
 	item := w.NewItem(meta.Name)
@@ -101,17 +101,17 @@ func (w *world) checkPageAdmissionPolicy(page client.Client, meta metav1.ObjectM
 	} {
 		err := page.Patch(w.T.Context(), item.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(change)), client.DryRunAll)
 		if wantErr == "" && err != nil || wantErr != "" && (err == nil || !strings.Contains(err.Error(), wantErr)) {
-			w.T.Errorf("in %s the page changes an item by %s, and is answered %v, want %q", meta.Namespace, change, err, wantErr)
+			w.T.Errorf("namespace %s: patch %s: got error %v, want %q", meta.Namespace, change, err, wantErr)
 		}
 	}
 }
 
-// rightsOf are the rights that a client has in a namespace.
+// listPermissions returns the client's permissions in a namespace.
 func (w *world) listPermissions(subject client.Client, namespace string) map[string]bool {
 	w.T.Helper()
 	review := &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}
 	if err := subject.Create(w.T.Context(), review); err != nil || review.Status.Incomplete {
-		w.T.Fatalf("the rights in %s are not known: %v %s", namespace, err, review.Status.EvaluationError)
+		w.T.Fatalf("listing permissions in %s: %v %s", namespace, err, review.Status.EvaluationError)
 	}
 	out := map[string]bool{}
 	for _, rule := range review.Status.ResourceRules {
@@ -130,7 +130,8 @@ func (w *world) listPermissions(subject client.Client, namespace string) map[str
 	return out
 }
 
-// pageIsReachedOnItsPorts compares the page's NetworkPolicy with its pods. Whether a policy is enforced is up to the cluster's network.
+// checkPageNetworkPolicy checks that the NetworkPolicy allows exactly the ports that the page's pods serve. Enforcement depends
+// on the cluster's network plugin and is not tested.
 func (w *world) checkPageNetworkPolicy() {
 	w.T.Helper()
 	var policies networkingv1.NetworkPolicyList
@@ -164,7 +165,7 @@ func (w *world) checkPageNetworkPolicy() {
 		slices.Sort(open)
 		slices.Sort(served)
 		if !slices.Equal(open, served) {
-			w.T.Errorf("%s serves the ports %q, and policies open %q", pods.Items[i].Name, served, open)
+			w.T.Errorf("%s serves ports %q, but the policies allow %q", pods.Items[i].Name, served, open)
 		}
 	}
 }

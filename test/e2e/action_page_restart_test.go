@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// answerWhileItRestarts has people answer while every pod of the page is replaced. Each answer counts once, and nobody meets a closed
-// door.
+// checkActionsDuringRollout submits actions while every pod of the page is replaced. Each action must be applied exactly once,
+// and no request may fail to connect.
 func (w *world) checkActionsDuringRollout() {
 	w.T.Helper()
 	slow, _ := cluster.fleet.slowDurations()
@@ -43,25 +43,25 @@ func (w *world) checkActionsDuringRollout() {
 	for n, p := range users {
 		item := w.GetItem(name(n))
 		if ack := item.Spec.Acknowledgement; ack == nil || ack.Note != strconv.Itoa(p.submitted) || item.Generation != int64(p.submitted)+1 {
-			w.T.Errorf("%d answers have changed %s %d times, and the last one is %+v", p.submitted, item.Name, item.Generation-1, ack)
+			w.T.Errorf("%d actions updated %s %d times; last acknowledgement: %+v", p.submitted, item.Name, item.Generation-1, ack)
 		}
-		// On a busy machine, nodes may hear too late that a pod is ending.
+		// On a busy machine, nodes may learn too late that a pod is terminating.
 		if now, _ := cluster.fleet.slowDurations(); len(p.failures) > 0 && now == slow {
-			w.T.Errorf("the page did not answer somebody at %v", p.failures)
+			w.T.Errorf("the page was unreachable at %v", p.failures)
 		}
 	}
 }
 
-// person answers by a link.
+// pageUser simulates a user of an action link.
 type pageUser struct {
 	link string
-	// answers is how many there were.
+	// submitted is the number of actions submitted.
 	submitted int
-	// unheard is when a request did not reach the page.
+	// failures are the times at which a request did not reach the page.
 	failures []time.Time
 }
 
-// answer opens the link and answers, again and again, until over.
+// acknowledgeUntil repeatedly opens the link and acknowledges the item until done is closed.
 func (p *pageUser) acknowledgeUntil(ctx context.Context, w *world, done <-chan struct{}) {
 	tick := time.NewTicker(250 * time.Millisecond)
 	defer tick.Stop()
@@ -77,7 +77,7 @@ func (p *pageUser) acknowledgeUntil(ctx context.Context, w *world, done <-chan s
 	}
 }
 
-// insist repeats a request until the page says that all is well.
+// retryRequest retries a request until the page responds with 200.
 func (p *pageUser) retryRequest(ctx context.Context, w *world, form url.Values) (page string) {
 	for ctx.Err() == nil {
 		status, page := w.visit(p.link, form)

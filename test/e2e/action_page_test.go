@@ -22,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestActionPage turns the page on as docs/answers.md says, and tries what it is for and what it must not do.
+// TestActionPage enables the page as described in docs/answers.md and checks its actions, permissions and availability.
 func TestActionPage(t *testing.T) {
 	deployWithActionPage(t)
 	w := newWorldWithoutDeploy(t, 0, withActionLinks)
@@ -33,12 +33,12 @@ func TestActionPage(t *testing.T) {
 	got := w.endpoint.ledger()
 	w.checkInvariants(got)
 	results.add(result{
-		scenario: "messages answered by their links while the page restarts",
+		scenario: "actions through links during a rollout of the page",
 		items:    len(w.Items()) - 1, calls: len(got.Calls), effects: len(got.Effects), took: time.Since(w.began),
 	})
 }
 
-// answerOnce has somebody answer the message about an item, beside one that nobody answers.
+// checkAcknowledgeByLink acknowledges one of two items through its link and checks that only the other one escalates.
 func (w *world) checkAcknowledgeByLink() {
 	w.T.Helper()
 	items := []string{"approve", "unanswered"}
@@ -55,38 +55,38 @@ func (w *world) checkAcknowledgeByLink() {
 	})
 	form := url.Values{"seal": {w.expectPageText(link, "will be told that it is still overdue")}, "answer": {"have"}, "name": {"Ada"}, "note": {"I look at it"}}
 	if status, page := w.visit(link, form); status != http.StatusOK {
-		w.T.Fatalf("the answer has the status %d:\n%s", status, page)
+		w.T.Fatalf("the action returned status %d:\n%s", status, page)
 	}
 	for _, name := range items {
 		w.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.Escalations[0].After.Duration = time.Second })
 	}
 	w.AwaitReported("unanswered", v1alpha1.NotificationSent, 2)
-	item := w.EventuallyItem("approve", "is looked at", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.ObservedGeneration == item.Generation })
+	item := w.EventuallyItem("approve", "is reconciled", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.ObservedGeneration == item.Generation })
 	if cond := framework.Condition(item, v1alpha1.ConditionAcknowledged); cond.Status != metav1.ConditionTrue || cond.Message != "link:ops has it" || len(item.Status.Notifications) != 1 {
-		w.T.Errorf("somebody has the item, and its status has %+v and the notifications %+v", cond, item.Status.Notifications)
+		w.T.Errorf("the acknowledged item has condition %+v and notifications %+v", cond, item.Status.Notifications)
 	}
 	timeline, err := runCommand(w.T.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, "approve")
 	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: I look at it; by link:ops`).MatchString(timeline) {
-		w.T.Errorf("the timeline does not tell who has it, and how that is known: %v\n%s", err, timeline)
+		w.T.Errorf("the timeline does not show who acknowledged the item and how: %v\n%s", err, timeline)
 	}
 	w.expectPageText(link, "Somebody with the message to ops")
 	w.expectPageText(link, "Nobody else is told.")
 	if n := len(w.endpoint.ledger().Calls); n != 3 {
-		w.T.Errorf("%d calls, want one about the item that somebody has, and two about the other one", n)
+		w.T.Errorf("got %d requests, want one for the acknowledged item and two for the other", n)
 	}
 }
 
-// shows opens a link, expects words on its page, and returns the seal of the form.
+// expectPageText opens a link, checks that the page contains text, and returns the form's seal.
 func (w *world) expectPageText(link, text string) (seal string) {
 	w.T.Helper()
 	status, page := w.visit(link, nil)
 	if seal = extractSeal(page); status != http.StatusOK || seal == "" || !strings.Contains(page, text) {
-		w.T.Fatalf("the link leads to the status %d, and not to a page with %q:\n%s", status, text, page)
+		w.T.Fatalf("the link returned status %d, want a page containing %q:\n%s", status, text, page)
 	}
 	return seal
 }
 
-// sealIn is the seal of the form on a page; empty if it has none.
+// extractSeal returns the seal of the page's form, or "" if there is none.
 func extractSeal(page string) string {
 	_, after, _ := strings.Cut(page, `name="seal" value="`)
 	seal, _, _ := strings.Cut(after, `"`)

@@ -24,8 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// command runs a program at the root of the repository and returns what it writes to its
-// standard output.
+// runCommand runs a program in the repository root and returns its standard output.
 func runCommand(ctx context.Context, stdin, name string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir, cmd.Stdin = cluster.root, strings.NewReader(stdin)
@@ -48,10 +47,9 @@ func kubectl(t *testing.T, stdin string, args ...string) string {
 	return out
 }
 
-// clusterScript does what only the machine of the suite's own cluster can do.
+// clusterScript manages the suite's own cluster and gives access to its node.
 const clusterScript = "hack/cluster/cluster.sh"
 
-// node runs clusterScript.
 func runClusterScript(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
 	out, err := runCommand(t.Context(), stdin, clusterScript, args...)
@@ -61,15 +59,15 @@ func runClusterScript(t *testing.T, stdin string, args ...string) string {
 	return out
 }
 
-// needsNode skips a test that does something to the node.
+// requireNode skips the test unless the suite has access to the node.
 func requireNode(t *testing.T) {
 	t.Helper()
 	if os.Getenv("E2E_KUBECONFIG") != "" {
-		t.Skip("the node of the cluster that E2E_KUBECONFIG names is out of reach")
+		t.Skip("requires node access, which is not available with E2E_KUBECONFIG")
 	}
 }
 
-// released is dist/install.yaml as it is now.
+// readInstallManifest returns the current dist/install.yaml.
 func readInstallManifest(t *testing.T) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(cluster.root, "dist", "install.yaml"))
@@ -79,8 +77,8 @@ func readInstallManifest(t *testing.T) string {
 	return string(content)
 }
 
-// overlay is what docs/install.md says to do for other settings: so many replicas of the image
-// with this tag, which may call the receiver at its address in the cluster. more are further fields.
+// renderOverlay renders a kustomize overlay as described in docs/install.md. It sets the replica count and image tag and allows
+// requests to the receiver's cluster IP. more holds additional kustomization fields.
 func renderOverlay(t *testing.T, manifests, tag string, replicas int, more ...string) string {
 	t.Helper()
 	kustomization := strings.Join(more, "") + fmt.Sprintf(`
@@ -103,31 +101,31 @@ patches:
 	return kubectl(t, "", "kustomize", dir)
 }
 
-// apply applies manifests as docs/install.md says.
+// apply applies manifests as described in docs/install.md.
 func apply(t *testing.T, manifests string, flags ...string) {
 	t.Helper()
 	kubectl(t, manifests, append([]string{"apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"}, flags...)...)
 }
 
-// deployed sees to it that so many replicas of the manager work, and no others.
+// deployManager deploys the manager and waits until exactly the given number of replicas is ready.
 func deployManager(t *testing.T, replicas int) {
 	t.Helper()
 	apply(t, renderOverlay(t, readInstallManifest(t), "dev", replicas))
 	awaitRollout(t, replicas)
 }
 
-// steady waits until the manager has so many pods, all of them ready.
+// awaitRollout waits until the manager has exactly the given number of pods and all are ready.
 func awaitRollout(t *testing.T, replicas int) {
 	t.Helper()
 	env := &framework.Env{T: t}
 	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+manager, "--timeout=180s")
-	env.Eventually("the pods of the manager", framework.Later, func() error {
+	env.Eventually("the manager's pods are ready", framework.Later, func() error {
 		pods, err := listManagerPods(t)
 		if err != nil {
 			return err
 		}
 		if len(pods) != replicas {
-			return fmt.Errorf("there are %d", len(pods))
+			return fmt.Errorf("got %d pods", len(pods))
 		}
 		for i := range pods {
 			if pods[i].DeletionTimestamp != nil || !isPodReady(&pods[i]) {
@@ -138,7 +136,6 @@ func awaitRollout(t *testing.T, replicas int) {
 	})
 }
 
-// managers are the manager's pods.
 func listManagerPods(t *testing.T) ([]corev1.Pod, error) {
 	t.Helper()
 	list, err := cluster.kube.CoreV1().Pods(system).List(t.Context(), metav1.ListOptions{LabelSelector: selector})
@@ -154,7 +151,7 @@ func isPodReady(pod *corev1.Pod) bool {
 	})
 }
 
-// since is a result that says how long a scenario took.
+// timedResult returns a result that holds only the scenario's duration.
 func timedResult(began time.Time, scenario string) result {
 	return result{scenario: scenario, took: time.Since(began)}
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// TestNodeDrained drains a node of the manager's pods. If there is no other node, their
-// disruption budget lets one of them go, and the others once the node takes pods again.
+// TestNodeDrained drains a node that runs manager pods. On a single-node cluster, the PodDisruptionBudget allows one eviction,
+// and the rest once the node is uncordoned.
 func TestNodeDrained(t *testing.T) {
 	w := newWorld(t, 3, 0, withLongLease)
 	stop := w.startLoad(loadRate())
@@ -43,18 +43,18 @@ func TestNodeDrained(t *testing.T) {
 		_, err := runCommand(t.Context(), "", os.Getenv("KUBECTL"), "drain", name, "--pod-selector="+selector, "--delete-emptydir-data", "--timeout=180s")
 		drained <- err
 	}()
-	w.Eventually("a successor of an evicted pod", framework.Later, func() error {
+	w.Eventually("an evicted pod is replaced", framework.Later, func() error {
 		pods, err := listManagerPods(t)
 		for i := range pods {
 			if !known[pods[i].UID] {
 				return nil
 			}
 		}
-		return errors.Join(errors.New("there is none"), err)
+		return errors.Join(errors.New("no new pod"), err)
 	})
 	w.endpoint.await(len(w.endpoint.ledger().Calls) + 2*loadRate())
 	kubectl(t, "", "uncordon", name)
-	w.Await("the end of the drain", <-drained)
+	w.Await("the drain completes", <-drained)
 	awaitRollout(t, 3)
 	stop()
 	w.finish(fmt.Sprintf("node drained under %d items/s", loadRate()))

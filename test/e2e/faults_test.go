@@ -23,7 +23,7 @@ func TestManyItemsDueAtOnce(t *testing.T) {
 	w.createItems(200, time.Now().Add(10*time.Second))
 	r := w.finish("200 items due at once, 3 replicas")
 	if r.calls != r.items {
-		t.Errorf("nothing went wrong, and %d items had %d calls", r.items, r.calls)
+		t.Errorf("%d items caused %d requests without any fault", r.items, r.calls)
 	}
 	callers := map[string]int{}
 	for _, call := range w.endpoint.ledger().Calls {
@@ -32,11 +32,10 @@ func TestManyItemsDueAtOnce(t *testing.T) {
 	if len(callers) != 3 {
 		t.Errorf("the claims are not spread over the replicas: %v", callers)
 	}
-	t.Logf("calls of each pod: %v", callers)
+	t.Logf("requests per pod: %v", callers)
 }
 
-// inCalls makes a world in which the receiver holds a call of each of 12 items, and returns
-// the pod that made the first one.
+// startHeldDeliveries creates 12 items whose requests the receiver holds open, and returns the pod that sent the first.
 func startHeldDeliveries(t *testing.T) (w *world, victim string) {
 	t.Helper()
 	w = newWorld(t, 3, 0)
@@ -50,8 +49,8 @@ func TestPodDeletedDuringDelivery(t *testing.T) {
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--wait=false")
 	w.awaitLog(victim, "Stopping and waiting")
 	w.endpoint.release()
-	if r := w.finish("pod deleted in its calls"); r.calls != r.items {
-		t.Errorf("the pod had time to end its calls, and %d items had %d", r.items, r.calls)
+	if r := w.finish("pod deleted during delivery"); r.calls != r.items {
+		t.Errorf("%d items caused %d requests despite a graceful shutdown", r.items, r.calls)
 	}
 }
 
@@ -61,7 +60,7 @@ func TestPodForceDeletedDuringDelivery(t *testing.T) {
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--grace-period=0", "--force")
 	w.awaitRequestsClosed(victim)
 	w.endpoint.release()
-	w.finish("pod deleted by force in its calls")
+	w.finish("pod force-deleted during delivery")
 }
 
 func TestKillDuringDelivery(t *testing.T) {
@@ -71,37 +70,37 @@ func TestKillDuringDelivery(t *testing.T) {
 	runClusterScript(t, "", "enter", "bash", "-c", "kill -KILL "+w.managerPID(victim))
 	w.awaitRequestsClosed(victim)
 	w.endpoint.release()
-	if r := w.finish("SIGKILL in the container, in its calls"); r.calls == r.items {
-		t.Error("no call was repeated, so the process was not killed in its calls")
+	if r := w.finish("SIGKILL in the container during delivery"); r.calls == r.items {
+		t.Error("no request was retried, so the process was not killed during delivery")
 	}
 }
 
-// says waits until a pod has logged a text.
+// awaitLog waits until a pod has logged text.
 func (w *world) awaitLog(pod, text string) {
 	w.T.Helper()
-	w.Eventually(pod+" says "+text, framework.Soon, func() error {
+	w.Eventually(pod+" logs "+text, framework.Soon, func() error {
 		log, err := cluster.kube.CoreV1().Pods(system).GetLogs(pod, &corev1.PodLogOptions{}).DoRaw(w.T.Context())
 		if err == nil && !strings.Contains(string(log), text) {
-			err = errors.New("it does not")
+			err = errors.New("not logged yet")
 		}
 		return err
 	})
 }
 
-// left waits until a pod has no call open any more.
+// awaitRequestsClosed waits until a pod has no requests in flight.
 func (w *world) awaitRequestsClosed(pod string) {
 	w.T.Helper()
-	w.Eventually("the end of the calls of "+pod, framework.Later, func() error {
+	w.Eventually("no requests in flight from "+pod, framework.Later, func() error {
 		if slices.ContainsFunc(w.endpoint.ledger().Calls, func(c deliverytest.Call) bool {
 			return cluster.fleet.caller(c) == pod && c.EndTime.IsZero()
 		}) {
-			return errors.New("some are open")
+			return errors.New("requests are still in flight")
 		}
 		return nil
 	})
 }
 
-// pid is the number of a manager's process in the node.
+// managerPID returns the PID of a manager's process on the node.
 func (w *world) managerPID(pod string) string {
 	w.T.Helper()
 	pods, err := listManagerPods(w.T)
@@ -119,6 +118,6 @@ func (w *world) managerPID(pod string) string {
 			}
 		}
 	}
-	w.T.Fatalf("no process of %s is known", pod)
+	w.T.Fatalf("no process found for pod %s", pod)
 	return ""
 }

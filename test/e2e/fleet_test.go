@@ -27,30 +27,30 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
-// The faults, as the table names them.
+// Incident kinds, as shown in the results table.
 const (
 	deleted           = "pod deleted"
-	forced            = "pod deleted by force"
+	forced            = "pod force-deleted"
 	killed            = "killed"
-	serverDown        = "API server away"
-	serverPartition   = "cut off from the API server"
-	receiverPartition = "cut off from the receiver"
+	serverDown        = "API server down"
+	serverPartition   = "partitioned from the API server"
+	receiverPartition = "partitioned from the receiver"
 	serverSlow        = "API server too slow"
 )
 
-// fleet knows every pod of the manager that there ever was, and what happened to it.
+// fleet tracks every manager pod of the test run and the incidents that affected it.
 type fleet struct {
 	kube kubernetes.Interface
 
 	mu sync.Mutex
-	// pods are the pods' names by their addresses.
+	// pods maps pod IPs to pod names.
 	pods map[string]string
-	// processes are those that have said who they are, in the order of their start.
+	// processes are the processes that have logged their identity, in start order.
 	processes []process
 	seen      map[string]bool
 	removed   map[types.UID]bool
 	incidents []*invariants.Incident
-	// crashes are the ends of containers with an error.
+	// crashes are the container terminations with a non-zero exit code.
 	crashes map[crash]bool
 }
 
@@ -60,16 +60,16 @@ type process struct {
 	since         time.Time
 }
 
-// crash is the end of a container with an error.
+// crash is a container termination with a non-zero exit code.
 type crash struct {
 	pod, reason string
 	at          time.Time
 }
 
-// selector finds the pods of the manager, and not those of the planner and of the page for answers.
+// selector matches the manager's pods, excluding the planner and the action page.
 const selector = "app.kubernetes.io/name=workitem-operator,app.kubernetes.io/component notin (planner, answers)"
 
-// watchFleet begins to watch the manager's pods.
+// watchFleet starts watching the manager's pods.
 func watchFleet(ctx context.Context, kube kubernetes.Interface) (*fleet, error) {
 	f := &fleet{kube: kube, pods: map[string]string{}, seen: map[string]bool{}, removed: map[types.UID]bool{}, crashes: map[crash]bool{}}
 	factory := informers.NewSharedInformerFactoryWithOptions(kube, 0, informers.WithNamespace(system),
@@ -93,12 +93,12 @@ func watchFleet(ctx context.Context, kube kubernetes.Interface) (*fleet, error) 
 	return f, nil
 }
 
-// tooSlow is how long the API server may take for a request. The shortest claim is cancelled
-// when it could not be renewed for 2.3 s.
+// slowThreshold is the API server latency that counts as an incident. The shortest claim is cancelled after 2.3 s without a
+// renewal.
 const slowThreshold = time.Second
 
-// heed notes when the API server does not answer in time, which happens on a busy machine
-// without any test's doing. Managers have to give up claims and calls then.
+// monitorAPIServer records an incident whenever the API server is slow, which can happen on a busy machine without an injected
+// fault. Managers then have to abandon their claims and requests.
 func (f *fleet) monitorAPIServer(ctx context.Context) {
 	tick := time.NewTicker(slowThreshold / 2)
 	defer tick.Stop()
@@ -117,7 +117,7 @@ func (f *fleet) monitorAPIServer(ctx context.Context) {
 	}
 }
 
-// note takes what a pod's status says.
+// observePod records a pod's IP, deletion, crashes and new containers.
 func (f *fleet) observePod(ctx context.Context, pod *corev1.Pod) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -143,11 +143,11 @@ func (f *fleet) observePod(ctx context.Context, pod *corev1.Pod) {
 	}
 }
 
-// introduce reads the log of a process until it says who it is.
+// readIdentity follows a pod's log until the process logs its identity.
 func (f *fleet) readIdentity(ctx context.Context, pod string) {
 	lines, err := f.kube.CoreV1().Pods(system).GetLogs(pod, &corev1.PodLogOptions{Follow: true, Timestamps: true}).Stream(ctx)
 	if err != nil {
-		return // It is gone already; its calls are judged without its identity.
+		return // The pod is already gone; its requests are checked without an identity.
 	}
 	defer func() { _ = lines.Close() }()
 	for in := bufio.NewScanner(lines); in.Scan(); {
@@ -164,8 +164,7 @@ func (f *fleet) readIdentity(ctx context.Context, pod string) {
 	}
 }
 
-// happens notes that a fault meets a pod, or all if it has no name, and returns what notes
-// its end.
+// recordIncident records the start of a fault in a pod, or in all pods if pod is empty. The returned function records its end.
 func (f *fleet) recordIncident(kind, pod string) (end func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -178,7 +177,7 @@ func (f *fleet) recordIncident(kind, pod string) (end func()) {
 	}
 }
 
-// history is every incident so far.
+// history returns all incidents so far.
 func (f *fleet) history() []invariants.Incident {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -189,7 +188,7 @@ func (f *fleet) history() []invariants.Incident {
 	return out
 }
 
-// slowness is for how long the API server was too slow, in all, and the longest at once.
+// slowDurations returns the total time and the longest single period for which the API server was slow.
 func (f *fleet) slowDurations() (all, longest time.Duration) {
 	for _, in := range f.history() {
 		if in.Kind == serverSlow {
@@ -200,14 +199,14 @@ func (f *fleet) slowDurations() (all, longest time.Duration) {
 	return all, longest
 }
 
-// caller is the pod that made a call.
+// caller returns the pod that sent a request.
 func (f *fleet) caller(call deliverytest.Call) string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.pods[call.Header.Get(ledger.CallerHeader)]
 }
 
-// holder is the identity of the process that made a call; empty if it has not said any.
+// holder returns the identity of the process that sent a request, or "" if it has not logged one.
 func (f *fleet) holder(call deliverytest.Call) string {
 	pod := f.caller(call)
 	f.mu.Lock()
@@ -220,18 +219,17 @@ func (f *fleet) holder(call deliverytest.Call) string {
 	return ""
 }
 
-// aftermath is how long after a fault a manager may end because of it.
+// crashWindow is how long after a fault a crash is still attributed to it.
 const crashWindow = time.Minute
 
-// unexplainedCrashes are the processes that ended with an error although nothing had been
-// done to them.
+// unexplainedCrashes returns the crashes that no incident accounts for.
 func (f *fleet) unexplainedCrashes() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	var out []string
 	for c := range f.crashes {
 		if !slices.ContainsFunc(f.incidents, func(in *invariants.Incident) bool {
-			// The time of the end is in whole seconds.
+			// The termination time is truncated to seconds.
 			return (in.Process == "" || in.Process == c.pod) && in.From.Before(c.at.Add(time.Second)) &&
 				(in.To.IsZero() || c.at.Before(in.To.Add(crashWindow)))
 		}) {

@@ -20,11 +20,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestGarbageCollection deletes an item, and expects that nothing of it stays.
+// TestGarbageCollection checks that deleting an item also deletes its outbox and Lease.
 func TestGarbageCollection(t *testing.T) {
 	w := newWorld(t, 2, 0)
 	w.createItems(2, w.began)
-	w.finish("an item deleted: its outbox and Lease go")
+	w.finish("item deleted: outbox and Lease are garbage-collected")
 	gone, kept := w.OutboxOf("item-0", provider).Name, w.OutboxOf("item-1", provider).Name
 	if err := w.Client.Delete(t.Context(), w.GetItem("item-0")); err != nil {
 		t.Fatal(err)
@@ -36,8 +36,7 @@ func TestGarbageCollection(t *testing.T) {
 	w.GetLease(kept)
 }
 
-// TestNamespaceDeletion deletes a namespace with items and outboxes at every stage, and then
-// one that has the manager in it, too.
+// TestNamespaceDeletion deletes a namespace with items and outboxes in every stage, then one that also contains the manager.
 func TestNamespaceDeletion(t *testing.T) {
 	w := newWorld(t, 2, 0)
 	w.createItems(10, w.began)
@@ -48,7 +47,7 @@ func TestNamespaceDeletion(t *testing.T) {
 		w.createItem(fmt.Sprintf("open-%d", n), time.Now().Add(time.Hour))
 	}
 	w.endpoint.await(20)
-	w.deleteNamespace(w.Namespace, "namespace with items and calls deleted")
+	w.deleteNamespace(w.Namespace, "namespace deleted during delivery")
 	w.endpoint.release()
 
 	inside := *w.Env
@@ -63,7 +62,7 @@ func TestNamespaceDeletion(t *testing.T) {
 	w.deleteNamespace(system, "namespace with items and the manager deleted")
 }
 
-// deleteNamespace deletes a namespace, which has to be gone within a minute.
+// deleteNamespace deletes a namespace and waits up to a minute for it to disappear.
 func (w *world) deleteNamespace(name, scenario string) {
 	w.T.Helper()
 	began := time.Now()
@@ -75,13 +74,13 @@ func (w *world) deleteNamespace(name, scenario string) {
 	results.add(timedResult(began, scenario))
 }
 
-// gone waits until an object does not exist any more.
+// awaitDeleted waits until an object no longer exists.
 func (w *world) awaitDeleted(obj client.Object, key client.ObjectKey, limit time.Duration) {
 	w.T.Helper()
-	w.Eventually(fmt.Sprintf("the end of %T %s", obj, key.Name), limit, func() error {
+	w.Eventually(fmt.Sprintf("deletion of %T %s", obj, key.Name), limit, func() error {
 		err := w.Client.Get(w.T.Context(), key, obj)
 		if err == nil {
-			return fmt.Errorf("it is there: %v", obj)
+			return fmt.Errorf("still exists: %v", obj)
 		}
 		return client.IgnoreNotFound(err)
 	})

@@ -25,8 +25,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestInstallByFile goes through docs/install.md: the file as it is, the samples, an
-// overlay, the end.
+// TestInstallByFile follows docs/install.md: it installs the unmodified manifest, applies an overlay and the samples, and
+// uninstalls.
 func TestInstallByFile(t *testing.T) {
 	resetInstallation(t)
 	env, began := framework.In(t, cluster.config), time.Now()
@@ -45,7 +45,7 @@ func TestInstallByFile(t *testing.T) {
 	results.add(r)
 }
 
-// TestInstallByChart does the same with Helm.
+// TestInstallByChart installs the Helm chart, applies the samples, uses an action link, and uninstalls.
 func TestInstallByChart(t *testing.T) {
 	resetInstallation(t)
 	env, began := framework.In(t, cluster.config), time.Now()
@@ -62,20 +62,19 @@ func TestInstallByChart(t *testing.T) {
 	helm("install", "workitem", "dist/chart", "--take-ownership", "--set", "image.tag=dev,allowProviderCidrs={"+receiverAddress(t)+"/32}",
 		"--set", "answers.enabled=true,answers.url=https://workitems.example.com", "--wait")
 	awaitRollout(t, 2)
-	r := result{scenario: "install by chart, samples, an answer, uninstall", items: 3}
+	r := result{scenario: "install by chart, samples, action link, uninstall", items: 3}
 	checkSamples(env, &r)
 	w := &world{Env: env}
 	w.createProvider(0, withActionLinks)
 	w.checkAcknowledgeByLink()
 	helm("uninstall", "workitem", "--wait")
-	// The namespace is not the chart's, and what the manager itself wrote there is not either.
+	// The chart owns neither the namespace nor the Lease that the manager created in it.
 	checkLeftovers(env, before, "Lease "+system+"/"+manager+".workitem.dev")
 	r.took = time.Since(began)
 	results.add(r)
 }
 
-// clean removes the installation, if there is one, and starts the receiver, which stays for
-// all tests.
+// resetInstallation removes any existing installation and starts the receiver, which all tests share.
 func resetInstallation(t *testing.T) {
 	t.Helper()
 	receiverAddress(t)
@@ -83,9 +82,8 @@ func resetInstallation(t *testing.T) {
 	kubectl(t, "", "delete", "--ignore-not-found", "namespace", system)
 }
 
-// sampled applies the samples, and gives them a receiver that exists and a time that has passed, as a reader
-// of them would, and expects what they say: a call for one item, three for the other one,
-// and none for the one that is done.
+// checkSamples applies the samples with a real receiver and a past due time, as a user would. It expects the documented
+// notifications: one for the first item, three for the second, and none for the completed one.
 func checkSamples(env *framework.Env, r *result) {
 	env.T.Helper()
 	kubectl(env.T, "", "--namespace", env.Namespace, "apply", "-k", "config/samples")
@@ -99,7 +97,7 @@ func checkSamples(env *framework.Env, r *result) {
 				r.effects += n
 			}
 			if want := map[string]int{"ops-webhook": 3, "pager": 1}[name]; len(got.Calls) != want {
-				env.T.Errorf("%s was called %d times, not %d", name, len(got.Calls), want)
+				env.T.Errorf("%s received %d requests, want %d", name, len(got.Calls), want)
 			}
 		}()
 	}
@@ -109,17 +107,16 @@ func checkSamples(env *framework.Env, r *result) {
 	}
 }
 
-// typeChecked expects that Kubernetes finds no fault in the expressions of the admission
-// policies.
+// checkPolicyTypes checks that the admission policies' expressions have no type-checking warnings.
 func checkPolicyTypes(env *framework.Env) {
 	env.T.Helper()
-	env.Eventually("the check of the admission policies", framework.Later, func() error {
+	env.Eventually("the admission policies are type-checked", framework.Later, func() error {
 		var policies admissionregistrationv1.ValidatingAdmissionPolicyList
 		if err := env.Client.List(env.T.Context(), &policies, client.MatchingLabels{"app.kubernetes.io/name": manager}); err != nil {
 			return err
 		}
 		if len(policies.Items) == 0 {
-			return errors.New("there are none")
+			return errors.New("no policies found")
 		}
 		for i := range policies.Items {
 			p := &policies.Items[i]
@@ -134,8 +131,7 @@ func checkPolicyTypes(env *framework.Env) {
 	})
 }
 
-// inventory is the name of every object of the cluster, but of those that come and go by
-// themselves.
+// listAllObjects returns the names of all objects in the cluster, except Events and metrics.
 func listAllObjects(env *framework.Env) map[string]bool {
 	env.T.Helper()
 	lists, err := discovery.ServerPreferredResources(cluster.kube.Discovery())
@@ -162,14 +158,14 @@ func listAllObjects(env *framework.Env) map[string]bool {
 	return out
 }
 
-// stays expects that everything goes which has been added since an inventory, but for what
-// the documents name: the definitions, what is in the namespace of the samples, and these.
+// checkLeftovers waits until every object that is not in before has been deleted. The documented exceptions are the CRDs, the
+// objects in the samples' namespace, and allowed.
 func checkLeftovers(env *framework.Env, before map[string]bool, allowed ...string) {
 	env.T.Helper()
 	documented := append(allowed,
 		"APIService /v1alpha1.workitem.dev", "CustomResourceDefinition /notificationoutboxes.workitem.dev",
 		"CustomResourceDefinition /notificationproviders.workitem.dev", "CustomResourceDefinition /workitems.workitem.dev")
-	env.Eventually("the end of what was installed", framework.Later, func() error {
+	env.Eventually("the installed objects are deleted", framework.Later, func() error {
 		var left []string
 		now := listAllObjects(env)
 		for name := range now {
@@ -178,11 +174,11 @@ func checkLeftovers(env *framework.Env, before map[string]bool, allowed ...strin
 			}
 		}
 		if len(left) > 0 {
-			return fmt.Errorf("these stay: %q", left)
+			return fmt.Errorf("objects remain: %q", left)
 		}
 		for _, name := range documented {
 			if !now[name] {
-				env.T.Fatalf("%s went, too", name)
+				env.T.Fatalf("%s was deleted, want it kept", name)
 			}
 		}
 		return nil

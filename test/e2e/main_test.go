@@ -3,10 +3,9 @@
 
 //go:build e2e
 
-// Package e2e proves the installation in a real cluster, with kubelet, scheduler, garbage
-// collector and Services. `make test-e2e` runs it; WORKITEM_TEST_FULL=1 adds what takes
-// minutes. Each test brings the installation into the state that it needs, so any of them
-// can be run alone.
+// Package e2e tests the installation in a real cluster, with a kubelet, scheduler, garbage collector and Services. Run it with
+// `make test-e2e`; WORKITEM_TEST_FULL=1 adds the slow tests. Each test sets up the installation it needs, so it can run on its
+// own.
 package e2e
 
 import (
@@ -34,12 +33,12 @@ const (
 	manager = "workitem-operator"
 )
 
-// cluster is what all tests share.
+// cluster holds the state shared by all tests.
 var cluster struct {
 	config *rest.Config
 	kube   kubernetes.Interface
 	fleet  *fleet
-	// root is the repository.
+	// root is the repository root.
 	root string
 }
 
@@ -56,7 +55,7 @@ func run(m *testing.M) (int, error) {
 	ctrl.SetLogger(logr.Discard())
 	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
 	if err != nil {
-		return 0, fmt.Errorf("make test-e2e names a cluster in KUBECONFIG: %w", err)
+		return 0, fmt.Errorf("loading KUBECONFIG (set by make test-e2e): %w", err)
 	}
 	config.QPS = -1
 	cluster.config = config
@@ -73,7 +72,7 @@ func run(m *testing.M) (int, error) {
 	}
 	code := m.Run()
 	if all, longest := cluster.fleet.slowDurations(); all > 0 {
-		fmt.Fprintf(os.Stdout, "The API server was too slow or away for %.0f s, for %.0f s at once; pauses may come from that.\n", all.Seconds(), longest.Seconds())
+		fmt.Fprintf(os.Stdout, "The API server was slow or down for %.0f s (longest period: %.0f s), which may explain pauses.\n", all.Seconds(), longest.Seconds())
 	}
 	results.print(os.Stdout)
 	return code, nil

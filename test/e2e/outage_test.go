@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// rate is how many items a second become due while something goes wrong.
+// loadRate returns the number of items that become due per second during a fault.
 func loadRate() int {
 	if framework.IsFullRun() {
 		return 50
@@ -27,7 +27,7 @@ func loadRate() int {
 	return 10
 }
 
-// patient gives claims time enough for an API server that is slow or away for a while.
+// withLongLease makes claims outlast a short API server slowdown or outage.
 func withLongLease(p *v1alpha1.NotificationProvider) {
 	p.Spec.LeaseDuration.Duration = 20 * time.Second
 }
@@ -54,12 +54,11 @@ func TestAPIServerRestart(t *testing.T) {
 	w.finish(fmt.Sprintf("API server restarts under %d items/s", loadRate()))
 }
 
-// freeze keeps the API server from answering anybody for longer than a manager can lead
-// without it.
+// freezeScript pauses the API server for longer than the leader election Lease lasts.
 const freezeScript = `pid=$(cat /run/kube-apiserver.pid) && kill -STOP "$pid" && { sleep 20; kill -CONT "$pid"; }`
 
-// TestAPIServerFrozen freezes the API server while every replica makes calls, which are
-// answered meanwhile. No manager ends for having lost its leadership, and no answer is lost.
+// TestAPIServerFrozen freezes the API server while every replica has requests in flight, and the receiver responds during the
+// freeze. No manager may exit on losing leadership, and no response may be lost.
 func TestAPIServerFrozen(t *testing.T) {
 	requireNode(t)
 	w := newWorld(t, 3, 10*time.Second, wrappers.HoldAmbiguous, func(p *v1alpha1.NotificationProvider) {
@@ -72,15 +71,15 @@ func TestAPIServerFrozen(t *testing.T) {
 	runClusterScript(t, "", "enter", "bash", "-c", freezeScript)
 	endIncident()
 	w.createItem("late", time.Now())
-	if r := w.finish("API server frozen for 20 s, in the calls of all replicas"); r.calls != r.items {
-		t.Errorf("%d items had %d calls", r.items, r.calls)
+	if r := w.finish("API server frozen for 20 s during delivery by all replicas"); r.calls != r.items {
+		t.Errorf("%d items caused %d requests", r.items, r.calls)
 	}
 	if n := w.countRestarts() - restarts; n != 0 {
-		t.Errorf("managers ended %d times", n)
+		t.Errorf("managers restarted %d times", n)
 	}
 }
 
-// restarts is how often the containers of the manager's pods were started again.
+// countRestarts returns the total restart count of the manager's containers.
 func (w *world) countRestarts() (sum int32) {
 	w.T.Helper()
 	pods, err := listManagerPods(w.T)
@@ -95,22 +94,21 @@ func (w *world) countRestarts() (sum int32) {
 	return sum
 }
 
-// TestPartitionFromAPIServer takes one replica's way to the API server while it makes calls.
+// TestPartitionFromAPIServer partitions one replica from the API server during delivery.
 func TestPartitionFromAPIServer(t *testing.T) {
 	w, victim := startHeldDeliveries(t)
 	endIncident := cluster.fleet.recordIncident(serverPartition, victim)
 	heal := w.partition(w.podIP(system, victim), "", 6443)
 	w.awaitRequestsClosed(victim)
 	w.endpoint.release()
-	if r := w.finish("one replica cut off from the API server, in its calls"); r.calls == r.items {
-		t.Error("no call was repeated, so the replica was not cut off in its calls")
+	if r := w.finish("one replica partitioned from the API server during delivery"); r.calls == r.items {
+		t.Error("no request was retried, so the replica was not partitioned during delivery")
 	}
 	heal()
 	endIncident()
 }
 
-// TestPartitionFromReceiver takes the way between every replica and the receiver: while it
-// answers, and while another item becomes due.
+// TestPartitionFromReceiver partitions all replicas from the receiver while it responds and while another item becomes due.
 func TestPartitionFromReceiver(t *testing.T) {
 	w := newWorld(t, 3, 0, wrappers.Timeout(2*time.Second))
 	w.endpoint.hold()
@@ -120,21 +118,21 @@ func TestPartitionFromReceiver(t *testing.T) {
 	heal := w.partition("", w.podIP(receivers, "receiver"), 8080)
 	w.endpoint.release()
 	w.createItem("late", time.Now())
-	w.Eventually("an attempt that reaches nobody", framework.Later, func() error {
+	w.Eventually("an attempt fails to reach the receiver", framework.Later, func() error {
 		if ob := w.OutboxOf("late", provider); ob.Status.Attempts < 2 {
-			return errors.New("there is none")
+			return errors.New("no retry yet")
 		}
 		return nil
 	})
 	heal()
 	endIncident()
-	if r := w.finish("all replicas cut off from the receiver, in their calls"); r.calls == r.items {
-		t.Error("no call was repeated, so the answers were not lost")
+	if r := w.finish("all replicas partitioned from the receiver during delivery"); r.calls == r.items {
+		t.Error("no request was retried, so no response was lost")
 	}
 }
 
-// cut drops every packet between a client and a port of a server, in both directions, until
-// heal is called. An empty address is every one.
+// partition drops all packets between a client and a server port, in both directions, until heal is called. An empty address
+// matches any address.
 func (w *world) partition(client, server string, port int) (heal func()) {
 	w.T.Helper()
 	requireNode(w.T)
@@ -162,7 +160,6 @@ func (w *world) partition(client, server string, port int) (heal func()) {
 	return heal
 }
 
-// addressOf is the IP address of a pod.
 func (w *world) podIP(namespace, pod string) string {
 	w.T.Helper()
 	found, err := cluster.kube.CoreV1().Pods(namespace).Get(w.T.Context(), pod, metav1.GetOptions{})

@@ -14,9 +14,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TestPluginThroughTheAPIServer asks for a pass with the kubectl plugin, which reaches the
-// manager through the API server and shows it a ServiceAccount's token, and then for what
-// happened to an item.
+// TestPluginThroughTheAPIServer triggers processing with the kubectl plugin, which reaches the manager through the API server
+// and authenticates with a ServiceAccount token. It then checks an item's timeline.
 func TestPluginThroughTheAPIServer(t *testing.T) {
 	w := newWorld(t, 2, 0)
 	for _, account := range []string{"outsider", "importer"} {
@@ -28,16 +27,16 @@ func TestPluginThroughTheAPIServer(t *testing.T) {
 		return runCommand(t.Context(), "", os.Getenv("PLUGIN"), "process", "--namespace", w.Namespace, "--service-account", account, "--wait=30s")
 	}
 	if out, err := process("importer"); err != nil || !strings.Contains(out, "Work items processed") {
-		t.Errorf("who may is answered %q, %v", out, err)
+		t.Errorf("authorized account: got %q, %v", out, err)
 	}
 	if out, err := process("outsider"); err == nil {
-		t.Errorf("who may not is answered %q", out)
+		t.Errorf("unauthorized account: got %q, want an error", out)
 	}
-	w.finish("kubectl workitem process, as who may and as who may not")
+	w.finish("kubectl workitem process, authorized and unauthorized")
 	timeline, err := runCommand(t.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, w.items[0])
 	for _, fact := range []string{"Overdue", "Intent", "Claimed", "Accepted", "Sent"} {
 		if err != nil || !strings.Contains(timeline, fact) {
-			t.Errorf("the timeline does not tell %s: %v\n%s", fact, err, timeline)
+			t.Errorf("the timeline does not show %s: %v\n%s", fact, err, timeline)
 		}
 	}
 }

@@ -26,7 +26,7 @@ import (
 // receivers is the namespace of the receiver, which serves all tests.
 const receivers = "receivers"
 
-// receiverManifest is the receiver: a pod, because its ledger must not move, and a Service.
+// receiverManifest defines the receiver and its Service. It is a bare pod because rescheduling would lose its ledger.
 const receiverManifest = `
 apiVersion: v1
 kind: Namespace
@@ -53,7 +53,7 @@ spec:
     securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
 `
 
-// receiverAddress starts the receiver, if there is none, and returns its Service's address.
+// receiverAddress starts the receiver if needed and returns its Service's cluster IP.
 func receiverAddress(t *testing.T) string {
 	t.Helper()
 	kubectl(t, receiverManifest, "apply", "-f", "-")
@@ -71,7 +71,7 @@ type endpoint struct {
 	name string
 }
 
-// openEndpoint opens a path whose calls take a while.
+// openEndpoint creates a receiver path that responds after delay.
 func openEndpoint(env *framework.Env, name string, dialect deliverytest.Dialect, delay time.Duration) *endpoint {
 	env.T.Helper()
 	e := &endpoint{env: env, name: name}
@@ -79,10 +79,10 @@ func openEndpoint(env *framework.Env, name string, dialect deliverytest.Dialect,
 	return e
 }
 
-// url is where the manager reaches the endpoint, by the Service's name.
+// url returns the endpoint's in-cluster URL.
 func (e *endpoint) url() string { return "http://receiver." + receivers + ".svc/" + e.name }
 
-// hold keeps all calls that arrive from now on, until release.
+// hold blocks all new requests until release is called.
 func (e *endpoint) hold() {
 	e.env.T.Helper()
 	e.adminRequest(http.MethodPut, "/hold", nil)
@@ -93,32 +93,32 @@ func (e *endpoint) release() {
 	e.adminRequest(http.MethodDelete, "/hold", nil)
 }
 
-// ledger is what the endpoint got.
+// ledger returns the requests that the endpoint has received.
 func (e *endpoint) ledger() ledger.Ledger {
 	e.env.T.Helper()
 	return e.await(0)
 }
 
-// await waits until there were n calls.
+// await waits until the endpoint has received n requests.
 func (e *endpoint) await(n int) (got ledger.Ledger) {
 	e.env.T.Helper()
-	e.env.Eventually(fmt.Sprintf("%d calls", n), framework.Later, func() error {
+	e.env.Eventually(fmt.Sprintf("%d requests", n), framework.Later, func() error {
 		got = ledger.Ledger{}
 		if err := json.Unmarshal(e.adminRequest(http.MethodGet, "", map[string]string{"calls": strconv.Itoa(n)}), &got); err != nil {
 			return err
 		}
 		if len(got.Calls) < n {
-			return fmt.Errorf("there were %d", len(got.Calls))
+			return fmt.Errorf("got %d", len(got.Calls))
 		}
 		return nil
 	})
 	return got
 }
 
-// ask sends a request to the admin port, through the API server, until it is answered.
+// adminRequest sends a request to the admin port through the API server proxy and retries until it succeeds.
 func (e *endpoint) adminRequest(method, path string, parameters map[string]string) (body []byte) {
 	e.env.T.Helper()
-	e.env.Eventually("an answer of the receiver", framework.Soon, func() error {
+	e.env.Eventually("the receiver responds", framework.Soon, func() error {
 		ctx, stop := context.WithTimeout(e.env.T.Context(), framework.Soon)
 		defer stop()
 		request := cluster.kube.CoreV1().RESTClient().Verb(method).Namespace(receivers).Resource("services").
@@ -133,11 +133,11 @@ func (e *endpoint) adminRequest(method, path string, parameters map[string]strin
 	return body
 }
 
-// asked runs a pod that posts to a URL, as a ServiceAccount or as nobody, and returns the
-// status and the answer.
+// postFromPod runs a pod that posts to a URL as the ServiceAccount, or anonymously if account is empty. It returns the response
+// status and body.
 func postFromPod(env *framework.Env, account, url string) (status int, body string) {
 	env.T.Helper()
-	name, args := "nobody", []string{"ask"}
+	name, args := "anonymous", []string{"ask"}
 	if account != "" {
 		name, args = account, append(args, "-token=/var/run/secrets/kubernetes.io/serviceaccount/token")
 	}
@@ -147,13 +147,13 @@ func postFromPod(env *framework.Env, account, url string) (status int, body stri
 		Containers: []corev1.Container{{Name: "ask", Image: "workitem.dev/receiver:e2e", ImagePullPolicy: corev1.PullNever, Args: append(args, url)}},
 	}
 	env.Create(pod)
-	env.Eventually("the end of pod "+name, framework.Later, func() error {
+	env.Eventually("termination of pod "+name, framework.Later, func() error {
 		now, err := cluster.kube.CoreV1().Pods(env.Namespace).Get(env.T.Context(), name, metav1.GetOptions{})
 		if err != nil {
 			return err
 		}
 		if now.Status.Phase != corev1.PodSucceeded && now.Status.Phase != corev1.PodFailed {
-			return errors.New("it is " + string(now.Status.Phase))
+			return errors.New("phase is " + string(now.Status.Phase))
 		}
 		return nil
 	})
@@ -162,7 +162,7 @@ func postFromPod(env *framework.Env, account, url string) (status int, body stri
 		env.T.Fatal(err)
 	}
 	if _, err := fmt.Sscanf(string(out), "%d\n", &status); err != nil {
-		env.T.Fatalf("pod %s says %q", name, out)
+		env.T.Fatalf("pod %s: unexpected output %q", name, out)
 	}
 	return status, string(out)
 }

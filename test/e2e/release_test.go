@@ -17,8 +17,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// TestInstallFromRelease makes a release and installs it by its files alone, once by install.yaml and once by the chart. Both name
-// the image by its digest, which the node has from the release, too.
+// TestInstallFromRelease builds a release and installs it from its artifacts alone, once with install.yaml and once with the
+// chart. Both reference the image by digest, and the node loads that image from the release too.
 func TestInstallFromRelease(t *testing.T) {
 	requireNode(t)
 	dir, version, platform := t.TempDir(), "v0.0.1-e2e", "linux/"+runtime.GOARCH
@@ -34,7 +34,7 @@ func TestInstallFromRelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	runClusterScript(t, "", "load", archive)
-	// As if it had been pulled by its digest.
+	// Tag the image as if it had been pulled by digest.
 	runClusterScript(t, "", "enter", "ctr", "--namespace", "k8s.io", "images", "tag", "--force", repository+":"+version, image)
 
 	for name, install := range map[string]func(t *testing.T){
@@ -73,7 +73,7 @@ func TestInstallFromRelease(t *testing.T) {
 			}
 			for i := range pods {
 				if got := pods[i].Spec.Containers[0].Image; got != image {
-					t.Errorf("%s runs %s, not %s", pods[i].Name, got, image)
+					t.Errorf("%s runs %s, want %s", pods[i].Name, got, image)
 				}
 			}
 			r := result{scenario: "install a release by its " + name + ", samples", items: 3}

@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Runs the in-cluster suite: `make test-e2e`. Without a cluster, it starts the one of hack/cluster and ends it afterwards,
-# unless KEEP=1. WORKITEM_TEST_FULL=1 adds an upgrade and more load. Images reach the cluster that E2E_KUBECONFIG names by
-# the command in IMAGE_LOAD. Arguments are for go test.
+# Runs the in-cluster suite: `make test-e2e`. If no cluster is running, starts one with hack/cluster and stops it afterwards
+# unless KEEP=1. WORKITEM_TEST_FULL=1 adds an upgrade and more load. With E2E_KUBECONFIG, images are loaded with
+# the command in IMAGE_LOAD. Arguments are passed to go test.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
@@ -28,8 +28,8 @@ image() {
   $load "bin/$1/image-linux-$architecture.tar"
 }
 
-# previous names the commit that the suite upgrades from: E2E_PREVIOUS, else the newest release before this commit, else the
-# commit before it. A shallow clone may have to fetch that one.
+# previous prints the commit to upgrade from: E2E_PREVIOUS, else the newest release before this commit, else the
+# parent commit, which a shallow clone may have to fetch.
 previous() {
   if [[ -n ${E2E_PREVIOUS:-} ]]; then
     echo "$E2E_PREVIOUS"
@@ -41,7 +41,7 @@ previous() {
 
 image e2e-manager
 if [[ -n ${WORKITEM_TEST_FULL:-} ]]; then
-  commit=$(previous) || { echo 'The commit before this one is not to be had; E2E_PREVIOUS may name another.' >&2; exit 1; }
+  commit=$(previous) || { echo 'Cannot find the previous commit; set E2E_PREVIOUS.' >&2; exit 1; }
   echo "upgrading from $(git log -1 --format='%h, %s' "$commit")"
   source=$PWD/bin/e2e-previous-source
   rm -rf "$source"
@@ -51,5 +51,5 @@ if [[ -n ${WORKITEM_TEST_FULL:-} ]]; then
 fi
 image e2e-receiver -package ./test/e2e/receiver -name workitem.dev/receiver:e2e
 
-# In its own directory go test shows what a suite prints that passes: the table.
+# Run in the package directory so that go test prints the results table even when the suite passes.
 go -C test/e2e test -tags e2e -count=1 -timeout 60m "$@"

@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestProviderIsSharedAcrossNamespaces has items of two namespaces name one provider. That of the namespace that
-// the provider selects is sent, with the rights that are installed. The other one reads as if there were none.
+// TestProviderIsSharedAcrossNamespaces references one provider from items in two namespaces, using the installed RBAC. The item
+// in the selected namespace is notified. The other item reports the provider as missing.
 func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 	team, unselected := framework.In(t, cluster.config), framework.In(t, cluster.config)
 	t.Cleanup(func() {
@@ -41,11 +41,11 @@ func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 		env.Item("report", wrappers.Notify(name))
 	}
 	key := team.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].IdempotencyKey
-	unselected.EventuallyItem("report", "it says that nobody is told", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	unselected.EventuallyItem("report", "reports the provider as missing", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
 		return c != nil && c.Reason == v1alpha1.ReasonNotTold && strings.Contains(c.Message, name)
 	})
 	if effects := platform.endpoint.ledger().Effects; len(effects) != 1 || effects[key] != 1 || len(unselected.Outboxes()) > 0 {
-		t.Errorf("the calls had the effects %v, want one for %s", effects, key)
+		t.Errorf("got effects %v, want one for %s", effects, key)
 	}
 }

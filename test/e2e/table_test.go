@@ -15,15 +15,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
-// result is what was seen in one scenario.
+// result holds the measurements of one scenario.
 type result struct {
 	scenario              string
 	items, calls, effects int
 	lost, unexplained     int
 	took                  time.Duration
-	// pause is the longest that a notification came after its item was due.
+	// pause is the longest delay between an item's due time and its notification.
 	pause time.Duration
-	// causes are those of the calls beyond one for each notification, with their numbers.
+	// causes counts the repeated requests by cause.
 	causes invariants.Causes
 }
 
@@ -41,7 +41,7 @@ func (t *table) add(r result) {
 	t.results = append(t.results, r)
 }
 
-// print writes the table, and the sums in the last line.
+// print writes the table followed by a line of totals.
 func (t *table) print(to io.Writer) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

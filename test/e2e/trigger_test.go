@@ -22,8 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// TestTriggerThroughItsService asks for a pass from pods, by the Service's name, with the
-// tokens that their ServiceAccounts have.
+// TestTriggerThroughItsService calls the trigger through its Service from pods that use their ServiceAccount tokens.
 func TestTriggerThroughItsService(t *testing.T) {
 	w := newWorld(t, 2, 0)
 	for _, account := range []string{"outsider", "importer"} {
@@ -35,10 +34,10 @@ func TestTriggerThroughItsService(t *testing.T) {
 	for account, want := range map[string]int{"": http.StatusUnauthorized, "outsider": http.StatusForbidden, "importer": http.StatusOK} {
 		status, body := postFromPod(w.Env, account, url)
 		if status != want {
-			t.Errorf("the ServiceAccount %q was answered %s, and not %d", account, body, want)
+			t.Errorf("ServiceAccount %q: got %s, want status %d", account, body, want)
 		}
 		if want == http.StatusOK && !strings.Contains(body, `"failedNotificationWorkItemIds":[]`) {
-			t.Errorf("not everything was sent: %s", body)
+			t.Errorf("some notifications failed: %s", body)
 		}
 	}
 	w.finish("trigger through its Service: 401, 403, 200")

@@ -20,11 +20,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestUpgrade goes from the previous commit's installation to this one and back, as
-// docs/upgrade.md says, with items and notifications in every phase.
+// TestUpgrade upgrades from the previous commit and rolls back as described in docs/upgrade.md, with items and notifications in
+// every phase.
 func TestUpgrade(t *testing.T) {
 	if !framework.IsFullRun() {
-		t.Skip("left out: " + framework.FullVariable + "=1 builds the previous commit, too")
+		t.Skip("set " + framework.FullVariable + "=1 to build the previous commit and run this test")
 	}
 	content, err := os.ReadFile(filepath.Join(cluster.root, "bin", "e2e-previous-source", "dist", "install.yaml"))
 	if err != nil {
@@ -33,7 +33,7 @@ func TestUpgrade(t *testing.T) {
 	w := newWorld(t, 2, 50*time.Millisecond, withLongLease)
 	deployPrevious := func() {
 		t.Helper()
-		// Without the definitions: older ones would drop what newer fields have.
+		// Skip the CRDs, because older schemas would prune newer fields.
 		apply(t, renderOverlay(t, string(content), "previous", 2), "--force-conflicts", "-l", "app.kubernetes.io/name=workitem-operator")
 		awaitRollout(t, 2)
 	}
@@ -50,11 +50,11 @@ func TestUpgrade(t *testing.T) {
 	w.finish("upgrade from the previous commit and back, under 5 items/s")
 }
 
-// TestUpgradeIncludingCRDs goes from all that the previous commit installs, its definitions too, to this one. What it has
-// stored is taken over, and nobody is told anew.
+// TestUpgradeIncludingCRDs upgrades a full installation of the previous commit, including its CRDs. Stored objects must keep
+// their state, and no notification may be sent again.
 func TestUpgradeIncludingCRDs(t *testing.T) {
 	if !framework.IsFullRun() {
-		t.Skip("left out: " + framework.FullVariable + "=1 builds the previous commit, too")
+		t.Skip("set " + framework.FullVariable + "=1 to build the previous commit and run this test")
 	}
 	content, err := os.ReadFile(filepath.Join(cluster.root, "bin", "e2e-previous-source", "dist", "install.yaml"))
 	if err != nil {
@@ -74,14 +74,14 @@ func TestUpgradeIncludingCRDs(t *testing.T) {
 	awaitPhases(env, before)
 	for name, n := range countAttempts(env) {
 		if was, known := attemptsBefore[name]; known && n != was {
-			t.Errorf("the notification %s had %d attempts, and has %d", name, was, n)
+			t.Errorf("notification %s had %d attempts before the upgrade and has %d now", name, was, n)
 		} else if !known && !strings.HasPrefix(name, "new-") {
-			t.Errorf("the notification %s was made by the upgrade", name)
+			t.Errorf("notification %s was created by the upgrade", name)
 		}
 	}
 }
 
-// attempts is how often each notification was tried.
+// countAttempts returns the number of delivery attempts per outbox.
 func countAttempts(env *framework.Env) map[string]int32 {
 	env.T.Helper()
 	out := map[string]int32{}
@@ -91,7 +91,7 @@ func countAttempts(env *framework.Env) map[string]int32 {
 	return out
 }
 
-// everyPhase makes an item in each phase and a notification in each, and returns them.
+// createAllPhases creates items and notifications in every phase and returns their phases by item name.
 func createAllPhases(env *framework.Env) map[string]string {
 	env.T.Helper()
 	accepting := openEndpoint(env, env.Namespace+"-accepting", deliverytest.None, 0)
@@ -103,8 +103,8 @@ func createAllPhases(env *framework.Env) map[string]string {
 	}{
 		"accepting": {url: accepting.url()},
 		"silent":    {url: silent.url(), options: []wrappers.ProviderChange{wrappers.Timeout(time.Second), wrappers.HoldAmbiguous}},
-		// The admin port answers 405, which is no answer to try again after.
-		"refusing":  {url: "http://receiver." + receivers + ".svc:81/healthz"},
+		// The admin port responds with 405, which is not retryable.
+		"rejecting": {url: "http://receiver." + receivers + ".svc:81/healthz"},
 		"suspended": {url: accepting.url(), options: []wrappers.ProviderChange{wrappers.Suspended}},
 	} {
 		provider := env.NewProvider(name, p.options...)
@@ -112,7 +112,7 @@ func createAllPhases(env *framework.Env) map[string]string {
 		env.Create(provider)
 	}
 	for name, provider := range map[string]string{
-		"sent": "accepting", "held": "silent", "dead": "refusing", "pending": "suspended",
+		"sent": "accepting", "held": "silent", "dead": "rejecting", "pending": "suspended",
 		"completed": "suspended", "cancelled": "suspended", "recorded": "not-there-yet",
 	} {
 		env.Item(name, wrappers.Notify(provider))
@@ -130,7 +130,7 @@ func createAllPhases(env *framework.Env) map[string]string {
 	return want
 }
 
-// same waits until the items and their notifications are in these phases.
+// awaitPhases waits until the items and their notifications are in the wanted phases.
 func awaitPhases(env *framework.Env, want map[string]string) {
 	env.T.Helper()
 	env.Eventually("the phases of items and notifications", framework.Later, func() error {
@@ -143,7 +143,7 @@ func awaitPhases(env *framework.Env, want map[string]string) {
 			got[item.Name] = phase
 		}
 		if !maps.Equal(got, want) {
-			return fmt.Errorf("they are %v, not %v", got, want)
+			return fmt.Errorf("got %v, want %v", got, want)
 		}
 		return nil
 	})

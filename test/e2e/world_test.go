@@ -26,10 +26,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// provider is the name of the only provider of a world.
+// provider is the name of each world's only provider.
 const provider = "ops"
 
-// world is one namespace with its provider, whose endpoint keeps keys.
+// world is a test namespace with one provider, whose endpoint deduplicates by idempotency key.
 type world struct {
 	*framework.Env
 	endpoint *endpoint
@@ -39,15 +39,14 @@ type world struct {
 	items []string
 }
 
-// newWorld makes a world in which so many replicas of the manager work. A call takes as
-// long as delay says.
+// newWorld deploys the given number of manager replicas and creates a world whose receiver responds after delay.
 func newWorld(t *testing.T, replicas int, delay time.Duration, options ...wrappers.ProviderChange) *world {
 	t.Helper()
 	deployManager(t, replicas)
 	return newWorldWithoutDeploy(t, delay, options...)
 }
 
-// worldOf makes a world for the managers that are installed.
+// newWorldWithoutDeploy creates a world for the managers that are already installed.
 func newWorldWithoutDeploy(t *testing.T, delay time.Duration, options ...wrappers.ProviderChange) *world {
 	t.Helper()
 	history, err := recorder()
@@ -68,17 +67,17 @@ func newWorldWithoutDeploy(t *testing.T, delay time.Duration, options ...wrapper
 		}
 	})
 	w.createProvider(delay, options...)
-	// A manager that was installed a moment ago may still wait for the leadership of one that
-	// could not give it up: its rights were removed before it ended.
+	// A newly installed manager may have to wait for the leader Lease to expire: the previous leader could not release it if
+	// its RBAC was removed before it exited.
 	w.Item("first")
-	w.EventuallyItem("first", "a replica leads", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+	w.EventuallyItem("first", "a leader is elected", framework.Soon, func(item *v1alpha1.WorkItem) bool {
 		return item.Status.Phase == v1alpha1.PhaseOverdue
 	})
 	w.began = time.Now()
 	return w
 }
 
-// provide makes the provider of a world.
+// createProvider creates the world's provider and its receiver endpoint.
 func (w *world) createProvider(delay time.Duration, options ...wrappers.ProviderChange) {
 	w.T.Helper()
 	w.endpoint = openEndpoint(w.Env, w.Namespace, deliverytest.IETF, delay)
@@ -87,13 +86,13 @@ func (w *world) createProvider(delay time.Duration, options ...wrappers.Provider
 	w.Create(p)
 }
 
-// tellLogs prints the last lines of every manager.
+// dumpManagerLogs logs the last lines of every manager's log.
 func (w *world) dumpManagerLogs() {
 	ctx, stop := framework.CleanupContext()
 	defer stop()
 	pods, err := cluster.kube.CoreV1().Pods(system).List(ctx, metav1.ListOptions{LabelSelector: selector})
 	if err != nil {
-		w.T.Log("the manager's pods cannot be listed:", err)
+		w.T.Log("listing the manager's pods:", err)
 		return
 	}
 	lines := int64(40)
@@ -104,7 +103,7 @@ func (w *world) dumpManagerLogs() {
 	}
 }
 
-// create makes items that are due at a time. They are many, so several are created at once.
+// createItems concurrently creates n items with the same due time.
 func (w *world) createItems(n int, due time.Time) {
 	w.T.Helper()
 	names := make(chan string, n)
@@ -123,7 +122,7 @@ func (w *world) createItems(n int, due time.Time) {
 	workers.Wait()
 }
 
-// put creates an item, however often that takes while the API server is away.
+// createItem creates an item, retrying while the API server is unavailable.
 func (w *world) createItem(name string, due time.Time) {
 	item := w.NewItem(name, wrappers.Notify(provider), wrappers.Due(due))
 	tick := time.NewTicker(100 * time.Millisecond)
@@ -145,7 +144,7 @@ func (w *world) createItem(name string, due time.Time) {
 	w.items = append(w.items, name)
 }
 
-// load creates so many items a second, each due soon, until stop is called.
+// startLoad creates rate items per second, each due a second later, until stop is called.
 func (w *world) startLoad(rate int) (stop func()) {
 	end := make(chan struct{})
 	var wg sync.WaitGroup
@@ -167,8 +166,8 @@ func (w *world) startLoad(rate int) (stop func()) {
 	}
 }
 
-// finish waits until everything is sent and reported, judges what happened, and enters the
-// scenario into the table.
+// finish waits until all notifications are sent and reported, checks the invariants, and adds the scenario to the results
+// table.
 func (w *world) finish(scenario string) result {
 	w.T.Helper()
 	r := result{scenario: scenario, items: len(w.items), causes: invariants.Causes{}}
@@ -190,11 +189,11 @@ func (w *world) finish(scenario string) result {
 			continue
 		}
 		r.unexplained++
-		w.T.Errorf("a call was repeated without a cause:%s", formatCalls(repeat.Before, repeat.Call))
+		w.T.Errorf("a request was repeated without a known cause:%s", formatCalls(repeat.Before, repeat.Call))
 	}
 	w.checkInvariants(got)
 	for _, crash := range cluster.fleet.unexplainedCrashes() {
-		w.T.Errorf("a manager ended with an error, and nothing had been done to it: %s", crash)
+		w.T.Errorf("a manager crashed without an injected fault: %s", crash)
 	}
 	r.pause, r.took = w.longestDelay(got.Calls), time.Since(w.began)
 	results.add(r)
@@ -202,7 +201,7 @@ func (w *world) finish(scenario string) result {
 	return r
 }
 
-// judge has every invariant of the protocol checked.
+// checkInvariants checks all protocol invariants against the recorded history.
 func (w *world) checkInvariants(got ledger.Ledger) {
 	w.T.Helper()
 	history, err := recorder()
@@ -213,14 +212,14 @@ func (w *world) checkInvariants(got ledger.Ledger) {
 		Namespace: w.Namespace, Calls: got.Calls, Effects: got.Effects, Holder: cluster.fleet.holder, Keys: linkKeys,
 	})
 	if err != nil {
-		w.T.Errorf("the history cannot be judged: %v", err)
+		w.T.Errorf("checking the invariants: %v", err)
 	}
 	for _, line := range violations {
 		w.T.Error(line)
 	}
 }
 
-// pause is the longest that an item's first call came after the item was due.
+// longestDelay returns the longest time between an item becoming due and its first request.
 func (w *world) longestDelay(calls []deliverytest.Call) (longest time.Duration) {
 	due, slowest := map[string]time.Time{}, ""
 	for _, item := range w.Items() {
@@ -239,15 +238,14 @@ func (w *world) longestDelay(calls []deliverytest.Call) (longest time.Duration) 
 	return longest
 }
 
-// tellSteps prints when each step of an item's notification was made, and what its attempts
-// came to.
+// logTimeline logs the time of each step of an item's notification and the outcome of each attempt.
 func (w *world) logTimeline(uid string) {
 	for _, ob := range w.Outboxes() {
 		if string(ob.Spec.WorkItemRef.UID) != uid {
 			continue
 		}
 		item, lease := w.GetItem(ob.Spec.WorkItemRef.Name), w.GetLease(ob.Name)
-		w.T.Logf("the slowest: created %s, due %s, overdue %s, outbox %s, Lease %s, taken over %d times, sent %s",
+		w.T.Logf("slowest item: created %s, due %s, overdue %s, outbox %s, Lease %s, taken over %d times, sent %s",
 			item.CreationTimestamp.Format(time.TimeOnly), item.Spec.DueTime.Format(time.TimeOnly), item.Status.TransitionTime.Format(time.TimeOnly),
 			ob.CreationTimestamp.Format(time.TimeOnly), lease.CreationTimestamp.Format(time.TimeOnly), *lease.Spec.LeaseTransitions,
 			ob.Status.SentTime)

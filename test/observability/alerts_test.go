@@ -28,7 +28,7 @@ type rule struct {
 	Annotations map[string]string `json:"annotations"`
 }
 
-// groups is a file of rules as Prometheus reads it. The released one has one group.
+// groups is a Prometheus rule file. The shipped file has one group.
 type groups struct {
 	Groups []group `json:"groups"`
 }
@@ -38,8 +38,7 @@ type group struct {
 	Rules []rule `json:"rules"`
 }
 
-// program is the path of a program that make test-observability builds. As a part of all tests, those that need it are
-// left out.
+// requireBinary returns the path of a binary built by make test-observability. It skips the test unless this is a full run.
 func requireBinary(t *testing.T, name string) string {
 	t.Helper()
 	if !framework.IsFullRun() {
@@ -47,7 +46,7 @@ func requireBinary(t *testing.T, name string) string {
 	}
 	path := filepath.Join(moduleRoot(t), "bin", name)
 	if _, err := os.Stat(path); err != nil {
-		t.Fatalf("make test-observability builds what is missing here: %v", err)
+		t.Fatalf("binary not found; run make test-observability to build it: %v", err)
 	}
 	return path
 }
@@ -61,7 +60,7 @@ func moduleRoot(t *testing.T) string {
 	return dir
 }
 
-// released are the alerts as clusters get them.
+// loadRules returns the shipped alerting rules.
 func loadRules(t *testing.T) groups {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(moduleRoot(t), "config", "prometheus", "rules.yaml"))
@@ -80,7 +79,7 @@ func loadRules(t *testing.T) groups {
 	return resource.Spec
 }
 
-// store writes a value as a YAML file and returns its path.
+// writeYAML writes value to a YAML file and returns its path.
 func writeYAML(t *testing.T, dir, name string, value any) string {
 	t.Helper()
 	raw, err := yaml.Marshal(value)
@@ -94,7 +93,7 @@ func writeYAML(t *testing.T, dir, name string, value any) string {
 	return path
 }
 
-// healthy are the metrics of two replicas and a planner that have nothing to complain about, for an hour.
+// healthy holds one hour of metrics from two healthy replicas and a planner.
 var healthy = map[string]string{
 	`up{pod="a"}`: "1x120",
 	`workitem_controller_info{controller="workitem",pod="a"}`:   "1x120",
@@ -113,7 +112,7 @@ var healthy = map[string]string{
 	`workitem_items_untold{namespace="ops",reason="Pending",priority="High",pod="a"}`: "3x120",
 }
 
-// another has the metrics of a second installation, which the same Prometheus watches.
+// secondInstallation returns the metrics of a second installation scraped by the same Prometheus, with change applied.
 func secondInstallation(change map[string]string) map[string]string {
 	const labels = `job="workitem-operator",namespace="second",pod="c"`
 	all := map[string]string{
@@ -146,28 +145,28 @@ func unnotifiedSeries(priority, reason, pod string) string {
 	return fmt.Sprintf("workitem_items_untold{namespace=%q,reason=%q,priority=%q,pod=%q}", "ops", reason, priority, pod)
 }
 
-// TestAlerts has promtool evaluate every alert over an hour in which something goes wrong from the beginning on.
+// TestAlerts uses promtool to evaluate every alert against an hour of metrics with a fault that starts at time zero.
 func TestAlerts(t *testing.T) {
 	t.Parallel()
 	promtool := requireBinary(t, "promtool")
 	const deployed = `kube_deployment_spec_replicas{job="kube-state-metrics",namespace="second",deployment="workitem-operator"}`
 	const ops, second, critical = `namespace="ops", `, `job="workitem-operator", namespace="second", `, `severity="critical"`
 	cases := map[string]struct {
-		// change replaces metrics of a healthy installation, or adds some; empty ones are left out.
+		// change overrides or adds to the healthy metrics. An empty value removes the series.
 		change map[string]string
-		// rings are the alerts after half an hour, with their labels.
+		// firing lists the alerts, with their labels, that are expected to fire after 30 minutes.
 		firing []string
 	}{
-		"all is well": {},
-		"nothing leaves": {
+		"healthy": {},
+		"notifications stay pending": {
 			change: map[string]string{waitSeries("hook", "Pending"): "0+30x120"},
 			firing: []string{`WorkItemNotificationsWait` + `", ` + ops + `provider="hook", ` + critical},
 		},
-		"nobody records what is due, and the items change": {
+		"due notifications are not recorded, with alternating reasons": {
 			change: map[string]string{waitSeries("hook", "NotRecorded"): "40 _ 50 _ 60 _ 70x114", waitSeries("hook", "OutboxRefused"): "_ 40 _ 50 _ 60 _x114"},
 			firing: []string{`WorkItemNotificationsWait` + `", ` + ops + `provider="hook", ` + critical},
 		},
-		"a provider fails, and more notifications wait for it": {
+		"a failing provider has a backlog": {
 			change: map[string]string{waitSeries("hook", "AttemptFailed"): "0+30x120", waitSeries("hook", "Pending"): "0+30x120"},
 			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
 		},
@@ -180,30 +179,30 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{waitSeries("ghost", "ProviderNotFound"): "0+30x120"},
 			firing: []string{`WorkItemProviderMissing` + `", ` + ops + `provider="ghost", ` + critical},
 		},
-		"a person has to decide": {
+		"held notifications need manual action": {
 			change: map[string]string{unnotifiedSeries("Low", "Held", "a"): "1x120", unnotifiedSeries("High", "Held", "a"): "1x120", unnotifiedSeries("Low", "Held", "b"): "1x120"},
 			firing: []string{`WorkItemNotificationsGivenUp` + `", ` + ops + `reason="Held", ` + critical},
 		},
-		"a provider fails now and then": {
+		"a provider fails intermittently": {
 			change: map[string]string{
 				waitSeries("hook", "Pending"):       "60+30x120",
 				waitSeries("hook", "AttemptFailed"): "60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60 _ _ 60 _ stale 60",
 			},
 			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
 		},
-		"the end of an incident is held": {
+		"an incident resolution is held": {
 			change: map[string]string{`workitem_outboxes{namespace="ops",provider="pager",phase="Held",pod="a"}`: "1x120"},
 			firing: []string{`WorkItemNotificationsHeld` + `", ` + ops + `provider="pager", severity="warning"`},
 		},
-		"one replica is away": {
+		"one replica is down": {
 			change: map[string]string{`workitem_controller_info{controller="workitem",pod="b"}`: "", `workitem_controller_info{controller="dispatcher",pod="b"}`: "", leaderSeries("b"): ""},
 		},
-		"the dispatchers are away": {
+		"the dispatchers are down": {
 			change: map[string]string{`workitem_controller_info{controller="dispatcher",pod="a"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher",pod="b"}`: "1 1 stale"},
 			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + critical},
 		},
-		"all is well in two installations": {change: secondInstallation(nil)},
-		"one of two installations is away": {
+		"two healthy installations": {change: secondInstallation(nil)},
+		"one of two installations is down": {
 			change: secondInstallation(map[string]string{
 				"up": "1 1 0x118", `workitem_controller_info{controller="workitem"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher"}`: "1 1 stale",
 				`leader_election_master_status{name="workitem-operator.workitem.dev"}`: "1 1 stale",
@@ -225,30 +224,30 @@ func TestAlerts(t *testing.T) {
 				deployed: "2 2 stale",
 			}),
 		},
-		"the planner of one of two installations is away": {
+		"the planner of one of two installations is down": {
 			change: secondInstallation(map[string]string{`workitem_controller_info{controller="schedule"}`: "1 1 stale"}),
 			firing: []string{`WorkItemPlannerAbsent", controller="schedule", ` + second + `severity="warning"`},
 		},
-		"nobody leads in one of two installations": {
+		"no leader in one of two installations": {
 			change: secondInstallation(map[string]string{`leader_election_master_status{name="workitem-operator.workitem.dev"}`: "0x120"}),
 			firing: []string{`WorkItemLeaderMissing", name="workitem-operator.workitem.dev", ` + second + critical},
 		},
-		"nobody leads": {
+		"no leader": {
 			change: map[string]string{leaderSeries("a"): "0x120"},
 			firing: []string{`WorkItemLeaderMissing", name="workitem-operator.workitem.dev", ` + critical},
 		},
-		"the planner is away": {
+		"the planner is down": {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "1 1 stale", `workitem_controller_info{controller="source",pod="p"}`: "1 1 stale"},
 			firing: []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`, `WorkItemPlannerAbsent", controller="source", severity="warning"`},
 		},
-		"the page for answers is away": {
+		"the action page is down": {
 			change: map[string]string{`workitem_controller_info{controller="answers",pod="q"}`: "1 1 stale"},
 			firing: []string{`WorkItemAnswersAbsent", controller="answers", severity="warning"`},
 		},
-		"there never was a planner": {
+		"the planner was never installed": {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "", `workitem_controller_info{controller="source",pod="p"}`: ""},
 		},
-		"a schedule cannot be followed": {
+		"a schedule is invalid": {
 			change: map[string]string{`workitem_planner_not_ready{kind="WorkItemSchedule",namespace="ops",reason="ScheduleInvalid",pod="p"}`: "1x120"},
 			firing: []string{`WorkItemPlannerStuck", kind="WorkItemSchedule", ` + ops + `reason="ScheduleInvalid", severity="warning"`},
 		},
@@ -267,7 +266,7 @@ func TestAlerts(t *testing.T) {
 			},
 			firing: []string{`WorkItemWorkerStuck", controller="workitemschedule", pod="p", ` + critical},
 		},
-		"a right is missing": {
+		"a permission is missing": {
 			change: map[string]string{`workitem_missing_rights{namespace="ops",pod="a"}`: "2x120"},
 			firing: []string{`WorkItemRightsMissing", namespace="ops", severity="warning"`},
 		},
@@ -300,7 +299,7 @@ func TestAlerts(t *testing.T) {
 	}
 	for _, r := range loadRules(t).Groups[0].Rules {
 		if !covered[r.Alert] {
-			t.Errorf("no case has %s ring", r.Alert)
+			t.Errorf("no test case fires %s", r.Alert)
 		}
 	}
 	dir := t.TempDir()
@@ -311,7 +310,7 @@ func TestAlerts(t *testing.T) {
 	}
 }
 
-// TestEveryAlertHasASectionInTheRunbook follows the link of each alert.
+// TestEveryAlertHasASectionInTheRunbook checks each alert's runbook_url.
 func TestEveryAlertHasASectionInTheRunbook(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile(filepath.Join(moduleRoot(t), "docs", "runbook.md"))
@@ -321,7 +320,7 @@ func TestEveryAlertHasASectionInTheRunbook(t *testing.T) {
 	for _, r := range loadRules(t).Groups[0].Rules {
 		const pages = "https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#"
 		if want := pages + strings.ToLower(r.Alert); r.Annotations["runbook_url"] != want {
-			t.Errorf("%s leads to %s, want %s", r.Alert, r.Annotations["runbook_url"], want)
+			t.Errorf("%s links to %s, want %s", r.Alert, r.Annotations["runbook_url"], want)
 		}
 		if !strings.Contains(string(page), "\n### "+r.Alert+"\n") {
 			t.Errorf("the runbook has no section %s", r.Alert)

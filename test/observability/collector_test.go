@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// span is a span as OTLP has it in JSON.
+// span is a span in OTLP JSON encoding.
 type span struct {
 	TraceID      string `json:"traceId"`
 	SpanID       string `json:"spanId"`
@@ -29,7 +29,7 @@ type span struct {
 	} `json:"attributes"`
 }
 
-// attribute is the value of an attribute; empty if the span does not have it.
+// attribute returns the value of an attribute, or "" if the span does not have it.
 func (s span) attribute(key string) string {
 	for _, a := range s.Attributes {
 		if a.Key == key {
@@ -39,13 +39,13 @@ func (s span) attribute(key string) string {
 	return ""
 }
 
-// traceparent is what a receiver gets that is called within the span.
+// traceparent returns the header that a request sent within the span carries.
 func (s span) traceparent() string { return "00-" + s.TraceID + "-" + s.SpanID + "-01" }
 
-// collector is a real OpenTelemetry Collector, and the backend to which it passes traces on.
+// collector is a real OpenTelemetry Collector together with the backend that it exports traces to.
 type collector struct {
 	env *framework.Env
-	// variables turn traces on in a manager.
+	// variables are the environment variables that enable tracing in a manager.
 	variables []string
 
 	mu    sync.Mutex
@@ -70,7 +70,7 @@ func startCollector(env *framework.Env) *collector {
 		env.T.Fatal("starting the collector:", err)
 	}
 	env.T.Cleanup(func() {
-		_ = cmd.Process.Kill() // It keeps nothing that is needed.
+		_ = cmd.Process.Kill() // It has no state to flush.
 		_ = cmd.Wait()
 	})
 	env.Eventually("the collector listens", framework.Soon, func() error {
@@ -88,7 +88,7 @@ func startCollector(env *framework.Env) *collector {
 	return c
 }
 
-// ServeHTTP takes traces from the collector. It implements http.Handler.
+// ServeHTTP implements http.Handler and receives traces from the collector.
 func (c *collector) ServeHTTP(_ http.ResponseWriter, req *http.Request) {
 	var batch struct {
 		ResourceSpans []struct {
@@ -98,7 +98,7 @@ func (c *collector) ServeHTTP(_ http.ResponseWriter, req *http.Request) {
 		} `json:"resourceSpans"`
 	}
 	if err := json.NewDecoder(req.Body).Decode(&batch); err != nil {
-		c.env.Journal.Add("the collector sends what cannot be read: %v", err)
+		c.env.Journal.Add("decoding the collector's request: %v", err)
 		return
 	}
 	c.mu.Lock()
@@ -107,17 +107,17 @@ func (c *collector) ServeHTTP(_ http.ResponseWriter, req *http.Request) {
 		for _, scope := range resource.ScopeSpans {
 			for i := range scope.Spans {
 				c.spans = append(c.spans, scope.Spans[i])
-				c.env.Journal.Add("span %s %s below %s: %v", scope.Spans[i].Name, scope.Spans[i].SpanID, scope.Spans[i].ParentSpanID, scope.Spans[i].Attributes)
+				c.env.Journal.Add("span %s %s with parent %s: %v", scope.Spans[i].Name, scope.Spans[i].SpanID, scope.Spans[i].ParentSpanID, scope.Spans[i].Attributes)
 			}
 		}
 	}
 }
 
-// await waits for the only span that has a name, and the number of an attempt if that is not empty.
+// await waits for the single span with the given name and attempt number, which is empty for spans without one.
 func (c *collector) await(name, attempt string) span {
 	c.env.T.Helper()
 	var found []span
-	c.env.Eventually("there is a span "+name+" "+attempt, framework.Soon, func() error {
+	c.env.Eventually("export of span "+name+" "+attempt, framework.Soon, func() error {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		found = nil
@@ -127,20 +127,20 @@ func (c *collector) await(name, attempt string) span {
 			}
 		}
 		if len(found) == 0 {
-			return fmt.Errorf("there is none among %d", len(c.spans))
+			return fmt.Errorf("not found among %d spans", len(c.spans))
 		}
 		return nil
 	})
 	if len(found) > 1 {
-		c.env.T.Errorf("there are %d spans %s %s", len(found), name, attempt)
+		c.env.T.Errorf("got %d spans %s %s, want 1", len(found), name, attempt)
 	}
 	return found[0]
 }
 
-// callBelow waits for the call of an attempt.
+// awaitCallSpan waits for the "call" span that is a child of attempt.
 func (c *collector) awaitCallSpan(attempt span) (call span) {
 	c.env.T.Helper()
-	c.env.Eventually("there is the call of an attempt", framework.Soon, func() error {
+	c.env.Eventually("export of the attempt's call span", framework.Soon, func() error {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		for _, s := range c.spans {
@@ -149,7 +149,7 @@ func (c *collector) awaitCallSpan(attempt span) (call span) {
 				return nil
 			}
 		}
-		return fmt.Errorf("there is none below %s", attempt.SpanID)
+		return fmt.Errorf("span %s has no call span", attempt.SpanID)
 	})
 	return call
 }

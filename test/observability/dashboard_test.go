@@ -37,7 +37,7 @@ type grafanaDashboard struct {
 	} `json:"templating"`
 }
 
-// dashboard reads the dashboard as Grafana gets it, with all variables replaced.
+// loadDashboard reads the Grafana dashboard and substitutes its variables.
 func loadDashboard(t *testing.T, namespace, interval string) grafanaDashboard {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(moduleRoot(t), "config", "grafana", "dashboard.json"))
@@ -100,13 +100,13 @@ func TestDashboardShowsFirstDeliveriesAndAllNamespaces(t *testing.T) {
 	}
 }
 
-// tryDashboard makes every query of the dashboard, and fails the test unless each has an answer.
+// checkDashboard runs every dashboard query and fails the test if one returns no data.
 func (p *prometheus) checkDashboard() {
 	p.env.T.Helper()
 	for _, graph := range loadDashboard(p.env.T, p.env.Namespace, "1m").Panels {
 		for _, query := range graph.Targets {
 			if found, err := p.query(query.Expr); err != nil || len(found) == 0 {
-				p.env.T.Errorf("the panel %q shows nothing for %s (%v)", graph.Title, query.Expr, err)
+				p.env.T.Errorf("panel %q has no data for %s (%v)", graph.Title, query.Expr, err)
 			}
 		}
 	}

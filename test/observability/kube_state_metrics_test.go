@@ -24,8 +24,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// startKubeStateMetrics starts a real kube-state-metrics with the released configuration, and the rights that this asks
-// for. It returns where the metrics are.
+// startKubeStateMetrics starts a real kube-state-metrics with the shipped configuration and the RBAC that it requires. It
+// returns the metrics address.
 func startKubeStateMetrics(env *framework.Env) (address string) {
 	env.T.Helper()
 	const name = "kube-state-metrics"
@@ -55,7 +55,7 @@ func startKubeStateMetrics(env *framework.Env) (address string) {
 		env.T.Fatal("starting kube-state-metrics:", err)
 	}
 	env.T.Cleanup(func() {
-		_ = cmd.Process.Kill() // It keeps nothing.
+		_ = cmd.Process.Kill() // It has no state to flush.
 		_ = cmd.Wait()
 	})
 	return address
@@ -109,7 +109,7 @@ func TestKubeStateMetricsShowsSingleItems(t *testing.T) {
 	}
 
 	address := startKubeStateMetrics(env)
-	// Every series has these labels; here the item's name stands for them.
+	// Every series has these labels. They are replaced with the item's name for the comparison.
 	common := regexp.MustCompile(`customresource_group="workitem.dev",customresource_kind="WorkItem",customresource_version="v1alpha1",name="([a-z]+)",namespace="` +
 		env.Namespace + `"`)
 	env.Eventually("kube-state-metrics shows the items", framework.Soon, func() error {
@@ -127,7 +127,7 @@ func TestKubeStateMetricsShowsSingleItems(t *testing.T) {
 		}
 		slices.Sort(got)
 		if !slices.Equal(got, want) {
-			return fmt.Errorf("it shows\n%s", strings.Join(got, "\n"))
+			return fmt.Errorf("got series:\n%s", strings.Join(got, "\n"))
 		}
 		return nil
 	})

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package observability proves that whoever looks after the operator hears of a fault before users do.
+// Package observability tests the alerts, dashboard, metrics and traces that let administrators detect a fault before users do.
 package observability
 
 import (

@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestOutageFiresTheExpectedAlerts breaks a receiver, names a provider that does not exist, and takes the operator away. Each
-// time the right alert rings, and no other. Then it does what the alert's section of the runbook says.
+// TestOutageFiresTheExpectedAlerts breaks a receiver, references a missing provider, and kills the operator. For each fault, it
+// checks that only the expected alert fires and runs the commands in that alert's runbook section.
 func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	t.Parallel()
 	requireBinary(t, "prometheus")
@@ -56,7 +56,7 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	env.AwaitReported("late", v1alpha1.NotificationSent, 1)
 }
 
-// watched starts a manager that serves metrics as in a cluster, and a Prometheus that may read them.
+// startMonitoredManager starts a manager with secure metrics, as in a cluster, and a Prometheus authorized to scrape it.
 func startMonitoredManager(env *framework.Env, speedup time.Duration) (manager *framework.Process, flags []string, p *prometheus) {
 	env.T.Helper()
 	if out, err := env.Kubectl("", "apply", "--server-side", "-k", filepath.Join(moduleRoot(env.T), "config", "rbac", "users")); err != nil {
@@ -68,7 +68,7 @@ func startMonitoredManager(env *framework.Env, speedup time.Duration) (manager *
 	return env.StartProcess(flags...), flags, startPrometheus(env, address, speedup)
 }
 
-// runbook is docs/runbook.md, with the programs that its commands need.
+// runbook holds docs/runbook.md and the PATH that its commands need.
 type runbook struct {
 	env  *framework.Env
 	page string
@@ -90,8 +90,7 @@ func newRunbook(env *framework.Env) runbook {
 	return runbook{env: env, page: string(page), path: dir + ":" + filepath.Dir(framework.KubectlPath()) + ":" + os.Getenv("PATH")}
 }
 
-// follow runs the commands that the runbook has for an alert, and fails the test unless all of them work and show
-// what helps: these words.
+// runCommands runs an alert's runbook commands and fails the test unless they succeed and print every string in want.
 func (b runbook) runCommands(alert, provider string, want ...string) {
 	b.env.T.Helper()
 	_, section, _ := strings.Cut(b.page, "\n### "+alert+"\n")
@@ -104,7 +103,7 @@ func (b runbook) runCommands(alert, provider string, want ...string) {
 	cmd := exec.CommandContext(b.env.T.Context(), "sh", "-ec", commands)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+b.env.Kubeconfig(), "PATH="+b.path)
 	out, err := cmd.CombinedOutput()
-	b.env.T.Logf("%s, says the runbook:\n%s\n%s", alert, commands, out)
+	b.env.T.Logf("runbook commands for %s:\n%s\n%s", alert, commands, out)
 	if err != nil {
 		b.env.T.Errorf("%s: %v", alert, err)
 	}

@@ -24,8 +24,8 @@ type prometheus struct {
 	address string
 }
 
-// startPrometheus starts a Prometheus that evaluates the released alerts, and returns when it scrapes the manager.
-// faster is by how much sooner the alerts ring than in a cluster, and end: they look back over 4 scrapes at least.
+// startPrometheus starts a Prometheus with the shipped alerts and waits until it scrapes the manager. The alerts' "for"
+// durations and 2m ranges are divided by speedup, but a range always covers at least 4 scrapes.
 func startPrometheus(env *framework.Env, manager string, speedup time.Duration) *prometheus {
 	env.T.Helper()
 	binary, dir := requireBinary(env.T, "prometheus"), env.T.TempDir()
@@ -62,7 +62,7 @@ func startPrometheus(env *framework.Env, manager string, speedup time.Duration) 
 		env.T.Fatal("starting Prometheus:", err)
 	}
 	env.T.Cleanup(func() {
-		_ = cmd.Process.Kill() // It keeps nothing that is needed.
+		_ = cmd.Process.Kill() // It has no state to flush.
 		_ = cmd.Wait()
 	})
 	env.Eventually("Prometheus scrapes the manager", framework.Soon, func() error {
@@ -79,7 +79,7 @@ type sample struct {
 	Metric map[string]string `json:"metric"`
 }
 
-// query asks for the present value of an expression.
+// query runs an instant query.
 func (p *prometheus) query(expression string) ([]sample, error) {
 	var response struct {
 		Error string `json:"error"`
@@ -96,7 +96,7 @@ func (p *prometheus) query(expression string) ([]sample, error) {
 	return response.Data.Result, nil
 }
 
-// ask reads an answer of Prometheus's API.
+// getJSON decodes the response to a Prometheus API request.
 func (p *prometheus) getJSON(path string, into any) error {
 	req, err := http.NewRequestWithContext(p.env.T.Context(), http.MethodGet, "http://"+p.address+"/api/v1/"+path, http.NoBody)
 	if err != nil {
@@ -110,7 +110,7 @@ func (p *prometheus) getJSON(path string, into any) error {
 	return json.NewDecoder(resp.Body).Decode(into)
 }
 
-// ringing lists the alerts that ring, each with the provider or controller that it names.
+// firingAlerts lists the firing alerts, each with its provider or controller label.
 func (p *prometheus) firingAlerts() ([]string, error) {
 	samples, err := p.query(`ALERTS{alertstate="firing"}`)
 	if err != nil {
@@ -124,13 +124,13 @@ func (p *prometheus) firingAlerts() ([]string, error) {
 	return out, nil
 }
 
-// awaitAlerts waits until exactly these alerts ring.
+// awaitAlerts waits until exactly the wanted alerts are firing.
 func (p *prometheus) awaitAlerts(want ...string) {
 	p.env.T.Helper()
-	p.env.Eventually(fmt.Sprintf("the alerts that ring are %q", want), framework.Later, func() error {
+	p.env.Eventually(fmt.Sprintf("the firing alerts are %q", want), framework.Later, func() error {
 		got, err := p.firingAlerts()
 		if err == nil && !slices.Equal(got, want) {
-			return fmt.Errorf("they are %q", got)
+			return fmt.Errorf("got %q", got)
 		}
 		return err
 	})

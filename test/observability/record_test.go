@@ -22,20 +22,20 @@ import (
 
 var record = flag.String("record", "", "record an outage of some minutes into this file, for hack/pictures")
 
-// recording is what the dashboard showed during an outage.
+// recording holds the dashboard's data during an outage.
 type recording struct {
-	// From and To are the first and the last second, and OutageFrom and OutageTo those in which the receiver was away.
+	// From and To bound the recording, and OutageFrom and OutageTo bound the receiver outage, in Unix seconds.
 	From       int64 `json:"from"`
 	To         int64 `json:"to"`
 	OutageFrom int64 `json:"outageFrom"`
 	OutageTo   int64 `json:"outageTo"`
-	// Alerts are those that rang.
+	// Alerts are the alerts that fired.
 	Alerts []line `json:"alerts"`
-	// Panels are the ones that show time.
+	// Panels are the time series panels.
 	Panels []panelData `json:"panels"`
 }
 
-// drawing is what one panel showed.
+// panelData holds the series of one panel.
 type panelData struct {
 	Title string `json:"title"`
 	Lines []line `json:"lines"`
@@ -47,8 +47,8 @@ type line struct {
 	Values [][2]any `json:"values"`
 }
 
-// TestRecordAnOutage has items become due all the time while a receiver is away for so long that its alert rings, as
-// soon as it would in a cluster.
+// TestRecordAnOutage records a steady stream of due items during a receiver outage that lasts until the alert fires. The alert
+// uses its real thresholds.
 func TestRecordAnOutage(t *testing.T) {
 	t.Parallel()
 	if *record == "" {
@@ -96,7 +96,7 @@ func TestRecordAnOutage(t *testing.T) {
 	}
 }
 
-// items makes an item every two seconds that is due soon, until somebody says that it is enough.
+// createItemsUntil creates an item every two seconds, each due a second later, until isDone returns true.
 func createItemsUntil(env *framework.Env, phase string, isDone func(since time.Duration) bool) {
 	env.T.Helper()
 	tick := time.NewTicker(2 * time.Second)
@@ -108,7 +108,7 @@ func createItemsUntil(env *framework.Env, phase string, isDone func(since time.D
 	}
 }
 
-// lines asks for the values of an expression during a recording.
+// queryRange runs a range query over the duration of a recording.
 func (p *prometheus) queryRange(expression, legend string, during recording) []line {
 	p.env.T.Helper()
 	var response struct {

@@ -23,10 +23,10 @@ import (
 
 var manyItems = flag.Int("items", 300, "how many items TestItemsLeaveNoSeries makes and deletes")
 
-// byChance is how many series may appear in a later round only: those of a first conflict, for example.
+// seriesTolerance is the number of series that may first appear in a later round, for example after the first conflict.
 const seriesTolerance = 10
 
-// scrape reads metrics that are served without TLS, one a line.
+// scrape fetches metrics over plain HTTP and returns one sample per line.
 func scrape(env *framework.Env, address string) ([]string, error) {
 	req, err := http.NewRequestWithContext(env.T.Context(), http.MethodGet, "http://"+address+"/metrics", http.NoBody)
 	if err != nil {
@@ -50,7 +50,7 @@ func scrape(env *framework.Env, address string) ([]string, error) {
 	return out, nil
 }
 
-// series are the metrics of a manager without their values.
+// listSeries returns a manager's series without their values.
 func listSeries(env *framework.Env, address string) []string {
 	env.T.Helper()
 	out, err := scrape(env, address)
@@ -63,8 +63,8 @@ func listSeries(env *framework.Env, address string) []string {
 	return out
 }
 
-// come makes items that are due, waits until everybody was told of them, and deletes them with all that
-// belongs to them, as a cluster's garbage collector does.
+// churnItems creates n due items, waits until their notifications are sent, and deletes them along with their dependents, as
+// the garbage collector would.
 func churnItems(env *framework.Env, round string, n int) {
 	env.T.Helper()
 	var names []string
@@ -74,7 +74,7 @@ func churnItems(env *framework.Env, round string, n int) {
 		names = append(names, name)
 	}
 	if left := env.AwaitAllSent(names, framework.Later); len(left) > 0 {
-		env.T.Fatalf("%d of %d items were not told, for example %s", len(left), n, left[0])
+		env.T.Fatalf("%d of %d items were not notified, for example %s", len(left), n, left[0])
 	}
 	for _, kind := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &coordinationv1.Lease{}} {
 		if err := env.Client.DeleteAllOf(env.T.Context(), kind, client.InNamespace(env.Namespace)); err != nil {
@@ -93,11 +93,11 @@ func TestItemsLeaveNoSeries(t *testing.T) {
 	before := listSeries(env, address)
 	churnItems(env, "second", *manyItems)
 	var grown []string
-	env.Eventually("the caches know that all items are gone", framework.Soon, func() error {
+	env.Eventually("the caches observe the deletions", framework.Soon, func() error {
 		after := listSeries(env, address)
 		for _, one := range after {
 			if strings.HasPrefix(one, "workitem_outboxes{") {
-				return fmt.Errorf("there is still %s", one)
+				return fmt.Errorf("series %s still exists", one)
 			}
 		}
 		grown = slices.DeleteFunc(after, func(one string) bool { return slices.Contains(before, one) })

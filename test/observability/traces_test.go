@@ -22,15 +22,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// below checks that the first span is in the trace of the second one, and its child.
+// expectChildOf checks that child is a direct child of parent in the same trace.
 func expectChildOf(t *testing.T, child, parent span) {
 	t.Helper()
 	if child.TraceID != parent.TraceID || child.ParentSpanID != parent.SpanID {
-		t.Errorf("%s is in the trace %s below %s, want %s below %s %s", child.Name, child.TraceID, child.ParentSpanID, parent.TraceID, parent.Name, parent.SpanID)
+		t.Errorf("%s has trace %s and parent %s, want trace %s and parent %s %s", child.Name, child.TraceID, child.ParentSpanID, parent.TraceID, parent.Name, parent.SpanID)
 	}
 }
 
-// sent is the header traceparent of a call.
 func traceparentHeader(call deliverytest.Call) string { return call.Header.Get("Traceparent") }
 
 func TestTraceContinuesAcrossRestart(t *testing.T) {
@@ -64,7 +63,7 @@ func TestTraceContinuesAcrossRestart(t *testing.T) {
 	for i, attempt := range []span{lost, accepted} {
 		call := traces.awaitCallSpan(attempt)
 		if traceparentHeader(calls[i]) != call.traceparent() {
-			t.Errorf("the receiver got the trace %q with call %d, want %q", traceparentHeader(calls[i]), i+1, call.traceparent())
+			t.Errorf("the receiver got the trace %q with request %d, want %q", traceparentHeader(calls[i]), i+1, call.traceparent())
 		}
 	}
 }
@@ -102,14 +101,14 @@ func TestTheTriggerContinuesTheTraceOfItsCaller(t *testing.T) {
 	}
 	req.Header.Set("Authorization", "Bearer "+env.Token("caller"))
 	req.Header.Set("Traceparent", caller.traceparent())
-	client := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} // Its certificate is made at its start.
+	client := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} // The certificate is self-signed.
 	resp, err := client.Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		t.Fatalf("the trigger answers %s", resp.Status)
+		t.Fatalf("the trigger responded with %s", resp.Status)
 	}
 	request, transition, outbox := traces.await("POST /v1/overdue:process", ""), traces.await("transition", ""), traces.await("outbox", "")
 	expectChildOf(t, request, caller)
@@ -122,7 +121,7 @@ func TestTheTriggerContinuesTheTraceOfItsCaller(t *testing.T) {
 	}
 }
 
-// leadElsewhere has another replica lead, which does nothing.
+// holdLeaderLease assigns the leader Lease to a replica that does not exist.
 func holdLeaderLease(env *framework.Env) {
 	env.T.Helper()
 	sum, now := sha256.Sum256([]byte(env.Namespace)), metav1.NowMicro()

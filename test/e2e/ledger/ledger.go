@@ -1,18 +1,18 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ledger is what the receiver in the cluster and the suite tell each other.
+// Package ledger defines the request log that the in-cluster receiver returns to the suite.
 package ledger
 
 import "github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 
-// CallerHeader is where a call in the ledger has the IP address that it came from.
+// CallerHeader holds the source IP address of a recorded request.
 const CallerHeader = "X-Caller-Address"
 
-// Ledger is what an endpoint got.
+// Ledger records the requests that an endpoint received.
 type Ledger struct {
-	// Calls are in the order of their arrival.
+	// Calls are the requests in order of arrival.
 	Calls []deliverytest.Call
-	// Effects is how many effects the calls with each key had.
+	// Effects is the number of side effects per idempotency key.
 	Effects map[string]int
 }

@@ -18,18 +18,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/e2e/ledger"
 )
 
-// endpoint is one path, with its own keys and calls.
+// endpoint is a receiver path with its own idempotency keys and request log.
 type endpoint struct {
 	*deliverytest.Endpoint
-	// delay is how long each call takes.
+	// delay is the response latency.
 	delay time.Duration
 
 	mu sync.Mutex
-	// held is closed when the calls that are held may be answered; nil if none is held.
+	// held is closed to release the held requests. It is nil when requests are not being held.
 	held chan struct{}
 }
 
-// script accepts every call, after the delay, and not while calls are held.
+// script accepts every request after the delay or, if requests are being held, on release.
 func (e *endpoint) script(deliverytest.Call) deliverytest.Response {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -44,7 +44,7 @@ func (e *endpoint) script(deliverytest.Call) deliverytest.Response {
 	return deliverytest.Response{Hold: done}
 }
 
-// admin is the handler of the port for the tests.
+// admin returns the handler for the admin port, which the tests use.
 func (r *receiver) admin() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(http.ResponseWriter, *http.Request) {})
@@ -64,14 +64,14 @@ func toTrigger(r *httputil.ProxyRequest) {
 	r.SetURL(&url.URL{Scheme: "https", Host: "workitem-operator-trigger.workitem-system.svc"})
 }
 
-// toAnswers passes a request on to the Service of the page for answers, as an Ingress does. Each one has a connection of its own, so
-// that it meets any replica.
+// toActionPage forwards a request to the action page's Service, as an Ingress does. Each request uses a new connection so that
+// it can reach any replica.
 func toActionPage(r *httputil.ProxyRequest) {
 	r.SetURL(&url.URL{Scheme: "http", Host: "workitem-operator-answers.workitem-system.svc"})
 }
 
-// open opens an endpoint: ?dialect= is how it treats keys, ?delay= how long calls take. One
-// that is open already stays as it is, because the request may be a repeated one.
+// openEndpoint creates an endpoint. ?dialect= sets its idempotency key handling and ?delay= its latency. An existing endpoint
+// is left unchanged because the request may be a retry.
 func (r *receiver) openEndpoint(w http.ResponseWriter, req *http.Request) {
 	delay, err := time.ParseDuration(req.FormValue("delay"))
 	if err != nil {
@@ -89,7 +89,7 @@ func (r *receiver) openEndpoint(w http.ResponseWriter, req *http.Request) {
 	r.endpoints[name] = e
 }
 
-// with gives a handler the endpoint that the path names.
+// withEndpoint passes the endpoint named in the path to the handler.
 func (r *receiver) withEndpoint(handle func(*endpoint, http.ResponseWriter, *http.Request)) http.HandlerFunc {
 	return func(w http.ResponseWriter, req *http.Request) {
 		r.mu.Lock()
@@ -103,15 +103,15 @@ func (r *receiver) withEndpoint(handle func(*endpoint, http.ResponseWriter, *htt
 	}
 }
 
-// patience is how long an answer waits for the calls that it is asked for.
+// longPollTimeout is how long serveLedger waits for the expected number of requests.
 const longPollTimeout = 10 * time.Second
 
-// tell answers the ledger, when there are at least ?calls= calls or patience is over.
+// serveLedger responds with the ledger once it has at least ?calls= requests or longPollTimeout expires.
 func serveLedger(e *endpoint, w http.ResponseWriter, req *http.Request) {
 	if wanted, err := strconv.Atoi(req.FormValue("calls")); err == nil {
 		ctx, stop := context.WithTimeout(req.Context(), longPollTimeout)
 		defer stop()
-		_ = e.WaitForCalls(ctx, wanted) // Whoever asks counts them.
+		_ = e.WaitForCalls(ctx, wanted) // The client checks the count.
 	}
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(ledger.Ledger{Calls: e.Calls(), Effects: e.EffectsByKey()})

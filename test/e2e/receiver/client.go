@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// ask posts to a URL and prints the status and the answer, each on a line.
+// postRequest sends a POST request and prints the response status and body on separate lines.
 func postRequest(ctx context.Context) error {
 	flags := flag.NewFlagSet("ask", flag.ContinueOnError)
 	token := flags.String("token", "", "The file with the bearer token; none if empty.")
@@ -33,7 +33,7 @@ func postRequest(ctx context.Context) error {
 		req.Header.Set("Authorization", "Bearer "+string(secret))
 	}
 	client := &http.Client{Timeout: time.Minute, Transport: &http.Transport{
-		// The installation's own certificate is signed by nobody.
+		// The default installation uses a self-signed certificate.
 		TLSClientConfig: &tls.Config{InsecureSkipVerify: true},
 	}}
 	resp, err := client.Do(req)

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command receiver is what the in-cluster suite runs in pods of its own. Without arguments
-// it receives notifications on port 8080, keeps idempotency keys, and tells on port 8081
-// what it got. With the argument "ask" it calls a URL as its pod's ServiceAccount.
+// Command receiver is the helper that the e2e suite runs in pods. Without arguments, it receives notifications on port 8080,
+// deduplicates them by idempotency key, and serves its request log on port 8081. With the argument "ask", it posts to a URL as
+// its pod's ServiceAccount.
 package main
 
 import (
@@ -42,7 +42,7 @@ type receiver struct {
 	endpoints map[string]*endpoint
 }
 
-// receive serves both ports until ctx ends.
+// receive serves both ports until ctx is cancelled.
 func receive(ctx context.Context) error {
 	provider, err := deliverytest.NewServer(deliverytest.ServerOptions{}) //nolint:contextcheck // Close ends it.
 	if err != nil {
@@ -64,7 +64,7 @@ func receive(ctx context.Context) error {
 	}
 }
 
-// call notes whose address a call comes from, and has the scripted provider answer it.
+// handleNotification records the request's source address and passes the request to the mock provider.
 func (r *receiver) handleNotification(w http.ResponseWriter, req *http.Request) {
 	host, _, err := net.SplitHostPort(req.RemoteAddr)
 	if err != nil {

@@ -21,40 +21,40 @@ import (
 func TestExitCode_MatchesErrorKind(t *testing.T) {
 	t.Parallel()
 	deny := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
-		if obj.GetName() == "refused" {
-			return apierrors.NewForbidden(clitest.WorkItemResource, "refused", errors.New(
+		if obj.GetName() == "denied" {
+			return apierrors.NewForbidden(clitest.WorkItemResource, "denied", errors.New(
 				`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`))
 		}
 		return c.Patch(ctx, obj, patch, opts...)
 	}}
 	for command, want := range map[string]int{
-		"complete fine":                 cmdutil.ExitOK,
-		"complete fine missing":         cmdutil.ExitNotFound,
-		"complete missing":              cmdutil.ExitNotFound,
-		"complete refused":              cmdutil.ExitDenied,
-		"complete refused missing fine": cmdutil.ExitFailed,
-		"complete":                      cmdutil.ExitUsage,
-		"complete nob/fine":             cmdutil.ExitUsage,
-		"complete fine -o xml":          cmdutil.ExitUsage,
-		"finish fine":                   cmdutil.ExitUsage,
-		"complete fine --unknown":       cmdutil.ExitUsage,
-		"snooze":                        cmdutil.ExitUsage,
-		"snooze fine":                   cmdutil.ExitUsage,
-		"snooze fine --for 0s":          cmdutil.ExitUsage,
-		"cancel fine":                   cmdutil.ExitUsage, // No terminal to prompt on.
-		"list -l a=(":                   cmdutil.ExitUsage,
-		"list fine":                     cmdutil.ExitOK,
-		"list missing":                  cmdutil.ExitNotFound,
-		"create fine":                   cmdutil.ExitFailed,
-		"delete fine":                   cmdutil.ExitUsage,
+		"complete fine":                cmdutil.ExitOK,
+		"complete fine missing":        cmdutil.ExitNotFound,
+		"complete missing":             cmdutil.ExitNotFound,
+		"complete denied":              cmdutil.ExitDenied,
+		"complete denied missing fine": cmdutil.ExitFailed,
+		"complete":                     cmdutil.ExitUsage,
+		"complete nob/fine":            cmdutil.ExitUsage,
+		"complete fine -o xml":         cmdutil.ExitUsage,
+		"finish fine":                  cmdutil.ExitUsage,
+		"complete fine --unknown":      cmdutil.ExitUsage,
+		"snooze":                       cmdutil.ExitUsage,
+		"snooze fine":                  cmdutil.ExitUsage,
+		"snooze fine --for 0s":         cmdutil.ExitUsage,
+		"cancel fine":                  cmdutil.ExitUsage, // No terminal to prompt on.
+		"list -l a=(":                  cmdutil.ExitUsage,
+		"list fine":                    cmdutil.ExitOK,
+		"list missing":                 cmdutil.ExitNotFound,
+		"create fine":                  cmdutil.ExitFailed,
+		"delete fine":                  cmdutil.ExitUsage,
 	} {
-		s := clitest.NewShell(t, deny, wrappers.MakeWorkItem("fine", "ops").Obj(), wrappers.MakeWorkItem("refused", "ops").Obj())
+		s := clitest.NewShell(t, deny, wrappers.MakeWorkItem("fine", "ops").Obj(), wrappers.MakeWorkItem("denied", "ops").Obj())
 		out, errOut, code := s.Run(command)
 		if code != want {
 			t.Errorf("%s: exit code %d, want %d\n%s%s", command, code, want, out, errOut)
 		}
 		if usage := strings.Contains(errOut, "--help'"); usage != (want == cmdutil.ExitUsage) {
-			t.Errorf("%s: it says\n%s", command, errOut)
+			t.Errorf("%s: unexpected stderr:\n%s", command, errOut)
 		}
 	}
 }

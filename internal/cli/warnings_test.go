@@ -54,7 +54,7 @@ func TestEveryAPIErrorIsReported(t *testing.T) {
 			requests := 0
 			out, errOut, _ := clitest.NewShellFromStage(t, clitest.NewOverdueStage(provider), failRequest(n, &requests)).Run(command)
 			if requests == 0 {
-				t.Errorf("%s sends no request: %s", command, errOut)
+				t.Errorf("%s sent no request: %s", command, errOut)
 			}
 			if requests < n {
 				break

@@ -46,7 +46,7 @@ func TestHelp_FitsEightyColumns(t *testing.T) {
 			t.Fatal(err)
 		}
 		if long := findLongLines(help.String()); len(long) > 0 && cmd.Name() != "completion" && cmd.Parent() != nil && cmd.Parent().Name() != "completion" {
-			t.Errorf("the help of %s has\n%s", cmd.CommandPath(), strings.Join(long, "\n"))
+			t.Errorf("the help of %s has lines over 80 columns:\n%s", cmd.CommandPath(), strings.Join(long, "\n"))
 		}
 		for _, child := range cmd.Commands() {
 			checkCommand(child)
@@ -60,8 +60,8 @@ func TestMessages_FitEightyColumns(t *testing.T) {
 	t.Parallel()
 	const name = "renew-ingress-certificate"
 	deny := interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
-		if obj.GetName() == "refused" {
-			return apierrors.NewForbidden(clitest.WorkItemResource, "refused", errors.New(
+		if obj.GetName() == "denied" {
+			return apierrors.NewForbidden(clitest.WorkItemResource, "denied", errors.New(
 				`User "system:serviceaccount:ops:importer" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`))
 		}
 		return c.Patch(ctx, obj, patch, opts...)
@@ -71,18 +71,18 @@ func TestMessages_FitEightyColumns(t *testing.T) {
 	deny.Create = clitest.FakeOperator(nil).Create
 	acknowledged, done := clitest.MakeAcknowledgedItem("system:serviceaccount:ops:importer", func(*v1alpha1.Acknowledgement) {}), wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCompleted).Obj()
 	done.Spec.Completion = &v1alpha1.Completion{By: "ada@example.com", Time: clitest.MetaTime(clitest.Now.Add(-time.Hour)), Note: "the new certificate has the serial number 4711"}
-	s := clitest.NewShell(t, deny, late.State(v1alpha1.StateCompleted).Obj(), wrappers.MakeWorkItem("refused", "ops").Obj(), acknowledged, done,
+	s := clitest.NewShell(t, deny, late.State(v1alpha1.StateCompleted).Obj(), wrappers.MakeWorkItem("denied", "ops").Obj(), acknowledged, done,
 		wrappers.MakeWorkItem("next-year", "ops").Due(clitest.Now.Add(8760*time.Hour)).Obj())
 	s.Width = 80
 	for _, command := range []string{
 		"list", "list -A", "reopen " + name, "snooze " + name + " --for 2h", "snooze next-year --for 1h", "reopen " + name + " --for 2d", "list",
-		"complete refused", "complete nob/" + name, "cancel " + name, "create", "delete " + name, "edit " + name, "snooze " + name + " --for 1x",
+		"complete denied", "complete nob/" + name, "cancel " + name, "create", "delete " + name, "edit " + name, "snooze " + name + " --for 1x",
 		"complete done", "complete done --note mine", "ack done", "ack x", "ack next-year", "ack " + name, "explain x", "explain " + name, "timeline x",
 		"snooze " + name, "outbox replay", "outbox replay " + name, "outbox list --phase Lost", "complete " + name + " -o xml",
 	} {
 		out, errOut, _ := s.Run(command)
 		if long := findLongLines(out + errOut); len(long) > 0 {
-			t.Errorf("%s shows\n%s", command, strings.Join(long, "\n"))
+			t.Errorf("%s printed lines over 80 columns:\n%s", command, strings.Join(long, "\n"))
 		}
 	}
 }

@@ -65,7 +65,7 @@ func MakeOutbox(name string, item *v1alpha1.WorkItem, phase v1alpha1.OutboxPhase
 		if phase == v1alpha1.OutboxSent {
 			status = metav1.ConditionTrue
 		}
-		ob.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: "in its words"}}
+		ob.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: "test message"}}
 	}
 	ob.Labels = map[string]string{v1alpha1.LabelWorkItemUID: string(item.UID)}
 	ob.CreationTimestamp = metav1.Time{Time: Now.Add(-time.Duration(minutes) * time.Minute)}

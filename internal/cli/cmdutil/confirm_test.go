@@ -20,7 +20,7 @@ func TestAskYesNo_AcceptsOnlyYes(t *testing.T) {
 		var out bytes.Buffer
 		f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader(input), Out: &out, ErrOut: &out})
 		if got := askYesNo(f, "Cancel x?"); got != want || !strings.HasPrefix(out.String(), "Cancel x? [y/N] ") {
-			t.Errorf("%q: got %t, it shows %q", input, got, out.String())
+			t.Errorf("%q: got %t, output %q", input, got, out.String())
 		}
 	}
 }

@@ -44,8 +44,8 @@ func TestClassifyError_NamesMissingPermission(t *testing.T) {
 
 func TestClassifyError_KeepsAdmissionDenialMessage(t *testing.T) {
 	t.Parallel()
-	err := apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New("ValidatingAdmissionPolicy 'p' denied request: say why"))
-	if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); code != cmdutil.ExitFailed || !strings.Contains(got, "say why") {
+	err := apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New("ValidatingAdmissionPolicy 'p' denied request: a reason is required"))
+	if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); code != cmdutil.ExitFailed || !strings.Contains(got, "a reason is required") {
 		t.Errorf("got %d %s", code, got)
 	}
 }

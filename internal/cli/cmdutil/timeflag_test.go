@@ -81,7 +81,7 @@ func TestTimeFlags_HandlesDSTTransitions(t *testing.T) {
 			t.Fatal(err)
 		}
 		if shown := got.In(newYork).Format("15:04 MST"); shown != want {
-			t.Errorf("%s: the clocks show %s, want %s", until, shown, want)
+			t.Errorf("%s: got local time %s, want %s", until, shown, want)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// warnings remembers what was printed, because a watch can hit the same error every second.
+// warnings deduplicates printed warnings, because a watch can hit the same error every second.
 type warnings struct {
 	mu      sync.Mutex
 	printed []string

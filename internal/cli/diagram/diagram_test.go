@@ -45,7 +45,7 @@ func buildDiagram(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 	explanation := explain.Build(&s.Snapshot)
 	steps, processes, omitted := diagram.Build(&s.Snapshot, &explanation)
 	if omitted != 0 {
-		t.Errorf("%d steps are left out", omitted)
+		t.Errorf("%d steps were omitted", omitted)
 	}
 	for _, step := range steps {
 		for _, strip := range step.Timelines {
@@ -53,14 +53,14 @@ func buildDiagram(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
 			for _, m := range strip.Marks {
 				x := parsePercent(t, m.X)
 				if x <= last || x > 100 {
-					t.Errorf("the marks %v are not in order", strip.Marks)
+					t.Errorf("marks are out of order: %v", strip.Marks)
 				}
 				last = x
 			}
 			for i, h := range strip.Claims {
 				end := parsePercent(t, h.X) + parsePercent(t, h.Width)
 				if end > 100 || (i+1 < len(strip.Claims) && end > parsePercent(t, strip.Claims[i+1].X)+.01) {
-					t.Errorf("the claims %v are not one after the other", strip.Claims)
+					t.Errorf("claims overlap or exceed the frame: %v", strip.Claims)
 				}
 			}
 		}
@@ -72,7 +72,7 @@ func parsePercent(t *testing.T, percent string) float64 {
 	t.Helper()
 	x, err := strconv.ParseFloat(strings.TrimSuffix(percent, "%"), 64)
 	if err != nil || x < 0 {
-		t.Fatalf("%q is no place in a drawing", percent)
+		t.Fatalf("%q is not a valid position", percent)
 	}
 	return x
 }
@@ -89,7 +89,7 @@ func summarize(s ui.Timeline) string {
 	for _, g := range s.Gaps {
 		gaps = append(gaps, g.Duration)
 	}
-	return fmt.Sprintf("%s %s %v %v %v again=%t taken=%t", s.Provider, s.State, marks, claims, gaps, s.WasRetried, s.WasTakenOver)
+	return fmt.Sprintf("%s %s %v %v %v retried=%t takenOver=%t", s.Provider, s.State, marks, claims, gaps, s.WasRetried, s.WasTakenOver)
 }
 
 func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
@@ -100,21 +100,21 @@ func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
 	s.AdvanceTime(70*time.Second).RunAttempt(replicaB, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	steps, processes := buildDiagram(t, s)
 	if len(steps) != 1 || steps[0].Name != "Overdue" || len(steps[0].Timelines) != 2 {
-		t.Fatalf("got the steps %+v", steps)
+		t.Fatalf("unexpected steps: %+v", steps)
 	}
 	got := []string{summarize(steps[0].Timelines[0]), summarize(steps[0].Timelines[1])}
-	want := []string{"hook Sent [? ✓] [A B] [70s] again=true taken=true", "mail Sent [✓] [A] [] again=false taken=false"}
+	want := []string{"hook Sent [? ✓] [A B] [70s] retried=true takenOver=true", "mail Sent [✓] [A] [] retried=false takenOver=false"}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("the drawing is another one (-want +got):\n%s", diff)
+		t.Errorf("unexpected diagram (-want +got):\n%s", diff)
 	}
 	if want := "2 calls, first by A, taken over by B after 70s"; steps[0].Timelines[0].AltText != want {
-		t.Errorf("a screen reader says %q, want %q", steps[0].Timelines[0].AltText, want)
+		t.Errorf("got alt text %q, want %q", steps[0].Timelines[0].AltText, want)
 	}
 	if diff := cmp.Diff([]ui.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Color: 1, Name: "there_33333333"}}, processes); diff != "" {
-		t.Errorf("the processes are others (-want +got):\n%s", diff)
+		t.Errorf("unexpected processes (-want +got):\n%s", diff)
 	}
 	if attempt := steps[0].Timelines[0].Attempts[0]; !attempt.At.Equal(noon) || !strings.HasPrefix(attempt.Description, "ended Ambiguous (HolderLost)") {
-		t.Errorf("the first call is told as %+v", attempt)
+		t.Errorf("unexpected first attempt: %+v", attempt)
 	}
 }
 
@@ -124,16 +124,16 @@ func TestEachDeliveryStateIsDrawn(t *testing.T) {
 		setup func(*stage.Stage)
 		want  string
 	}{
-		"a lost answer": {func(s *stage.Stage) {
-			s.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "no answer came"), 3*time.Second)
+		"lost response": {func(s *stage.Stage) {
+			s.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "no response"), 3*time.Second)
 			s.AdvanceTime(time.Minute).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
-		}, "hook Sent [? ✓] [A] [63s] again=true taken=false"},
-		"a refusal":   {func(s *stage.Stage) { s.RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).Reconcile() }, "hook DeadLettered [✕] [A] [] again=false taken=false"},
-		"a call":      {func(s *stage.Stage) { s.BeginAttempt(replicaA, "hook"); s.AdvanceTime(time.Second) }, "hook Claimed […] [A] [] again=false taken=false"},
-		"nothing yet": {func(*stage.Stage) {}, "hook Expected [] [] [] again=false taken=false"},
-		"its outbox gone": {func(s *stage.Stage) {
+		}, "hook Sent [? ✓] [A] [63s] retried=true takenOver=false"},
+		"rejected":       {func(s *stage.Stage) { s.RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).Reconcile() }, "hook DeadLettered [✕] [A] [] retried=false takenOver=false"},
+		"in flight":      {func(s *stage.Stage) { s.BeginAttempt(replicaA, "hook"); s.AdvanceTime(time.Second) }, "hook Claimed […] [A] [] retried=false takenOver=false"},
+		"no attempt yet": {func(*stage.Stage) {}, "hook Expected [] [] [] retried=false takenOver=false"},
+		"outbox deleted": {func(s *stage.Stage) {
 			s.RunAttempt(replicaA, "mail", httpcall.FromStatus(200), 0).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).AdvanceTime(time.Second).Reconcile().DeleteOutboxes()
-		}, "hook Sent [] [] [] again=false taken=false"},
+		}, "hook Sent [] [] [] retried=false takenOver=false"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

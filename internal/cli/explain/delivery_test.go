@@ -50,7 +50,7 @@ func TestIncompleteDeliveriesAppearInExplanationAndTimeline(t *testing.T) {
 			t.Errorf("%s: got %+v", name, got)
 		}
 		if got := fmt.Sprint(timeline.Build(&tc.stage.Snapshot)); !strings.Contains(got, tc.history) {
-			t.Errorf("%s: the timeline is %s", name, got)
+			t.Errorf("%s: unexpected timeline: %s", name, got)
 		}
 	}
 }
@@ -65,13 +65,13 @@ func TestRateLimitIsExplainedWithAndWithoutQuietHours(t *testing.T) {
 		ob := s.LastOutboxFor("hook")
 		ob.Status = outbox.MarkRateLimited(ob, s.Now)
 		if got := apiutil.DeliveredCondition(&ob.Status).Reason; got != reason {
-			t.Errorf("Delivered has the reason %s, want %s", got, reason)
+			t.Errorf("got Delivered reason %s, want %s", got, reason)
 		}
 		if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != v1alpha1.ReasonWaitingForRateLimit || !strings.Contains(got.Why, "25 requests in 5m") {
 			t.Errorf("%s: got %+v", reason, got)
 		}
 		if got := fmt.Sprint(timeline.Build(&s.Snapshot)); !strings.Contains(got, v1alpha1.ReasonWaitingForRateLimit) {
-			t.Errorf("%s: the timeline is %s", reason, got)
+			t.Errorf("%s: unexpected timeline: %s", reason, got)
 		}
 		if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticePending {
 			t.Errorf("%s: the list shows %s", reason, got)

@@ -76,23 +76,23 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile(),
 			want:  explain.NotDue, contains: "due at 2026-12-01T12:00:00Z, in 60m. It becomes overdue then; hook will be notified.",
 		},
-		"not yet due, and the name of a later one is misspelt": {
+		"not yet due, misspelled escalation provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
 			want:  explain.NotDue, contains: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
-		"just created, and a name is misspelt": {
+		"just created, misspelled provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()),
 			want:  explain.Expected, at: -1, contains: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
 		},
-		"no due time, and a name is misspelt": {
+		"no due time, misspelled provider": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
 			want:  explain.NoDueTime, at: -1, contains: "There is one called pager.",
 		},
-		"no operator looks, and a name is misspelt": {
+		"not reconciled, misspelled provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).AdvanceTime(30 * time.Minute),
 			want:  explain.NotWatched, at: -1, contains: "There is one called pager.",
 		},
-		"overdue, and the name of a later one is misspelt": {
+		"overdue, misspelled escalation provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).
 				Reconcile().AdvanceTime(time.Hour).Reconcile(),
 			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, contains: "There is one called pager.",
@@ -104,7 +104,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Reconcile(),
 			want:  explain.NotDue, contains: "as soon as the NotificationProvider exists: hook",
 		},
-		"due earlier than before": {
+		"due time moved earlier": {
 			stage: func() *stage.Stage {
 				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(time.Minute)
 				s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(-30 * time.Minute)} })
@@ -114,7 +114,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			want: explain.NotDue, at: -30 * time.Minute, contains: "The item is due at 2026-12-01T11:30:00Z",
 		},
-		"snoozed when it was overdue": {
+		"due time postponed while overdue": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Reconcile(),
 			want:  explain.Snoozed, at: time.Hour, contains: "moved to 2026-12-01T13:00:00Z",
 		},
@@ -127,11 +127,11 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			want: explain.Snoozed, at: time.Hour, contains: "moved to 2026-12-01T13:00:00Z",
 		},
-		"put off": {
+		"snoozed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(snoozeItem).Reconcile(),
 			want:  explain.Snoozed, at: time.Hour, contains: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
 		},
-		"put off before there was an outbox": {
+		"snoozed before the outbox was created": {
 			stage: newOverdueStage().UpdateSpec(snoozeItem), notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "The item was put off",
 		},
 		"the provider's expression does not compile": {
@@ -146,7 +146,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			notification: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, contains: "Spec.text cannot be used: undefined field 'titel'.",
 		},
-		"taken out of the item before there was an outbox": {
+		"provider removed from the item before the outbox was created": {
 			stage:        newOverdueStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
 			notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "does not name hook any more",
 		},
@@ -154,11 +154,11 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
 			want:  explain.State(v1alpha1.PhaseCompleted), at: -1, contains: "kubectl workitem -n ops reopen renew",
 		},
-		"overdue, and escalated later": {
+		"overdue, with an upcoming escalation": {
 			stage: stage.New(noon, makeItem().Escalate(2*time.Hour, "pager").Obj(), makeWebhookProvider().Obj()).Reconcile(),
 			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, contains: "It escalates at 2026-12-01T14:00:00Z",
 		},
-		"overdue, and nobody to notify": {
+		"overdue, without providers": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Reconcile(),
 			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "names nobody to notify",
 		},
@@ -204,7 +204,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			contains: "Nothing, until spec.quiet of hook is changed. The wait does not count towards its deadline. Leave a time in spec.quiet that is not quiet, or remove it. " +
 				"kubectl -n ops edit notificationproviders.workitem.dev hook",
 		},
-		"quiet hours are over, and there is newer news": {
+		"outdated by a later notification after quiet hours": {
 			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook").
 				UpdateSpec(wrappers.Escalate(time.Hour, "hook")).AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Hour),
 			notification: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, contains: "a later notification tells hook more by now",
@@ -213,12 +213,12 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
 			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, contains: "hook is not called (Unauthorized)",
 		},
-		"completed after a lost answer": {
+		"completed after an ambiguous attempt": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).AdvanceTime(30 * time.Second).
 				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
 			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "without another call",
 		},
-		"given up, and completed": {
+		"dead-lettered, then completed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).
 				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
 			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "it would not be sent again",
@@ -263,7 +263,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			notification: firstNotification, want: explain.BreakerOpen, at: 15 * time.Second, contains: "The last 10 calls of here_11111111 to hook failed",
 		},
-		"nine failures open no circuit breaker": {
+		"nine failures do not open the circuit breaker": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				for n := range 9 {
@@ -277,7 +277,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage:        newOverdueStage(makeWebhookProvider().Retry(time.Hour, 30*time.Second, 30*time.Second).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 0),
 			notification: firstNotification, want: explain.BackingOff, at: 30 * time.Second, contains: "Attempt 1 was Rejected (TooEarly)",
 		},
-		"claimed by another": {
+		"claimed by a replica": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.BeginAttempt(replicaA, "hook")
@@ -293,7 +293,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			notification: firstNotification, want: explain.ClaimLeft, at: -1, contains: "it has probably stopped in the middle of a call",
 		},
-		"the claim is refused": {
+		"the API server rejects the claim": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.LastOutboxFor("hook").Status = wrappers.MakeOutbox("x", "ops").Delivered(metav1.ConditionFalse, v1alpha1.ReasonClaimRefused).Obj().Status
@@ -304,11 +304,11 @@ func TestEachStateIsExplained(t *testing.T) {
 		"no dispatcher": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute), notification: firstNotification, want: explain.NotWatched, at: -1, contains: "The notification has been ready to be sent since 2026-12-01T12:00:00Z",
 		},
-		"no more wanted, and not ended yet": {
+		"no longer needed, not yet superseded": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
 			notification: firstNotification, want: explain.NotWatched, at: -1, contains: "The notification has been due to end as Superseded (WorkItemCompleted)",
 		},
-		"no more wanted, and being called": {
+		"no longer needed, attempt in flight": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.BeginAttempt(replicaA, "hook")
@@ -316,7 +316,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "unless the call is accepted",
 		},
-		"to be sent in a moment": {stage: newOverdueStage(makeWebhookProvider().Obj()), notification: firstNotification, want: explain.Expected, at: -1},
+		"ready to send": {stage: newOverdueStage(makeWebhookProvider().Obj()), notification: firstNotification, want: explain.Expected, at: -1},
 
 		"held": {
 			stage:        newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
@@ -326,11 +326,11 @@ func TestEachStateIsExplained(t *testing.T) {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
 			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "The operator gave up (Refused)",
 		},
-		"a decision is on its way": {
+		"a manual decision is pending": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0)
 				s.LastOutboxFor("hook").Annotations = map[string]string{
-					v1alpha1.AnnotationDecision: "Replay", v1alpha1.AnnotationDecisionReason: "mended", v1alpha1.AnnotationDecisionBy: "anna",
+					v1alpha1.AnnotationDecision: "Replay", v1alpha1.AnnotationDecisionReason: "fixed", v1alpha1.AnnotationDecisionBy: "anna",
 				}
 				return s
 			}(),
@@ -352,7 +352,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted it for U0ADA at attempt 1",
 		},
-		"sent to a channel, which has no key to ask for": {
+		"sent to Slack, which has no lookup by key": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 				s.LastOutboxFor("hook").Spec.Payload.Format = v1alpha1.ProviderSlack
@@ -360,11 +360,11 @@ func TestEachStateIsExplained(t *testing.T) {
 			}(),
 			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "If nobody saw it, look for it in Slack",
 		},
-		"sent, and collected": {
+		"sent, outbox garbage-collected": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().DeleteOutboxes(),
 			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "there is no outbox for it",
 		},
-		"the name is taken": {
+		"outbox name conflict": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj())
 				s.LastOutboxFor("hook").Spec.WorkItemRef.UID = "another"
@@ -393,17 +393,17 @@ func TestEachStateIsExplained(t *testing.T) {
 			t.Parallel()
 			got := getFinding(t, explain.Build(&tc.stage.Snapshot), tc.notification)
 			if got.State != tc.want {
-				t.Errorf("the state is %s, want %s: %+v", got.State, tc.want, got)
+				t.Errorf("got state %s, want %s: %+v", got.State, tc.want, got)
 			}
 			if tc.at == -1 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
-				t.Errorf("the time is %v, want %s after noon: %+v", got.Time, tc.at, got)
+				t.Errorf("got time %v, want %s after noon: %+v", got.Time, tc.at, got)
 			}
 			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); !strings.Contains(text, tc.contains) {
-				t.Errorf("%q is not said: %s", tc.contains, text)
+				t.Errorf("%q not found in: %s", tc.contains, text)
 			}
 			for _, sentence := range []string{got.Why, got.Next, got.Do} {
 				if !strings.HasSuffix(sentence, ".") || strings.HasSuffix(sentence, "..") {
-					t.Errorf("this is no sentence: %q", sentence)
+					t.Errorf("%q does not end with exactly one period", sentence)
 				}
 			}
 		})
@@ -421,7 +421,7 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 		want     explain.State
 		contains string
 	}{
-		"not before what it takes back": {
+		"waits for the notification that it clears": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(provider.Obj())
 				s.BeginAttempt(replicaA, "hook")
@@ -429,7 +429,7 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 			}(),
 			want: explain.State(v1alpha1.NotificationPending), contains: "It is about hook/overdue-1, and must not come first.",
 		},
-		"to be sent in a moment": {
+		"ready to send": {
 			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile(), want: explain.Expected, contains: "ready to be sent",
 		},
 		"dead-lettered": {
@@ -445,7 +445,7 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 			t.Parallel()
 			got := getFinding(t, explain.Build(&tc.stage.Snapshot), "hook/cleared-1-1")
 			if text := strings.Join([]string{got.Why, got.Next, got.Do, got.Command}, " "); got.State != tc.want || !strings.Contains(text, tc.contains) {
-				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.contains)
+				t.Errorf("got %s: %s; want %s with %q", got.State, text, tc.want, tc.contains)
 			}
 		})
 	}
@@ -484,37 +484,37 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 			"The next reminder is at 2026-12-01T11:30:00Z, in 30m; boss will be notified. It becomes overdue when it is due; hook will be notified.",
 		},
 		"no reminder is left": {open().AdvanceTime(30 * time.Minute).Reconcile(), explain.NotDue, 0, v1alpha1.TransitionOverdue, "It becomes overdue then; hook will be notified."},
-		"somebody has it before it is due": {
+		"acknowledged before the due time": {
 			open().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "ada has it (waiting), so nobody is reminded. It becomes overdue then",
 		},
-		"a repetition, then a step": {
+		"a repeat, then an escalation": {
 			overdue(), "Overdue", time.Hour, v1alpha1.TransitionRepeated,
 			"The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; hook will be notified. It escalates at 2026-12-01T13:30:00Z, in 90m; boss",
 		},
-		"a step, then a repetition": {
+		"an escalation, then a repeat": {
 			overdue().AdvanceTime(time.Hour).Reconcile(), "Overdue", 90 * time.Minute, v1alpha1.TransitionEscalated, "It escalates at 2026-12-01T13:30:00Z, in 30m; boss will be notified. The next repetition is at 2026-12-01T14:00:00Z",
 		},
-		"somebody has it for two hours": {
+		"acknowledged for two hours": {
 			overdue().UpdateSpec(acknowledge(2 * time.Hour)).Reconcile(), "Acknowledged", 2 * time.Hour, v1alpha1.TransitionEscalated,
 			"ada has it until 2026-12-01T14:00:00Z, in 120m (waiting), so nobody is told again. It escalates at 2026-12-01T14:00:00Z",
 		},
-		"a step that has fired is taken out": {
+		"a fired escalation step is removed": {
 			overdue().AdvanceTime(100 * time.Minute).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = nil }).Reconcile(), "Overdue", 2 * time.Hour,
 			v1alpha1.TransitionRepeated, "The next repetition is at 2026-12-01T14:00:00Z",
 		},
-		"somebody has it": {overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
+		"acknowledged": {overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			got := getFinding(t, explain.Build(&tc.stage.Snapshot), "")
 			if text := got.Why + " " + got.Next; got.State != tc.want || !strings.Contains(text, tc.contains) {
-				t.Errorf("the answer is %s: %s; want %s, and the words %q", got.State, text, tc.want, tc.contains)
+				t.Errorf("got %s: %s; want %s with %q", got.State, text, tc.want, tc.contains)
 			}
 			if tc.at == -1 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
-				t.Errorf("the time is %v, want %s after noon", got.Time, tc.at)
+				t.Errorf("got time %v, want %s after noon", got.Time, tc.at)
 			}
 			if next := rules.NextNotification(tc.stage.Item, nil, tc.stage.Now); next.Transition != tc.next {
-				t.Errorf("next is %q, want %q", next.Transition, tc.next)
+				t.Errorf("got next transition %q, want %q", next.Transition, tc.next)
 			}
 		})
 	}
@@ -533,16 +533,16 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 		stage    *stage.Stage
 		contains string
 	}{
-		"a reminder":     {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. It becomes overdue when it is due" + after + "7h."},
-		"a repetition":   {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h" + after + "6h."},
-		"an escalation":  {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
-		"over by then":   {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
-		"they never end": {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
+		"a reminder":    {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. It becomes overdue when it is due" + after + "7h."},
+		"a repeat":      {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h" + after + "6h."},
+		"an escalation": {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
+		"already ended": {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
+		"never ending":  {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), ""); !strings.Contains(got.Next, tc.contains) {
-				t.Errorf("%q is not said: %s", tc.contains, got.Next)
+				t.Errorf("%q not found in: %s", tc.contains, got.Next)
 			}
 		})
 	}
@@ -555,7 +555,7 @@ func getFinding(t *testing.T, x explain.Explanation, notification string) explai
 			return a
 		}
 	}
-	t.Fatalf("there is no answer for %q: %+v", notification, x.Findings)
+	t.Fatalf("no finding for %q: %+v", notification, x.Findings)
 	return explain.Finding{}
 }
 
@@ -568,7 +568,7 @@ func TestEachNotificationHasAFinding(t *testing.T) {
 		got = append(got, a.Notification+" "+string(a.State))
 	}
 	if want := " Overdue, hook/overdue-1 Sent, mail/overdue-1 ProviderSuspended, pager/escalated-1-1 ProviderNotFound"; strings.Join(got, ", ") != want {
-		t.Errorf("the answers are %q, want %q", got, want)
+		t.Errorf("got findings %q, want %q", got, want)
 	}
 }
 
@@ -576,11 +576,11 @@ func TestExpiredIdleClaimIsNotReportedAsClaimLeft(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(makeWebhookProvider().Retry(time.Hour, 2*time.Minute, 2*time.Minute).Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0).AdvanceTime(2 * time.Minute)
 	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != explain.Expected {
-		t.Errorf("the answer is %+v", got)
+		t.Errorf("unexpected finding: %+v", got)
 	}
 	s.Leases = []coordinationv1.Lease{*wrappers.MakeLease(s.LastOutboxFor("hook").Name, "ops").Owner("x", s.LastOutboxFor("hook").UID).Holder(replicaB).Seconds(60).Renewed(s.Now).Obj()}
 	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has the claim since attempt 1") {
-		t.Errorf("the answer is %+v", got)
+		t.Errorf("unexpected finding: %+v", got)
 	}
 }
 
@@ -602,7 +602,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
 			do:    "Shorten title or description", command: "snooze renew --for 1m",
 		},
-		"this text alone is refused": {
+		"only this message is rejected": {
 			stage: func() *stage.Stage {
 				s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0)
 				addOtherOutbox(s, "other", func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0) })
@@ -610,7 +610,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 			}(),
 			do: "hook accepts others", command: "snooze renew --for 1m",
 		},
-		"nothing is known to be accepted": {
+		"no notification is known to have been accepted": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
 			do:    "Put the receiver right", command: "outbox replay --provider hook",
 		},
@@ -618,12 +618,12 @@ func TestAdviceMatchesFailure(t *testing.T) {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "Put the receiver right", command: "outbox replay",
 		},
-		"the key is known with another text": {
+		"idempotency key conflict": {
 			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "mark this as sent", command: "outbox resolve renew-overdue-1-",
 		},
-		"a receiver keeps a 500 under the key": {stage: repeated, do: "no replay helps", command: "--mark sent"},
-		"the receiver takes too long": {
+		"the receiver caches a 500 for the key": {stage: repeated, do: "no replay helps", command: "--mark sent"},
+		"the receiver times out": {
 			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, time.Minute, time.Minute).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
 			do:    "Set spec.timeout of hook (it is 10s)", command: "provider test hook",
 		},
@@ -635,7 +635,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(404), 0),
 			do:    "Correct the address: spec.webhook.url.", command: "provider test hook",
 		},
-		"the name is misspelt": {
+		"the provider name is misspelled": {
 			stage: newOverdueStage(wrappers.MakeProvider("hooks", "ops").Obj()),
 			do:    "correct the name in spec.notify", command: "edit workitems.workitem.dev renew",
 		},
@@ -643,7 +643,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Do, tc.do) || !strings.Contains(got.Command, tc.command) {
-				t.Errorf("the answer is %+v", got)
+				t.Errorf("unexpected finding: %+v", got)
 			}
 		})
 	}
@@ -667,7 +667,7 @@ func TestNotifiedSummarizesDeliveryState(t *testing.T) {
 			Dispatch("hook").Reconcile(),
 	} {
 		if got := diagnosis.Notified(s.Item, s.Outbox); got != want {
-			t.Errorf("it says %q, want %q", got, want)
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -34,16 +34,16 @@ func TestListAndConditionAgree(t *testing.T) {
 		want  diagnosis.Notice
 	}{
 		"reminded":                    {reminded(), diagnosis.NoticeNotDue},
-		"reminded, and then done":     {reminded().UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(), diagnosis.NoticeNobody},
-		"done before it was due":      {stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().UpdateSpec(done).Reconcile(), diagnosis.NoticeNobody},
-		"done late":                   {newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().UpdateSpec(done).Reconcile(), diagnosis.NoticeSent},
-		"late, and a step is to come": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), makeWebhookProvider().Obj()).Reconcile(), diagnosis.NoticeNotDue},
-		"names nobody any more":       {newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Reconcile(), diagnosis.NoticeNobody},
+		"reminded, then completed":    {reminded().UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(), diagnosis.NoticeNobody},
+		"completed before due":        {stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().UpdateSpec(done).Reconcile(), diagnosis.NoticeNobody},
+		"completed while overdue":     {newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().UpdateSpec(done).Reconcile(), diagnosis.NoticeSent},
+		"overdue, escalation pending": {stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(time.Hour, "hook").Obj(), makeWebhookProvider().Obj()).Reconcile(), diagnosis.NoticeNotDue},
+		"all providers removed":       {newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Reconcile(), diagnosis.NoticeNobody},
 	} {
 		want := cmp.Or(status[tc.want], metav1.ConditionFalse)
 		got := diagnosis.Notified(tc.stage.Item, tc.stage.Outbox)
 		if c := meta.FindStatusCondition(tc.stage.Item.Status.Conditions, v1alpha1.ConditionNotified); got != tc.want || c == nil || c.Status != want {
-			t.Errorf("%s: the list says %s, and the condition is %+v; want %s and %s", name, got, c, tc.want, want)
+			t.Errorf("%s: got summary %s and condition %+v; want %s and %s", name, got, c, tc.want, want)
 		}
 	}
 }

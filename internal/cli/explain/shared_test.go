@@ -79,11 +79,11 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		next  string
 		at    time.Duration
 	}{
-		"it rings": {overdue(), "Nothing, until somebody answers.", 0},
-		"a step follows": {overdue("hook"), "It escalates at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
+		"unacknowledged incident": {overdue(), "Nothing, until somebody answers.", 0},
+		"upcoming escalation": {overdue("hook"), "It escalates at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
 			"The next repetition is at 2026-12-01T14:00:00Z, in 120m, and one follows every 1h; hook will be notified.", 90 * time.Minute},
-		"somebody has answered": {acknowledged, "The next repetition is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
-		"it is not known": {
+		"acknowledged incident": {acknowledged, "The next repetition is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
+		"unknown provider type": {
 			collected, "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; platform/pager will be notified, unless it is PagerDuty, which rings by itself.",
 			time.Hour,
 		},
@@ -93,7 +93,7 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got.Next, tc.next)
 		}
 		if tc.at == 0 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
-			t.Errorf("%s: the time is %v, want %s after noon", name, got.Time, tc.at)
+			t.Errorf("%s: got time %v, want %s after noon", name, got.Time, tc.at)
 		}
 	}
 }

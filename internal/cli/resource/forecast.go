@@ -19,11 +19,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// capabilitiesTTL is how long a watch or the board trusts the type of a provider.
+// capabilitiesTTL is how long a watch or the board caches the capabilities of a provider.
 const capabilitiesTTL = time.Minute
 
-// Forecaster computes the next notification of items. That depends on providers only if it is a repeat, so only then
-// are they read. The zero value is ready to use; it is not safe for concurrent use.
+// Forecaster computes the next notification of items. It reads providers only for repeats, because no other
+// notification depends on them. The zero value is ready to use; it is not safe for concurrent use.
 type Forecaster struct {
 	providers map[types.NamespacedName]cachedCapabilities
 }
@@ -34,7 +34,7 @@ type cachedCapabilities struct {
 }
 
 // Load reads the providers that the next notification of an item depends on. A provider that the user cannot read
-// counts as one without incidents.
+// is assumed not to open incidents.
 func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, now time.Time) error {
 	if item.Spec.RepeatEvery == "" {
 		return nil

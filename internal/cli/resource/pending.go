@@ -19,7 +19,7 @@ import (
 // UnfinishedOutboxes excludes Sent and Superseded outboxes. They are the majority, and each can be 20 kB.
 var UnfinishedOutboxes = fields.ParseSelectorOrDie("status.phase!=Sent,status.phase!=Superseded")
 
-// IncompleteStatusWarning is the consequence of unreadable outboxes: a failing notification looks pending.
+// IncompleteStatusWarning is shown if outboxes cannot be read, because a failing notification then appears pending.
 const IncompleteStatusWarning = "delivery status may be incomplete"
 
 // PendingOutboxes caches the outboxes of notifications that are pending according to their items' status. Only the

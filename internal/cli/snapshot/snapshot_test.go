@@ -36,16 +36,16 @@ func TestLastWriteUsesTheFieldOwner(t *testing.T) {
 		}
 	}
 	if w, _ := snapshot.LastWrite(item, "spec", "title"); !slices.Equal(w.OtherFields, []string{"notify"}) {
-		t.Errorf("who wrote the title also owns %v", w.OtherFields)
+		t.Errorf("unexpected other fields for the manager of spec.title: %v", w.OtherFields)
 	}
 	if w, _ := snapshot.LastWrite(item, "spec", "dueTime"); len(w.OtherFields) > 0 {
-		t.Errorf("who wrote the due time also owns %v", w.OtherFields)
+		t.Errorf("unexpected other fields for the manager of spec.dueTime: %v", w.OtherFields)
 	}
 	if w, _ := snapshot.LastWrite(item, "status", "phase"); w.Manager != "workitem-operator" || !w.Time.Equal(at(9).Time) {
 		t.Errorf("status.phase was written by %+v", w)
 	}
 	if got := snapshot.LastSpecWriteTime(item); !got.Equal(at(5).Time) {
-		t.Errorf("the spec was written at %s", got)
+		t.Errorf("unexpected spec write time %s", got)
 	}
 }
 
@@ -60,7 +60,7 @@ func TestReplicaNameDistinguishesRestarts(t *testing.T) {
 		"john_smithsonian": "john_smithsonian",
 	} {
 		if got := snapshot.ShortReplicaName(identity); got != want {
-			t.Errorf("%q becomes %q, want %q", identity, got, want)
+			t.Errorf("ShortReplicaName(%q) = %q, want %q", identity, got, want)
 		}
 	}
 }
@@ -76,7 +76,7 @@ func TestLabelsAreDistinct(t *testing.T) {
 		},
 	} {
 		if got := snapshot.NotificationLabel(id.Key()); got != want {
-			t.Errorf("it is called %q, want %q", got, want)
+			t.Errorf("got label %q, want %q", got, want)
 		}
 	}
 }
@@ -85,7 +85,7 @@ func TestPeriodsAreFormattedCompactly(t *testing.T) {
 	t.Parallel()
 	for want, d := range map[string]time.Duration{"30d": 720 * time.Hour, "36h": 36 * time.Hour, "1h30m": 90 * time.Minute, "10m": 10 * time.Minute, "10h": 10 * time.Hour} {
 		if got := snapshot.FormatPeriod(d); got != want {
-			t.Errorf("%s becomes %s, want %s", d, got, want)
+			t.Errorf("FormatPeriod(%s) = %s, want %s", d, got, want)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 func TestColorWriter_ColorsOnlyPhases(t *testing.T) {
 	t.Parallel()
 	table := `NAME     PHASE       TITLE
-Sent-x   Overdue     Held by nobody
+Sent-x   Overdue     Held by legal
 done     Completed   Overdue books
 last     Open        Overdue
 `
@@ -35,7 +35,7 @@ func TestPhaseColors_AreReadableOnBlackAndWhite(t *testing.T) {
 	t.Parallel()
 	for phase, color := range phaseColors {
 		if !slices.Contains([]string{"\x1b[31m", "\x1b[32m", "\x1b[35m", "\x1b[36m"}, color) {
-			t.Errorf("%s has the colour %q", phase, color)
+			t.Errorf("%s has the unreadable color %q", phase, color)
 		}
 	}
 }

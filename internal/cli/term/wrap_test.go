@@ -31,7 +31,7 @@ func TestWrapMessage_KeepsCommandsCopyable(t *testing.T) {
 			t.Errorf("%q (-want +got)\n%s", text, diff)
 		}
 		if got := wrapMessage(text, 0); got != text {
-			t.Errorf("in a file, %q becomes %q", text, got)
+			t.Errorf("with unlimited width, %q was changed to %q", text, got)
 		}
 	}
 }

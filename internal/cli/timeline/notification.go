@@ -116,7 +116,7 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 			(st.LastAttempt != nil && c.Reason == st.LastAttempt.Reason) {
 			return // The last attempt or manual decision already shows this.
 		}
-		// LastTransitionTime dates the first reason since the outbox became pending, so report a range.
+		// LastTransitionTime is when the first reason was set after the outbox became pending, so report a range.
 		f.Time, f.Until = c.LastTransitionTime, rangeEnd(c.LastTransitionTime.Time, lastStatusWriteTime(ob))
 		f.What, f.Detail, f.Source.Field = FactType(c.Reason), c.Message, "status.conditions"
 	case st.FinishedTime == nil:

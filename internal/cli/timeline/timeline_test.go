@@ -61,7 +61,7 @@ func formatFacts(t *testing.T, s *stage.Stage) []string {
 func expectTimeline(t *testing.T, s *stage.Stage, expected string) {
 	t.Helper()
 	if diff := cmp.Diff(strings.Split(strings.TrimSpace(expected), "\n"), formatFacts(t, s)); diff != "" {
-		t.Errorf("the story is another one (-want +got):\n%s", diff)
+		t.Errorf("unexpected timeline (-want +got):\n%s", diff)
 	}
 }
 
@@ -89,14 +89,14 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 		"14:00:00 Acknowledged  [ada] waiting; until 2026-12-01T15:00:00Z (WorkItem)",
 	}
 	if diff := cmp.Diff(want, history); diff != "" {
-		t.Errorf("the story is another one (-want +got):\n%s", diff)
+		t.Errorf("unexpected timeline (-want +got):\n%s", diff)
 	}
 }
 
 func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj())
-	s.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended before an answer came"), 3*time.Second)
+	s.RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended before the response"), 3*time.Second)
 	s.AdvanceTime(time.Minute).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
@@ -105,7 +105,7 @@ func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
 12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
 12:00:00 Claimed hook/overdue-1 [here_11111111-2222]  (Lease)
-12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Ambiguous after 3s (ConnectionLost), so it may have taken effect: the connection ended before an answer came (NotificationOutbox)
+12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Ambiguous after 3s (ConnectionLost), so it may have taken effect: the connection ended before the response (NotificationOutbox)
 12:01:03 Attempt hook/overdue-1 [here_11111111-2222] number 2 ended Accepted (HTTP 200), with the same key and the same bytes as before (NotificationOutbox)
 12:01:03 Sent hook/overdue-1 [] after 2 attempts (NotificationOutbox)
 12:01:03 Guarantee hook/overdue-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T12:00:00Z, so a repeated call has no further effect (NotificationOutbox)
@@ -146,7 +146,7 @@ func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 
 func TestManualDecisionIsShown(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).AdvanceTime(time.Hour).ApplyDecision("hook", v1alpha1.DecisionReplay, "mended", "anna")
+	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).AdvanceTime(time.Hour).ApplyDecision("hook", v1alpha1.DecisionReplay, "fixed", "anna")
 	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.Events = []corev1.Event{{
 		ObjectMeta:     metav1.ObjectMeta{Name: "end"},
@@ -163,7 +163,7 @@ func TestManualDecisionIsShown(t *testing.T) {
 12:00:00 Claimed hook/overdue-1 [here_11111111-2222]  (Lease)
 12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Rejected (HTTP 400 Refused) (NotificationOutbox)
 12:00:00 DeadLettered hook/overdue-1 [here] DeadLettered to provider hook after 1 attempts (Refused) (Event)
-13:00:00 Replay hook/overdue-1 [anna] mended (NotificationOutbox)
+13:00:00 Replay hook/overdue-1 [anna] fixed (NotificationOutbox)
 13:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 2 ended Accepted (HTTP 200) (NotificationOutbox)
 13:00:00 Sent hook/overdue-1 [] after 2 attempts (NotificationOutbox)
 13:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T12:00:00Z, so a repeated call has no further effect (NotificationOutbox)
@@ -223,7 +223,7 @@ func TestCompletionNotificationIsShown(t *testing.T) {
 		"13:00:00 Guarantee hook/cleared-1-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T13:00:00Z, so a repeated call has no further effect (NotificationOutbox)",
 	}
 	if diff := cmp.Diff(want, history[max(len(history)-len(want), 0):]); diff != "" {
-		t.Errorf("the end of the story is another one (-want +got):\n%s", diff)
+		t.Errorf("unexpected end of timeline (-want +got):\n%s", diff)
 	}
 }
 
@@ -257,10 +257,10 @@ func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 	}
 	got := formatFacts(t, s)
 	if want := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts, of which nothing more is kept (NotificationOutbox)"; got[6] != want {
-		t.Errorf("the story says %q, want %q", got[6], want)
+		t.Errorf("got %q, want %q", got[6], want)
 	}
 	if want := "number 12 ended Rejected after 2s (HTTP 425 TooEarly)"; !strings.Contains(got[16], want) {
-		t.Errorf("the story says %q, want %q", got[16], want)
+		t.Errorf("got %q, want %q", got[16], want)
 	}
 }
 
@@ -274,7 +274,7 @@ func TestClockSkewKeepsCausalOrder(t *testing.T) {
 		got = append(got, f.What)
 	}
 	if diff := cmp.Diff([]timeline.FactType{"Created", "Due", "Overdue", "Intent", "Outbox", "Claimed", "Attempt", "Sent", "Guarantee"}, got); diff != "" {
-		t.Errorf("the story is out of order (-want +got):\n%s", diff)
+		t.Errorf("facts are out of order (-want +got):\n%s", diff)
 	}
 }
 
@@ -294,7 +294,7 @@ func TestFactsUseOnlyRecordedTimes(t *testing.T) {
 			t.Parallel()
 			first := formatFacts(t, s)
 			if diff := cmp.Diff(first, formatFacts(t, s.AdvanceTime(time.Hour))); diff != "" {
-				t.Errorf("an hour later the story is another one (-first +then):\n%s", diff)
+				t.Errorf("the timeline changed after an hour (-first +then):\n%s", diff)
 			}
 		})
 	}
@@ -313,10 +313,10 @@ func TestFactsUseOnlyRecordedTimes(t *testing.T) {
 func TestResponseIsShownForAcceptedAttempts(t *testing.T) {
 	t.Parallel()
 	failed := httpcall.FromStatus(200)
-	failed.Message += ": delivery failed, the channel answered 429"
+	failed.Message += ": delivery failed, the channel returned 429"
 	history := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", failed, 0)), "\n")
-	if want := "number 1 ended Accepted (HTTP 200): delivery failed, the channel answered 429 ("; !strings.Contains(history, want) {
-		t.Errorf("nobody is told %q:\n%s", want, history)
+	if want := "number 1 ended Accepted (HTTP 200): delivery failed, the channel returned 429 ("; !strings.Contains(history, want) {
+		t.Errorf("the timeline does not contain %q:\n%s", want, history)
 	}
 }
 
@@ -325,17 +325,17 @@ func TestRecipientIsShown(t *testing.T) {
 	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
 	s.LastOutboxFor("hook").Status.History[0].Recipient = "U0ADA"
 	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to U0ADA ended Accepted") {
-		t.Errorf("nobody is told who got it:\n%s", history)
+		t.Errorf("the timeline does not show the recipient:\n%s", history)
 	}
 	shared := newWebhookProvider().Obj()
 	shared.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "U0ADA"}
 	s = newOverdueStage(shared).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
 	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to the usual recipient ended Accepted") {
-		t.Errorf("nobody is told who got it:\n%s", history)
+		t.Errorf("the timeline does not show the recipient:\n%s", history)
 	}
 	s.LastOutboxFor("hook").Status.History[0].Recipient, s.Item.Spec.Assignee = "U0ADA", "ada"
 	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to ada (U0ADA) ended Accepted") {
-		t.Errorf("nobody is told who got it:\n%s", history)
+		t.Errorf("the timeline does not show the recipient:\n%s", history)
 	}
 }
 
@@ -344,7 +344,7 @@ func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 	mail := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "250 queued"}
 	history := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", mail, 0)), "\n")
 	if want := "number 1 ended Accepted: 250 queued ("; !strings.Contains(history, want) {
-		t.Errorf("nobody is told %q:\n%s", want, history)
+		t.Errorf("the timeline does not contain %q:\n%s", want, history)
 	}
 }
 
@@ -403,7 +403,7 @@ func TestSnoozeIsShownOnlyIfItsTimeIsKnown(t *testing.T) {
 	})
 	s.RecordWrite(s.Item, "workitem-cli", "", `{"f:spec":{"f:completion":{},"f:snoozedUntil":{},"f:state":{}}}`)
 	if history := strings.Join(formatFacts(t, s.Reconcile()), "\n"); strings.Contains(history, "Snoozed") || !strings.Contains(history, "14:00:00 Done  [anna]") {
-		t.Errorf("the snooze has a time that is not its own:\n%s", history)
+		t.Errorf("the snooze is dated with the time of a later write:\n%s", history)
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxFormBytes limits the request body. It fits a name and a note of maximum length in any script.
+// maxFormBytes limits the request body. It allows for a name and a note of maximum length in any script.
 const maxFormBytes = 64 << 10
 
 // isCrossSite reports whether a form was submitted from another site. The page sets the referrer policy no-referrer,

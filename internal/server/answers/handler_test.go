@@ -115,11 +115,11 @@ func (s *fixture) request(method, token string, form url.Values, headers ...stri
 	s.handler.ServeHTTP(w, req)
 	for name, want := range map[string]string{"Referrer-Policy": "no-referrer", "Cache-Control": "no-store", "X-Robots-Tag": "noindex, nofollow", "Set-Cookie": ""} {
 		if got := w.Header().Get(name); got != want {
-			s.Errorf("the header %s is %q", name, got)
+			s.Errorf("unexpected header %s: %q", name, got)
 		}
 	}
 	if policy := w.Header().Get("Content-Security-Policy"); !strings.HasPrefix(policy, "default-src 'none';") {
-		s.Errorf("the policy is %q", policy)
+		s.Errorf("unexpected Content-Security-Policy %q", policy)
 	}
 	return w.Code, html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(w.Body.String(), "") + w.Body.String())
 }
@@ -160,7 +160,7 @@ func TestOpeningALinkChangesNothing(t *testing.T) {
 			s.request(method, s.grant.Token(keys), url.Values{"answer": {"done"}})
 		}
 		if after := s.getItem(); s.writes != 0 || after.ResourceVersion != before.ResourceVersion {
-			s.Errorf("%d writes", s.writes)
+			s.Errorf("unexpected number of writes: %d", s.writes)
 		}
 	})
 }
@@ -192,7 +192,7 @@ func TestPageUsesServerTimeZone(t *testing.T) {
 	s.expectPage(status, page, http.StatusOK, "Due "+now.Format("Monday, 2 January 2006, 15:04")+" IST")
 	s.expectPage(status, page, http.StatusOK, "Tomorrow, 09:00 IST")
 	if strings.Contains(page, " UTC") {
-		s.Errorf("the page has another zone, too:\n%s", page)
+		s.Errorf("the page also shows times in UTC:\n%s", page)
 	}
 }
 
@@ -213,7 +213,7 @@ func TestResubmittedActionShowsCurrentState(t *testing.T) {
 				status, page = s.submitForm(seal, kind)
 				s.expectPage(status, page, http.StatusOK, "This is done: ben said so")
 				if s.writes != 1 {
-					s.Errorf("%d writes", s.writes)
+					s.Errorf("unexpected number of writes: %d", s.writes)
 				}
 			})
 		})
@@ -273,7 +273,7 @@ func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 		if strings.Contains(page, `value="hour"`) || !strings.Contains(page, `value="week"`) {
-			s.Error("it offers a snooze that ends before the item is due, or none")
+			s.Error("want only snooze options that end after the due time")
 		}
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "hour")
@@ -340,7 +340,7 @@ func TestPageListsUpcomingNotifications(t *testing.T) {
 		change wrappers.ItemChange
 		want   []string
 	}{
-		"a reminder of the next date": {func(i *v1alpha1.WorkItem) {
+		"reminder for the next occurrence": {func(i *v1alpha1.WorkItem) {
 			i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
 			i.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseOpen, EscalationLevel: 3}
 		}, []string{"pager", "team", "boss", "director"}},
@@ -357,7 +357,7 @@ func TestPageListsUpcomingNotifications(t *testing.T) {
 					got = append(got, found[1])
 				}
 				if !slices.Equal(got, tc.want) {
-					s.Errorf("the page names %v, want %v:\n%s", got, tc.want, page)
+					s.Errorf("the page lists %v, want %v:\n%s", got, tc.want, page)
 				}
 			}, wrappers.Escalate(0, "team"), wrappers.Escalate(time.Hour, "boss"), wrappers.Escalate(time.Hour, "director"), tc.change)
 		})
@@ -370,7 +370,7 @@ func TestSecondSnoozeWithNoteReportsConflict(t *testing.T) {
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "hour")
 		s.expectPage(status, page, http.StatusOK, "this is put off until")
-		status, page = s.submitForm(seal, "hour", "note", "waiting for the authority")
+		status, page = s.submitForm(seal, "hour", "note", "waiting for the CA")
 		s.expectPage(status, page, http.StatusConflict, "Your answer was not written")
 	})
 }
@@ -391,14 +391,14 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 			func(i *v1alpha1.WorkItem) { i.Spec.SnoozedUntil = &metav1.Time{Time: time.Now().Add(time.Minute)} },
 			"This was put off until Saturday, 1 January 2000, 00:01 UTC.", "Your answer was not written. There will be another message then.",
 		},
-		"moved": {
+		"rescheduled": {
 			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
 			"The date was moved: this is due Saturday, 1 January 2000, 01:00 UTC.", "Your answer was not written. There will be another message then.",
 		},
-		"overdue again":             {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is of an earlier message", "Open the link in the latest message"},
-		"another item of that name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This work item was deleted.", "This work item was deleted."},
-		"without a due time":        {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This has no due time any more.", "This has no due time any more."},
-		"taken": {func(i *v1alpha1.WorkItem) {
+		"overdue again":                {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is of an earlier message", "Open the link in the latest message"},
+		"recreated with the same name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This work item was deleted.", "This work item was deleted."},
+		"without a due time":           {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This has no due time any more.", "This has no due time any more."},
+		"acknowledged": {func(i *v1alpha1.WorkItem) {
 			i.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "bob@example.com", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 		}, "", "somebody else has answered meanwhile"},
 		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "this has changed since you opened the page"},
@@ -421,7 +421,7 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 					s.expectPage(status, page, http.StatusOK, "I have it")
 				}
 				if s.writes > 0 {
-					s.Errorf("%d writes", s.writes)
+					s.Errorf("unexpected number of writes: %d", s.writes)
 				}
 			})
 		})
@@ -446,23 +446,23 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 			status        int
 			message       string
 		}{
-			"cut off":                     {"GET", token[:len(token)-3], nil, nil, 404, "The link is not complete"},
-			"none":                        {"GET", "", nil, nil, 404, "There is no page here"},
-			"of an item that is gone":     {"GET", other.Token(keys), nil, nil, 410, "This work item was deleted."},
-			"a method for programs":       {"DELETE", token, nil, nil, 405, "nothing else"},
-			"sent to a link that is none": {"POST", token + "x", form, nil, 404, "The link is not complete"},
-			"from another site":           {"POST", token, form, []string{"Sec-Fetch-Site", "cross-site"}, 403, "It came from a page of another site"},
-			"from a neighbour":            {"POST", token, form, []string{"Sec-Fetch-Site", "same-site"}, 403, "It came from a page of another site"},
-			"from another site, in an old browser": {
+			"truncated token":            {"GET", token[:len(token)-3], nil, nil, 404, "The link is not complete"},
+			"no token":                   {"GET", "", nil, nil, 404, "There is no page here"},
+			"deleted item":               {"GET", other.Token(keys), nil, nil, 410, "This work item was deleted."},
+			"unsupported method":         {"DELETE", token, nil, nil, 405, "nothing else"},
+			"POST with an invalid token": {"POST", token + "x", form, nil, 404, "The link is not complete"},
+			"cross-site":                 {"POST", token, form, []string{"Sec-Fetch-Site", "cross-site"}, 403, "It came from a page of another site"},
+			"same-site, other origin":    {"POST", token, form, []string{"Sec-Fetch-Site", "same-site"}, 403, "It came from a page of another site"},
+			"cross-site without Sec-Fetch-Site": {
 				"POST", token, form, []string{"Sec-Fetch-Site", "", "Origin", "https://evil.example.com"}, 403, "It came from a page of another site",
 			},
-			"without a seal":            {"POST", token, with("seal", ""), nil, 403, "It did not come from the page of this link"},
-			"with the seal of another":  {"POST", token, with("seal", "1.Overdue.0."+other.Seal("1.Overdue.0", keys)), nil, 403, "It did not come from the page of this link"},
-			"with a seal that was made": {"POST", token, with("seal", "9"+seal), nil, 403, "It did not come from the page of this link"},
-			"without an answer":         {"POST", token, with("answer", "cancel"), nil, 400, "It does not say what it is"},
-			"with a long name":          {"POST", token, with("name", strings.Repeat("ä", 101)), nil, 400, "The name or the note is too long"},
-			"with a long note":          {"POST", token, with("note", strings.Repeat("ä", 2001)), nil, 400, "The name or the note is too long"},
-			"with a very long note":     {"POST", token, with("note", strings.Repeat("ä", 20000)), nil, 400, "It is too long"},
+			"missing seal":         {"POST", token, with("seal", ""), nil, 403, "It did not come from the page of this link"},
+			"seal of another link": {"POST", token, with("seal", "1.Overdue.0."+other.Seal("1.Overdue.0", keys)), nil, 403, "It did not come from the page of this link"},
+			"tampered seal":        {"POST", token, with("seal", "9"+seal), nil, 403, "It did not come from the page of this link"},
+			"unknown action":       {"POST", token, with("answer", "cancel"), nil, 400, "It does not say what it is"},
+			"name too long":        {"POST", token, with("name", strings.Repeat("ä", 101)), nil, 400, "The name or the note is too long"},
+			"note too long":        {"POST", token, with("note", strings.Repeat("ä", 2001)), nil, 400, "The name or the note is too long"},
+			"body too large":       {"POST", token, with("note", strings.Repeat("ä", 20000)), nil, 400, "It is too long"},
 		} {
 			status, page := s.request(tc.method, tc.token, tc.form, tc.headers...)
 			if status != tc.status || !strings.Contains(page, tc.message) || strings.Contains(page, "Title of approve") {
@@ -470,7 +470,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 			}
 		}
 		if s.writes > 0 || s.getItem().Generation != 1 {
-			s.Errorf("%d writes", s.writes)
+			s.Errorf("unexpected number of writes: %d", s.writes)
 		}
 		// Browsers without Sec-Fetch-Site send Origin: null, because the page sets no-referrer.
 		status, page := s.request("POST", token, form, "Sec-Fetch-Site", "", "Origin", "null")
@@ -488,7 +488,7 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 		for _, verb := range []string{"get", "patch"} {
 			for _, after := range []bool{false, true} {
 				for _, times := range []int{1, 2, 1000} {
-					t.Run(fmt.Sprintf("%s: %d times %s, after it: %t", kind, times, verb, after), func(t *testing.T) {
+					t.Run(fmt.Sprintf("%s: %d failures of %s, after the request: %t", kind, times, verb, after), func(t *testing.T) {
 						runWithFixture(t, func(s *fixture) {
 							seal, remaining := s.openPage(), times
 							s.fault = func(v string, a bool) error {
@@ -510,13 +510,13 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer may not have been written")
 							}
 							if want := map[bool]int{true: 1}[status == http.StatusOK]; s.writes != want {
-								s.Errorf("%d writes, and the page has the status %d", s.writes, status)
+								s.Errorf("got %d writes with status %d", s.writes, status)
 							}
 							remaining = 0
 							status, page = s.submitForm(seal, kind, "name", "Ada")
 							s.expectPage(status, page, http.StatusOK, "Your answer was written")
 							if s.writes != 1 {
-								s.Errorf("%d writes after another try", s.writes)
+								s.Errorf("got %d writes after resubmitting, want 1", s.writes)
 							}
 						})
 					})
@@ -543,7 +543,7 @@ func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 			}
 		}
 		if reads > 100 || limited+reads != 1000 {
-			s.Errorf("%d of 1000 requests were refused, and %d reached the API server", limited, reads)
+			s.Errorf("%d of 1000 requests were rate limited, and %d reached the API server", limited, reads)
 		}
 		served := 0
 		for i := range 100 {
@@ -554,7 +554,7 @@ func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 			}
 		}
 		if served < 90 {
-			s.Errorf("%d of 100 other links work", served)
+			s.Errorf("only %d of 100 other links were served", served)
 		}
 		time.Sleep(time.Minute)
 		s.openPage()

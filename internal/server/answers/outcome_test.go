@@ -27,7 +27,7 @@ func TestClassifyRequest(t *testing.T) {
 		{http.MethodPost, http.StatusServiceUnavailable, outcomeUnavailable},
 	} {
 		if got := classifyRequest(c.method, c.status); got != c.want {
-			t.Errorf("%s with the status %d is %s, want %s", c.method, c.status, got, c.want)
+			t.Errorf("classifyRequest(%s, %d) = %s, want %s", c.method, c.status, got, c.want)
 		}
 	}
 }

@@ -31,7 +31,7 @@ func TestTokenRoundTripAndExpiry(t *testing.T) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 	if got.IsExpired(noon.Add(signedlink.Lifetime-time.Second)) || !got.IsExpired(noon.Add(signedlink.Lifetime)) {
-		t.Error("it does not expire after 30 days")
+		t.Error("the grant does not expire exactly at the end of its lifetime")
 	}
 }
 
@@ -44,11 +44,11 @@ func TestTamperedTokensAreRejected(t *testing.T) {
 	other.Name = "approve-payment"
 	forged := other.Token(keys)
 	invalid := map[string]string{
-		"": "", "frozen": frozen, "of another item": forged[:len(forged)-24] + token[len(token)-24:], "longer": token + "A", "signature alone": token[len(token)-24:],
-		"in other letters": strings.ToUpper(token), "a seal": token[:len(token)-24] + grant.Seal("", keys),
+		"": "", "frozen": frozen, "signature of another item": forged[:len(forged)-24] + token[len(token)-24:], "longer": token + "A", "signature alone": token[len(token)-24:],
+		"upper case": strings.ToUpper(token), "seal as signature": token[:len(token)-24] + grant.Seal("", keys),
 	}
 	for cut := range token {
-		invalid["cut off at "+token[:cut]] = token[:cut]
+		invalid["truncated to "+token[:cut]] = token[:cut]
 	}
 	for name, text := range invalid {
 		if got, err := signedlink.Verify(text, keys); !errors.Is(err, signedlink.ErrInvalid) || got != (signedlink.Grant{}) {
@@ -79,20 +79,20 @@ func TestLinkIsStableAcrossKeyRotation(t *testing.T) {
 	}
 	dir["2026-12-02"] = &fstest.MapFile{Data: []byte(strings.Repeat("n", 32))}
 	if again := string(grant.Sign(frozen, read())); again != first {
-		t.Errorf("after a key was added it is\n%s, and was\n%s", again, first)
+		t.Errorf("adding a key changed the body: got\n%s, want\n%s", again, first)
 	}
 	later := grant
 	later.Since = noon.Add(24 * time.Hour)
 	token := later.Token(read())
 	if got, err := signedlink.Verify(token, read()); err != nil || got != later || token == later.Token(keys) {
-		t.Errorf("the new key does not sign what comes after its day: %+v, %v", got, err)
+		t.Errorf("the new key is not used after its start date: %+v, %v", got, err)
 	}
 	if got, err := signedlink.Verify(grant.Token(keys), read()); err != nil || got != grant {
-		t.Errorf("the earlier link is %+v, %v", got, err)
+		t.Errorf("verifying the earlier link: got %+v, %v", got, err)
 	}
 	delete(dir, "key")
 	if _, err := signedlink.Verify(grant.Token(keys), read()); !errors.Is(err, signedlink.ErrInvalid) {
-		t.Errorf("the earlier link without its key: %v", err)
+		t.Errorf("verifying the earlier link after its key was removed: got %v, want ErrInvalid", err)
 	}
 }
 

@@ -85,50 +85,50 @@ func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 		header                      [2]string
 	}{
 		"no token":               {method: "POST", target: Path, reviewer: allowAll, status: 401, detail: "kubectl create token", header: [2]string{"WWW-Authenticate", "Bearer"}},
-		"an unknown token":       {method: "POST", target: Path, token: "bad", reviewer: allowAll, status: 401, detail: "token", header: [2]string{"WWW-Authenticate", "Bearer"}},
-		"no right":               {method: "POST", target: Path + "?namespace=ops", token: "good", status: 403, detail: "in namespace ops"},
-		"a right in one only":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, status: 403, detail: "?namespace="},
-		"not in each watched":    {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, detail: "in namespace dev"},
+		"unknown token":          {method: "POST", target: Path, token: "bad", reviewer: allowAll, status: 401, detail: "token", header: [2]string{"WWW-Authenticate", "Bearer"}},
+		"no permission":          {method: "POST", target: Path + "?namespace=ops", token: "good", status: 403, detail: "in namespace ops"},
+		"one namespace allowed":  {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, status: 403, detail: "?namespace="},
+		"one watched denied":     {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{namespaces: []string{"ops"}}, watched: []string{"ops", "dev"}, status: 403, detail: "in namespace dev"},
 		"GET":                    {method: "GET", target: Path, token: "good", reviewer: allowAll, status: 405, detail: "POST", header: [2]string{"Allow", "POST"}},
-		"writing the contract":   {method: "POST", target: OpenAPIPath, status: 405, detail: "GET", header: [2]string{"Allow", "GET, HEAD"}},
-		"another path":           {method: "POST", target: "/v1/overdue", token: "good", status: 404, detail: Path},
-		"an unknown parameter":   {method: "POST", target: Path + "?dryRun=true", token: "good", reviewer: allowAll, status: 400, detail: `"dryRun"`},
-		"a parameter twice":      {method: "POST", target: Path + "?wait=1s&wait=2s", token: "good", reviewer: allowAll, status: 400, detail: "once"},
-		"a query that is none":   {method: "POST", target: Path + "?wait=%zz", token: "good", reviewer: allowAll, status: 400, detail: "query"},
-		"no name":                {method: "POST", target: Path + "?namespace=Not_One", token: "good", reviewer: allowAll, status: 400, detail: `"Not_One"`},
-		"an empty name":          {method: "POST", target: Path + "?namespace=", token: "good", reviewer: allowAll, status: 400, detail: `""`},
-		"not watched":            {method: "POST", target: Path + "?namespace=prod", token: "good", reviewer: allowAll, watched: []string{"ops"}, status: 400, detail: "only ops"},
-		"a wait of no duration":  {method: "POST", target: Path + "?wait=30", token: "good", reviewer: allowAll, status: 400, detail: "30s"},
-		"a wait below nothing":   {method: "POST", target: Path + "?wait=-1s", token: "good", reviewer: allowAll, status: 400, detail: "0s"},
-		"a wait without end":     {method: "POST", target: Path + "?wait=5m1s", token: "good", reviewer: allowAll, status: 400, detail: "5m"},
-		"a body":                 {method: "POST", target: Path, token: "good", body: `{"namespace":"ops"}`, reviewer: allowAll, status: 400, detail: "query"},
-		"a large body":           {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: allowAll, status: 413, detail: "4096"},
-		"an unfinished pass":     {method: "POST", target: Path, token: "good", reviewer: allowAll, processor: fakeProcessor{err: errors.New("stopped")}, status: 503, detail: "nothing is lost"},
-		"nobody to ask":          {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, detail: "API server"},
-		"the contract elsewhere": {method: "GET", target: "/openapi.json", status: 404, detail: OpenAPIPath},
+		"POST to OpenAPI spec":   {method: "POST", target: OpenAPIPath, status: 405, detail: "GET", header: [2]string{"Allow", "GET, HEAD"}},
+		"unknown path":           {method: "POST", target: "/v1/overdue", token: "good", status: 404, detail: Path},
+		"unknown parameter":      {method: "POST", target: Path + "?dryRun=true", token: "good", reviewer: allowAll, status: 400, detail: `"dryRun"`},
+		"duplicate parameter":    {method: "POST", target: Path + "?wait=1s&wait=2s", token: "good", reviewer: allowAll, status: 400, detail: "once"},
+		"malformed query":        {method: "POST", target: Path + "?wait=%zz", token: "good", reviewer: allowAll, status: 400, detail: "query"},
+		"invalid namespace":      {method: "POST", target: Path + "?namespace=Not_One", token: "good", reviewer: allowAll, status: 400, detail: `"Not_One"`},
+		"empty namespace":        {method: "POST", target: Path + "?namespace=", token: "good", reviewer: allowAll, status: 400, detail: `""`},
+		"unwatched namespace":    {method: "POST", target: Path + "?namespace=prod", token: "good", reviewer: allowAll, watched: []string{"ops"}, status: 400, detail: "only ops"},
+		"wait without a unit":    {method: "POST", target: Path + "?wait=30", token: "good", reviewer: allowAll, status: 400, detail: "30s"},
+		"negative wait":          {method: "POST", target: Path + "?wait=-1s", token: "good", reviewer: allowAll, status: 400, detail: "0s"},
+		"wait too long":          {method: "POST", target: Path + "?wait=5m1s", token: "good", reviewer: allowAll, status: 400, detail: "5m"},
+		"non-empty body":         {method: "POST", target: Path, token: "good", body: `{"namespace":"ops"}`, reviewer: allowAll, status: 400, detail: "query"},
+		"body too large":         {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: allowAll, status: 413, detail: "4096"},
+		"processing fails":       {method: "POST", target: Path, token: "good", reviewer: allowAll, processor: fakeProcessor{err: errors.New("stopped")}, status: 503, detail: "nothing is lost"},
+		"API server unavailable": {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, detail: "API server"},
+		"wrong OpenAPI path":     {method: "GET", target: "/openapi.json", status: 404, detail: OpenAPIPath},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			response := doRequest(newHandler(&c.processor, c.reviewer, c.watched...), c.method, c.target, c.token, c.body)
 			var p problem
 			if err := json.Unmarshal(response.Body.Bytes(), &p); err != nil {
-				t.Fatalf("the answer is no problem: %v: %s", err, response.Body)
+				t.Fatalf("the response is not a problem document: %v: %s", err, response.Body)
 			}
 			if response.Code != c.status || p.Status != c.status || p.Title != http.StatusText(c.status) || p.Type != "about:blank" ||
 				response.Header().Get("Content-Type") != "application/problem+json" {
-				t.Errorf("answered %d %v: %s", response.Code, response.Header(), response.Body)
+				t.Errorf("got status %d %v: %s", response.Code, response.Header(), response.Body)
 			}
 			if !strings.Contains(p.Detail, c.detail) {
-				t.Errorf("%q does not say %q", p.Detail, c.detail)
+				t.Errorf("detail %q does not contain %q", p.Detail, c.detail)
 			}
 			if c.header[0] != "" && response.Header().Get(c.header[0]) != c.header[1] {
-				t.Errorf("the header %s is %q", c.header[0], response.Header().Get(c.header[0]))
+				t.Errorf("unexpected header %s: %q", c.header[0], response.Header().Get(c.header[0]))
 			}
 			if strings.Contains(p.Detail, "10.0.0.1") {
-				t.Error("the answer tells what is inside")
+				t.Error("the response leaks an internal address")
 			}
 			if c.status != 503 && c.processor.calls != 0 {
-				t.Error("a pass was made")
+				t.Error("the processor was called for a rejected request")
 			}
 		})
 	}
@@ -143,11 +143,11 @@ func TestAuthorizedRequestsAreProcessed(t *testing.T) {
 		namespace string
 		wait      time.Duration
 	}{
-		"everywhere":           {target: Path, allowed: []string{""}},
-		"in one namespace":     {target: Path + "?namespace=ops&wait=30s", allowed: []string{"ops"}, namespace: "ops", wait: 30 * time.Second},
-		"in each watched":      {target: Path, allowed: []string{"ops", "dev"}, watched: []string{"ops", "dev"}},
-		"in one of them":       {target: Path + "?namespace=dev", allowed: []string{"dev"}, watched: []string{"ops", "dev"}, namespace: "dev"},
-		"without waiting long": {target: Path + "?wait=0s", allowed: []string{""}},
+		"all namespaces":     {target: Path, allowed: []string{""}},
+		"one namespace":      {target: Path + "?namespace=ops&wait=30s", allowed: []string{"ops"}, namespace: "ops", wait: 30 * time.Second},
+		"all watched":        {target: Path, allowed: []string{"ops", "dev"}, watched: []string{"ops", "dev"}},
+		"one of the watched": {target: Path + "?namespace=dev", allowed: []string{"dev"}, watched: []string{"ops", "dev"}, namespace: "dev"},
+		"zero wait":          {target: Path + "?wait=0s", allowed: []string{""}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -155,10 +155,10 @@ func TestAuthorizedRequestsAreProcessed(t *testing.T) {
 			response := doRequest(newHandler(p, fakeReviewer{namespaces: c.allowed}, c.watched...), http.MethodPost, c.target, "good", "{}")
 			want := `{"processedCount":2,"notificationCount":3,"failedNotificationWorkItemIds":[]}` + "\n"
 			if response.Code != 200 || response.Body.String() != want || response.Header().Get("Content-Type") != "application/json" {
-				t.Errorf("answered %d %v: %s", response.Code, response.Header(), response.Body)
+				t.Errorf("got status %d %v: %s", response.Code, response.Header(), response.Body)
 			}
 			if p.namespace != c.namespace || p.wait != c.wait {
-				t.Errorf("the pass was over %q, waiting %s", p.namespace, p.wait)
+				t.Errorf("the processor was called with namespace %q and wait %s", p.namespace, p.wait)
 			}
 		})
 	}
@@ -171,16 +171,16 @@ func TestRateLimitSetsRetryAfter(t *testing.T) {
 	h.limiter = newLimiter(clk)
 	for range maxBurst {
 		if response := doRequest(h, http.MethodPost, Path, "good", ""); response.Code != 200 {
-			t.Fatalf("answered %d", response.Code)
+			t.Fatalf("got status %d", response.Code)
 		}
 	}
 	response := doRequest(h, http.MethodPost, Path, "good", "")
 	if response.Code != 429 || response.Header().Get("Retry-After") != "1" {
-		t.Errorf("answered %d %v", response.Code, response.Header())
+		t.Errorf("got status %d %v", response.Code, response.Header())
 	}
 	clk.SetTime(clk.Now().Add(time.Second))
 	if response := doRequest(h, http.MethodPost, Path, "good", ""); response.Code != 200 {
-		t.Errorf("answered %d a second later", response.Code)
+		t.Errorf("got status %d a second later", response.Code)
 	}
 }
 
@@ -198,10 +198,10 @@ func TestInFlightLimitRejectsExcessRequests(t *testing.T) {
 	}
 	response := httptest.NewRecorder()
 	if _, prob := l.acquire(response); prob == nil || prob.Status != 429 || response.Header().Get("Retry-After") != "5" {
-		t.Errorf("one more was answered %v", prob)
+		t.Errorf("got %v for a request over the limit, want 429", prob)
 	}
 	release()
 	if _, prob := l.acquire(httptest.NewRecorder()); prob != nil {
-		t.Errorf("after one has left: %v", prob)
+		t.Errorf("request rejected after a slot was released: %v", prob)
 	}
 }

@@ -36,7 +36,7 @@ func fetchOpenAPISpec(t *testing.T) openAPIDocument {
 	t.Helper()
 	response := doRequest(newHandler(nil, nil), http.MethodGet, OpenAPIPath, "", "")
 	if response.Code != http.StatusOK || response.Header().Get("Content-Type") != "application/yaml" {
-		t.Fatalf("the contract is answered %d %v", response.Code, response.Header())
+		t.Fatalf("fetching the OpenAPI spec: got status %d %v", response.Code, response.Header())
 	}
 	var doc openAPIDocument
 	if err := yaml.Unmarshal(response.Body.Bytes(), &doc); err != nil {
@@ -49,22 +49,22 @@ func TestOpenAPISpecMatchesHandler(t *testing.T) {
 	t.Parallel()
 	doc := fetchOpenAPISpec(t)
 	if !strings.HasPrefix(doc.OpenAPI, "3.1.") {
-		t.Errorf("the document is of OpenAPI %s", doc.OpenAPI)
+		t.Errorf("got OpenAPI version %s, want 3.1", doc.OpenAPI)
 	}
 	operation, ok := doc.Paths[Path]["post"]
 	if !ok {
-		t.Fatalf("there is no POST %s in it", Path)
+		t.Fatalf("the spec has no operation POST %s", Path)
 	}
 	var names []string
 	for _, p := range operation.Parameters {
 		names = append(names, p.Name)
 	}
 	if !slices.Equal(names, []string{"namespace", "wait"}) {
-		t.Errorf("the parameters are %v", names)
+		t.Errorf("unexpected parameters %v", names)
 	}
 	for _, status := range []string{"200", "400", "401", "403", "405", "413", "429", "503"} {
 		if operation.Responses[status] == nil {
-			t.Errorf("the answer %s is not in it", status)
+			t.Errorf("the spec has no response %s", status)
 		}
 	}
 	for schema, value := range map[string]any{"Result": Result{}, "Problem": problem{}} {
@@ -81,7 +81,7 @@ func TestOpenAPISpecMatchesHandler(t *testing.T) {
 		slices.Sort(properties)
 		slices.Sort(described.Required)
 		if !slices.Equal(encoded, properties) || !slices.Equal(encoded, described.Required) {
-			t.Errorf("%s has %v; described are %v, of which %v are required", schema, encoded, properties, described.Required)
+			t.Errorf("%s has the fields %v, but the spec has the properties %v and requires %v", schema, encoded, properties, described.Required)
 		}
 	}
 }
@@ -93,6 +93,6 @@ func TestResultJSONIsStable(t *testing.T) {
 		t.Fatal(err)
 	}
 	if want := `{"processedCount":2,"notificationCount":1,"failedNotificationWorkItemIds":["ops/report"]}`; string(body) != want {
-		t.Errorf("a result is %s, want %s", body, want)
+		t.Errorf("got %s, want %s", body, want)
 	}
 }

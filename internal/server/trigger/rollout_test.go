@@ -29,7 +29,7 @@ func TestInFlightRequestCompletesDuringShutdown(t *testing.T) {
 	defer stop()
 	server := &Server{Options: Options{Processor: stoppingProcessor{stop}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
 	if status, body := postTrigger(t, startServerWithContext(ctx, t, server, ioTimeout), "good"); status != http.StatusOK {
-		t.Errorf("got the status %d: %s", status, body)
+		t.Errorf("got status %d: %s", status, body)
 	}
 }
 
@@ -37,7 +37,7 @@ func TestServerIsReadyOnlyWhenListening(t *testing.T) {
 	t.Parallel()
 	server := &Server{}
 	if server.CheckReady(nil) == nil {
-		t.Error("it is ready before it has started")
+		t.Error("the server is ready before it has started")
 	}
 	startServer(t, server)
 	if err := server.CheckReady(nil); err != nil {

@@ -69,7 +69,7 @@ func startServerWithContext(ctx context.Context, t *testing.T, server *Server, t
 	case a := <-addresses:
 		return a
 	case <-time.After(testTimeout):
-		t.Fatal("the server does not say where it listens")
+		t.Fatal("the server did not log its address")
 		return ""
 	}
 }
@@ -131,7 +131,7 @@ func TestSelfSignedCertificateByDefault(t *testing.T) {
 	t.Parallel()
 	address := startServerWithCertDir(t, "")
 	if err := getOverTLS(t, address, x509.NewCertPool()); err == nil {
-		t.Error("a certificate that nobody has signed is trusted")
+		t.Error("the self-signed certificate is trusted")
 	}
 	conn, err := (&tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}).DialContext(t.Context(), "tcp", address)
 	if err != nil {
@@ -144,7 +144,7 @@ func TestMissingCertificateFailsStart(t *testing.T) {
 	t.Parallel()
 	server := &Server{Options: Options{Address: "127.0.0.1:0", CertDir: t.TempDir(), Clock: clock.RealClock{}}}
 	if err := server.Start(t.Context()); err == nil {
-		t.Error("it serves without a certificate")
+		t.Error("the server started without a certificate")
 	}
 }
 
@@ -180,12 +180,12 @@ func postTriggerWithProtocols(t *testing.T, protocols *http.Protocols, address, 
 	req.Header.Set("Authorization", "Bearer "+token)
 	resp, err := c.Do(req)
 	if err != nil {
-		t.Fatal("there is no answer:", err)
+		t.Fatal("request failed:", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	raw, err := io.ReadAll(resp.Body)
 	if err != nil {
-		t.Fatal("the answer is cut off:", err)
+		t.Fatal("reading the response:", err)
 	}
 	return resp.StatusCode, string(raw)
 }
@@ -201,7 +201,7 @@ func TestProcessingMayExceedWriteTimeout(t *testing.T) {
 			t.Parallel()
 			server := &Server{Options: Options{Processor: slowProcessor{delay: 4 * timeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
 			if status, body := postTriggerWithProtocols(t, protocols, startServerWithTimeout(t, server, timeout), "good"); status != http.StatusOK {
-				t.Errorf("the pass is answered %d: %s", status, body)
+				t.Errorf("got status %d: %s", status, body)
 			}
 		})
 	}
@@ -234,7 +234,7 @@ func TestLargeTokensAreAcceptedUpToHeaderLimit(t *testing.T) {
 				Processor: &fakeProcessor{}, Reviewer: tokenLengthReviewer{fakeReviewer: fakeReviewer{namespaces: []string{""}}, bytes: bytes},
 			}})
 			if status, body := postTrigger(t, address, strings.Repeat("x", bytes)); status != want {
-				t.Errorf("answered %d, want %d: %s", status, want, body)
+				t.Errorf("got status %d, want %d: %s", status, want, body)
 			}
 		})
 	}

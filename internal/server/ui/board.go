@@ -43,7 +43,7 @@ type Board struct {
 	Scope string
 	// Summary is a short status summary.
 	Summary string
-	// Warning is a warning that the data is stale or incomplete. It is empty otherwise.
+	// Warning reports that the data is stale or incomplete. It is empty otherwise.
 	Warning string
 	// Sections are groups of items, the most urgent first.
 	Sections []Section
@@ -75,12 +75,12 @@ type Row struct {
 	Due       string
 	DueTime   time.Time
 	IsOverdue bool
-	// AcknowledgedBy is who acknowledged the item, or empty if it is unacknowledged. Assignee is who it is assigned to.
+	// AcknowledgedBy is empty if the item is unacknowledged, and Assignee if it is unassigned.
 	AcknowledgedBy, Assignee string
 	// Next describes the next scheduled notification, if any.
 	Next string
-	// DeliveryStatus is the notification status. HasProblem is true if it needs manual action, which makes it a link to the item's
-	// page.
+	// DeliveryStatus summarizes the item's notifications. HasProblem is true if they need manual action, which turns
+	// the status into a link to the item's page.
 	DeliveryStatus string
 	HasProblem     bool
 }

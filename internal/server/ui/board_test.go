@@ -52,7 +52,7 @@ func TestLivePolicyMatchesLivePages(t *testing.T) {
 		for _, tag := range []string{"style", "script"} {
 			found := regexp.MustCompile(`(?s)<`+tag+`>(.*?)</`+tag+`>`).FindAllStringSubmatch(text, -1)
 			if len(found) != 2 {
-				t.Errorf("%s has %d elements %s", name, len(found), tag)
+				t.Errorf("%s has %d <%s> elements", name, len(found), tag)
 			}
 			for _, f := range found {
 				sum := sha256.Sum256([]byte(f[1]))

@@ -45,12 +45,12 @@ func startBrowser(t *testing.T) *browser.Browser {
 func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)
-	pages := livePages("A text that is as long as people write them when nobody stops them, with a_word_that_is_longer_than_any_line_of_a_phone_has_room_for")
+	pages := livePages("A long text of the kind that users enter when there is no size limit, with a_word_that_is_longer_than_any_line_of_a_phone_has_room_for")
 	for _, success := range []bool{false, true} {
 		item := fullItem("Renew the certificate")
 		item.IsOverdue, item.Result.IsSuccess = !success, success
-		pages[fmt.Sprintf("item, good: %t", success)] = item
-		pages[fmt.Sprintf("notice, good: %t", success)] = ui.Notice{Title: "It is done", Message: ui.Sentence{Before: "It was done at", At: noon}, Advice: "Nothing", IsSuccess: success}
+		pages[fmt.Sprintf("item, success: %t", success)] = item
+		pages[fmt.Sprintf("notice, success: %t", success)] = ui.Notice{Title: "It is done", Message: ui.Sentence{Before: "It was done at", At: noon}, Advice: "Nothing", IsSuccess: success}
 	}
 	for name, page := range pages {
 		address, _ := servePage(t, page)
@@ -109,7 +109,7 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 	address, replace := servePage(t, board("1 is overdue", "mine"))
 	waitFor := func(condition string) {
 		t.Helper()
-		must(t, window.Evaluate("new Promise(seen => { const look = () => "+condition+" ? seen() : setTimeout(look, 50); look(); })", nil))
+		must(t, window.Evaluate("new Promise(resolve => { const poll = () => "+condition+" ? resolve() : setTimeout(poll, 50); poll(); })", nil))
 	}
 	must(t, window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
 	waitFor(`document.activeElement.id === "mine"`)

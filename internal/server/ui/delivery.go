@@ -18,7 +18,7 @@ type Delivery struct {
 	IsOverdue bool
 	// Title is user input. Name is the item's namespace and name.
 	Title, Name string
-	// Warning is a warning that the data is stale. It is empty otherwise.
+	// Warning reports that the data is stale. It is empty otherwise.
 	Warning string
 	// Due is the due time, or zero if there is none. RelativeDue is the same time relative to now.
 	Due         time.Time

@@ -45,7 +45,7 @@ func TestPolicyMatchesItemPage(t *testing.T) {
 	for _, tag := range []string{"style", "script"} {
 		found := regexp.MustCompile(`(?s)<`+tag+`>(.*?)</`+tag+`>`).FindAllStringSubmatch(text, -1)
 		if len(found) != 1 || len(found[0][1]) < 100 {
-			t.Fatalf("the page has %d elements %s", len(found), tag)
+			t.Fatalf("the page has %d <%s> elements", len(found), tag)
 		}
 		sum := sha256.Sum256([]byte(found[0][1]))
 		if want := tag + "-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"; !strings.Contains(ui.Policy, want) {
@@ -70,7 +70,7 @@ func TestItemPageEscapesUserInput(t *testing.T) {
 		}
 	}
 	if got := renderItem(t, ui.Item{Title: "a", Links: []ui.Link{{Title: "b", URL: "javascript:alert(1)"}}}); strings.Contains(got, "javascript:") {
-		t.Error("a link runs a script")
+		t.Error("a javascript: URL was not sanitized")
 	}
 }
 

@@ -56,7 +56,7 @@ func assertContainsInOrder(t *testing.T, page string, texts ...string) {
 	for _, text := range texts {
 		_, after, ok := strings.Cut(rest, text)
 		if !ok {
-			t.Fatalf("%q is not there, or not in this place, before\n%s", text, rest)
+			t.Fatalf("%q not found in the rest of the page:\n%s", text, rest)
 		}
 		rest = after
 	}
@@ -67,11 +67,11 @@ func TestBoard_ListsOverdueItemsFirst(t *testing.T) {
 	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
 	status, page := fetchPage(t, b, http.MethodGet, address)
 	if status != http.StatusOK {
-		t.Errorf("got the status %d", status)
+		t.Errorf("got status %d", status)
 	}
 	assertContainsInOrder(t, page, "2 are overdue, and nobody has them", "items/ops/d-very-late", "120m ago", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 item that has ended")
 	if strings.Contains(page, "f-elsewhere") {
-		t.Error("the board shows an item of another namespace")
+		t.Error("the board shows an item from another namespace")
 	}
 }
 
@@ -95,7 +95,7 @@ func TestBoard_RequiresTokenAndLoopbackHost(t *testing.T) {
 	} {
 		status, page := fetchPage(t, b, c.method, c.address)
 		if status != c.want {
-			t.Errorf("%s %s: got the status %d, want %d", c.method, c.address, status, c.want)
+			t.Errorf("%s %s: got status %d, want %d", c.method, c.address, status, c.want)
 		}
 		if status != http.StatusOK && strings.Contains(page, "very-late") {
 			t.Errorf("%s %s shows an item", c.method, c.address)
@@ -109,7 +109,7 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 	for i := range 10_000 {
 		item, ok := clitest.SampleItems()[2].(*v1alpha1.WorkItem)
 		if !ok {
-			t.Fatal("no item")
+			t.Fatal("the sample object is not a WorkItem")
 		}
 		item.Name, item.Status.Occurrence, item.Status.OverdueTime = fmt.Sprintf("late-%d", i), 1, item.Spec.DueTime
 		if i < 9_999 { // Only the last item is unacknowledged.
@@ -154,24 +154,24 @@ func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 				return c.Watch(ctx, list, opts...)
 			}
 			disconnected.Store(true)
-			return nil, errors.New("the line is dead")
+			return nil, errors.New("connection lost")
 		},
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 			if _, ok := list.(*v1alpha1.WorkItemList); !ok || !disconnected.Load() {
 				return c.List(ctx, list, opts...)
 			}
 			once.Do(func() { close(failureRecorded) }) // The watch failure is already recorded.
-			return errors.New("the line is dead")
+			return errors.New("connection lost")
 		},
 	}, clitest.SampleItems()...)
 	<-failureRecorded
 	s, ok := b.Clock.(interface{ Step(d time.Duration) })
 	if !ok {
-		t.Fatal("the clock cannot be set")
+		t.Fatal("the clock is not a fake clock")
 	}
 	s.Step(4 * time.Minute)
 	_, page := fetchPage(t, b, http.MethodGet, address)
-	assertContainsInOrder(t, page, "This is how it was at ", `T09:00:00Z"`, ", 4m ago. The line is dead.", "c-late")
+	assertContainsInOrder(t, page, "This is how it was at ", `T09:00:00Z"`, ", 4m ago. Connection lost.", "c-late")
 }
 
 func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
@@ -180,7 +180,7 @@ func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 	b := newBoard(t, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 			if reads.Add(1) > 1 {
-				return errors.New("the line is dead")
+				return errors.New("connection lost")
 			}
 			return c.Get(ctx, key, obj, opts...)
 		},
@@ -189,18 +189,18 @@ func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 	fetchPage(t, b, http.MethodGet, item)
 	s, ok := b.Clock.(interface{ Step(d time.Duration) })
 	if !ok {
-		t.Fatal("the clock cannot be set")
+		t.Fatal("the clock is not a fake clock")
 	}
 	s.Step(time.Minute)
 	for range 10 {
 		status, page := fetchPage(t, b, http.MethodGet, item)
 		if status != http.StatusOK {
-			t.Errorf("got the status %d", status)
+			t.Errorf("got status %d", status)
 		}
-		assertContainsInOrder(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. The line is dead.")
+		assertContainsInOrder(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. Connection lost.")
 	}
 	if n := reads.Load(); n != 2 {
-		t.Errorf("the item was asked for %d times, want 2: once, and once in vain", n)
+		t.Errorf("the item was read %d times, want 2 (one success and one failure)", n)
 	}
 }
 

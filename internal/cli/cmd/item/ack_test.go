@@ -58,17 +58,17 @@ func TestAck_ReportsResult(t *testing.T) {
 		command      string
 		out, wantErr string
 	}{
-		"somebody else has it":   {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x", "", "work item x was acknowledged by ada 5m ago (waiting); --take-over makes it yours"},
-		"it is taken over":       {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x --take-over", acknowledged, ""},
-		"it is yours already":    {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x", "workitem.workitem.dev/x unchanged\n", "x is yours already: you said so 5m ago (waiting)"},
-		"yours, with a new end":  {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x --for 1h", "workitem.workitem.dev/x acknowledged until 2026-12-01T10:00:00Z\n", ""},
-		"that ended":             {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", acknowledged, ""},
-		"of another occurrence":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", acknowledged, ""},
-		"of before the due time": {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", acknowledged, ""},
-		"copied from another":    {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", acknowledged, ""},
-		"somebody completed it":  {done, "ack x", "", "work item x was completed by ada 60s ago (serial): nothing is left to do"},
-		"it need not be done":    {clitest.MakeOverdueItem("x").State(v1alpha1.StateCancelled).Obj(), "ack x", "", "work item x is Cancelled: nothing is left to do"},
-		"it is taken back":       {clitest.MakeAcknowledgedItem("anna", unchanged), "reopen x", "workitem.workitem.dev/x reopened\n", ""},
+		"acknowledged by another user":  {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x", "", "work item x was acknowledged by ada 5m ago (waiting); --take-over makes it yours"},
+		"with --take-over":              {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x --take-over", acknowledged, ""},
+		"acknowledged by the same user": {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x", "workitem.workitem.dev/x unchanged\n", "x is yours already: you said so 5m ago (waiting)"},
+		"same user, new end time":       {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x --for 1h", "workitem.workitem.dev/x acknowledged until 2026-12-01T10:00:00Z\n", ""},
+		"expired acknowledgement":       {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", acknowledged, ""},
+		"earlier occurrence":            {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", acknowledged, ""},
+		"acknowledged before due time":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", acknowledged, ""},
+		"copied from another item":      {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", acknowledged, ""},
+		"completed":                     {done, "ack x", "", "work item x was completed by ada 60s ago (serial): nothing is left to do"},
+		"cancelled":                     {clitest.MakeOverdueItem("x").State(v1alpha1.StateCancelled).Obj(), "ack x", "", "work item x is Cancelled: nothing is left to do"},
+		"undone by reopen":              {clitest.MakeAcknowledgedItem("anna", unchanged), "reopen x", "workitem.workitem.dev/x reopened\n", ""},
 	} {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), tc.item)
 		out, errOut, code := s.Run(tc.command)
@@ -103,7 +103,7 @@ func TestAck_ReportsConcurrentChange(t *testing.T) {
 			t.Errorf("%s: exit code %d\n%s%s", wantErr, code, out, errOut)
 		}
 		if a := s.GetItem("x").Spec.Acknowledgement; a != nil && a.By == "anna" {
-			t.Errorf("%s, and it was acknowledged all the same", wantErr)
+			t.Errorf("%s: the item was acknowledged despite the concurrent change", wantErr)
 		}
 	}
 }

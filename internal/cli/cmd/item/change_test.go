@@ -48,7 +48,7 @@ func TestChange_RetriesAfterStatusUpdate(t *testing.T) {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
 	if item := s.GetItem("x"); item.Spec.State != v1alpha1.StateCompleted || item.Status.Phase != v1alpha1.PhaseOverdue {
-		t.Errorf("the item is %+v", item)
+		t.Errorf("unexpected item: %+v", item)
 	}
 }
 
@@ -64,7 +64,7 @@ func TestChange_KeepsConcurrentSpecChange(t *testing.T) {
 		t.Errorf("exit code %d\n%s", code, errOut)
 	}
 	if got := s.GetItem("x").Spec.DueTime; !got.Time.Equal(clitest.Now.Add(time.Hour)) {
-		t.Errorf("the due time is %s", got)
+		t.Errorf("unexpected due time %s", got)
 	}
 }
 
@@ -94,10 +94,10 @@ func TestCommands_UpdateStateAndSnooze(t *testing.T) {
 		}
 		item := s.GetItem(name)
 		if item.Spec.State != want.state || !item.Spec.DueTime.Time.Equal(clitest.Now.Add(-time.Hour)) {
-			t.Errorf("%s: the item is %s, due %s", command, item.Spec.State, item.Spec.DueTime)
+			t.Errorf("%s: got state %s and due time %s", command, item.Spec.State, item.Spec.DueTime)
 		}
 		if until := item.Spec.SnoozedUntil; (until == nil) != (want.until == 0) || (until != nil && !until.Time.Equal(clitest.Now.Add(want.until))) {
-			t.Errorf("%s: the item is snoozed until %s", command, until)
+			t.Errorf("%s: unexpected snoozedUntil %s", command, until)
 		}
 	}
 }

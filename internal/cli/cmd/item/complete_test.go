@@ -26,7 +26,7 @@ func TestComplete_RecordsUserTimeAndNote(t *testing.T) {
 	}
 	want := &v1alpha1.Completion{By: "anna", Time: clitest.MetaTime(clitest.Now), Note: "serial", DueTime: clitest.MetaTime(clitest.Now.Add(-time.Hour))}
 	if diff := cmp.Diff(want, s.GetItem("x").Spec.Completion); diff != "" {
-		t.Errorf("(-want +got)\n%s", diff)
+		t.Errorf("unexpected completion (-want +got):\n%s", diff)
 	}
 	if _, errOut, code := s.Run("reopen x"); code != cmdutil.ExitOK || s.GetItem("x").Spec.Completion != nil {
 		t.Errorf("exit code %d\n%s%+v", code, errOut, s.GetItem("x").Spec)

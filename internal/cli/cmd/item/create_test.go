@@ -48,13 +48,13 @@ func TestCreate_BuildsSpecFromFlags(t *testing.T) {
 		},
 	}
 	if diff := cmp.Diff(want, s.GetItem("renew-it").Spec); diff != "" {
-		t.Errorf("the spec (-want +got)\n%s", diff)
+		t.Errorf("unexpected spec (-want +got):\n%s", diff)
 	}
 }
 
 func TestCreate_ExplainsInvalidInput(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").Title("as it was").Obj())
+	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").Title("original").Obj())
 	for command, want := range map[string]string{
 		"create":                                 "give the work item one name",
 		"create y z":                             "give the work item one name",
@@ -76,8 +76,8 @@ func TestCreate_ExplainsInvalidInput(t *testing.T) {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
 	}
-	if title := s.GetItem("x").Spec.Title; title != "as it was" {
-		t.Errorf("the item that was there is called %q", title)
+	if title := s.GetItem("x").Spec.Title; title != "original" {
+		t.Errorf("the title of the existing item changed to %q", title)
 	}
 }
 
@@ -100,7 +100,7 @@ spec:
 	}
 	items := &v1alpha1.WorkItemList{}
 	if err := s.Client.List(t.Context(), items); err != nil || len(items.Items) > 0 {
-		t.Errorf("%d items were made (%v)", len(items.Items), err)
+		t.Errorf("%d items were created (%v)", len(items.Items), err)
 	}
 }
 

@@ -66,8 +66,8 @@ func TestExplain_ListsOtherOutboxesOnlyIfNeeded(t *testing.T) {
 		stage *stage.Stage
 		lists int
 	}{
-		"suspended":          {clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Suspend()), 1},
-		"nothing in its way": {clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")), 2},
+		"suspended":   {clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Suspend()), 1},
+		"not blocked": {clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")), 2},
 	} {
 		lists := 0
 		count := interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {

@@ -26,7 +26,7 @@ func TestReopen_KeepsExpiredSnooze(t *testing.T) {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
 	if s.GetItem("late").Spec.SnoozedUntil == nil {
-		t.Error("the end of the snooze is forgotten")
+		t.Error("spec.snoozedUntil was removed")
 	}
 }
 
@@ -55,7 +55,7 @@ func TestReopen_WarnsAboutImmediateNotifications(t *testing.T) {
 			"2 steps of its escalations follow at once. The next step, in 22h, tells boss\n",
 	} {
 		if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, late.Obj(), done.Obj(), escalated.Obj()).Run(command); errOut != want || code != cmdutil.ExitOK {
-			t.Errorf("%s: exit code %d, it says %q, want %q", command, code, errOut, want)
+			t.Errorf("%s: exit code %d, got stderr %q, want %q", command, code, errOut, want)
 		}
 	}
 }

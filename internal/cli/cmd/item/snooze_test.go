@@ -40,7 +40,7 @@ Note: never had no due time: it has one now
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
 	if week := s.GetItem("week"); !week.Spec.DueTime.Time.Equal(clitest.Now.Add(7*24*time.Hour)) || week.Spec.SnoozedUntil != nil {
-		t.Errorf("the item is due %s, snoozed until %s", week.Spec.DueTime, week.Spec.SnoozedUntil)
+		t.Errorf("got due time %s and snoozedUntil %s, want both unchanged", week.Spec.DueTime, week.Spec.SnoozedUntil)
 	}
 }
 
@@ -68,7 +68,7 @@ func TestSnooze_SelectsAllOverdueItems(t *testing.T) {
 			}
 		}
 		if strings.Join(got, " ") != want || strings.Count(out, "snoozed until") != len(got) || (want == "") != (errOut != "") {
-			t.Errorf("%s: exit code %d, snoozed are %s\n%s%s", command, code, got, out, errOut)
+			t.Errorf("%s: exit code %d, snoozed items %s\n%s%s", command, code, got, out, errOut)
 		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// An empty shell variable must not be ignored: "reopen" would notify immediately, and "create" would make an item that
+// An empty shell variable must not be ignored: "reopen" would notify immediately, and "create" would create an item that
 // is never due.
 func TestTimeFlags_RejectEmptyValue(t *testing.T) {
 	t.Parallel()

@@ -28,7 +28,7 @@ const replica = "manager-7d9f_1b2c3d4e-8f0e-4f3b-9a53-0d6f3a1c9e10"
 func TestTimeline_ShowsAmbiguousAttemptAndRetry(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops").Keyed(24 * time.Hour))
-	s.RunAttempt(replica, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended\x1b[2J\nbefore an answer came"), 3*time.Second)
+	s.RunAttempt(replica, "hook", outcome.NoResponse(outcome.ReasonConnectionLost, "the connection ended\x1b[2J\nbefore the response"), 3*time.Second)
 	s.AdvanceTime(time.Minute).RunAttempt(replica, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	out, errOut, code := clitest.NewShellFromStage(t, s, interceptor.Funcs{}).Run("timeline renew")
 	want := `TIME                   WHAT        NOTIFICATION     SOURCE   DETAIL
@@ -38,7 +38,7 @@ func TestTimeline_ShowsAmbiguousAttemptAndRetry(t *testing.T) {
 2026-12-01T09:00:00Z   Intent      hook/overdue-1   wi       committed with the transition; key work-item:5d0c:status:Overdue:1:hook
 2026-12-01T09:00:00Z   Outbox      hook/overdue-1   nob      renew-overdue-1-7ae2fe4f holds key and body for every attempt
 2026-12-01T09:00:00Z   Claimed     hook/overdue-1   lease    by manager-7d9f_1b2c3d4e
-2026-12-01T09:00:00Z   Attempt     hook/overdue-1   nob      number 1 ended Ambiguous after 3s (ConnectionLost), so it may have taken effect: the connection ended[2J before an answer came; by manager-7d9f_1b2c3d4e
+2026-12-01T09:00:00Z   Attempt     hook/overdue-1   nob      number 1 ended Ambiguous after 3s (ConnectionLost), so it may have taken effect: the connection ended[2J before the response; by manager-7d9f_1b2c3d4e
 2026-12-01T09:01:03Z   Attempt     hook/overdue-1   nob      number 2 ended Accepted (HTTP 200), with the same key and the same bytes as before; by manager-7d9f_1b2c3d4e
 2026-12-01T09:01:03Z   Sent        hook/overdue-1   nob      after 2 attempts
 2026-12-01T09:01:03Z   Guarantee   hook/overdue-1   nob      EffectivelyOnce: hook keeps the key until 2026-12-02T09:00:00Z, so a repeated call has no further effect
@@ -59,7 +59,7 @@ func TestTimeline_ToleratesForbiddenKinds(t *testing.T) {
 	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")).RunAttempt(replica, "hook", httpcall.FromStatus(200), 0)
 	out, errOut, code := clitest.NewShellFromStage(t, s, forbidden).Run("timeline renew")
 	if !strings.HasPrefix(errOut, "Warning: Events are left out: ") || strings.Count(errOut, "\n") != 1 {
-		t.Errorf("the warning is %q", errOut)
+		t.Errorf("unexpected warning %q", errOut)
 	}
 	for _, want := range []string{"ended Accepted (HTTP 200)", "by whom is not told: ", "the provider is not told: "} {
 		if !strings.Contains(out, want) || code != cmdutil.ExitOK {

@@ -19,7 +19,7 @@ import (
 func TestExplainAndTimeline_FitEightyColumns(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
-	text := strings.Repeat("something that is told ", 9)
+	text := strings.Repeat("a long piece of detail ", 9)
 	printExplanation(&out, explain.Explanation{Findings: []explain.Finding{{State: "Held", Why: text, Next: text, Do: text}}}, 80)
 	facts := []timeline.Fact{{Time: metav1.Time{Time: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}, What: "Held", Notification: "ops-webhook/overdue-1", Detail: text}}
 	if err := printTimeline(&out, timeline.Timeline{Facts: facts}, 80); err != nil {

@@ -40,7 +40,7 @@ func TestDecisions_AreAppliedByOperator(t *testing.T) {
 				t.Fatal(err)
 			}
 			if d := ob.Status.Decision; ob.Status.Phase != want.phase || d == nil || d.By != "anna" || d.Reason != want.reason {
-				t.Errorf("it is %s by %+v", ob.Status.Phase, d)
+				t.Errorf("got phase %s and decision %+v", ob.Status.Phase, d)
 			}
 		})
 	}
@@ -55,14 +55,14 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 		want           string
 		code           int
 	}{
-		"already sent":            {"outbox resolve a-sent --mark abandoned --reason x --yes", nil, "the outbox is Sent, which is final", cmdutil.ExitFailed},
-		"on its way":              {"outbox replay b-new", nil, "only an outbox that is Held or DeadLettered can be replayed", cmdutil.ExitFailed},
-		"sent meanwhile":          {"outbox resolve b-new --mark abandoned --reason x --yes", markSent, "the outbox is Sent, which is final", cmdutil.ExitFailed},
-		"without a reason":        {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
-		"with an end of its own":  {"outbox resolve e-held --mark lost --reason x", nil, `--mark is "lost": write sent or abandoned`, cmdutil.ExitUsage},
-		"without consent":         {"outbox resolve e-held --mark sent --reason x", nil, "this needs --yes", cmdutil.ExitUsage},
-		"of something else":       {"outbox replay workitem/one", nil, "does not name a NotificationOutbox", cmdutil.ExitUsage},
-		"of one that is not here": {"outbox replay nowhere", nil, `"nowhere" not found`, cmdutil.ExitNotFound},
+		"already sent":         {"outbox resolve a-sent --mark abandoned --reason x --yes", nil, "the outbox is Sent, which is final", cmdutil.ExitFailed},
+		"still pending":        {"outbox replay b-new", nil, "only an outbox that is Held or DeadLettered can be replayed", cmdutil.ExitFailed},
+		"sent concurrently":    {"outbox resolve b-new --mark abandoned --reason x --yes", markSent, "the outbox is Sent, which is final", cmdutil.ExitFailed},
+		"without a reason":     {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
+		"invalid --mark":       {"outbox resolve e-held --mark lost --reason x", nil, `--mark is "lost": write sent or abandoned`, cmdutil.ExitUsage},
+		"without confirmation": {"outbox resolve e-held --mark sent --reason x", nil, "this needs --yes", cmdutil.ExitUsage},
+		"wrong kind":           {"outbox replay workitem/one", nil, "does not name a NotificationOutbox", cmdutil.ExitUsage},
+		"not found":            {"outbox replay nowhere", nil, `"nowhere" not found`, cmdutil.ExitNotFound},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -83,7 +83,7 @@ func TestDecisions_RespectTimeout(t *testing.T) {
 		t.Errorf("got %d %q %q", code, out, errOut)
 	}
 	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
-		t.Errorf("once more: got %d %q %q", code, out, errOut)
+		t.Errorf("second run: got %d %q %q", code, out, errOut)
 	}
 	if _, errOut, code := s.Run("outbox resolve e-held --mark sent --reason x --yes"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "anna has just decided about e-held (Replay)") {
 		t.Errorf("got %d %q", code, errOut)
@@ -96,16 +96,16 @@ func TestDecisions_RespectTimeout(t *testing.T) {
 func TestReplay_ReportsDeliveryResult(t *testing.T) {
 	t.Parallel()
 	objects := clitest.SampleOutboxes()
-	rejected := clitest.MakeOutbox("g-fussy", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
-	rejected.Spec.ProviderName = "fussy"
+	rejected := clitest.MakeOutbox("g-rejected", wrappers.MakeWorkItem("one", "ops").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 3)
+	rejected.Spec.ProviderName = "rejecting"
 	s := clitest.NewShell(t, clitest.FakeOperator(nil), append(objects, rejected)...)
 	for range 2 { // The second replay happens within the same second.
 		if out, errOut, code := s.Run("outbox replay e-held"); code != cmdutil.ExitOK || errOut != "" || !strings.HasPrefix(out, "notificationoutbox.workitem.dev/e-held ") {
 			t.Errorf("got %d %q %q", code, out, errOut)
 		}
 	}
-	out, errOut, code := s.Run("outbox replay g-fussy")
-	if want := "notification g-fussy was replayed, and is DeadLettered again (Refused): "; out != "" || !strings.Contains(errOut, want) || code != cmdutil.ExitFailed {
+	out, errOut, code := s.Run("outbox replay g-rejected")
+	if want := "notification g-rejected was replayed, and is DeadLettered again (Refused): "; out != "" || !strings.Contains(errOut, want) || code != cmdutil.ExitFailed {
 		t.Errorf("got %d %q %q, want %q", code, out, errOut, want)
 	}
 }
@@ -116,17 +116,17 @@ func TestFilters_SelectByProviderPhaseAndReason(t *testing.T) {
 		out, errOut string
 		code        int
 	}{
-		"outbox replay --provider hook --yes":                            {"d-dead-longer c-dead", "", cmdutil.ExitOK},
-		"outbox replay --provider hook --phase held --yes":               {"e-held", "", cmdutil.ExitOK},
-		"outbox replay --provider hook --cause Refused --yes":            {"d-dead-longer c-dead", "", cmdutil.ExitOK},
-		"outbox replay --provider other --yes":                           {"", "there is no notification to other that is DeadLettered", cmdutil.ExitOK},
-		"outbox replay --provider hook":                                  {"", "this needs --yes", cmdutil.ExitUsage},
-		"outbox replay --provider hook c-dead":                           {"", "not both", cmdutil.ExitUsage},
-		"outbox replay --phase Dead --yes":                               {"", `there is no phase "Dead"`, cmdutil.ExitUsage},
-		"outbox replay":                                                  {"", "or select them, as in --provider", cmdutil.ExitUsage},
-		"outbox list --provider hook --phase Held,Superseded -o name":    {"e-held f-over", "", cmdutil.ExitOK},
-		"outbox list --reason refused -o name":                           {"d-dead-longer c-dead", "", cmdutil.ExitOK},
-		"outbox resolve --provider hook --mark sent --reason told --yes": {"e-held d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox replay --provider hook --yes":                              {"d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox replay --provider hook --phase held --yes":                 {"e-held", "", cmdutil.ExitOK},
+		"outbox replay --provider hook --cause Refused --yes":              {"d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox replay --provider other --yes":                             {"", "there is no notification to other that is DeadLettered", cmdutil.ExitOK},
+		"outbox replay --provider hook":                                    {"", "this needs --yes", cmdutil.ExitUsage},
+		"outbox replay --provider hook c-dead":                             {"", "not both", cmdutil.ExitUsage},
+		"outbox replay --phase Dead --yes":                                 {"", `there is no phase "Dead"`, cmdutil.ExitUsage},
+		"outbox replay":                                                    {"", "or select them, as in --provider", cmdutil.ExitUsage},
+		"outbox list --provider hook --phase Held,Superseded -o name":      {"e-held f-over", "", cmdutil.ExitOK},
+		"outbox list --reason refused -o name":                             {"d-dead-longer c-dead", "", cmdutil.ExitOK},
+		"outbox resolve --provider hook --mark sent --reason phoned --yes": {"e-held d-dead-longer c-dead", "", cmdutil.ExitOK},
 	} {
 		t.Run(command, func(t *testing.T) {
 			t.Parallel()

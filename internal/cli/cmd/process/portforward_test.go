@@ -95,7 +95,7 @@ func TestProcess_ReachesAReadyPodThroughTheAPIServer(t *testing.T) {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
 	if len(o.requests) != 1 || o.requests[0].Header.Get("Authorization") != "Bearer secret" {
-		t.Errorf("the operator was asked %d times", len(o.requests))
+		t.Errorf("the operator received %d requests", len(o.requests))
 	}
 }
 

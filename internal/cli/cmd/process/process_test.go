@@ -74,11 +74,11 @@ func TestProcess_SendsUserTokenAndPrintsCounts(t *testing.T) {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
 		if len(o.requests) != 1 {
-			t.Fatalf("%s: the operator was asked %d times", command, len(o.requests))
+			t.Fatalf("%s: the operator received %d requests", command, len(o.requests))
 		}
 		req := o.requests[0]
 		if req.URL.RawQuery != c.query || req.Method != http.MethodPost || req.Header.Get("Authorization") != "Bearer secret" {
-			t.Errorf("%s: the operator was asked %s %s with %v", command, req.Method, req.URL, req.Header)
+			t.Errorf("%s: unexpected request %s %s with headers %v", command, req.Method, req.URL, req.Header)
 		}
 	}
 }
@@ -101,7 +101,7 @@ func TestProcess_ExplainsErrorResponses(t *testing.T) {
 	}
 	o := &fakeTrigger{status: http.StatusFound}
 	if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t)); code != cmdutil.ExitFailed || !strings.Contains(errOut, "not the operator's trigger") {
-		t.Errorf("somebody else's answer: exit code %d\n%s", code, errOut)
+		t.Errorf("response from another server: exit code %d\n%s", code, errOut)
 	}
 }
 

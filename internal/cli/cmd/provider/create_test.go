@@ -58,7 +58,7 @@ func TestProviderCreate_CreatesProviderAndSecret(t *testing.T) {
 			}
 		}
 		if string(p.Spec.Type) != kind || secret.StringData[key] != input {
-			t.Errorf("%s: the provider is %+v, the Secret has %v", command, p.Spec, secret.StringData)
+			t.Errorf("%s: got provider spec %+v and Secret data %v", command, p.Spec, secret.StringData)
 		}
 	}
 }
@@ -80,7 +80,7 @@ func TestProviderCreate_RequiresFlagsWhenNotInteractive(t *testing.T) {
 func TestProviderCreate_ClientDryRunPrintsManifests(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
-		return errors.New("something was made")
+		return errors.New("unexpected create request")
 	}})
 	for _, flag := range []string{"--dry-run", "--dry-run=client", "--dry-run=true"} {
 		s.Input = credential
@@ -104,7 +104,7 @@ func TestProviderCreate_ServerDryRunPersistsNothing(t *testing.T) {
 	}
 	for _, obj := range []client.Object{&corev1.Secret{}, &v1alpha1.NotificationProvider{}} {
 		if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, obj); !apierrors.IsNotFound(err) {
-			t.Errorf("%T was made: %v", obj, err)
+			t.Errorf("%T was created: %v", obj, err)
 		}
 	}
 }
@@ -132,7 +132,7 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 		{"email chat --host mail.example.com --from ops --to b@example.com", "", "notification provider chat could not be used"},
 	} {
 		s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
-			return errors.New("something was made")
+			return errors.New("unexpected create request")
 		}})
 		s.Input = tc.input
 		out, errOut, code := s.Run("provider create " + tc.command)
@@ -156,7 +156,7 @@ func TestProviderCreate_RollsBackSecretOnRejection(t *testing.T) {
 		t.Errorf("%d %q", code, errOut)
 	}
 	if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "chat"}, &corev1.Secret{}); !apierrors.IsNotFound(err) {
-		t.Errorf("the Secret is still there: %v", err)
+		t.Errorf("the Secret was not deleted: %v", err)
 	}
 }
 
@@ -175,7 +175,7 @@ func TestProviderCreate_ReplacesCredentialAndPreservesSpec(t *testing.T) {
 			t.Fatal(err)
 		}
 		if step.want == "replaced" && p.Spec.MaxInFlight != 3 {
-			t.Errorf("the rest of the provider is gone: %+v", p.Spec)
+			t.Errorf("other provider fields were not preserved: %+v", p.Spec)
 		}
 		p.Spec.MaxInFlight = 3
 		if err := s.Client.Update(t.Context(), p); err != nil {
@@ -225,7 +225,7 @@ func TestProviderCreate_ReplacePreservesTypeSettings(t *testing.T) {
 			continue
 		}
 		if err := s.Client.Get(t.Context(), client.ObjectKeyFromObject(p), p); err != nil || !tc.isPreserved(p.Spec) {
-			t.Errorf("%s is lost: %+v %+v %+v, %v", name, p.Spec.Slack, p.Spec.PagerDuty, p.Spec.Webhook, err)
+			t.Errorf("%s was not preserved: %+v %+v %+v, %v", name, p.Spec.Slack, p.Spec.PagerDuty, p.Spec.Webhook, err)
 		}
 	}
 }

@@ -33,11 +33,11 @@ func TestProviderTest_RequestsRetryOnSuccess(t *testing.T) {
 		message   string
 		wantRetry bool
 	}{
-		"something waits":                  {phase: v1alpha1.OutboxPending, message: "was asked to send what waits for hook (1) now", wantRetry: true},
-		"nothing waits":                    {phase: v1alpha1.OutboxSent},
-		"it is still unwell":               {phase: v1alpha1.OutboxPending, script: deliverytest.AlwaysStatus(403), message: "did not accept"},
-		"the user may not ask for it":      {phase: v1alpha1.OutboxPending, funcs: forbid, message: "annotate --overwrite notificationproviders.workitem.dev hook workitem.dev/retry-now=2026-12-01T09:00:00Z"},
-		"nothing waits that could be sent": {phase: v1alpha1.OutboxDeadLettered, funcs: forbid},
+		"pending notification":    {phase: v1alpha1.OutboxPending, message: "was asked to send what waits for hook (1) now", wantRetry: true},
+		"no pending notification": {phase: v1alpha1.OutboxSent},
+		"provider still fails":    {phase: v1alpha1.OutboxPending, script: deliverytest.AlwaysStatus(403), message: "did not accept"},
+		"patch is forbidden":      {phase: v1alpha1.OutboxPending, funcs: forbid, message: "annotate --overwrite notificationproviders.workitem.dev hook workitem.dev/retry-now=2026-12-01T09:00:00Z"},
+		"only dead letters":       {phase: v1alpha1.OutboxDeadLettered, funcs: forbid},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -45,14 +45,14 @@ func TestProviderTest_RequestsRetryOnSuccess(t *testing.T) {
 			s := clitest.NewShell(t, tc.funcs, item, clitest.MakeOutbox("n", item, tc.phase, "", 1), wrappers.MakeProvider("hook", "ops").URL(endpoint.URL()).Obj())
 			_, errOut, _ := s.Run("provider test hook" + clitest.LoopbackFlags(t))
 			if !strings.Contains(errOut, tc.message) || (tc.message == "" && strings.Contains(errOut, "waits")) {
-				t.Errorf("it says %s", errOut)
+				t.Errorf("unexpected stderr: %s", errOut)
 			}
 			provider := &v1alpha1.NotificationProvider{}
 			if err := s.Client.Get(t.Context(), client.ObjectKey{Namespace: "ops", Name: "hook"}, provider); err != nil {
 				t.Fatal(err)
 			}
 			if at := provider.Annotations[v1alpha1.AnnotationRetryNow]; (at != "") != tc.wantRetry {
-				t.Errorf("the provider has the time %q", at)
+				t.Errorf("unexpected retry-now annotation %q", at)
 			}
 		})
 	}

@@ -39,14 +39,14 @@ func TestProviderTest_SendsTestEventWithUniqueKey(t *testing.T) {
 	}
 	calls := endpoint.Calls()
 	if len(calls) != 2 || calls[0].Key == calls[1].Key {
-		t.Fatalf("the calls are %+v", calls)
+		t.Fatalf("want two requests with different keys, got %+v", calls)
 	}
 	var event struct{ ID, Type, Source string }
 	if err := json.Unmarshal(calls[0].Body, &event); err != nil {
 		t.Fatal(err)
 	}
 	if event.Type != "dev.workitem.test.v1" || event.Source != "/namespaces/ops/notificationproviders/ops" || event.ID != calls[0].Key {
-		t.Errorf("the event is %+v, with the key %s", event, calls[0].Key)
+		t.Errorf("unexpected event %+v with key %s", event, calls[0].Key)
 	}
 }
 
@@ -59,7 +59,7 @@ func TestProviderTest_SupportsSharedProvider(t *testing.T) {
 		t.Errorf("got %d %q %q", code, out, errOut)
 	}
 	if _, _, code := s.Run("provider test pager" + clitest.LoopbackFlags(t)); code == cmdutil.ExitOK {
-		t.Error("it is found without its namespace")
+		t.Error("the shared provider was found without its namespace")
 	}
 }
 
@@ -79,15 +79,15 @@ func TestProviderTest_ReportsOutcome(t *testing.T) {
 		t.Errorf("got %d %+v", code, got)
 	}
 	if !strings.Contains(errOut, "from your machine") {
-		t.Errorf("it does not say where the call comes from: %s", errOut)
+		t.Errorf("stderr does not mention where the request is sent from: %s", errOut)
 	}
 }
 
 func TestProviderTest_ShowsResponseBodyOnSuccess(t *testing.T) {
 	t.Parallel()
-	endpoint := clitest.StartReceiver(t, deliverytest.Sequence(deliverytest.Response{Body: "delivery failed, the channel answered 429"}))
+	endpoint := clitest.StartReceiver(t, deliverytest.Sequence(deliverytest.Response{Body: "delivery failed, the channel returned 429"}))
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("ops", "ops").URL(endpoint.URL()).Obj())
-	if out, errOut, code := s.Run("provider test ops" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, "200: delivery failed, the channel answered 429\n") {
+	if out, errOut, code := s.Run("provider test ops" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, "200: delivery failed, the channel returned 429\n") {
 		t.Errorf("got %d %q %q", code, out, errOut)
 	}
 }
@@ -100,7 +100,7 @@ func TestProviderTest_BlocksLoopbackByDefault(t *testing.T) {
 		t.Errorf("got %d %q %q", code, out, errOut)
 	}
 	if n := len(endpoint.Calls()); n != 0 {
-		t.Errorf("%d calls arrived", n)
+		t.Errorf("the receiver got %d requests, want none", n)
 	}
 }
 
@@ -133,7 +133,7 @@ Webhook-Timestamp: 1796115600
 		t.Errorf("exit code %d, %s (-want +got)\n%s", code, errOut, diff)
 	}
 	if !json.Valid([]byte("{" + body)) {
-		t.Errorf("the body is no JSON: {%s", body)
+		t.Errorf("the body is not valid JSON: {%s", body)
 	}
 }
 
@@ -156,11 +156,11 @@ func TestProviderTest_SendsToAssigneeRecipient(t *testing.T) {
 	s := clitest.NewShell(t, interceptor.Funcs{}, p, secret)
 
 	if out, errOut, code := s.Run("provider test chat --dry-run --recipient payments" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, `"channel":"#payments"`) {
-		t.Errorf("the dry run: %d %q %q", code, out, errOut)
+		t.Errorf("dry run: %d %q %q", code, out, errOut)
 	}
 	out, errOut, code := s.Run("provider test chat --recipient payments" + clitest.LoopbackFlags(t))
 	if code != cmdutil.ExitOK || !strings.HasPrefix(out, "Accepted for #payments after ") || len(payments.Posts) != 1 || len(ops.Posts) != 0 {
-		t.Errorf("%d %q %q, the channels are %+v and %+v", code, out, errOut, ops, payments)
+		t.Errorf("%d %q %q, channels %+v and %+v", code, out, errOut, ops, payments)
 	}
 	if _, errOut, code := s.Run("provider test chat --recipient payment" + clitest.LoopbackFlags(t)); code != cmdutil.ExitUsage || !strings.Contains(errOut, "has recipients only for payments") {
 		t.Errorf("%d %q", code, errOut)
